@@ -18,8 +18,8 @@ final class ExplainBenchCommand implements Callable<Integer> {
   private static final long ITEMS = 999_000;
 
   private static final long QUICK_ITEMS = 50_000;
-  private static final int ANSWERS = 20;
-  private static final int QUICK_ANSWERS = 2;
+  private static final int REPETITIONS = 20;
+  private static final int QUICK_REPETITIONS = 2;
 
   @Mixin private BenchOptions options = new BenchOptions();
 
@@ -33,7 +33,7 @@ final class ExplainBenchCommand implements Callable<Integer> {
             data,
             options.workDirectory("explain"),
             options.isQuick() ? QUICK_ITEMS : ITEMS,
-            options.isQuick() ? QUICK_ANSWERS : ANSWERS);
+            options.isQuick() ? QUICK_REPETITIONS : REPETITIONS);
     options.write("explain", "Explaining a selection", runEnvironment, bench.run());
     return 0;
   }

@@ -335,15 +335,15 @@ public final class LogIndex implements AutoCloseable {
     }
   }
 
-  private <T> T read(String tenant, SearchBudget budget, Function<LogReads, T> question) {
+  private <T> T read(String tenant, SearchBudget budget, Function<LogReads, T> action) {
     try (SearchSnapshot snapshot = store.snapshot(tenant)) {
-      return question.apply(new LogReads(snapshot, budget));
+      return action.apply(new LogReads(snapshot, budget));
     }
   }
 
-  private <T> T count(String tenant, SearchBudget budget, Function<RecordSource, T> question) {
+  private <T> T count(String tenant, SearchBudget budget, Function<RecordSource, T> action) {
     try (SearchSnapshot snapshot = store.snapshot(tenant)) {
-      return question.apply(new RecordSource(snapshot, budget));
+      return action.apply(new RecordSource(snapshot, budget));
     }
   }
 

@@ -28,7 +28,7 @@ public record LogIndexConfig(int pageRows, PageStoreConfig pages) {
               64L << 20,
               Duration.ofHours(6),
               8L << 30,
-              Retention.FOR_EVER,
+              Retention.UNLIMITED,
               1_000));
 
   public LogIndexConfig {

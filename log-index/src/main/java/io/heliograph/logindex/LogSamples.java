@@ -33,16 +33,16 @@ public final class LogSamples implements AutoCloseable {
    *
    * @param queries created by {@link RecordQuery#sample}
    * @param evaluation returns empty to skip a page; called concurrently
-   * @param taker called on the calling thread
+   * @param consumer called on the calling thread
    * @return whether the read completed; if not, {@link #statistics} gives the reason
    */
   public <T> boolean read(
       List<RecordQuery> queries,
       Function<MatchedPage, Optional<T>> evaluation,
-      ParallelPageEvaluator.Taker<T> taker) {
+      ParallelPageEvaluator.ResultConsumer<T> consumer) {
     List<ParallelPageEvaluator<T>> pages =
         queries.stream().map(query -> source.evaluate(query, evaluation)).toList();
-    return source.run(() -> ParallelPageEvaluator.takeInTurn(pages, taker));
+    return source.run(() -> ParallelPageEvaluator.readRoundRobin(pages, consumer));
   }
 
   /**

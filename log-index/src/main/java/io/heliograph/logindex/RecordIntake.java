@@ -45,7 +45,7 @@ final class RecordIntake implements PageStoreConsumer.Intake<RecordRows> {
   }
 
   @Override
-  public List<LanePart<RecordRows>> deal(
+  public List<LanePart<RecordRows>> distribute(
       IngestFrame frame, LogPosition position, int lanes, FrameReader reader) {
     return List.of(
         new LanePart<>(

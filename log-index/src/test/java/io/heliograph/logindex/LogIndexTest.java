@@ -380,7 +380,7 @@ class LogIndexTest {
   @Test
   void oneTenantTooMany_isPassedOverAndCounted() {
     LogIndexConfig one =
-        new LogIndexConfig(10, LogIndexConfig.DEFAULT.pages().keeping(Retention.FOR_EVER, 1));
+        new LogIndexConfig(10, LogIndexConfig.DEFAULT.pages().keeping(Retention.UNLIMITED, 1));
     try (LogIndexFixture narrow = new LogIndexFixture(one, directory.resolve("narrow"))) {
       narrow.send("one", Requests.of("gateway", at(1, "a")));
       narrow.send("two", Requests.of("gateway", at(2, "b")));

@@ -56,14 +56,14 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
       @Nullable ExecutorService ownedBackground,
       BlockCatalog catalog,
       PointIngest ingest) {
-    Consumer<CorruptFileException> corruption = settingAside(ingest);
+    Consumer<CorruptFileException> corruption = quarantineHandler(ingest);
     super(
         catalog::tenant,
         new ReadSession.Environment(
             new IndexCache(config.indexCacheBytes()),
             new SelectionCache(config.indexCacheBytes() / 4),
             corruption,
-            ingest::lacks,
+            ingest::gapWarnings,
             SeriesOwnership.ALL,
             Optional.empty()),
         new ConcurrentHashMap<>());
@@ -180,7 +180,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
     ingest.checkpoint();
   }
 
-  private static Consumer<CorruptFileException> settingAside(PointIngest ingest) {
+  private static Consumer<CorruptFileException> quarantineHandler(PointIngest ingest) {
     Set<String> reported = ConcurrentHashMap.newKeySet();
     return corruption -> {
       if (!RemoteReadException.isCauseOf(corruption) && reported.add(corruption.path())) {

@@ -95,15 +95,15 @@ public record MetricStoreConfig(
     return TenantValues.of(tenantSeries, tenant).orElse(maxSeriesPerTenant);
   }
 
-  private static void requirePositive(String what, Duration value) {
+  private static void requirePositive(String subject, Duration value) {
     if (!value.isPositive()) {
-      throw new IllegalArgumentException(what + ": " + value + " (expected: > 0)");
+      throw new IllegalArgumentException(subject + ": " + value + " (expected: > 0)");
     }
   }
 
-  private static void requirePositive(String what, long value) {
+  private static void requirePositive(String subject, long value) {
     if (value <= 0) {
-      throw new IllegalArgumentException(what + ": " + value + " (expected: > 0)");
+      throw new IllegalArgumentException(subject + ": " + value + " (expected: > 0)");
     }
   }
 }

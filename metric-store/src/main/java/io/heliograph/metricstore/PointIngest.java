@@ -162,9 +162,9 @@ final class PointIngest implements LogConsumer {
   }
 
   @Override
-  public void behind(int partition, long endOffset, String why) {
+  public void behind(int partition, long endOffset, String detail) {
     synchronized (applyLock) {
-      log.await(partition, endOffset, why);
+      log.await(partition, endOffset, detail);
       catalog.changes().reset();
     }
   }
@@ -211,8 +211,8 @@ final class PointIngest implements LogConsumer {
   }
 
   /** Returns warnings if points in a time range may be missing, for any tenant. */
-  List<String> lacks(long startUnixNanos, long endUnixNanos) {
-    return log.lacks(startUnixNanos, endUnixNanos);
+  List<String> gapWarnings(long startUnixNanos, long endUnixNanos) {
+    return log.gapWarnings(startUnixNanos, endUnixNanos);
   }
 
   @Override
@@ -301,7 +301,7 @@ final class PointIngest implements LogConsumer {
     return new SpanSteps.Sink() {
       @Override
       public void step(String tenant, WireWriter metrics) {
-        log.addNews();
+        log.markChanged();
         take(
             new IngestFrame(
                 Signal.METRICS,
@@ -372,28 +372,28 @@ final class PointIngest implements LogConsumer {
   }
 
   private void delete(IngestFrame frame, LogPosition position) {
-    RowDeletion asked;
+    RowDeletion request;
     try {
-      asked = RowDeletion.of(frame);
+      request = RowDeletion.of(frame);
     } catch (CorruptBytesException | IllegalArgumentException e) {
       LOG.error("skipping invalid deletion request: {} at {}", frame, position, e);
       deletions.fail(frame.requestId(), e);
       return;
     }
-    if (asked.signal() == Signal.METRICS) {
-      TimeRange range = new TimeRange(asked.startUnixNanos(), asked.endUnixNanos());
-      log.spans().delete(frame.tenant(), new SpanSeriesFilter(asked.filter(), range));
+    if (request.signal() == Signal.METRICS) {
+      TimeRange range = new TimeRange(request.startUnixNanos(), request.endUnixNanos());
+      log.spans().delete(frame.tenant(), new SpanSeriesFilter(request.filter(), range));
       catalog
           .tenant(frame.tenant())
           .ifPresentOrElse(
-              tenant -> delete(tenant, asked, frame.requestId(), position),
+              tenant -> delete(tenant, request, frame.requestId(), position),
               () -> deletions.complete(frame.requestId(), new DeletedSeries(0, List.of())));
     }
   }
 
   /** Schedules a deletion to be published once all earlier points are in blocks. */
   private void delete(
-      Tenant tenant, RowDeletion asked, @Nullable UUID requestId, LogPosition position) {
+      Tenant tenant, RowDeletion request, @Nullable UUID requestId, LogPosition position) {
     LogState behind = log.state().behind(position.partition(), position.offset());
     heads.whenWritten(
         log,
@@ -402,9 +402,9 @@ final class PointIngest implements LogConsumer {
               new PointDeletion(
                   tenant.name(),
                   sequence,
-                  asked.filter(),
-                  asked.startUnixNanos(),
-                  asked.endUnixNanos(),
+                  request.filter(),
+                  request.startUnixNanos(),
+                  request.endUnixNanos(),
                   behind.unixNanos());
           try {
             SeriesCount count = new SeriesDeletion(tenant, deletion).publish(catalog, behind);

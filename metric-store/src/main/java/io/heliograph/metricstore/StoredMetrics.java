@@ -115,7 +115,7 @@ public sealed class StoredMetrics permits MetricStore {
       String tenant, SeriesQuery query, SearchBudget budget, SeriesVisitor visitor) {
     try (ReadSession session =
         session(tenant, query.startUnixNanos(), query.endUnixNanos(), budget)) {
-      return new SeriesReader(session.noting(readsOf(tenant))).read(query, visitor);
+      return new SeriesReader(session.recordingReads(readsOf(tenant))).read(query, visitor);
     }
   }
 
@@ -123,7 +123,7 @@ public sealed class StoredMetrics permits MetricStore {
   public SeriesScan scanSeries(
       String tenant, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
     return new SeriesScan(
-        session(tenant, startUnixNanos, endUnixNanos, budget).noting(readsOf(tenant)));
+        session(tenant, startUnixNanos, endUnixNanos, budget).recordingReads(readsOf(tenant)));
   }
 
   /** Begins a scan that {@link #usage} does not count as a read, for surveys of all metrics. */
@@ -165,7 +165,7 @@ public sealed class StoredMetrics permits MetricStore {
   public ExemplarList listExemplars(String tenant, ExemplarQuery query, SearchBudget budget) {
     // A gap in the extra hour of points must not flag the queried range as incomplete.
     ReadSession.Environment ofQuery =
-        environment.with((start, _) -> environment.lacks().in(start, query.endUnixNanos()));
+        environment.with((start, _) -> environment.gapWarnings().in(start, query.endUnixNanos()));
     try (ReadSession session =
         ReadSession.open(
             tenants.apply(tenant),
@@ -173,7 +173,7 @@ public sealed class StoredMetrics permits MetricStore {
             query.pointEndUnixNanos(),
             budget,
             ofQuery)) {
-      return new ExemplarReader(session.noting(readsOf(tenant)), query, budget).read();
+      return new ExemplarReader(session.recordingReads(readsOf(tenant)), query, budget).read();
     }
   }
 

@@ -11,10 +11,10 @@ public final class MalformedOtlpException extends RuntimeException {
 
   /**
    * @param offset the index of the first invalid byte in the input array
-   * @param what the problem, followed by the expected value in parentheses
+   * @param detail the problem, followed by the expected value in parentheses
    */
-  public MalformedOtlpException(int offset, String what) {
-    super("malformed OTLP at byte " + offset + ": " + what);
+  public MalformedOtlpException(int offset, String detail) {
+    super("malformed OTLP at byte " + offset + ": " + detail);
     this.offset = offset;
   }
 

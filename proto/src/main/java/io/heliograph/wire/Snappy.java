@@ -187,9 +187,9 @@ public final class Snappy {
     return block.toByteArray();
   }
 
-  private static int matchLength(byte[] plain, int match, int at, int most) {
-    int mismatch = Arrays.mismatch(plain, match, match + most, plain, at, at + most);
-    return mismatch < 0 ? most : mismatch;
+  private static int matchLength(byte[] plain, int match, int at, int max) {
+    int mismatch = Arrays.mismatch(plain, match, match + max, plain, at, at + max);
+    return mismatch < 0 ? max : mismatch;
   }
 
   private static void putLiteral(

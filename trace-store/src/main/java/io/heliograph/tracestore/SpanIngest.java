@@ -34,7 +34,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
 
   private final TraceStoreConfig config;
   private final LongSupplier nanoTime;
-  private final SpanRouter dealer = new SpanRouter();
+  private final SpanRouter router = new SpanRouter();
 
   /** Keyed by lane index. */
   private final Map<Integer, Tools> tools = new HashMap<>();
@@ -61,16 +61,16 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   }
 
   @Override
-  public List<LanePart<LiveSpans>> deal(
+  public List<LanePart<LiveSpans>> distribute(
       IngestFrame frame, LogPosition position, int lanes, FrameReader reader) {
-    List<SpanRouter.Spans> dealt =
-        dealer.route(
+    List<SpanRouter.Spans> routed =
+        router.route(
             frame.payload(),
             position.offset(),
             lanes,
-            () -> reader.read(frame, position, ItemValidator::traces, dealer));
+            () -> reader.read(frame, position, ItemValidator::traces, router));
     long count = 0;
-    for (SpanRouter.Spans spans : dealt) {
+    for (SpanRouter.Spans spans : routed) {
       count += spans.count();
     }
     if (count == 0) {
@@ -78,7 +78,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
     }
     List<LanePart<LiveSpans>> parts = new ArrayList<>(lanes);
     for (int lane = 0; lane < lanes; lane++) {
-      SpanRouter.Spans spans = dealt.get(lane);
+      SpanRouter.Spans spans = routed.get(lane);
       if (spans.count() > 0) {
         long payloadBytes = (long) frame.payloadLength() * lanes * spans.count() / count;
         parts.add(new LanePart<>(lane, payloadBytes, stripe -> add(spans, stripe)));
@@ -87,15 +87,15 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
     return parts;
   }
 
-  private void add(SpanRouter.Spans dealt, Stripe<LiveSpans> stripe) {
+  private void add(SpanRouter.Spans routed, Stripe<LiveSpans> stripe) {
     long now = nanoTime.getAsLong();
     LiveSpans spans = stripe.rows();
     if (spans.sizeBytes() >= stripe.lane().shareOf(config.liveBytes())) {
       stripe.cutSome(sink -> spans.cutHalf(quietSince(now), sink));
     }
-    spans.add(dealt, now);
-    for (int span = 0; span < dealt.count(); span++) {
-      stripe.noteTime(dealt.startUnixNanos(span));
+    spans.add(routed, now);
+    for (int span = 0; span < routed.count(); span++) {
+      stripe.noteTime(routed.startUnixNanos(span));
     }
   }
 

@@ -117,7 +117,7 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * Returns a view of this store in which a trace also has the spans of its other homes. Spans are
+   * Returns a view of this store in which a trace also has its spans from other shards. Spans are
    * still found and counted only in this store. Do not close the view.
    */
   public TraceStore borrowingFrom(Lenders others) {
@@ -348,9 +348,9 @@ public final class TraceStore implements AutoCloseable {
     return read(tenant, budget, reads -> AttributeValues.list(reads, request));
   }
 
-  private <T> T read(String tenant, SearchBudget budget, Function<TraceReads, T> question) {
+  private <T> T read(String tenant, SearchBudget budget, Function<TraceReads, T> action) {
     try (SearchSnapshot snapshot = store.snapshot(tenant)) {
-      return question.apply(new TraceReads(snapshot, budget, lenders));
+      return action.apply(new TraceReads(snapshot, budget, lenders));
     }
   }
 
@@ -359,24 +359,21 @@ public final class TraceStore implements AutoCloseable {
    * gaps in the range are reported.
    */
   private <T> T read(
-      String tenant, TimeRange range, SearchBudget budget, Function<TraceReads, T> question) {
+      String tenant, TimeRange range, SearchBudget budget, Function<TraceReads, T> action) {
     return read(
         tenant,
         budget,
         reads -> {
           reads.snapshot().limitGapsTo(range);
-          return question.apply(reads);
+          return action.apply(reads);
         });
   }
 
   private TraceRead readTrace(
-      String tenant,
-      TraceId traceId,
-      SearchBudget budget,
-      Function<TraceReads, TraceRead> question) {
+      String tenant, TraceId traceId, SearchBudget budget, Function<TraceReads, TraceRead> action) {
     try (SearchSnapshot snapshot =
         store.snapshot(tenant, lane -> lane.has(traceId.high(), traceId.low()))) {
-      return question.apply(new TraceReads(snapshot, budget, lenders));
+      return action.apply(new TraceReads(snapshot, budget, lenders));
     }
   }
 

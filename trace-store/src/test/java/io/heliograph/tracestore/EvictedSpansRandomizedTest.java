@@ -65,7 +65,7 @@ class EvictedSpansRandomizedTest {
         new TraceStoreConfig(Duration.ofSeconds(1), 17, TestStore.SMALL.pages());
     try (TestStore other = new TestStore(otherCuts, FaultFileSystem.create())) {
       fill(List.of(store, other));
-      askAll();
+      queryAll();
       answers.evict(store.sealedStore(objects), other.sealedStore(objects), store::tick);
     }
     assertThat(store.read(budget -> spans().services(TENANT, TimeRange.ALL, budget)).entries())
@@ -108,7 +108,7 @@ class EvictedSpansRandomizedTest {
     }
   }
 
-  private void askAll() {
+  private void queryAll() {
     for (int i = 0; i < SEARCHES; i++) {
       long from = RandomTraces.BASE_UNIX_NANOS + random.nextLong(30_000_000_000L);
       TimeRange range = i % 2 == 0 ? TimeRange.ALL : new TimeRange(from, from + 20_000_000_000L);

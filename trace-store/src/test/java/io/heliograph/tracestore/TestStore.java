@@ -56,7 +56,7 @@ final class TestStore implements AutoCloseable {
               200_000,
               Duration.ofMinutes(1),
               1 << 20,
-              Retention.FOR_EVER,
+              Retention.UNLIMITED,
               10));
 
   private static final Instant START = Instant.parse("2026-09-21T00:00:00Z");

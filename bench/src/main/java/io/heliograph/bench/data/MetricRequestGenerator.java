@@ -133,9 +133,9 @@ final class MetricRequestGenerator {
         .build();
   }
 
-  private long increase(int pod, int metric, int series, int most) {
+  private long increase(int pod, int metric, int series, int max) {
     int counter = (pod * metricsOfPod + metric) * SERIES_OF_METRIC + series;
-    counters[counter] += dice.below(most);
+    counters[counter] += dice.below(max);
     return counters[counter];
   }
 

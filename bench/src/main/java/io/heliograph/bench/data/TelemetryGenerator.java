@@ -62,30 +62,30 @@ public final class TelemetryGenerator {
   /** Generates the requests of one trace. */
   void generateTrace(int spans, RequestSink sink) throws IOException {
     RandomValues dice = new RandomValues(seed);
-    TraceRequestGenerator maker =
+    TraceRequestGenerator traceGenerator =
         new TraceRequestGenerator(
             dice, Pod.fleet(new RandomValues(seed)), PodBatches.DEFAULT_ITEMS, sink);
-    maker.trace(dice.traceId(), startUnixNanos, spans);
-    maker.finish();
+    traceGenerator.trace(dice.traceId(), startUnixNanos, spans);
+    traceGenerator.finish();
   }
 
-  private void traces(TraceRequestGenerator maker, int count) throws IOException {
+  private void traces(TraceRequestGenerator traceGenerator, int count) throws IOException {
     for (int i = 0; i < count; i++) {
-      maker.trace(timeOf(i, count));
+      traceGenerator.trace(timeOf(i, count));
     }
-    maker.finish();
+    traceGenerator.finish();
   }
 
-  private void logs(LogRequestGenerator maker, int count) throws IOException {
+  private void logs(LogRequestGenerator traceGenerator, int count) throws IOException {
     for (int i = 0; i < count; i++) {
-      maker.logRecord(timeOf(i, count));
+      traceGenerator.logRecord(timeOf(i, count));
     }
-    maker.finish();
+    traceGenerator.finish();
   }
 
-  private void metrics(MetricRequestGenerator maker, int collections) throws IOException {
+  private void metrics(MetricRequestGenerator traceGenerator, int collections) throws IOException {
     for (int i = 0; i < collections; i++) {
-      maker.collect(timeOf(i, collections));
+      traceGenerator.collect(timeOf(i, collections));
     }
   }
 

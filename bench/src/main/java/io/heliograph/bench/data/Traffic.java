@@ -21,7 +21,7 @@ public final class Traffic {
   private final Duration spanShift;
 
   /** The number of passes that have been started. */
-  private final AtomicInteger begun = new AtomicInteger();
+  private final AtomicInteger started = new AtomicInteger();
 
   public Traffic(RequestFile file) {
     this(file, Duration.ZERO);
@@ -47,7 +47,7 @@ public final class Traffic {
 
   /** Returns the next requests. Each retrieval of a request yields new data. */
   public Requests next() {
-    return new Endless(begun.get());
+    return new Endless(started.get());
   }
 
   private final class Endless implements Requests {
@@ -71,7 +71,7 @@ public final class Traffic {
     @Override
     public byte[] request(int index) {
       int pass = firstPass + taken.getAndIncrement(index);
-      begun.accumulateAndGet(pass + 1, Math::max);
+      started.accumulateAndGet(pass + 1, Math::max);
       byte[] request = file.request(index);
       RequestRewriter.ofPass(pass, shiftNanos(pass), false).apply(file.signal(), request);
       return request;

@@ -83,9 +83,10 @@ final class Archived implements AutoCloseable {
   }
 
   static TraceStore openSpans(Path directory, RemoteObjects remote) {
-    TraceStoreConfig usual = TraceStoreConfig.DEFAULT;
-    PageStoreConfig pages = usual.pages().keeping(RETENTION, usual.pages().maxTenants());
-    TraceStoreConfig config = new TraceStoreConfig(usual.quietTime(), usual.pageSpans(), pages);
+    TraceStoreConfig defaults = TraceStoreConfig.DEFAULT;
+    PageStoreConfig pages = defaults.pages().keeping(RETENTION, defaults.pages().maxTenants());
+    TraceStoreConfig config =
+        new TraceStoreConfig(defaults.quietTime(), defaults.pageSpans(), pages);
     return TraceStore.open(config, directory, environment().reading(remote));
   }
 

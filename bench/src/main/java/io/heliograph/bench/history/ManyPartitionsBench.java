@@ -174,10 +174,10 @@ public final class ManyPartitionsBench {
     read(archived, "newest 20 traces", budget -> store.search(TENANT, newest, budget).outcome());
   }
 
-  private void read(Archived archived, String what, Function<SearchBudget, ReadOutcome> read) {
+  private void read(Archived archived, String operation, Function<SearchBudget, ReadOutcome> read) {
     List<Archived.Cost> costs = Stream.generate(() -> archived.measure(read)).limit(9).toList();
-    add(what + ", median", millis(costs, 50), "ms", "");
-    add(what + ", requests when cold", (double) costs.getFirst().requests(), "requests", "");
+    add(operation + ", median", millis(costs, 50), "ms", "");
+    add(operation + ", requests when cold", (double) costs.getFirst().requests(), "requests", "");
   }
 
   /** Measures the consumer's work after each batch, which publishes a new view. */

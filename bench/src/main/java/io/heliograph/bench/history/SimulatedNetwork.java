@@ -46,8 +46,8 @@ final class SimulatedNetwork implements ObjectStore {
       }
 
       @Override
-      public int read(byte[] target, int targetOffset, int most) throws IOException {
-        int count = super.read(target, targetOffset, Math.min(most, TURN_BYTES));
+      public int read(byte[] target, int targetOffset, int max) throws IOException {
+        int count = super.read(target, targetOffset, Math.min(max, TURN_BYTES));
         carry(Math.max(count, 0));
         return count;
       }

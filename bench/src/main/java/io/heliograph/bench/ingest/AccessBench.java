@@ -71,7 +71,7 @@ public final class AccessBench {
     Path trusted = authority.write(work, "ca");
     TestCertificate.PemFiles own = authority.server().write(work, "server");
     String adminToken = UUID.randomUUID().toString();
-    List<String> settings = new ArrayList<>(ServerUnderTest.PATIENT);
+    List<String> settings = new ArrayList<>(ServerUnderTest.LONG_TIMEOUTS);
     settings.addAll(
         List.of(
             "--set=tls.certificate-file=" + own.certificate(),

@@ -68,11 +68,11 @@ final class Dashboard {
                   times.last().getEpochSecond(),
                   STEP_SECONDS,
                   URLEncoder.encode(query, UTF_8));
-      timer.time(panel, "", Collections.nCopies(READS, range), this::hasAnswer);
+      timer.time(panel, "", Collections.nCopies(READS, range), this::hasResult);
     });
   }
 
-  private boolean hasAnswer(String range) {
+  private boolean hasResult(String range) {
     HttpRequest request = HttpRequest.newBuilder(URI.create(api + "/query_range?" + range)).build();
     try {
       String body = http.send(request, HttpResponse.BodyHandlers.ofString()).body();

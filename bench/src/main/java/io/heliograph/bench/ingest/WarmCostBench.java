@@ -37,7 +37,7 @@ public final class WarmCostBench {
    */
   private static final List<String> SETTINGS =
       Stream.concat(
-              ServerUnderTest.PATIENT.stream(),
+              ServerUnderTest.LONG_TIMEOUTS.stream(),
               Stream.of("--set=traces.max-size=4GiB", "--set=logs.max-size=4GiB"))
           .toList();
 

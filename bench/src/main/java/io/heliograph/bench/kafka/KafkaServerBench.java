@@ -106,7 +106,7 @@ public final class KafkaServerBench {
 
   private ComparedServer start(String directory, List<String> more)
       throws IOException, InterruptedException {
-    List<String> settings = new ArrayList<>(ServerUnderTest.PATIENT);
+    List<String> settings = new ArrayList<>(ServerUnderTest.LONG_TIMEOUTS);
     settings.addAll(more);
     return new ComparedServer(ServerUnderTest.start(command, work.resolve(directory), settings));
   }

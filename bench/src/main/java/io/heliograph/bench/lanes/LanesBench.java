@@ -198,10 +198,10 @@ public final class LanesBench {
   }
 
   /** A query that runs {@code times} times per round. */
-  private record Read(String name, int times, Question question) {}
+  private record Read(String name, int times, Query query) {}
 
-  private interface Question {
-    void ask(TraceStore store, int number, SearchBudget budget);
+  private interface Query {
+    void execute(TraceStore store, int number, SearchBudget budget);
   }
 
   private double[] cpuMillis(Read read, List<ReplayedStore> stores) {
@@ -209,17 +209,17 @@ public final class LanesBench {
     for (int round = 0; round < READ_ROUNDS; round++) {
       for (int i = 0; i < millis.length; i++) {
         TraceStore store = stores.get(i).store();
-        Used used = Used.by(() -> ask(read, store));
+        Used used = Used.by(() -> execute(read, store));
         millis[i] += round == 0 ? 0 : used.cpuNanos() / 1e6 / read.times() / (READ_ROUNDS - 1);
       }
     }
     return millis;
   }
 
-  private void ask(Read read, TraceStore store) {
+  private void execute(Read read, TraceStore store) {
     for (int number = 0; number < read.times(); number++) {
       try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
-        read.question().ask(store, number, budget);
+        read.query().execute(store, number, budget);
       }
     }
   }

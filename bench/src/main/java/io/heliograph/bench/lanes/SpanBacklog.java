@@ -60,8 +60,8 @@ record SpanBacklog(Path directory, int lanes, long spans) {
         Signal.TRACES, "default", now, IngestFrame.VALID_OTLP_PROTOBUF, request, 0, request.length);
   }
 
-  private static void requireAppended(CompletableFuture<AppendResult> answer) {
-    if (answer.join() instanceof AppendResult.Rejected rejected) {
+  private static void requireAppended(CompletableFuture<AppendResult> result) {
+    if (result.join() instanceof AppendResult.Rejected rejected) {
       throw new IllegalStateException("append was rejected: " + rejected);
     }
   }
@@ -78,7 +78,7 @@ record SpanBacklog(Path directory, int lanes, long spans) {
 
   /** Starts a server on the directory, which consumes the backlog. */
   ServerUnderTest start(ServerCommandLine command) throws IOException, InterruptedException {
-    List<String> settings = new ArrayList<>(ServerUnderTest.PATIENT);
+    List<String> settings = new ArrayList<>(ServerUnderTest.LONG_TIMEOUTS);
     settings.add("--set=ingest-log.lanes=" + lanes);
     return ServerUnderTest.start(command, directory, settings);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 /** Compares the grouping accuracy of log patterns with Drain's published figures. */
 public final class PatternBench {
 
-  private static final String OURS = "Heliograph";
+  private static final String HELIOGRAPH = "Heliograph";
   private static final String DRAIN = "Drain, published";
   private static final String MIXED = "in mixed patterns";
 
@@ -45,13 +45,13 @@ public final class PatternBench {
     for (LoghubSample sample : samples) {
       List<List<String>> groups = sample.readGroups(loghub);
       GroupingScore score = GroupingScore.measure(groups, work.resolve(sample.system()));
-      figures.add(Figure.of(OURS, sample.system(), score.accuracyPercent(), "%"));
+      figures.add(Figure.of(HELIOGRAPH, sample.system(), score.accuracyPercent(), "%"));
       figures.add(Figure.of(DRAIN, sample.system(), sample.drainPercent(), "%"));
       figures.add(Figure.of(MIXED, sample.system(), score.mixedPercent(), "%"));
       labels += groups.size();
       patterns += score.patterns();
     }
-    figures.addAll(List.of(mean(OURS, figures), mean(DRAIN, figures), mean(MIXED, figures)));
+    figures.addAll(List.of(mean(HELIOGRAPH, figures), mean(DRAIN, figures), mean(MIXED, figures)));
     return new Section(title, figures, List.of(patterns + " patterns for " + labels + " labels."));
   }
 

@@ -28,7 +28,7 @@ public record CpuProfile(
     Map<String, Long> byOwner) {
 
   private static final List<String> SAMPLES = List.of("jdk.CPUTimeSample", "jdk.ExecutionSample");
-  private static final String OURS = "io.heliograph.";
+  private static final String OWN_PACKAGE_PREFIX = "io.heliograph.";
   private static final String ELSEWHERE = "elsewhere";
 
   public CpuProfile {
@@ -86,7 +86,7 @@ public record CpuProfile(
       byOwner.merge(
           frames.stream()
               .map(RecordedFrame::getMethod)
-              .filter(method -> method.getType().getName().startsWith(OURS))
+              .filter(method -> method.getType().getName().startsWith(OWN_PACKAGE_PREFIX))
               .findFirst()
               .map(Tally::name)
               .orElse(ELSEWHERE),

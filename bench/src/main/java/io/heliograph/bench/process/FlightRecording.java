@@ -40,9 +40,9 @@ public final class FlightRecording {
     command.add("" + pid);
     command.addAll(words);
     Process jcmd = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String answer = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String result = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (jcmd.waitFor() != 0) {
-      throw new IOException("jcmd " + words + ": " + answer.strip());
+      throw new IOException("jcmd " + words + ": " + result.strip());
     }
   }
 }

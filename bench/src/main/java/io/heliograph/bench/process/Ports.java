@@ -99,8 +99,8 @@ public final class Ports {
       String request = "GET " + path + " HTTP/1.0\r\nHost: localhost\r\nConnection: close\r\n\r\n";
       out.write(request.getBytes(StandardCharsets.US_ASCII));
       out.flush();
-      byte[] answer = socket.getInputStream().readNBytes("HTTP/1.1 200".length());
-      return new String(answer, StandardCharsets.US_ASCII).endsWith(" 200");
+      byte[] response = socket.getInputStream().readNBytes("HTTP/1.1 200".length());
+      return new String(response, StandardCharsets.US_ASCII).endsWith(" 200");
     } catch (IOException e) {
       return false;
     }

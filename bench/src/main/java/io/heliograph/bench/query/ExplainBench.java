@@ -85,11 +85,11 @@ public final class ExplainBench {
         var _ = LoadGenerator.run(sent, target, LoadOptions.once(SENDERS));
       }
       running.settle(signal);
-      for (var question : questions(sent).entrySet()) {
+      for (var query : queries(sent).entrySet()) {
         for (int i = 0; i < answers; i++) {
-          var _ = client.explain(question.getValue());
+          var _ = client.explain(query.getValue());
         }
-        measure(question.getKey(), question.getValue(), running, client, allocations, figures);
+        measure(query.getKey(), query.getValue(), running, client, allocations, figures);
       }
     }
     return new Section(
@@ -102,46 +102,46 @@ public final class ExplainBench {
 
   private void measure(
       String subject,
-      ExplainRequest question,
+      ExplainRequest query,
       ServerUnderTest running,
       HeliographClient client,
       Allocations allocations,
       List<Figure> figures)
       throws IOException {
     Histogram nanos = new Histogram(3);
-    ExplainResponse answer = ExplainResponse.getDefaultInstance();
+    ExplainResponse response = ExplainResponse.getDefaultInstance();
     long cpuNanos = running.process().cpuTime().nanos();
     long bytes = allocations.bytes();
     for (int i = 0; i < answers; i++) {
       long startNanos = System.nanoTime();
-      answer = client.explain(question);
+      response = client.explain(query);
       nanos.recordValue(System.nanoTime() - startNanos);
     }
     double allocated = (double) (allocations.bytes() - bytes) / answers;
     double cpu = (double) (running.process().cpuTime().nanos() - cpuNanos) / answers;
-    figures.add(Figure.of(subject, "selected", (double) answer.getSelectionCount(), "items"));
-    figures.add(Figure.of(subject, "others", (double) answer.getBaselineCount(), "items"));
+    figures.add(Figure.of(subject, "selected", (double) response.getSelectionCount(), "items"));
+    figures.add(Figure.of(subject, "others", (double) response.getBaselineCount(), "items"));
     new ReadTimer(subject, figures).add("answer", "< 1,000", nanos);
     figures.add(Figure.of(subject, "CPU per query", cpu / NANOS_PER_MILLI, "ms"));
     figures.add(Figure.of(subject, "allocation per query", allocated / BYTES_PER_MB, "MB"));
   }
 
   /** Returns the queries. Each selects a subset of the items and compares it with the rest. */
-  private static Map<String, ExplainRequest> questions(Requests sent) {
-    Map<String, ExplainRequest> questions = new LinkedHashMap<>();
+  private static Map<String, ExplainRequest> queries(Requests sent) {
+    Map<String, ExplainRequest> queries = new LinkedHashMap<>();
     if (sent.signal() == Signal.TRACES) {
       List<Samples.SpanSample> spans = Samples.spans(sent, SAMPLES);
       long[] durations =
           spans.stream().mapToLong(Samples.SpanSample::durationNanos).sorted().toArray();
       long slow = durations[(int) (durations.length * (1 - SLOW_PART))];
-      questions.put("failed", spans(Filters.field("status", "error")));
-      questions.put("slow", spans(Filters.lastingAtLeast(slow)));
-      questions.put("a service", spans(Filters.field("service", spans.getFirst().service())));
+      queries.put("failed", spans(Filters.field("status", "error")));
+      queries.put("slow", spans(Filters.lastingAtLeast(slow)));
+      queries.put("a service", spans(Filters.field("service", spans.getFirst().service())));
     } else {
-      questions.put("errors", logRecords("severity:>=error"));
-      questions.put("info", logRecords("severity:info"));
+      queries.put("errors", logRecords("severity:>=error"));
+      queries.put("info", logRecords("severity:info"));
     }
-    return questions;
+    return queries;
   }
 
   private static ExplainRequest spans(Filter selected) {

@@ -104,23 +104,23 @@ public final class HostileBench {
         OtlpTarget target = running.grpcTarget(CONNECTIONS)) {
       int rounds =
           WarmUp.run(
-              running.process(), options.phase(), () -> besideQueries(traffic, running, target));
+              running.process(), options.phase(), () -> underQueryLoad(traffic, running, target));
       notes.add("Warm-up rounds under query load: " + rounds + ".");
       List<Rates> allAlone =
           new ArrayList<>(List.of(ratesAndCpu("alone", traffic, running, target, notes)));
-      List<Rates> allBeside = new ArrayList<>();
+      List<Rates> allUnderLoad = new ArrayList<>();
       for (int i = 0; i < PHASES; i++) {
-        try (HostileQueryLoad askers = askers(running)) {
-          allBeside.add(ratesAndCpu("under query load", traffic, running, target, notes));
-          notes.add("HTTP status of the queries that ended: " + askers.outcomes() + ".");
+        try (HostileQueryLoad clients = clients(running)) {
+          allUnderLoad.add(ratesAndCpu("under query load", traffic, running, target, notes));
+          notes.add("HTTP status of the queries that ended: " + clients.outcomes() + ".");
         }
         running.process().requireAlive();
         allAlone.add(ratesAndCpu("alone", traffic, running, target, notes));
       }
       Rates alone = Rates.mean(allAlone);
-      Rates beside = Rates.mean(allBeside);
-      add(figures, "acknowledged", "items/s", alone.acknowledged, beside.acknowledged);
-      add(figures, "applied by the store", "requests/s", alone.applied, beside.applied);
+      Rates underLoad = Rates.mean(allUnderLoad);
+      add(figures, "acknowledged", "items/s", alone.acknowledged, underLoad.acknowledged);
+      add(figures, "applied by the store", "requests/s", alone.applied, underLoad.applied);
     }
     return new Section(signal, figures, notes);
   }
@@ -153,23 +153,23 @@ public final class HostileBench {
     return Math.round(time.nanos() / 1e9);
   }
 
-  private void besideQueries(Traffic traffic, ServerUnderTest running, OtlpTarget target)
+  private void underQueryLoad(Traffic traffic, ServerUnderTest running, OtlpTarget target)
       throws IOException, InterruptedException {
-    try (HostileQueryLoad _ = askers(running)) {
+    try (HostileQueryLoad _ = clients(running)) {
       var _ = rates(traffic, running, target);
     }
   }
 
-  private HostileQueryLoad askers(ServerUnderTest running) {
+  private HostileQueryLoad clients(ServerUnderTest running) {
     return HostileQueryLoad.start(running.queryPort(), options.seed(), options.queries());
   }
 
   private static void add(
-      List<Figure> figures, String measure, String unit, double alone, double beside) {
+      List<Figure> figures, String measure, String unit, double alone, double underLoad) {
     figures.add(Figure.of(SERVER, measure + ", alone", alone, unit));
-    figures.add(Figure.of(SERVER, measure + ", under query load", beside, unit));
+    figures.add(Figure.of(SERVER, measure + ", under query load", underLoad, unit));
     figures.add(
-        Figure.of(SERVER, measure + ", kept", 100 * beside / alone, "%").withTarget(">= 80"));
+        Figure.of(SERVER, measure + ", kept", 100 * underLoad / alone, "%").withTarget(">= 80"));
   }
 
   private Rates rates(Traffic traffic, ServerUnderTest running, OtlpTarget target)

@@ -30,7 +30,7 @@ final class HostileQueryLoad implements AutoCloseable {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Map<Integer, LongAdder> outcomes = new ConcurrentSkipListMap<>();
-  private final List<Thread> askers = new ArrayList<>();
+  private final List<Thread> clients = new ArrayList<>();
   private volatile boolean isOver;
 
   private HostileQueryLoad(String queryPort) {
@@ -45,19 +45,19 @@ final class HostileQueryLoad implements AutoCloseable {
     for (int i = 0; i < count; i++) {
       int first = i * REQUESTS / count;
       HostileRequest tail = HostileRequests.tail(random);
-      all.askers.add(Thread.ofVirtual().start(() -> all.ask(requests, first)));
-      all.askers.add(Thread.ofVirtual().start(() -> all.ask(tail)));
+      all.clients.add(Thread.ofVirtual().start(() -> all.sendRequests(requests, first)));
+      all.clients.add(Thread.ofVirtual().start(() -> all.sendRequests(tail)));
     }
     return all;
   }
 
-  private void ask(List<HostileRequest> requests, int first) {
+  private void sendRequests(List<HostileRequest> requests, int first) {
     for (int next = first; !isOver; next++) {
-      ask(requests.get(next % requests.size()));
+      sendRequests(requests.get(next % requests.size()));
     }
   }
 
-  private void ask(HostileRequest hostile) {
+  private void sendRequests(HostileRequest hostile) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(queryPort + hostile.path()));
     if (!hostile.contentType().isEmpty()) {
       request
@@ -87,6 +87,6 @@ final class HostileQueryLoad implements AutoCloseable {
   public void close() {
     isOver = true;
     http.shutdownNow();
-    askers.forEach(Thread::interrupt);
+    clients.forEach(Thread::interrupt);
   }
 }

@@ -77,13 +77,13 @@ public final class LargeTraceBench {
     long bytes = 0;
     for (int i = -reads / 2; i < reads; i++) {
       long startNanos = System.nanoTime();
-      HttpResponse<InputStream> answer =
+      HttpResponse<InputStream> response =
           http.send(
               HttpRequest.newBuilder(skeleton).build(), HttpResponse.BodyHandlers.ofInputStream());
-      if (answer.statusCode() != 200) {
-        throw new IOException(skeleton + ": status " + answer.statusCode() + " (expected: 200)");
+      if (response.statusCode() != 200) {
+        throw new IOException(skeleton + ": status " + response.statusCode() + " (expected: 200)");
       }
-      try (InputStream body = answer.body()) {
+      try (InputStream body = response.body()) {
         bytes = body.readNBytes(1).length;
         long firstNanos = System.nanoTime() - startNanos;
         bytes += body.transferTo(OutputStream.nullOutputStream());

@@ -20,7 +20,7 @@ public final class SeriesBench {
   private static final Duration INTERVAL = Duration.ofSeconds(15);
   private static final int ROUNDS = (int) Duration.ofHours(2).dividedBy(INTERVAL);
   private static final int SERIES_OF_POD = 100;
-  private static final Duration LIFE_OF_POD = Duration.ofMinutes(10);
+  private static final Duration POD_LIFETIME = Duration.ofMinutes(10);
   private static final int SELECTIONS = 20;
 
   /** Divides the series count for the two-hour run, in which each series gets 480 data points. */
@@ -173,7 +173,7 @@ public final class SeriesBench {
    */
   private Section churn() {
     int alive = Math.max(1, series / SAMPLED_DIVISOR / SERIES_OF_POD / 10);
-    int roundsOfPod = (int) LIFE_OF_POD.dividedBy(INTERVAL);
+    int roundsOfPod = (int) POD_LIFETIME.dividedBy(INTERVAL);
     System.err.println("series: " + alive + " pods that live ten minutes");
     PodExports exports = new PodExports(SERIES_OF_POD, true);
     try (MeasuredStore store = new MeasuredStore(work.resolve("churn"))) {

@@ -31,7 +31,7 @@ public final class ServerUnderTest implements AutoCloseable {
   /**
    * Long timeouts, because the driver uses strong reads to wait for stores that may lag far behind.
    */
-  public static final List<String> PATIENT =
+  public static final List<String> LONG_TIMEOUTS =
       List.of("--set=query.strong-read-timeout=30m", "--set=query.timeout=30m");
 
   /**
@@ -63,7 +63,7 @@ public final class ServerUnderTest implements AutoCloseable {
    */
   public static ServerUnderTest start(ServerCommandLine command, Path directory)
       throws IOException, InterruptedException {
-    return start(command, directory, PATIENT);
+    return start(command, directory, LONG_TIMEOUTS);
   }
 
   /**

@@ -48,7 +48,7 @@ final class FirstQueries {
 
   /** Warms up the driver against another server, so that its own startup cost is not measured. */
   void warmDriver(ServerUnderTest other) {
-    askAll(other, new LinkedHashMap<>(), new LinkedHashMap<>());
+    queryAll(other, new LinkedHashMap<>(), new LinkedHashMap<>());
   }
 
   /**
@@ -61,7 +61,7 @@ final class FirstQueries {
     for (int start = 1; start <= STARTS; start++) {
       System.err.println("warm-up: first queries, start " + start + " of " + STARTS);
       try (ServerUnderTest running = ServerUnderTest.start(server, directory)) {
-        askAll(running, first, later);
+        queryAll(running, first, later);
       }
     }
     List<Figure> figures = new ArrayList<>();
@@ -77,7 +77,7 @@ final class FirstQueries {
   }
 
   /** Adds the milliseconds of each query to the list of its kind. */
-  private void askAll(
+  private void queryAll(
       ServerUnderTest running, Map<String, List<Double>> first, Map<String, List<Double>> later) {
     try (HeliographClient client = running.client()) {
       Map<String, IntPredicate> kinds = kinds(client);
@@ -86,7 +86,7 @@ final class FirstQueries {
           long startNanos = System.nanoTime();
           if (!kind.getValue().test(sample)) {
             throw new IllegalStateException(
-                kind.getKey() + ": not found (expected: what was sent)");
+                kind.getKey() + ": the query did not find the data that was sent");
           }
           double millis = (System.nanoTime() - startNanos) / NANOS_PER_MILLI;
           (sample == 0 ? first : later)

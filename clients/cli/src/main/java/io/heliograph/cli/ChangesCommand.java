@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         "Compares recent rates, errors, durations, log messages and metrics with a " + "baseline.")
 final class ChangesCommand extends ServerCommand {
 
-  private static final Duration USUAL_RANGE = Duration.ofMinutes(15);
+  private static final Duration DEFAULT_RANGE = Duration.ofMinutes(15);
 
   @Mixin private final RangeOptions range;
 
@@ -68,7 +68,7 @@ final class ChangesCommand extends ServerCommand {
   }
 
   private GetChangesRequest request() {
-    TimeRange bounded = range.boundedRange(USUAL_RANGE);
+    TimeRange bounded = range.boundedRange(DEFAULT_RANGE);
     GetChangesRequest.Builder request =
         GetChangesRequest.newBuilder()
             .setService(service)

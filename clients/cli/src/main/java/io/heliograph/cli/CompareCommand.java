@@ -57,14 +57,14 @@ final class CompareCommand extends ServerCommand {
   @Override
   public Integer call() {
     try (HeliographClient client = server.connect()) {
-      CompareTracesResponse answer = client.compareTraces(request());
-      if (answer.getTraceCount() == 0) {
+      CompareTracesResponse response = client.compareTraces(request());
+      if (response.getTraceCount() == 0) {
         output.notices().print("no other trace to compare with (--since, --against)");
       } else {
-        output.print(List.of(answer), page -> ComparisonView.print(answer, page));
+        output.print(List.of(response), page -> ComparisonView.print(response, page));
       }
-      output.notices().incomplete(answer.getStatistics());
-      return ExitStatus.found(answer.getTraceCount() > 0);
+      output.notices().incomplete(response.getStatistics());
+      return ExitStatus.found(response.getTraceCount() > 0);
     }
   }
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     description = "Shows the telemetry related to a trace, a log record or series.")
 final class CorrelateCommand extends ServerCommand {
 
-  private static final Duration USUAL_RANGE = Duration.ofHours(1);
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
   @Mixin private final RangeOptions range;
 
@@ -87,20 +87,20 @@ final class CorrelateCommand extends ServerCommand {
   }
 
   private void logRecord(HeliographClient client) {
-    CorrelateLogRecordResponse answer =
+    CorrelateLogRecordResponse response =
         client.correlateLogRecord(CorrelateLogRecordRequest.newBuilder().setId(what).build());
-    output.print(List.of(answer), page -> CorrelationViews.print(answer, page));
-    output.notices().incomplete(answer.getStatistics());
+    output.print(List.of(response), page -> CorrelationViews.print(response, page));
+    output.notices().incomplete(response.getStatistics());
   }
 
   private void series(HeliographClient client) {
-    CorrelateSeriesResponse answer =
+    CorrelateSeriesResponse response =
         client.correlateSeries(
             CorrelateSeriesRequest.newBuilder()
                 .setSelector(what)
-                .setRange(range.boundedRange(USUAL_RANGE))
+                .setRange(range.boundedRange(DEFAULT_RANGE))
                 .build());
-    output.print(List.of(answer), page -> CorrelationViews.print(answer, page));
-    output.notices().incomplete(answer.getStatistics());
+    output.print(List.of(response), page -> CorrelationViews.print(response, page));
+    output.notices().incomplete(response.getStatistics());
   }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         "Shows the attributes that distinguish matching spans or log records from the rest.")
 final class ExplainCommand extends ServerCommand {
 
-  private static final Duration USUAL_RANGE = Duration.ofHours(1);
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
   @Mixin private final RangeOptions range;
 
@@ -54,14 +54,14 @@ final class ExplainCommand extends ServerCommand {
   @Override
   public Integer call() {
     ExplainRequest request =
-        Selections.explain(query, baseline, range.boundedRange(USUAL_RANGE))
+        Selections.explain(query, baseline, range.boundedRange(DEFAULT_RANGE))
             .setLimit(limit)
             .build();
     try (HeliographClient client = server.connect()) {
-      ExplainResponse answer = client.explain(request);
-      output.print(List.of(answer), page -> ExplanationView.print(answer, page));
-      output.notices().incomplete(answer.getStatistics());
-      return ExitStatus.found(answer.getAttributesCount() > 0);
+      ExplainResponse response = client.explain(request);
+      output.print(List.of(response), page -> ExplanationView.print(response, page));
+      output.notices().incomplete(response.getStatistics());
+      return ExitStatus.found(response.getAttributesCount() > 0);
     }
   }
 }

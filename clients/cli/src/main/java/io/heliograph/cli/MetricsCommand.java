@@ -43,7 +43,7 @@ final class MetricsCommand extends ServerCommand {
   /** Matches an OTLP metric name. Any other input is a PromQL expression. */
   private static final Pattern NAME = Pattern.compile("[\\p{L}_:][\\p{L}\\p{N}_:./-]*");
 
-  private static final Duration USUAL_RANGE = Duration.ofHours(1);
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
   private final Environment environment;
 
@@ -99,13 +99,13 @@ final class MetricsCommand extends ServerCommand {
   }
 
   private int list(HeliographClient client) {
-    ListMetricsResponse answer =
+    ListMetricsResponse response =
         client.listMetrics(
             ListMetricsRequest.newBuilder().setRange(range.range()).setLimit(limit).build());
     output.print(
-        answer.getMetricsList(), page -> page.table(MetricTable.of(answer, page.terminal())));
-    output.notices().incomplete(answer.getStatistics());
-    return output.found(answer.getMetricsCount(), "no metrics received");
+        response.getMetricsList(), page -> page.table(MetricTable.of(response, page.terminal())));
+    output.notices().incomplete(response.getStatistics());
+    return output.found(response.getMetricsCount(), "no metrics received");
   }
 
   /** Prints a metric's series and returns whether any exist. */
@@ -138,21 +138,21 @@ final class MetricsCommand extends ServerCommand {
   }
 
   private int evaluate(HeliographClient client, String expression) {
-    QueryResponse answer = client.queryMetrics(request(expression));
-    if (answer.getSeriesCount() > 0 || !answer.getText().isEmpty()) {
-      output.print(answer.getSeriesList(), page -> new QueriedValues(answer).print(page));
+    QueryResponse response = client.queryMetrics(request(expression));
+    if (response.getSeriesCount() > 0 || !response.getText().isEmpty()) {
+      output.print(response.getSeriesList(), page -> new QueriedValues(response).print(page));
     } else {
       output.notices().print("no metric or series matches: " + expression);
     }
-    answer.getWarningsList().forEach(output.notices()::print);
-    answer.getInfosList().forEach(output.notices()::print);
-    return ExitStatus.found(answer.getSeriesCount() > 0);
+    response.getWarningsList().forEach(output.notices()::print);
+    response.getInfosList().forEach(output.notices()::print);
+    return ExitStatus.found(response.getSeriesCount() > 0);
   }
 
   /** Builds a range query if a time range or step is given, and an instant query otherwise. */
   private QueryRequest request(String expression) {
     QueryRequest.Builder request = QueryRequest.newBuilder().setQuery(expression);
-    TimeRange bounded = range.boundedRange(USUAL_RANGE);
+    TimeRange bounded = range.boundedRange(DEFAULT_RANGE);
     if (!range.isGiven() && step == null) {
       return request.setStartUnixNano(bounded.getEndUnixNano()).build();
     }

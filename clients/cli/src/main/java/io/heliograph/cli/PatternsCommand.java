@@ -49,19 +49,19 @@ final class PatternsCommand extends ServerCommand {
             .setExact(isExact)
             .setBuckets(PatternTable.BUCKETS);
     try (HeliographClient client = server.connect()) {
-      GetLogPatternsResponse answer =
+      GetLogPatternsResponse response =
           client.logPatterns(
               (LogQueryInput.isLogql(text) ? request.setLogql(text) : request.setQuery(text))
                   .build());
-      output.print(answer.getPatternsList(), page -> page.table(PatternTable.of(answer)));
-      output.notices().incomplete(answer.getStatistics());
-      long more = answer.getKinds() - answer.getPatternsCount();
-      if (answer.getPatternsCount() == 0) {
+      output.print(response.getPatternsList(), page -> page.table(PatternTable.of(response)));
+      output.notices().incomplete(response.getStatistics());
+      long more = response.getKinds() - response.getPatternsCount();
+      if (response.getPatternsCount() == 0) {
         output.notices().print("no log record matches");
       } else if (more > 0) {
         output.notices().print(more + " more patterns (--limit)");
       }
-      return ExitStatus.found(answer.getPatternsCount() > 0);
+      return ExitStatus.found(response.getPatternsCount() > 0);
     }
   }
 }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     description = "Lists services, the operations of one service, or the calls between services.")
 final class ServicesCommand extends ServerCommand {
 
-  private static final Duration USUAL_RANGE = Duration.ofHours(1);
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
   @Mixin private final RangeOptions range;
 
@@ -56,19 +56,19 @@ final class ServicesCommand extends ServerCommand {
   public Integer call() {
     try (HeliographClient client = server.connect()) {
       if (isOfCalls) {
-        return calls(client, range.boundedRange(USUAL_RANGE));
+        return calls(client, range.boundedRange(DEFAULT_RANGE));
       }
       return service == null
           ? services(client)
-          : operations(client, service, range.boundedRange(USUAL_RANGE));
+          : operations(client, service, range.boundedRange(DEFAULT_RANGE));
     }
   }
 
   private int services(HeliographClient client) {
     TimeRange given = range.range();
     // A rate needs both bounds.
-    TimeRange times = given.getStartUnixNano() == 0 ? given : range.boundedRange(USUAL_RANGE);
-    ListServicesResponse answer =
+    TimeRange times = given.getStartUnixNano() == 0 ? given : range.boundedRange(DEFAULT_RANGE);
+    ListServicesResponse response =
         client.services(
             ListServicesRequest.newBuilder()
                 .setRange(times)
@@ -76,12 +76,12 @@ final class ServicesCommand extends ServerCommand {
                 .setWithMetrics(true)
                 .build());
     output.print(
-        answer.getServicesList(), page -> page.table(ServiceTables.services(answer, times)));
-    return conclude(answer.getServicesCount(), answer.getStatistics(), "no spans received");
+        response.getServicesList(), page -> page.table(ServiceTables.services(response, times)));
+    return conclude(response.getServicesCount(), response.getStatistics(), "no spans received");
   }
 
   private int operations(HeliographClient client, String name, TimeRange bounded) {
-    GetOperationMetricsResponse answer =
+    GetOperationMetricsResponse response =
         client.operationMetrics(
             GetOperationMetricsRequest.newBuilder()
                 .setService(name)
@@ -89,22 +89,25 @@ final class ServicesCommand extends ServerCommand {
                 .setEnvironment(deployment)
                 .build());
     output.print(
-        answer.getOperationsList(), page -> page.table(ServiceTables.operations(answer, bounded)));
+        response.getOperationsList(),
+        page -> page.table(ServiceTables.operations(response, bounded)));
     return conclude(
-        answer.getOperationsCount(),
-        answer.getStatistics(),
+        response.getOperationsCount(),
+        response.getStatistics(),
         "no spans of " + name + " in the time range");
   }
 
   private int calls(HeliographClient client, TimeRange bounded) {
-    GetServiceGraphResponse answer =
+    GetServiceGraphResponse response =
         client.serviceGraph(
             GetServiceGraphRequest.newBuilder()
                 .setRange(bounded)
                 .setEnvironment(deployment)
                 .build());
-    output.print(answer.getCallsList(), page -> page.table(ServiceTables.calls(answer, bounded)));
-    return conclude(answer.getCallsCount(), answer.getStatistics(), "no calls in the time range");
+    output.print(
+        response.getCallsList(), page -> page.table(ServiceTables.calls(response, bounded)));
+    return conclude(
+        response.getCallsCount(), response.getStatistics(), "no calls in the time range");
   }
 
   private int conclude(int found, QueryStatistics statistics, String nothing) {

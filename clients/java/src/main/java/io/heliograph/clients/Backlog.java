@@ -61,9 +61,9 @@ final class Backlog {
   /** Returns a trace's span count, using a strong read. */
   private static int count(String query, String traceId) throws IOException, InterruptedException {
     String search = URLEncoder.encode("{trace:id = \"" + traceId + "\"}", StandardCharsets.UTF_8);
-    JsonNode answer =
+    JsonNode response =
         new ObjectMapper()
             .readTree(QueryApi.get(query + "/api/heliograph/v1/traces?query=" + search));
-    return answer.path("traces").path(0).path("spanCount").asInt();
+    return response.path("traces").path(0).path("spanCount").asInt();
   }
 }

@@ -72,9 +72,9 @@ public final class QueryingClient {
         "ok java: asking: search, correlation, explanation, changes and tail answered");
   }
 
-  private static List<String> some(String what, List<String> found) {
+  private static List<String> some(String subject, List<String> found) {
     if (found.isEmpty()) {
-      throw new IllegalStateException(what + ": none (expected: at least one)");
+      throw new IllegalStateException(subject + ": none (expected: at least one)");
     }
     return found;
   }

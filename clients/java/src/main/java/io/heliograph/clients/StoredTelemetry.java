@@ -82,11 +82,11 @@ final class StoredTelemetry {
         "order.duration " + parent);
   }
 
-  private static void same(String what, Stream<String> found, String... expected) {
+  private static void same(String subject, Stream<String> found, String... expected) {
     Set<String> foundLines = found.collect(Collectors.toCollection(TreeSet::new));
     if (!foundLines.equals(Set.of(expected))) {
       throw new IllegalStateException(
-          what + ": " + foundLines + " (expected: " + Set.of(expected) + ")");
+          subject + ": " + foundLines + " (expected: " + Set.of(expected) + ")");
     }
   }
 

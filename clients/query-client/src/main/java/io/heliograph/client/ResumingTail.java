@@ -58,7 +58,7 @@ public final class ResumingTail<T> {
   public interface Listener {
 
     /** Called once per interruption, regardless of the number of reconnection attempts. */
-    void interrupted(Status why);
+    void interrupted(Status reason);
 
     void resumed();
   }
@@ -157,11 +157,12 @@ public final class ResumingTail<T> {
   private void failed(StatusRuntimeException failure, int servers, Listener listener)
       throws InterruptedException {
     failures++;
-    boolean hasBegun = !cursor.isEmpty();
-    if (!TRANSIENT.contains(failure.getStatus().getCode()) || (!hasBegun && failures >= servers)) {
+    boolean hasStarted = !cursor.isEmpty();
+    if (!TRANSIENT.contains(failure.getStatus().getCode())
+        || (!hasStarted && failures >= servers)) {
       throw failure;
     }
-    if (hasBegun && failures == 1) {
+    if (hasStarted && failures == 1) {
       listener.interrupted(failure.getStatus());
     }
     if (failures % servers == 0) {

@@ -150,24 +150,23 @@ public final class ConsumerAgent implements AutoCloseable {
    * Links the consumer's files as of a checkpoint. Frame delivery pauses only during {@link
    * StoreSnapshot#capture}.
    *
-   * @param patience how long to wait for the frame that is being applied
+   * @param maxWait how long to wait for the frame that is being applied
    * @throws IOException on a disk error, or if the consumer does not finish its frame in time
    * @throws StorageException if the consumer has detected corruption in its files
    */
-  public void snapshot(FileLinks links, Duration patience)
-      throws IOException, InterruptedException {
+  public void snapshot(FileLinks links, Duration maxWait) throws IOException, InterruptedException {
     StoreSnapshot snapshot = consumer.snapshot(links);
     for (int attempt = 1; ; attempt++) {
       try {
         snapshot.prepare();
-        capture(snapshot, patience);
+        capture(snapshot, maxWait);
         snapshot.finish();
         return;
       } catch (TimeoutException e) {
         throw new IOException(
             name()
                 + ": snapshot timed out after "
-                + HumanUnits.duration(patience)
+                + HumanUnits.duration(maxWait)
                 + " because the store is busy",
             e);
       } catch (IOException e) {
@@ -179,7 +178,7 @@ public final class ConsumerAgent implements AutoCloseable {
     }
   }
 
-  private void capture(StoreSnapshot snapshot, Duration patience)
+  private void capture(StoreSnapshot snapshot, Duration maxWait)
       throws IOException, InterruptedException, TimeoutException {
     FutureTask<Boolean> task =
         new FutureTask<>(() -> {
@@ -189,7 +188,7 @@ public final class ConsumerAgent implements AutoCloseable {
     delivery.submit(task);
     try {
       try {
-        task.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+        task.get(maxWait.toNanos(), TimeUnit.NANOSECONDS);
       } catch (TimeoutException | InterruptedException e) {
         if (!delivery.withdraw(task)) {
           // The task has started. Wait for it, or the caller could delete files in use.

@@ -110,24 +110,24 @@ public final class FrameDelivery implements AutoCloseable {
    * Ticks the consumer if a tick is due, otherwise delivers the next frame or gap. A requested
    * publish or checkpoint runs first.
    *
-   * @param patience how long to wait for a frame if none is available
+   * @param maxWait how long to wait for a frame if none is available
    * @throws RuntimeException if the consumer or the log throws it
    */
-  public void step(Duration patience) {
+  public void step(Duration maxWait) {
     try {
-      advance(patience);
+      advance(maxWait);
     } catch (RollBackException e) {
       consumer.rollBack();
       reopenAtCheckpoint();
     }
   }
 
-  private void advance(Duration patience) {
+  private void advance(Duration maxWait) {
     if (hasRolledBack) {
       reopenAtCheckpoint();
     }
     if (guard.isBroken()) {
-      deliverNext(patience);
+      deliverNext(maxWait);
       return;
     }
     if (publishWanted) {
@@ -145,14 +145,14 @@ public final class FrameDelivery implements AutoCloseable {
       tick();
       return;
     }
-    deliverNext(patience);
+    deliverNext(maxWait);
   }
 
-  private void deliverNext(Duration patience) {
+  private void deliverNext(Duration maxWait) {
     LogEntry entry = pending;
     if (entry == null) {
       hasPollFailed = true;
-      entry = source.reader().poll(patience);
+      entry = source.reader().poll(maxWait);
       hasPollFailed = false;
       pending = entry;
     }

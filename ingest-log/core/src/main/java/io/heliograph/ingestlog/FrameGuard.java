@@ -50,7 +50,7 @@ final class FrameGuard {
         skip(frame, place.get());
         return true;
       }
-      failure = breakageBy(frame);
+      failure = applyAndCatch(frame);
     }
     if (failure == null) {
       return true;
@@ -70,7 +70,7 @@ final class FrameGuard {
    * Applies the frame and returns the failure that it caused, or null. Other errors propagate,
    * because they come from the machine or the build and not from the frame.
    */
-  private @Nullable Throwable breakageBy(Delivered frame) {
+  private @Nullable Throwable applyAndCatch(Delivered frame) {
     try {
       consumer.apply(frame.frame(), frame.position());
       return null;

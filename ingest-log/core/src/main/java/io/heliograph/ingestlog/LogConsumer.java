@@ -67,9 +67,9 @@ public interface LogConsumer {
    * frames below that offset are visible, the consumer must flag its query results as incomplete. A
    * consumer whose readers check {@link ConsumerAgent#hasCaughtUp} instead can ignore this call.
    *
-   * @param why the warning for users, from {@link ConsumerAgent#behindWarning}
+   * @param reason the warning for users, from {@link ConsumerAgent#behindWarning}
    */
-  default void behind(int partition, long endOffset, String why) {}
+  default void behind(int partition, long endOffset, String reason) {}
 
   /**
    * Identifies the log to be read. Called before {@link #checkpointedOffset} determines the

@@ -34,18 +34,18 @@ public final class Outcomes<T> {
    * @param requestId the frame's request ID
    */
   public void complete(@Nullable UUID requestId, T outcome) {
-    tell(requestId, future -> future.complete(outcome));
+    report(requestId, future -> future.complete(outcome));
   }
 
   /** Passes the cause of a failed change to the waiting caller, if there is one. */
   public void fail(@Nullable UUID requestId, Throwable cause) {
-    tell(requestId, future -> future.completeExceptionally(cause));
+    report(requestId, future -> future.completeExceptionally(cause));
   }
 
-  private void tell(@Nullable UUID requestId, Consumer<CompletableFuture<T>> told) {
+  private void report(@Nullable UUID requestId, Consumer<CompletableFuture<T>> action) {
     CompletableFuture<T> outcome = requestId == null ? null : awaited.get(requestId);
     if (outcome != null) {
-      told.accept(outcome);
+      action.accept(outcome);
     }
   }
 

@@ -41,7 +41,7 @@ public final class PayloadCompressor implements AutoCloseable {
       }
       if (bound > SCRATCH_BYTES_MAX) {
         // Allocate only as much as would be stored, to limit memory use for a large payload.
-        return new byte[mostStored(payloadLength)];
+        return new byte[maxStoredLength(payloadLength)];
       }
       scratch = new byte[bound];
       return scratch;
@@ -64,7 +64,9 @@ public final class PayloadCompressor implements AutoCloseable {
               frame.payload(),
               frame.payloadOffset(),
               frame.payloadLength());
-      return length <= mostStored(frame.payloadLength()) ? Arrays.copyOf(scratch, length) : null;
+      return length <= maxStoredLength(frame.payloadLength())
+          ? Arrays.copyOf(scratch, length)
+          : null;
     } catch (ZstdException e) {
       if (e.getErrorCode() != Zstd.errDstSizeTooSmall()) {
         throw e;
@@ -75,7 +77,7 @@ public final class PayloadCompressor implements AutoCloseable {
     }
   }
 
-  private static int mostStored(int payloadLength) {
+  private static int maxStoredLength(int payloadLength) {
     return payloadLength - payloadLength / SAVING_FRACTION;
   }
 

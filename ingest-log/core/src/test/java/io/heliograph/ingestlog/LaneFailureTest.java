@@ -53,7 +53,7 @@ class LaneFailureTest {
           1 << 20,
           Duration.ofHours(1),
           1 << 20,
-          Retention.FOR_EVER,
+          Retention.UNLIMITED,
           1);
 
   private final VirtualClock clock = new VirtualClock(Instant.parse("2026-03-01T12:00:00Z"));
@@ -136,7 +136,7 @@ class LaneFailureTest {
     }
 
     @Override
-    public List<LanePart<NoRows>> deal(
+    public List<LanePart<NoRows>> distribute(
         IngestFrame frame, LogPosition position, int lanes, FrameReader reader) {
       long offset = position.offset();
       return List.of(new LanePart<>((int) (offset % lanes), 1, stripe -> add(offset)));

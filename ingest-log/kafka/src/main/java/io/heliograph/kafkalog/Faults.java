@@ -30,9 +30,9 @@ final class Faults {
   }
 
   /** Marks the topic as broken. Only the first reason is kept. */
-  void markBroken(String why) {
-    if (broken.compareAndSet(null, why)) {
-      LOG.atError().addKeyValue("why", why).log("stopped using the Kafka topic");
+  void markBroken(String reason) {
+    if (broken.compareAndSet(null, reason)) {
+      LOG.atError().addKeyValue("why", reason).log("stopped using the Kafka topic");
     }
   }
 

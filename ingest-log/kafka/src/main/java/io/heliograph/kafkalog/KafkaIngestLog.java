@@ -243,7 +243,7 @@ public final class KafkaIngestLog implements IngestLog {
     return Optional.ofNullable(connections.faults().broken())
         .or(connections.writer()::trouble)
         .or(tail::failure)
-        .map(why -> config + ": " + why);
+        .map(reason -> config + ": " + reason);
   }
 
   /** Whether the topic still has every frame that its servers ever received. */

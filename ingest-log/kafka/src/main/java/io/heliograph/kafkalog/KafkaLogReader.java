@@ -91,11 +91,11 @@ final class KafkaLogReader implements LogReader {
     long from = nextOffset;
     while (true) {
       // Do not wait after skipping records up to the end: the caller should see the progress.
-      long patience =
+      long waitNanos =
           nextOffset > from && nextOffset - base >= knownEnd
               ? 0
               : deadlineNanos - System.nanoTime();
-      switch (inbox.take(nextOffset - base, knownEnd, patience)) {
+      switch (inbox.take(nextOffset - base, knownEnd, waitNanos)) {
         case Inbox.Found(Fetched record) -> {
           closeOwn();
           return entryOf(record);
@@ -155,7 +155,7 @@ final class KafkaLogReader implements LogReader {
 
   private LogEntry entryOf(Fetched fetched) {
     nextOffset = base + fetched.offset();
-    String what = "payload does not match its declared length";
+    String description = "payload does not match its declared length";
     if (fetched.record() instanceof TopicRecord.Newer newer) {
       unreadable =
           "offset "
@@ -164,7 +164,7 @@ final class KafkaLogReader implements LogReader {
               + newer.what();
       throw unavailable(new IOException(unreadable));
     } else if (fetched.record() instanceof TopicRecord.Corrupt corrupt) {
-      what = corrupt.what();
+      description = corrupt.what();
     } else if (fetched.record() instanceof TopicRecord.Frame stored) {
       IngestFrame frame = decoder.decode(stored);
       if (frame != null) {
@@ -174,7 +174,7 @@ final class KafkaLogReader implements LogReader {
     return gap(
         nextOffset + 1,
         LogEntry.GapReason.CORRUPT,
-        "offset " + fetched.offset() + " of " + source.config() + ": " + what);
+        "offset " + fetched.offset() + " of " + source.config() + ": " + description);
   }
 
   /** Creates a gap without times. The consumer derives them from the frames before and after it. */

@@ -141,9 +141,9 @@ final class RenewingProducer implements AutoCloseable {
     try {
       log(error);
       failed.close(Duration.ZERO);
-      Producer<byte[], byte[]> fresh = factory.get();
-      if (!install(fresh)) {
-        fresh.close(Duration.ZERO);
+      Producer<byte[], byte[]> replacement = factory.get();
+      if (!install(replacement)) {
+        replacement.close(Duration.ZERO);
       }
     } catch (KafkaException e) {
       // The next record triggers another attempt.
@@ -158,19 +158,21 @@ final class RenewingProducer implements AutoCloseable {
   }
 
   private void log(Exception error) {
-    String why = Throwables.getRootCause(error).toString();
-    if (!why.equals(logged)) {
-      logged = why;
-      LOG.atWarn().addKeyValue("why", why).log("replacing the Kafka producer after a fatal error");
+    String reason = Throwables.getRootCause(error).toString();
+    if (!reason.equals(logged)) {
+      logged = reason;
+      LOG.atWarn()
+          .addKeyValue("why", reason)
+          .log("replacing the Kafka producer after a fatal error");
     }
   }
 
-  private boolean install(Producer<byte[], byte[]> fresh) {
+  private boolean install(Producer<byte[], byte[]> replacement) {
     synchronized (lock) {
       if (!isClosed) {
         createdNanos = nanoTime.getAsLong();
         hasWritten = false;
-        current = new Current(fresh, null);
+        current = new Current(replacement, null);
       }
       return !isClosed;
     }

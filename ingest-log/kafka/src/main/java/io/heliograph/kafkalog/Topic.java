@@ -139,12 +139,12 @@ final class Topic implements AutoCloseable {
   /**
    * Retries a request until the broker knows the topic, because new metadata propagates gradually.
    */
-  private <T> T whenKnown(Supplier<KafkaFuture<T>> question)
+  private <T> T whenKnown(Supplier<KafkaFuture<T>> request)
       throws ExecutionException, InterruptedException {
     long deadline = System.nanoTime() + config.startTimeout().toNanos();
     while (true) {
       try {
-        return question.get().get();
+        return request.get().get();
       } catch (ExecutionException e) {
         if (!(e.getCause() instanceof UnknownTopicOrPartitionException)
             || System.nanoTime() - deadline > 0) {

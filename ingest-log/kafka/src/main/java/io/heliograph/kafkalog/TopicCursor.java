@@ -50,7 +50,7 @@ final class TopicCursor implements AutoCloseable {
   /**
    * Seeks to the offset after a record. If a later leader lacks that record, {@link #next} throws.
    */
-  void seekBehind(Fetched record) {
+  void seekAfter(Fetched record) {
     Optional<Integer> epoch = Optional.of(record.leaderEpoch()).filter(known -> known >= 0);
     consumer.seek(partition, new OffsetAndMetadata(record.offset() + 1, epoch, ""));
     moveTo(record.offset() + 1);
@@ -110,8 +110,8 @@ final class TopicCursor implements AutoCloseable {
         }
         case TopicRecord.Claim(OffsetMapping numbering) ->
             claimed = claimed.or(() -> Optional.of(numbering));
-        case TopicRecord.Newer(String what) ->
-            throw new TopicException(config, "written by a newer Heliograph version: " + what);
+        case TopicRecord.Newer(String detail) ->
+            throw new TopicException(config, "written by a newer Heliograph version: " + detail);
         case TopicRecord.Foreign _, TopicRecord.Corrupt _ -> {}
       }
       offset = next.offset() + 1;

@@ -5,12 +5,12 @@ import com.google.common.base.Throwables;
 /** The topic cannot be used as this server's log. The message gives the reason and the remedy. */
 public final class TopicException extends RuntimeException {
 
-  TopicException(KafkaLogConfig config, String why) {
-    super(config + ": " + why);
+  TopicException(KafkaLogConfig config, String reason) {
+    super(config + ": " + reason);
   }
 
-  TopicException(KafkaLogConfig config, String why, Throwable cause) {
-    super(config + ": " + why + ": " + Throwables.getRootCause(cause).getMessage(), cause);
+  TopicException(KafkaLogConfig config, String reason, Throwable cause) {
+    super(config + ": " + reason + ": " + Throwables.getRootCause(cause).getMessage(), cause);
   }
 
   /** Names the remedy if the client properties need a class that is not on the class path. */

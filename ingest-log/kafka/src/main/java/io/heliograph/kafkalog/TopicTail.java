@@ -64,7 +64,7 @@ final class TopicTail implements AutoCloseable {
   }
 
   void start() {
-    cursor.seekBehind(last);
+    cursor.seekAfter(last);
     thread.start();
   }
 

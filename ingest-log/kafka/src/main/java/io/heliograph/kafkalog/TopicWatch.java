@@ -20,9 +20,9 @@ final class TopicWatch implements AutoCloseable {
   private final Faults faults;
   private final Thread thread = Thread.ofVirtual().name("kafka-watch").unstarted(this::run);
   private volatile long startOffset;
-  private volatile @Nullable Answer answer;
+  private volatile @Nullable Observation answer;
 
-  private record Answer(TopicState state, long nanos) {}
+  private record Observation(TopicState state, long nanos) {}
 
   TopicWatch(Topic topic, UUID topicId, long startOffset, Faults faults) {
     this.topic = topic;
@@ -44,7 +44,7 @@ final class TopicWatch implements AutoCloseable {
   Optional<TopicState> state() {
     return Optional.ofNullable(answer)
         .filter(last -> System.nanoTime() - last.nanos() < AGE_MAX.toNanos())
-        .map(Answer::state);
+        .map(Observation::state);
   }
 
   private void run() {
@@ -65,7 +65,7 @@ final class TopicWatch implements AutoCloseable {
         faults.markBroken(Faults.topicRecreated());
         return;
       }
-      answer = new Answer(state, System.nanoTime());
+      answer = new Observation(state, System.nanoTime());
       startOffset = Math.max(startOffset, topic.startOffset());
     } catch (ExecutionException e) {
       // The writer and the tail report the problem, in terms of its effects.

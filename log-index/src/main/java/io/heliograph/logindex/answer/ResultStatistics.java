@@ -18,14 +18,14 @@ public record ResultStatistics(boolean complete, List<String> warnings, SearchSt
   }
 
   /** Returns a copy with an additional warning that does not affect completeness. */
-  public ResultStatistics noting(String warning) {
+  public ResultStatistics withWarning(String warning) {
     return new ResultStatistics(
         complete, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), cost);
   }
 
   /** Returns a copy with an additional warning, flagged as incomplete. */
-  public ResultStatistics lacking(String warning) {
-    return new ResultStatistics(false, noting(warning).warnings(), cost);
+  public ResultStatistics withIncompleteWarning(String warning) {
+    return new ResultStatistics(false, withWarning(warning).warnings(), cost);
   }
 
   /**

@@ -46,7 +46,7 @@ public record PartialFacets(
         records,
         sampledRecords,
         hasMoreFields
-            ? annotated.lacking("some fields were omitted: too many fields to count")
+            ? annotated.withIncompleteWarning("some fields were omitted: too many fields to count")
             : annotated);
   }
 }

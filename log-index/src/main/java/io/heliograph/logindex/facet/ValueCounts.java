@@ -151,12 +151,12 @@ public final class ValueCounts {
 
   /** The facet with its first {@code limit} values. */
   FieldFacet facet(Field field, int limit) {
-    List<ValueCount> most =
+    List<ValueCount> mostFrequent =
         byCount().stream()
             .limit(limit)
             .map(value -> new ValueCount(value(value).toConstant(), counts[value]))
             .toList();
-    return new FieldFacet(field, records, distinct, undercount, most);
+    return new FieldFacet(field, records, distinct, undercount, mostFrequent);
   }
 
   private TypedValue value(int number) {

@@ -85,11 +85,12 @@ public record PartialPatterns(
     ResultStatistics result = Sampled.annotate(ofReads, sampledRecords);
     // The warning about a sample already says that rare patterns may be missing.
     if (templates.hasForgotten && sampledRecords == 0) {
-      result = result.lacking("rare patterns were omitted: too many distinct patterns");
+      result =
+          result.withIncompleteWarning("rare patterns were omitted: too many distinct patterns");
     }
     return samplingInterval == 1
         ? result
-        : result.noting(
+        : result.withWarning(
             "counts of records below warning severity are estimated from a sample of one in "
                 + samplingInterval);
   }

@@ -31,7 +31,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
   private static final int TEMPLATES_MAX = 8_192;
 
   private final TimeBuckets buckets;
-  private final TemplateBuilder maker;
+  private final TemplateBuilder builder;
   private final RecordSampler share;
   private final Role role;
   private final SearchBudget budget;
@@ -49,7 +49,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
       Role role,
       SearchBudget budget) {
     this.buckets = buckets;
-    this.maker = new TemplateBuilder(texts);
+    this.builder = new TemplateBuilder(texts);
     this.share = share;
     this.role = role;
     this.budget = budget;
@@ -92,8 +92,8 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
   private TemplateCounts tally(BytesColumn column, int entry, @Nullable TemplateCounts[] byEntry) {
     TemplateCounts tally = byEntry[entry];
     if (tally == null) {
-      maker.make(column.dataOf(entry), column.start(entry), column.length(entry));
-      int template = all.texts.add(maker.template(), 0, maker.length());
+      builder.make(column.dataOf(entry), column.start(entry), column.length(entry));
+      int template = all.texts.add(builder.template(), 0, builder.length());
       if (template == all.tallies.size()) {
         all.tallies.add(new TemplateCounts(buckets.count()));
       }

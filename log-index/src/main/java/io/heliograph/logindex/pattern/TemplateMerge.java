@@ -36,7 +36,7 @@ final class TemplateMerge {
   /** A template with the numbers of its words. */
   // Never compared.
   @SuppressWarnings("ArrayRecordComponent")
-  private record Worded(PatternTemplate template, int[] words) {}
+  private record TemplateWords(PatternTemplate template, int[] words) {}
 
   /**
    * Statistics of a group's word positions.
@@ -80,7 +80,7 @@ final class TemplateMerge {
   }
 
   private Collection<PatternTemplate> run(Collection<PatternTemplate> templates) {
-    Map<Bytes, List<Worded>> groups = new HashMap<>();
+    Map<Bytes, List<TemplateWords>> groups = new HashMap<>();
     for (PatternTemplate template : templates) {
       addTo(groups, template);
     }
@@ -89,7 +89,7 @@ final class TemplateMerge {
     return merged.values();
   }
 
-  private void addTo(Map<Bytes, List<Worded>> groups, PatternTemplate template) {
+  private void addTo(Map<Bytes, List<TemplateWords>> groups, PatternTemplate template) {
     byte[] text = template.text().unsafeArray();
     int count = 0;
     int length = 0;
@@ -105,10 +105,10 @@ final class TemplateMerge {
     }
     groups
         .computeIfAbsent(Bytes.copyOf(between, 0, length), ignored -> new ArrayList<>())
-        .add(new Worded(template, Arrays.copyOf(numbers, count)));
+        .add(new TemplateWords(template, Arrays.copyOf(numbers, count)));
   }
 
-  private void divide(List<Worded> group) {
+  private void divide(List<TemplateWords> group) {
     clock.run();
     if (group.size() == 1) {
       keep(group.getFirst().template());
@@ -124,9 +124,9 @@ final class TemplateMerge {
     }
   }
 
-  private void divide(List<Worded> group, int by) {
-    Map<Integer, List<Worded>> parts = new HashMap<>();
-    for (Worded template : group) {
+  private void divide(List<TemplateWords> group, int by) {
+    Map<Integer, List<TemplateWords>> parts = new HashMap<>();
+    for (TemplateWords template : group) {
       parts.computeIfAbsent(template.words()[by], ignored -> new ArrayList<>()).add(template);
     }
     parts.values().forEach(this::divide);
@@ -135,7 +135,7 @@ final class TemplateMerge {
   /*
    * Analyzes the word positions. One with a wildcard is already a variable, not a discriminator.
    */
-  private Places places(List<Worded> group) {
+  private Places places(List<TemplateWords> group) {
     int fewest = -1;
     int fewestWords = Integer.MAX_VALUE;
     int fewestOfAll = -1;
@@ -162,10 +162,10 @@ final class TemplateMerge {
     return new Places(fewest, fewestOfAll, same, varying);
   }
 
-  private int distinctWords(List<Worded> group, int at) {
+  private int distinctWords(List<TemplateWords> group, int at) {
     place++;
     int count = 0;
-    for (Worded template : group) {
+    for (TemplateWords template : group) {
       int word = template.words()[at];
       if (seenAt[word] != place) {
         seenAt[word] = place;
@@ -176,22 +176,22 @@ final class TemplateMerge {
   }
 
   /** Whether a position holds only units or only date names, which never distinguish patterns. */
-  private boolean holdsUnitsOrDates(List<Worded> group, int at) {
+  private boolean holdsUnitsOrDates(List<TemplateWords> group, int at) {
     return all(group, at, word -> DateNames.isAtInAnyCase(word.unsafeArray(), 0, word.length()))
         || (at > 0
             && group.stream().allMatch(template -> template.words()[at - 1] == wildcard)
             && all(group, at, word -> UNIT.matcher(word.utf8()).matches()));
   }
 
-  private boolean all(List<Worded> group, int at, Predicate<Bytes> test) {
+  private boolean all(List<TemplateWords> group, int at, Predicate<Bytes> test) {
     return wordsAt(group, at).allMatch(test);
   }
 
-  private Stream<Bytes> wordsAt(List<Worded> group, int at) {
+  private Stream<Bytes> wordsAt(List<TemplateWords> group, int at) {
     return group.stream().map(template -> template.words()[at]).distinct().map(words::entry);
   }
 
-  private PatternTemplate join(List<Worded> group) {
+  private PatternTemplate join(List<TemplateWords> group) {
     byte[] text = group.getFirst().template().text().unsafeArray();
     TemplateWriter joined = new TemplateWriter(text.length);
     int word = 0;

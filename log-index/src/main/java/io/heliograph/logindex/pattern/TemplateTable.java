@@ -68,12 +68,12 @@ public final class TemplateTable {
    *
    * @param clock called periodically; may throw to abort
    */
-  TemplateTable reduced(int most, Runnable clock) {
+  TemplateTable reduced(int max, Runnable clock) {
     List<PatternTemplate> merged = merged(clock);
     TemplateTable kept = new TemplateTable();
     kept.records = records;
-    kept.hasForgotten = hasForgotten || merged.size() > most;
-    for (PatternTemplate template : merged.subList(0, Math.min(merged.size(), most))) {
+    kept.hasForgotten = hasForgotten || merged.size() > max;
+    for (PatternTemplate template : merged.subList(0, Math.min(merged.size(), max))) {
       kept.texts.add(template.text());
       kept.tallies.add(template.tally());
     }

@@ -105,7 +105,7 @@ final class BodyColumns {
   }
 
   /** Returns a valueless marker for each row whose body is present but not a string. */
-  Values untextual() {
+  Values nonString() {
     return new Values.Empty(
         types.rowCount(),
         ValueRows.identity(

@@ -68,7 +68,7 @@ final class BodyColumnsBuilder {
   }
 
   /** Whether any body has a type other than string. */
-  boolean hasUntextual() {
+  boolean hasNonString() {
     return bools.count()
             + ints.count()
             + doubles.count()

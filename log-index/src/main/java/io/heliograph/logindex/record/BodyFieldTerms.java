@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 final class BodyFieldTerms {
 
   /** A dot between digits joins two keys into one word, unless the keys are nested in the body. */
-  private static final Pattern DIGITS_MEET = Pattern.compile("[0-9]\\.[0-9]");
+  private static final Pattern DOT_BETWEEN_DIGITS = Pattern.compile("[0-9]\\.[0-9]");
 
   private static final Candidates HAS_MAPS =
-      new Candidates.Term(RecordTerms.BODY_FIELD, RecordTerms.UNTEXTUAL);
+      new Candidates.Term(RecordTerms.BODY_FIELD, RecordTerms.NON_STRING);
 
   private BodyFieldTerms() {}
 
@@ -50,7 +50,7 @@ final class BodyFieldTerms {
 
   private static Candidates inText(String name, Candidates ofValue) {
     String path = name.substring(RecordFields.IN_BODY.length());
-    boolean isIndexed = JsonBodyText.isPlain(path) && !DIGITS_MEET.matcher(path).find();
+    boolean isIndexed = JsonBodyText.isPlain(path) && !DOT_BETWEEN_DIGITS.matcher(path).find();
     Candidates ofPath = isIndexed ? words(Bytes.utf8(path)) : Candidates.ALL;
     return Candidates.anyOf(List.of(Candidates.allOf(List.of(ofPath, ofValue)), HAS_MAPS));
   }

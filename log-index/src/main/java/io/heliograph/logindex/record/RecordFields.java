@@ -17,7 +17,7 @@ public final class RecordFields {
   public static final String SCOPE_VERSION = "scope_version";
 
   /** An internal, unlisted field without a value. It exists if the body is not a string. */
-  public static final String UNTEXTUAL_BODY = "untextual_body";
+  public static final String NON_STRING_BODY = "untextual_body";
 
   private static final List<String> ALL =
       List.of(
@@ -51,7 +51,7 @@ public final class RecordFields {
     if (field instanceof Field.Intrinsic
         && !ALL.contains(name)
         && !isInBody(name)
-        && !name.equals(UNTEXTUAL_BODY)) {
+        && !name.equals(NON_STRING_BODY)) {
       throw new IllegalArgumentException(
           "unknown field: " + name + " (expected: " + String.join(", ", ALL) + ", body.PATH)");
     }

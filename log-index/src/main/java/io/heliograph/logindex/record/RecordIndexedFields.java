@@ -119,8 +119,8 @@ public enum RecordIndexedFields implements IndexedFields {
       case RecordFields.SEVERITY -> Candidates.anyTerm(RecordTerms.SEVERITY_FIELD);
       case RecordFields.TRACE_ID -> Candidates.anyTerm(RecordTerms.TRACE_FIELD);
       case RecordFields.EVENT_NAME -> Candidates.anyTerm(RecordTerms.EVENT_FIELD);
-      case RecordFields.UNTEXTUAL_BODY ->
-          new Candidates.Term(RecordTerms.BODY_FIELD, RecordTerms.UNTEXTUAL);
+      case RecordFields.NON_STRING_BODY ->
+          new Candidates.Term(RecordTerms.BODY_FIELD, RecordTerms.NON_STRING);
       default -> inBody(intrinsic);
     };
   }

@@ -306,7 +306,7 @@ public final class RecordPage implements ColumnResolver {
       case RecordFields.TRACE_ID -> List.of(ids(RecordColumns.TRACE_ID));
       case RecordFields.SPAN_ID -> List.of(ids(RecordColumns.SPAN_ID));
       case RecordFields.BODY -> bodies().values();
-      case RecordFields.UNTEXTUAL_BODY -> List.of(bodies().untextual());
+      case RecordFields.NON_STRING_BODY -> List.of(bodies().nonString());
       case RecordFields.SERVICE -> service();
       case RecordFields.SCOPE_NAME -> List.of(texts(OriginColumns.SCOPE_NAME).within(ofScopes()));
       case RecordFields.SCOPE_VERSION ->

@@ -34,7 +34,7 @@ final class RecordTerms {
   static final String BODY_FIELD = "body";
 
   /** Marks a page with a body that is not a string, such as a map. */
-  static final Bytes UNTEXTUAL = Bytes.utf8("maps");
+  static final Bytes NON_STRING = Bytes.utf8("maps");
 
   /** Any severity number that OTLP doesn't define. */
   static final byte OTHER_SEVERITY = 25;
@@ -69,8 +69,8 @@ final class RecordTerms {
     origins.collectTerms(terms);
     records.bodies().texts(addWords, leaves);
     RecordIndexedFields.INSTANCE.errorWords().collect(page, terms);
-    if (records.bodies().hasUntextual()) {
-      bodies.add(UNTEXTUAL);
+    if (records.bodies().hasNonString()) {
+      bodies.add(NON_STRING);
     }
     return terms;
   }

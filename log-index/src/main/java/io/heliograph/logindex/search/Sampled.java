@@ -35,7 +35,7 @@ public record Sampled<A>(A counts, long sampledRecords) {
   public static ResultStatistics annotate(ResultStatistics statistics, long sampledRecords) {
     return sampledRecords == 0
         ? statistics
-        : statistics.noting(
+        : statistics.withWarning(
             String.format(
                 Locale.ROOT,
                 "counts are estimated from a sample of %,d records, and rare entries may be"

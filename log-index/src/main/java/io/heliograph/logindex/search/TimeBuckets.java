@@ -33,20 +33,20 @@ public record TimeBuckets(TimeRange range, long widthNanos, int count) {
    * Divides a range into buckets.
    *
    * @param extent covers all matches, and replaces the open ends of the range
-   * @param most maximum number of buckets, at least 1
+   * @param max maximum number of buckets, at least 1
    */
-  public static TimeBuckets of(TimeRange asked, TimeRange extent, int most) {
-    checkArgument(most >= 1, "invalid number of buckets: %s (expected: > 0)", most);
+  public static TimeBuckets of(TimeRange requested, TimeRange extent, int max) {
+    checkArgument(max >= 1, "invalid number of buckets: %s (expected: > 0)", max);
     return of(
         new TimeRange(
-            (hasOpenStart(asked) ? extent : asked).startUnixNanos(),
-            (hasOpenEnd(asked) ? extent : asked).endUnixNanos()),
-        most);
+            (hasOpenStart(requested) ? extent : requested).startUnixNanos(),
+            (hasOpenEnd(requested) ? extent : requested).endUnixNanos()),
+        max);
   }
 
-  private static TimeBuckets of(TimeRange range, int most) {
+  private static TimeBuckets of(TimeRange range, int max) {
     long length = range.endUnixNanos() - range.startUnixNanos();
-    long width = Math.max(1, length / most + (length % most == 0 ? 0 : 1));
+    long width = Math.max(1, length / max + (length % max == 0 ? 0 : 1));
     int count = (int) (length / width + (length % width == 0 ? 0 : 1));
     return new TimeBuckets(range, width, count);
   }

@@ -112,10 +112,10 @@ public final class BlockStub {
   }
 
   /** The bytes before the checksum. */
-  private static ByteInput content(Path path, byte[] bytes, String what) {
+  private static ByteInput content(Path path, byte[] bytes, String subject) {
     int length = bytes.length - Integer.BYTES;
     if (new ByteInput(bytes, length).u32() != Checksum.of(bytes, 0, length)) {
-      throw new CorruptFileException(path, length, what + " checksum mismatch");
+      throw new CorruptFileException(path, length, subject + " checksum mismatch");
     }
     return new ByteInput(bytes, 0, length);
   }

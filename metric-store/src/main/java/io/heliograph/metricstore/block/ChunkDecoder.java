@@ -23,7 +23,7 @@ final class ChunkDecoder {
   private boolean withLists = true;
 
   /** Decodes later points with empty lists, because lists dominate the decoding time. */
-  void leaveOutLists() {
+  void skipLists() {
     withLists = false;
   }
 

@@ -70,8 +70,8 @@ public final class PointScan {
   }
 
   /** Decodes later points with empty lists. */
-  public void leaveOutLists() {
-    chunks.leaveOutLists();
+  public void skipLists() {
+    chunks.skipLists();
   }
 
   public BlockReader block() {
@@ -239,11 +239,11 @@ public final class PointScan {
   /** A cache of the most recently read frames. */
   private final class KeptFrames {
 
-    private final int most;
+    private final int max;
     private final Map<Long, byte[]> payloads = new LinkedHashMap<>();
 
-    KeptFrames(int most) {
-      this.most = most;
+    KeptFrames(int max) {
+      this.max = max;
     }
 
     byte[] at(long offset, boolean isCompressed) {
@@ -253,7 +253,7 @@ public final class PointScan {
       }
       byte[] payload = isCompressed ? block.compressedFrame(offset) : block.frame(offset);
       countPage(payload.length);
-      if (payloads.size() == most) {
+      if (payloads.size() == max) {
         payloads.remove(payloads.keySet().iterator().next());
       }
       payloads.put(offset, payload);

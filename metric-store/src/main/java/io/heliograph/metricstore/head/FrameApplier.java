@@ -109,12 +109,12 @@ public final class FrameApplier {
     /** The flag of the last accepted point: {@link Presence#SHARE} or 0. */
     private int share;
 
-    void begin(Generation into, Bounds within, LimitedPoints toTell) {
+    void begin(Generation into, Bounds within, LimitedPoints limitedPoints) {
       finder.begin(into, within.limits());
       generation = into;
       buffer = into.buffer();
       bounds = within;
-      limited = toTell;
+      limited = limitedPoints;
       taken = 0;
       tooOld = 0;
       tooNew = 0;

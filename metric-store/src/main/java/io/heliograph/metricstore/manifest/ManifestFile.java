@@ -92,10 +92,10 @@ public final class ManifestFile {
     return manifest;
   }
 
-  private void require(int offset, String what, int found, int expected) {
+  private void require(int offset, String subject, int found, int expected) {
     if (found != expected) {
       throw new CorruptFileException(
-          path, offset, what + ": " + found + " (expected: " + expected + ")");
+          path, offset, subject + ": " + found + " (expected: " + expected + ")");
     }
   }
 }

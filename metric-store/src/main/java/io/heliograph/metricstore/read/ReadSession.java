@@ -63,7 +63,7 @@ public final class ReadSession implements AutoCloseable {
    * The state that reads share, and the series that they include.
    *
    * @param corruption notified of corrupt blocks
-   * @param lacks reports why points of any tenant may be missing
+   * @param gapWarnings reports why points of any tenant may be missing
    * @param ownership selects among the store's own series
    * @param copies series of other shards, which are read in addition
    */
@@ -71,22 +71,22 @@ public final class ReadSession implements AutoCloseable {
       IndexCache cache,
       SelectionCache selections,
       Consumer<CorruptFileException> corruption,
-      Lacks lacks,
+      GapWarnings gapWarnings,
       SeriesOwnership ownership,
       Optional<SeriesCopies> copies) {
 
-    public Environment with(Lacks other) {
+    public Environment with(GapWarnings other) {
       return new Environment(cache, selections, corruption, other, ownership, copies);
     }
 
     public Environment with(SeriesOwnership own, Optional<SeriesCopies> others) {
-      return new Environment(cache, selections, corruption, lacks, own, others);
+      return new Environment(cache, selections, corruption, gapWarnings, own, others);
     }
   }
 
   /** Reports why results for {@code [startUnixNanos, endUnixNanos)} may be incomplete. */
   @FunctionalInterface
-  public interface Lacks {
+  public interface GapWarnings {
     List<String> in(long startUnixNanos, long endUnixNanos);
   }
 
@@ -161,7 +161,7 @@ public final class ReadSession implements AutoCloseable {
   }
 
   private ReadSession open(Optional<Tenant> tenant) {
-    warnings.addAll(environment.lacks().in(startUnixNanos, endUnixNanos));
+    warnings.addAll(environment.gapWarnings().in(startUnixNanos, endUnixNanos));
     try {
       tenant.ifPresent(known -> begin(hold(known)));
       environment.copies().ifPresent(this::begin);
@@ -277,7 +277,7 @@ public final class ReadSession implements AutoCloseable {
   }
 
   /** Enables recording of the metrics whose points are read. */
-  public ReadSession noting(ReadMetricNames used) {
+  public ReadSession recordingReads(ReadMetricNames used) {
     reads = used;
     return this;
   }
@@ -553,12 +553,12 @@ public final class ReadSession implements AutoCloseable {
     }
     found.sort(Comparator.comparingLong(PointSummary::firstTimeUnixNanos));
     // Points that were resent late are in two sources. Only the points can resolve duplicates.
-    return areApart(found)
+    return areDisjoint(found)
         ? found
         : PointSummary.between(read(series, false), need.cutsUnixNanos());
   }
 
-  private static boolean areApart(List<PointSummary> inOrder) {
+  private static boolean areDisjoint(List<PointSummary> inOrder) {
     for (int i = 1; i < inOrder.size(); i++) {
       if (inOrder.get(i).firstTimeUnixNanos() <= inOrder.get(i - 1).lastTimeUnixNanos()) {
         return false;
@@ -667,7 +667,7 @@ public final class ReadSession implements AutoCloseable {
 
   PointScan add(PointScan scan) {
     if (!withLists) {
-      scan.leaveOutLists();
+      scan.skipLists();
     }
     scans.add(scan);
     return scan;

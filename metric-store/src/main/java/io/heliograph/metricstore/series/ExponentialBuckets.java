@@ -19,20 +19,20 @@ record ExponentialBuckets(int scale, int offset, long[] counts) {
     if (counts.length == 0 || other.counts.length == 0) {
       return (counts.length == 0 ? other : this).atScale(least);
     }
-    int most = Math.max(LENGTH_MAX, Math.max(counts.length, other.counts.length));
-    while (lengthTogether(other, least) > most) {
+    int max = Math.max(LENGTH_MAX, Math.max(counts.length, other.counts.length));
+    while (combinedLength(other, least) > max) {
       least--;
     }
     ExponentialBuckets left = atScale(least);
     ExponentialBuckets right = other.atScale(least);
     int first = Math.min(left.offset, right.offset);
-    long[] sum = new long[(int) lengthTogether(other, least)];
+    long[] sum = new long[(int) combinedLength(other, least)];
     left.addTo(first, sum);
     right.addTo(first, sum);
     return new ExponentialBuckets(least, first, sum);
   }
 
-  private long lengthTogether(ExponentialBuckets other, int lower) {
+  private long combinedLength(ExponentialBuckets other, int lower) {
     return Math.max(last(lower), other.last(lower))
         - Math.min(first(lower), other.first(lower))
         + 1;

@@ -74,7 +74,7 @@ public record PointSummary(
       SeriesPoints points, int from, int to, List<PointSummary> summaries) {
     for (int first = from; first < to; ) {
       int next = first + 1;
-      while (next < to && isTogether(points, first, next)) {
+      while (next < to && isSameRun(points, first, next)) {
         next++;
       }
       if (hasValue(points, first)) {
@@ -84,7 +84,7 @@ public record PointSummary(
     }
   }
 
-  private static boolean isTogether(SeriesPoints points, int first, int next) {
+  private static boolean isSameRun(SeriesPoints points, int first, int next) {
     return hasValue(points, first) == hasValue(points, next)
         && points.startUnixNanos(first) == points.startUnixNanos(next);
   }

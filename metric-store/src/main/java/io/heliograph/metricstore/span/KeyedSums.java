@@ -37,13 +37,13 @@ final class KeyedSums<T> {
   /**
    * Returns the sums for a key, creating them if necessary.
    *
-   * @param room decides whether a key that is new in this step is within the limit
+   * @param knownKeys decides whether a key that is new in this step is within the limit
    */
-  T of(StepKey key, KnownKeys room) {
+  T of(StepKey key, KnownKeys knownKeys) {
     int number = keys.find(key.bytes(), 0, key.length());
     if (number < 0) {
       number =
-          room.admits(key) || room.admits(key.toOverflow())
+          knownKeys.admits(key) || knownKeys.admits(key.toOverflow())
               ? keys.add(key.bytes(), 0, key.length())
               : keys.add(EMPTY_KEY, 0, 0);
       if (number == sums.size()) {

@@ -145,8 +145,8 @@ public final class SpanSteps {
     tenants
         .entrySet()
         .removeIf(known -> {
-          boolean isGone = logUnixNanos - known.getValue().lastSpansUnixNanos() > QUIET_NANOS;
-          return isGone && closedEnds.remove(known.getKey()) != null;
+          boolean isIdle = logUnixNanos - known.getValue().lastSpansUnixNanos() > QUIET_NANOS;
+          return isIdle && closedEnds.remove(known.getKey()) != null;
         });
   }
 

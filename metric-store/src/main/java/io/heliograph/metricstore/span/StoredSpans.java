@@ -9,7 +9,7 @@ import io.heliograph.wire.Slice;
 public final class StoredSpans {
 
   private final OpenStep step;
-  private final KnownKeys room = KnownKeys.ofOperations();
+  private final KnownKeys knownKeys = KnownKeys.ofOperations();
   private final StepKey key = new StepKey();
   private final Slice text = new Slice();
 
@@ -51,7 +51,8 @@ public final class StoredSpans {
   public Operation operation(String environment, String service, String name, int kind) {
     key.origin(StepKey.kept(text.wrapUtf8(service)), StepKey.kept(text.wrapUtf8(environment)));
     text.wrapUtf8(name);
-    return new Operation(step.operations().of(key.with(SpanIntake.knownKind(kind), text), room));
+    return new Operation(
+        step.operations().of(key.with(SpanIntake.knownKind(kind), text), knownKeys));
   }
 
   /** Encodes the step as an OTLP metrics request. Concatenated requests form a valid request. */

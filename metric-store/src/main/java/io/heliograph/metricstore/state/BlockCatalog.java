@@ -184,9 +184,9 @@ public final class BlockCatalog implements AutoCloseable {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(subdirectory)) {
       for (Path file : files) {
         String name = file.getFileName().toString();
-        boolean isOurs =
+        boolean isStoreFile =
             BlockEntry.isBlockFile(name) || name.endsWith(DurableFiles.TEMPORARY_SUFFIX);
-        if (isOurs && !named.contains(file)) {
+        if (isStoreFile && !named.contains(file)) {
           leftovers.add(file);
         }
       }

@@ -39,7 +39,7 @@ final class BlockUnits {
           day.isOver(window)
               && (!day.isWorthMerging(window) || tenant.oversizedDays().contains(day));
       for (OpenBlock block : day.blocks()) {
-        if (block.isEvicted() || view.corrupt().stream().noneMatch(lost -> lacks(block, lost))) {
+        if (block.isEvicted() || view.corrupt().stream().noneMatch(lost -> mayOmit(block, lost))) {
           units.add(unit(block, isFinal));
         }
       }
@@ -51,7 +51,7 @@ final class BlockUnits {
    * Whether a block may have been merged without a quarantined block. Other servers would mistake
    * it for a later revision of their own complete block.
    */
-  private static boolean lacks(OpenBlock block, BlockEntry corrupt) {
+  private static boolean mayOmit(OpenBlock block, BlockEntry corrupt) {
     FrameRange frames = block.entry().frames();
     long day = block.day().beginUnixNanos();
     return corrupt.overlaps(day, day + Windows.DAY_NANOS)

@@ -93,7 +93,7 @@ public record OpenBlock(BlockEntry entry, BlockReader reader) {
   }
 
   /** Updates the entry to match the object, if deletions have removed points from the object. */
-  OpenBlock asInItsObject() {
+  OpenBlock syncedWithObject() {
     BlockSummary copy = reader.summary();
     return copy.pointCount() < entry.pointCount() ? new OpenBlock(entry.of(copy), reader) : this;
   }

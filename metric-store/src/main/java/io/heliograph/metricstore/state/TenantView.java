@@ -174,9 +174,9 @@ public record TenantView(
 
   /** Shrinks the entry if another server rewrote the block, so that all servers merge alike. */
   private OpenBlock clean(OpenBlock block, long sequenceOfDeletion) {
-    boolean isMet =
+    boolean isAffected =
         deletionsOf(block).stream().anyMatch(each -> each.sequence() <= sequenceOfDeletion);
-    return (isMet ? block.asInItsObject() : block).clean(sequenceOfDeletion);
+    return (isAffected ? block.syncedWithObject() : block).clean(sequenceOfDeletion);
   }
 
   /** Drops the deletions that are applied to all blocks. */

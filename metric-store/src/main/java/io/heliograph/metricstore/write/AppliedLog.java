@@ -31,9 +31,9 @@ public final class AppliedLog {
    * A backlog of frames to replay or to apply for the first time.
    *
    * @param end offset after the last frame
-   * @param why the warning on results until that offset is reached
+   * @param reason the warning on results until that offset is reached
    */
-  private record Awaited(long end, String why) {}
+  private record Awaited(long end, String reason) {}
 
   private final int maxTenants;
   private final Retention retention;
@@ -67,7 +67,7 @@ public final class AppliedLog {
   }
 
   /** Reverts to an earlier state. Results are flagged until the later frames are replayed. */
-  public void rollBack(LogState begin, String why) {
+  public void rollBack(LogState begin, String reason) {
     Map<Integer, Long> before = Map.copyOf(offsets);
     offsets.clear();
     offsets.putAll(begin.positions());
@@ -76,7 +76,7 @@ public final class AppliedLog {
     log = LogState.copy(begin.log());
     spans = SpanSteps.decode(begin.spans());
     series = begin.series();
-    before.forEach((partition, end) -> await(partition, end, why));
+    before.forEach((partition, end) -> await(partition, end, reason));
   }
 
   /** The current state. */
@@ -139,16 +139,16 @@ public final class AppliedLog {
 
   /** Called after a frame is applied. */
   public void end(IngestFrame frame, LogPosition position) {
-    boolean isNews =
+    boolean isChanged =
         hasChanges
             || frame.kind() != FrameKind.TIME
             || position.offset() > offset(position.partition());
     advance(position.partition(), position.offset() + 1);
-    hasChanges = isNews;
+    hasChanges = isChanged;
   }
 
   /** Records that the store added points that it generated itself. */
-  public void addNews() {
+  public void markChanged() {
     hasChanges = true;
   }
 
@@ -212,9 +212,9 @@ public final class AppliedLog {
   }
 
   /** Flags results as incomplete until an offset is reached. */
-  public void await(int partition, long end, String why) {
+  public void await(int partition, long end, String reason) {
     if (end > offset(partition)) {
-      awaited.put(partition, new Awaited(end, why));
+      awaited.put(partition, new Awaited(end, reason));
     }
   }
 
@@ -222,9 +222,9 @@ public final class AppliedLog {
    * Returns warnings if points in {@code [startUnixNanos, endUnixNanos)} may be missing.
    * Thread-safe.
    */
-  public List<String> lacks(long startUnixNanos, long endUnixNanos) {
-    List<String> lacks = new ArrayList<>(log.missing(startUnixNanos, endUnixNanos));
-    awaited.values().forEach(waited -> lacks.add(waited.why));
-    return lacks;
+  public List<String> gapWarnings(long startUnixNanos, long endUnixNanos) {
+    List<String> gapWarnings = new ArrayList<>(log.missing(startUnixNanos, endUnixNanos));
+    awaited.values().forEach(waited -> gapWarnings.add(waited.reason));
+    return gapWarnings;
   }
 }

@@ -113,7 +113,7 @@ final class BackgroundWork {
   }
 
   /** Whether no bug has stopped the work. */
-  boolean isSound() {
+  boolean isHealthy() {
     return bug == null;
   }
 

@@ -230,7 +230,7 @@ public final class HeadWriter {
 
   /** Reports a deletion's outcome once its series in evicted blocks are counted. Thread-safe. */
   public void whenCounted(SeriesCount count, Consumer<DeletedSeries> outcome) {
-    counts.tell(count, outcome);
+    counts.report(count, outcome);
   }
 
   /** Schedules a tenant's oldest blocks to be dropped. */
@@ -269,7 +269,7 @@ public final class HeadWriter {
   /** Writes a final checkpoint, unless the disk has no space for it. */
   public void close(AppliedLog log) {
     checkpoint.await();
-    if (checkpoint.isSound() && !guard.disk().isExhausted()) {
+    if (checkpoint.isHealthy() && !guard.disk().isExhausted()) {
       var _ = start(log);
       checkpoint.await();
     }

@@ -19,7 +19,7 @@ final class PendingDeletionCounts {
   private volatile boolean hasUntried;
 
   /** Reports the outcome now if the count is done, otherwise from a later {@link #run}. */
-  void tell(SeriesCount count, Consumer<DeletedSeries> outcome) {
+  void report(SeriesCount count, Consumer<DeletedSeries> outcome) {
     if (count.isDone()) {
       outcome.accept(count.result());
     } else {

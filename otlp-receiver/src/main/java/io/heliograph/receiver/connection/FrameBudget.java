@@ -26,7 +26,7 @@ final class FrameBudget extends ChannelInboundHandlerAdapter {
   private static final int COST = 64;
 
   /** The credit for the end of a request: enough for all frames of one with hardly any data. */
-  private static final int END_EARNS = 4 * COST;
+  private static final int END_CREDIT = 4 * COST;
 
   private static final int BUDGET_MAX = 1_024 * COST;
 
@@ -39,7 +39,7 @@ final class FrameBudget extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    if (message instanceof ByteBuf bytes && !affords(bytes)) {
+    if (message instanceof ByteBuf bytes && !tryCharge(bytes)) {
       ReferenceCountUtil.release(message);
       var _ = context.close();
       return;
@@ -48,7 +48,7 @@ final class FrameBudget extends ChannelInboundHandlerAdapter {
   }
 
   /** Charges for the frames that start in {@code bytes}, without changing the buffer's indexes. */
-  boolean affords(ByteBuf bytes) {
+  boolean tryCharge(ByteBuf bytes) {
     int position = bytes.readerIndex();
     int end = bytes.writerIndex();
     while (position < end) {
@@ -76,11 +76,11 @@ final class FrameBudget extends ChannelInboundHandlerAdapter {
   }
 
   private boolean pay() {
-    int earned = type == DATA ? payloadLength : 0;
+    int credit = type == DATA ? payloadLength : 0;
     if (type <= HEADERS && (flags & END_STREAM) != 0) {
-      earned += END_EARNS;
+      credit += END_CREDIT;
     }
-    budget = Math.min(BUDGET_MAX, budget + earned - COST);
+    budget = Math.min(BUDGET_MAX, budget + credit - COST);
     skip = payloadLength;
     headerBytes = 0;
     payloadLength = 0;

@@ -45,7 +45,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
   private final long startNanos = System.nanoTime();
   private final AtomicBoolean closed = new AtomicBoolean();
   private @Nullable RawRequest request;
-  private boolean handedOn;
+  private boolean isForwarded;
 
   ExportCall(
       ServerCall<RawRequest, byte[]> call,
@@ -81,7 +81,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
   }
 
   private void rejectOverloaded() {
-    ingestion.rejectOverloaded(nothing(), this::answer);
+    ingestion.rejectOverloaded(nothing(), this::respond);
   }
 
   /** Records an oversized request, to which grpc-java has already responded. */
@@ -119,7 +119,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
       close(Status.INVALID_ARGUMENT.withDescription("no message (expected: one)"));
       return;
     }
-    handedOn = true;
+    isForwarded = true;
     if (message.buffer().length() <= INLINE_BYTES_MAX && !ingestion.redacts(tenant, signal)) {
       handle(message);
     } else {
@@ -131,12 +131,12 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
     IngestRequest ingest =
         new IngestRequest(signal, tenant, message.buffer(), PeerNames.of(call), "grpc");
     switch (message.reading()) {
-      case COMPLETE -> ingestion.ingest(ingest, this::answer);
-      case TOO_LARGE -> ingestion.rejectTooLarge(ingest, this::answer);
-      case OVERLOADED -> ingestion.rejectOverloaded(ingest, this::answer);
+      case COMPLETE -> ingestion.ingest(ingest, this::respond);
+      case TOO_LARGE -> ingestion.rejectTooLarge(ingest, this::respond);
+      case OVERLOADED -> ingestion.rejectOverloaded(ingest, this::respond);
       case BROKEN ->
           ingestion.rejectMalformed(
-              ingest, "body", "compressed data is corrupt or truncated", this::answer);
+              ingest, "body", "compressed data is corrupt or truncated", this::respond);
     }
   }
 
@@ -155,12 +155,12 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
     arrivals.remove(this);
     closed.set(true);
     RawRequest message = request;
-    if (message != null && !handedOn) {
+    if (message != null && !isForwarded) {
       message.buffer().close();
     }
   }
 
-  private void answer(IngestOutcome outcome) {
+  private void respond(IngestOutcome outcome) {
     switch (outcome) {
       case IngestOutcome.Accepted accepted -> succeed(accepted);
       case IngestOutcome.Malformed malformed -> fail(RpcStatuses.of(malformed));

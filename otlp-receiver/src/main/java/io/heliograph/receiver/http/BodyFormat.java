@@ -22,8 +22,8 @@ enum BodyFormat {
     if (contentType == null) {
       return Optional.empty();
     }
-    String essence = contentType.type() + "/" + contentType.subtype();
-    return switch (essence) {
+    String mediaType = contentType.type() + "/" + contentType.subtype();
+    return switch (mediaType) {
       case "application/x-protobuf" -> Optional.of(PROTOBUF);
       case "application/json" -> Optional.of(JSON);
       default -> Optional.empty();

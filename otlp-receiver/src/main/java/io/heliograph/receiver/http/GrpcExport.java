@@ -40,7 +40,7 @@ final class GrpcExport {
   }
 
   HttpExport export() {
-    return new HttpExport(signal, "grpc", PREFIX_BYTES, List.of(this::message), this::answer);
+    return new HttpExport(signal, "grpc", PREFIX_BYTES, List.of(this::message), this::toResponse);
   }
 
   private Fill message(RequestBuffer source, RequestBuffer target) throws IOException {
@@ -64,7 +64,7 @@ final class GrpcExport {
     }
   }
 
-  private HttpResponse answer(IngestOutcome outcome) {
+  private HttpResponse toResponse(IngestOutcome outcome) {
     return switch (outcome) {
       case IngestOutcome.Accepted accepted ->
           success(ExportResponses.of(signal, accepted).toByteArray());

@@ -34,7 +34,7 @@ public final class IngestExchange {
   private final Executor workers;
   private final RequestBuffer received;
   private final BodyCollector collector;
-  private final CompletableFuture<HttpResponse> answer = new CompletableFuture<>();
+  private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
   private final long startNanos = System.nanoTime();
 
   /**
@@ -87,7 +87,7 @@ public final class IngestExchange {
             .scheduleAtFixedRate(this::checkSpeed, checkMillis, checkMillis, TimeUnit.MILLISECONDS);
     var _ = request.whenComplete().handle((ended, failure) -> watch.cancel(false));
     var _ = collector.result().thenAccept(result -> workers.execute(() -> handle(result)));
-    return HttpResponse.of(answer);
+    return HttpResponse.of(response);
   }
 
   private void checkSpeed() {
@@ -105,20 +105,20 @@ public final class IngestExchange {
     IngestRequest raw = request(received);
     switch (result) {
       case COMPLETE -> {
-        if (!ingestion.rejectIfLimited(raw, this::answer)) {
+        if (!ingestion.rejectIfLimited(raw, this::respond)) {
           ingest(raw, export.steps().iterator());
         }
       }
-      case TOO_LARGE -> ingestion.rejectTooLarge(raw, this::answer);
-      case OVERLOADED -> ingestion.rejectOverloaded(raw, this::answer);
-      case BROKEN -> ingestion.rejectUnfinished(raw, this::answer);
+      case TOO_LARGE -> ingestion.rejectTooLarge(raw, this::respond);
+      case OVERLOADED -> ingestion.rejectOverloaded(raw, this::respond);
+      case BROKEN -> ingestion.rejectUnfinished(raw, this::respond);
     }
   }
 
   /** Applies the remaining steps to {@code current} and ingests the result. */
   private void ingest(IngestRequest current, Iterator<Step> steps) {
     if (!steps.hasNext()) {
-      ingestion.ingest(current, export.omitted(), this::answer);
+      ingestion.ingest(current, export.omitted(), this::respond);
       return;
     }
     RequestBuffer next = current.buffer().another(ingestion.limits().maxBytes());
@@ -127,7 +127,7 @@ public final class IngestExchange {
       fill = steps.next().write(current.buffer(), next);
     } catch (IOException e) {
       next.close();
-      ingestion.rejectMalformed(current, "body", describe(e), this::answer);
+      ingestion.rejectMalformed(current, "body", describe(e), this::respond);
       return;
     }
     switch (fill) {
@@ -137,11 +137,11 @@ public final class IngestExchange {
       }
       case TOO_LARGE -> {
         next.close();
-        ingestion.rejectTooLarge(current, this::answer);
+        ingestion.rejectTooLarge(current, this::respond);
       }
       case OVERLOADED -> {
         next.close();
-        ingestion.rejectOverloaded(current, this::answer);
+        ingestion.rejectOverloaded(current, this::respond);
       }
     }
   }
@@ -162,7 +162,7 @@ public final class IngestExchange {
         export.protocol());
   }
 
-  private void answer(IngestOutcome outcome) {
-    answer.complete(export.answer(outcome));
+  private void respond(IngestOutcome outcome) {
+    response.complete(export.answer(outcome));
   }
 }

@@ -223,10 +223,10 @@ public final class JsonInput {
   }
 
   /** Reads an integer within a range, which may be written as a string. */
-  public long integer(long least, long most) throws IOException {
-    BigInteger value = wide("an integer from " + least + " to " + most);
-    if (value.bitLength() > 63 || value.longValue() < least || value.longValue() > most) {
-      throw unexpected("an integer from " + least + " to " + most);
+  public long integer(long least, long max) throws IOException {
+    BigInteger value = wide("an integer from " + least + " to " + max);
+    if (value.bitLength() > 63 || value.longValue() < least || value.longValue() > max) {
+      throw unexpected("an integer from " + least + " to " + max);
     }
     return value.longValue();
   }

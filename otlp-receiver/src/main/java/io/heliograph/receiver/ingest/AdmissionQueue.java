@@ -22,10 +22,10 @@ public final class AdmissionQueue {
   private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
 
   /** A queued request, which starts at most once. */
-  private record Waiting(Runnable begin, Executor thread, AtomicBoolean hasBegun) {
+  private record Waiting(Runnable begin, Executor thread, AtomicBoolean hasStarted) {
 
     boolean start() {
-      boolean isFirst = hasBegun.compareAndSet(false, true);
+      boolean isFirst = hasStarted.compareAndSet(false, true);
       if (isFirst) {
         // Not on this thread, which may hold the locks of a request that it is completing.
         try {

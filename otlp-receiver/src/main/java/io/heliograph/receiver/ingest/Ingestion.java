@@ -70,7 +70,7 @@ public final class Ingestion {
     if (rejectIfLimited(request, answer)) {
       return;
     }
-    Answer once = new Answer(request, answer);
+    Completion once = new Completion(request, answer);
     boolean isRedacted = redacts(request.tenant(), request.signal());
     RequestCheck check;
     try {
@@ -96,7 +96,7 @@ public final class Ingestion {
   }
 
   private void append(
-      IngestRequest request, RequestCheck check, DroppedItems omitted, Answer once) {
+      IngestRequest request, RequestCheck check, DroppedItems omitted, Completion once) {
     RequestBuffer buffer = request.buffer();
     IngestOutcome.Accepted accepted = check.outcome(omitted);
     if (check.accepted() == 0) {
@@ -119,7 +119,7 @@ public final class Ingestion {
   }
 
   private void appendParts(
-      IngestRequest request, RequestCheck check, DroppedItems omitted, Answer once) {
+      IngestRequest request, RequestCheck check, DroppedItems omitted, Completion once) {
     RequestParts parts;
     try {
       parts = new RequestParts(request, check, once.receivedUnixNanos, log.payloadBytesMax());
@@ -155,25 +155,25 @@ public final class Ingestion {
     Optional<IngestOutcome.Limited> limited =
         policy.rates().tryTake(request.tenant(), RateLimit.Amount.NOTHING);
     if (limited.isPresent()) {
-      new Answer(request, answer).give(limited.get());
+      new Completion(request, answer).give(limited.get());
     }
     return limited.isPresent();
   }
 
   /** Rejects a request that exceeds the size limit. */
   public void rejectTooLarge(IngestRequest request, Consumer<IngestOutcome> answer) {
-    new Answer(request, answer).give(new IngestOutcome.TooLarge(limits.maxBytes()));
+    new Completion(request, answer).give(new IngestOutcome.TooLarge(limits.maxBytes()));
   }
 
   /** Rejects a request that cannot be decoded into OTLP protobuf. */
   public void rejectMalformed(
       IngestRequest request, String field, String description, Consumer<IngestOutcome> answer) {
-    new Answer(request, answer).give(new IngestOutcome.Malformed(field, description));
+    new Completion(request, answer).give(new IngestOutcome.Malformed(field, description));
   }
 
   /** Rejects a request because too many bytes are in flight. */
   public void rejectOverloaded(IngestRequest request, Consumer<IngestOutcome> answer) {
-    new Answer(request, answer).give(overloaded());
+    new Completion(request, answer).give(overloaded());
   }
 
   private IngestOutcome overloaded() {
@@ -184,7 +184,7 @@ public final class Ingestion {
    * Rejects an incomplete request. The error is retryable, because the network may be the cause.
    */
   public void rejectUnfinished(IngestRequest request, Consumer<IngestOutcome> answer) {
-    new Answer(request, answer)
+    new Completion(request, answer)
         .give(rejectedForNow("the request body was incomplete or arrived too slowly"));
   }
 
@@ -212,7 +212,7 @@ public final class Ingestion {
   }
 
   /** Completes a request: closes its buffer, notifies the listener and responds. */
-  private final class Answer {
+  private final class Completion {
 
     private IngestRequest request;
     private final int sizeBytes;
@@ -222,7 +222,7 @@ public final class Ingestion {
     private RateLimit.Amount taken = RateLimit.Amount.NOTHING;
     private Runnable countRedactions = () -> {};
 
-    Answer(IngestRequest request, Consumer<IngestOutcome> answer) {
+    Completion(IngestRequest request, Consumer<IngestOutcome> answer) {
       this.request = request;
       this.sizeBytes = request.buffer().length();
       this.answer = answer;
@@ -260,7 +260,7 @@ public final class Ingestion {
       }
       request.buffer().close();
       try {
-        tellListener(outcome);
+        notifyListener(outcome);
       } finally {
         answer.accept(outcome);
       }
@@ -270,7 +270,7 @@ public final class Ingestion {
      * Runs before the response, so that the statistics include the request once the client has its
      * response.
      */
-    private void tellListener(IngestOutcome outcome) {
+    private void notifyListener(IngestOutcome outcome) {
       listener.onRequest(
           new IngestEvent(
               receivedUnixNanos,

@@ -116,8 +116,8 @@ public final class RequestBuffer implements AutoCloseable {
     }
     int extended = (int) (length + count);
     if (extended > bytes.length) {
-      int most = extended <= expectedBytes ? expectedBytes : maxBytes;
-      if (!grow((int) Math.min(most, Math.max(extended, 2L * length)))) {
+      int max = extended <= expectedBytes ? expectedBytes : maxBytes;
+      if (!grow((int) Math.min(max, Math.max(extended, 2L * length)))) {
         return Fill.OVERLOADED;
       }
     }

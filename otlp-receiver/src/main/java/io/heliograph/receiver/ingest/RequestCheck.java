@@ -44,9 +44,9 @@ record RequestCheck(long accepted, long rejected, String message) {
   }
 
   /** Returns this result with some valid items counted as rejected. */
-  RequestCheck without(long items, String why) {
+  RequestCheck without(long items, String reason) {
     return new RequestCheck(
-        accepted - items, rejected + items, message.isEmpty() ? why : message + "; " + why);
+        accepted - items, rejected + items, message.isEmpty() ? reason : message + "; " + reason);
   }
 
   /** Whether all items are valid and lose no fields. */

@@ -87,7 +87,7 @@ final class RequestSplitter {
     levels.enter(depth, message);
     indexes[depth] = index;
     if (levels.repeatedBytes(0, depth + 1) > bytesMax / 2) {
-      leaveOut(depth + 1, "");
+      drop(depth + 1, "");
       return;
     }
     int item = 0;
@@ -125,7 +125,7 @@ final class RequestSplitter {
     if (!fits(part.size(), opened, depth, end - start)) {
       finishPart();
       if (!fits(0, 0, depth, end - start)) {
-        leaveOut(depth, ", " + (depth == RequestLevels.COUNT ? "point " : itemName()) + index);
+        drop(depth, ", " + (depth == RequestLevels.COUNT ? "point " : itemName()) + index);
         return;
       }
     }
@@ -158,7 +158,7 @@ final class RequestSplitter {
     }
   }
 
-  private void leaveOut(int depth, String item) {
+  private void drop(int depth, String item) {
     if (firstOmitted.isEmpty()) {
       String place = "resource " + indexes[RESOURCE];
       place += depth > SCOPE ? ", scope " + indexes[SCOPE] : "";

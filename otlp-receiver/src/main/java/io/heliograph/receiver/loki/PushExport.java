@@ -44,7 +44,7 @@ final class PushExport {
    */
   HttpExport export(String protocol, List<Step> decompression) {
     return HttpExport.translated(
-        Signal.LOGS, protocol, decompression, this::translate, this::answer);
+        Signal.LOGS, protocol, decompression, this::translate, this::toResponse);
   }
 
   private DroppedItems translate(Slice body, RequestBuffer target) throws IOException {
@@ -60,7 +60,7 @@ final class PushExport {
   }
 
   /** Remembers a partial push only once it is durable, because otherwise a retry must be stored. */
-  private HttpResponse answer(IngestOutcome outcome) {
+  private HttpResponse toResponse(IngestOutcome outcome) {
     Push push = partial;
     if (push != null && outcome instanceof IngestOutcome.Accepted) {
       partialPushes.add(push, omitted);

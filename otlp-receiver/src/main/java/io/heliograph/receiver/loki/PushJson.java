@@ -56,16 +56,16 @@ final class PushJson {
   /** The labels may follow the lines in the JSON, but are needed to translate the lines. */
   private void readStream(JsonInput json) throws IOException {
     Slice earlyValues = new Slice();
-    boolean isBegun = false;
+    boolean isStarted = false;
     json.enterObject();
     while (json.nextField()) {
       switch (json.name()) {
         case "stream" -> {
           begin(json);
-          isBegun = true;
+          isStarted = true;
         }
         case "values" -> {
-          if (isBegun) {
+          if (isStarted) {
             readValues(json);
           } else {
             json.skip(earlyValues);
@@ -74,7 +74,7 @@ final class PushJson {
         default -> json.skip();
       }
     }
-    if (!isBegun) {
+    if (!isStarted) {
       streamDefect = StreamDefect.NO_LABELS;
       labels.clear();
     }
@@ -115,7 +115,7 @@ final class PushJson {
     int depth = json.depth();
     while (json.nextElement()) {
       if (streamDefect != null) {
-        translation.leaveOut(1, streamDefect, labels);
+        translation.drop(1, streamDefect, labels);
         json.skip();
       } else {
         readEntry(json);
@@ -141,7 +141,7 @@ final class PushJson {
       }
       translation.write(StreamTranslation.unixNanos(unixNanos), line, metadata);
     } catch (DefectException e) {
-      translation.leaveOut(1, e.defect(), labels);
+      translation.drop(1, e.defect(), labels);
     }
   }
 }

@@ -70,7 +70,7 @@ final class PushProtobuf {
       LabelText.read(labelText, labels);
       translation.begin(labels);
     } catch (DefectException e) {
-      translation.leaveOut(entries, e.defect(), PushLabel.shown(labelText));
+      translation.drop(entries, e.defect(), PushLabel.shown(labelText));
       return;
     }
     streamCursor.reset(stream);
@@ -97,7 +97,7 @@ final class PushProtobuf {
       }
       translation.write(StreamTranslation.unixNanos(unixNanos), line, metadata);
     } catch (DefectException e) {
-      translation.leaveOut(1, e.defect(), labels);
+      translation.drop(1, e.defect(), labels);
     }
   }
 

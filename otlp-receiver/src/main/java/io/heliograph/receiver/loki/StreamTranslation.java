@@ -62,8 +62,8 @@ final class StreamTranslation {
    *
    * @param stream its string form identifies the stream in the error message
    */
-  void leaveOut(long lines, Defect defect, Object stream) {
-    defects.leaveOut(lines, defect, stream);
+  void drop(long lines, Defect defect, Object stream) {
+    defects.drop(lines, defect, stream);
   }
 
   /** Flushes the output to the target. More streams can follow. */

@@ -17,7 +17,7 @@ import io.heliograph.wire.validation.ItemValidator;
 final class BucketRun {
 
   /** The smallest double that exceeds the range of a signed 64-bit integer. */
-  private static final double TOO_GREAT = 0x1p63;
+  private static final double LONG_OVERFLOW = 0x1p63;
 
   /**
    * Two values per span: the gap before it (for the first span, its first bucket's index) and its
@@ -133,7 +133,7 @@ final class BucketRun {
 
   /** Converts a count that was sent as a double, because OTLP supports only integer counts. */
   static long wholeCount(double count) throws DefectException {
-    if (!(count >= 0 && count < TOO_GREAT) || count != Math.rint(count)) {
+    if (!(count >= 0 && count < LONG_OVERFLOW) || count != Math.rint(count)) {
       throw new DefectException(SeriesDefect.FRACTIONAL_COUNT);
     }
     return (long) count;

@@ -111,8 +111,8 @@ final class FastPathSeries {
 
   /** The end of the field at {@code at}; NONE unless its length takes one byte and fits. */
   private static int endOfField(byte[] array, int at, int end) {
-    int room = end - at - HEAD_BYTES;
-    return room >= 0 && array[at + 1] >= 0 && array[at + 1] <= room
+    int available = end - at - HEAD_BYTES;
+    return available >= 0 && array[at + 1] >= 0 && array[at + 1] <= available
         ? at + HEAD_BYTES + array[at + 1]
         : NONE;
   }

@@ -45,15 +45,15 @@ final class MetricFamilies {
       };
 
   /** Records a metric's metadata, omitting strings that are too long. */
-  void describe(String tenant, String name, MetricMetadata told) {
+  void describe(String tenant, String name, MetricMetadata declared) {
     if (name.length() > TEXT_CHARS_MAX) {
       return;
     }
-    boolean isShort = told.help().length() + told.unit().length() <= TEXT_CHARS_MAX;
+    boolean isShort = declared.help().length() + declared.unit().length() <= TEXT_CHARS_MAX;
     synchronized (described) {
       described.merge(
           new Family(tenant, name),
-          isShort ? told : new MetricMetadata(told.type(), "", ""),
+          isShort ? declared : new MetricMetadata(declared.type(), "", ""),
           (one, other) -> PREFERRED.compare(one, other) <= 0 ? one : other);
     }
   }

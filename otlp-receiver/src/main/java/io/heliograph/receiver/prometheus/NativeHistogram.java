@@ -188,11 +188,11 @@ final class NativeHistogram {
   /** Observations of NaN are in no bucket, and make the sum NaN. */
   private void checkCount() throws DefectException {
     long inBuckets = negative.total() + positive.total() + zeroCount;
-    boolean isSound =
+    boolean isValid =
         Double.isNaN(Double.longBitsToDouble(sumBits))
             ? Long.compareUnsigned(inBuckets, count) <= 0
             : inBuckets == count;
-    if (!isSound) {
+    if (!isValid) {
       throw new DefectException(SeriesDefect.BUCKETS_MISMATCH);
     }
   }

@@ -45,7 +45,7 @@ final class RemoteWriteExport {
         version.protocol(),
         List.of(SnappyBlock::decode),
         this::translate,
-        this::answer);
+        this::toResponse);
   }
 
   private DroppedItems translate(Slice body, RequestBuffer target) throws IOException {
@@ -66,7 +66,7 @@ final class RemoteWriteExport {
    * Builds the response, whose headers report the written counts: zero unless the request was
    * accepted.
    */
-  private HttpResponse answer(IngestOutcome outcome) {
+  private HttpResponse toResponse(IngestOutcome outcome) {
     WriteTally written = outcome instanceof IngestOutcome.Accepted ? tally : new WriteTally();
     HttpHeaders counts =
         HttpHeaders.builder()

@@ -28,7 +28,7 @@ final class RemoteWriteTranslation {
   private final WireCursor itemCursor = new WireCursor();
   private final WireCursor valueCursor = new WireCursor();
   private final LabelSet labels = new LabelSet();
-  private final FastPathSeries usual = new FastPathSeries();
+  private final FastPathSeries fastPath = new FastPathSeries();
   private final LabelSet exemplarLabels = new LabelSet();
   private final NativeHistogram histogram = new NativeHistogram();
   private final Slice series = new Slice();
@@ -76,25 +76,25 @@ final class RemoteWriteTranslation {
   }
 
   private void translateSeries(Slice message) throws FullException {
-    boolean isUsual = texts.readUsual(message, usual);
+    boolean isFastPath = texts.readFastPath(message, fastPath);
     labels.clear();
     try {
-      if (isUsual) {
-        writer.begin(usual, texts.metadata(message, usual.name()));
+      if (isFastPath) {
+        writer.begin(fastPath, texts.metadata(message, fastPath.name()));
       } else {
         readLabels(message);
         writer.begin(labels, texts.metadata(message, labels.value(SeriesWriter.METRIC_NAME)));
       }
     } catch (DefectException e) {
-      tally.leaveOut(countItems(message), e.defect(), labels);
+      tally.drop(countItems(message), e.defect(), labels);
       return;
     }
-    itemCursor.reset(isUsual ? usual.samples() : message);
+    itemCursor.reset(isFastPath ? fastPath.samples() : message);
     while (itemCursor.nextField()) {
       try {
         translateItem();
       } catch (DefectException e) {
-        tally.leaveOut(1, e.defect(), labelsToReport(message));
+        tally.drop(1, e.defect(), labelsToReport(message));
       }
       if (pieces.isDue()) {
         drain();

@@ -63,7 +63,7 @@ final class SeriesWriter {
   private final Longs attributes = new Longs();
 
   /** The current series if it was read on the fast path, in place of its labels; otherwise null. */
-  private @Nullable FastPathSeries usual;
+  private @Nullable FastPathSeries fastPath;
 
   private boolean isResourceOpen;
 
@@ -97,13 +97,13 @@ final class SeriesWriter {
     }
     begin(newName, newJob, newInstance, described);
     labels = series;
-    usual = null;
+    fastPath = null;
   }
 
   /** Starts a fast-path series, which has only samples. */
   void begin(FastPathSeries series, MetricMetadata described) {
     begin(series.name(), series.job(), series.instance(), described);
-    usual = series;
+    fastPath = series;
   }
 
   private void begin(Slice newName, Slice newJob, Slice newInstance, MetricMetadata described) {
@@ -206,8 +206,8 @@ final class SeriesWriter {
   }
 
   private void writeAttributes(PointKind kind) {
-    if (usual != null) {
-      usual.writeAttributes(out);
+    if (fastPath != null) {
+      fastPath.writeAttributes(out);
       return;
     }
     for (int i = 0; i < attributes.size(); i++) {

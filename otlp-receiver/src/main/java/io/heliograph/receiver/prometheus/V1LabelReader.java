@@ -55,7 +55,7 @@ final class V1LabelReader implements SeriesLabelReader {
   }
 
   @Override
-  public boolean readUsual(Slice series, FastPathSeries into) {
+  public boolean readFastPath(Slice series, FastPathSeries into) {
     return into.read(series);
   }
 

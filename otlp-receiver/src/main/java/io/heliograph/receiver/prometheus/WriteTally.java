@@ -29,8 +29,8 @@ final class WriteTally {
   }
 
   /** Counts the dropped items of a series. */
-  void leaveOut(long items, Defect defect, LabelSet series) {
-    defects.leaveOut(items, defect, series);
+  void drop(long items, Defect defect, LabelSet series) {
+    defects.drop(items, defect, series);
   }
 
   long samples() {

@@ -24,7 +24,7 @@ public final class DefectTally {
    * @param place their location in the request; its string form is reported if they are the first
    *     with this defect
    */
-  public void leaveOut(long items, Defect defect, Object place) {
+  public void drop(long items, Defect defect, Object place) {
     if (items > 0) {
       Loss before = losses.get(defect);
       losses.put(

@@ -18,19 +18,19 @@ final class EndpointKey {
 
   private static final Slice NOTHING = new Slice();
 
-  private final EncodedKey usual;
-  private final EncodedKey evading;
+  private final EncodedKey plain;
+  private final EncodedKey prefixed;
 
   EndpointKey(String key) {
-    usual = new EncodedKey(key);
-    evading = new EncodedKey(ZipkinKeys.OWN + key);
+    plain = new EncodedKey(key);
+    prefixed = new EncodedKey(ZipkinKeys.OWN + key);
   }
 
   void writeText(WireWriter out, Slice value, LabelSet tags) {
-    if (usual.valueIn(tags).isPresent()) {
-      evading.writeText(out, OtlpTag.Span.ATTRIBUTES, value);
+    if (plain.valueIn(tags).isPresent()) {
+      prefixed.writeText(out, OtlpTag.Span.ATTRIBUTES, value);
     } else if (!value.isEmpty()) {
-      usual.writeText(out, OtlpTag.Span.ATTRIBUTES, value);
+      plain.writeText(out, OtlpTag.Span.ATTRIBUTES, value);
     }
   }
 
@@ -39,7 +39,7 @@ final class EndpointKey {
    * attributes.
    */
   void writeNothing(WireWriter out) {
-    evading.writeText(out, OtlpTag.Span.ATTRIBUTES, NOTHING);
+    prefixed.writeText(out, OtlpTag.Span.ATTRIBUTES, NOTHING);
   }
 
   /**
@@ -51,7 +51,7 @@ final class EndpointKey {
     if (value == 0) {
       writeText(out, NOTHING, tags);
     } else {
-      EncodedKey key = usual.valueIn(tags).isPresent() ? evading : usual;
+      EncodedKey key = plain.valueIn(tags).isPresent() ? prefixed : plain;
       key.writeInteger(out, OtlpTag.Span.ATTRIBUTES, value);
     }
   }

@@ -107,7 +107,7 @@ final class SpanList {
       span.clear();
       element.read();
     } catch (DefectException e) {
-      visitor.leaveOut(index, e.defect());
+      visitor.drop(index, e.defect());
     }
     index++;
     visitor.endElement();

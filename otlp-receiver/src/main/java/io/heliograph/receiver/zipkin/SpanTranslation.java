@@ -41,8 +41,8 @@ final class SpanTranslation implements SpanVisitor {
   }
 
   @Override
-  public void leaveOut(long index, Defect defect) {
-    defects.leaveOut(1, defect, "span " + index);
+  public void drop(long index, Defect defect) {
+    defects.drop(1, defect, "span " + index);
   }
 
   @Override

@@ -18,7 +18,7 @@ interface SpanVisitor {
    *
    * @param index the element's index
    */
-  default void leaveOut(long index, Defect defect) {}
+  default void drop(long index, Defect defect) {}
 
   /** Called after each list element. */
   default void endElement() throws IOException {}

@@ -120,7 +120,8 @@ final class SpanWriter {
   private void writeTags(LabelSet tags, ZipkinStatus status) {
     for (int i = 0; i < tags.size(); i++) {
       PushLabel tag = tags.at(i);
-      boolean isStatus = status.saysAll() && (STATUS_CODE.isNameOf(tag) || ERROR.isNameOf(tag));
+      boolean isStatus =
+          status.replacesTags() && (STATUS_CODE.isNameOf(tag) || ERROR.isNameOf(tag));
       if (!isScope(tag) && !isStatus) {
         tag.write(out, OtlpTag.Span.ATTRIBUTES);
       }

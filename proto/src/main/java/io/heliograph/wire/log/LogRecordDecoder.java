@@ -10,10 +10,10 @@ import io.heliograph.wire.ScopeView;
  * <p>Mutable and reusable. Confined to one thread.
  */
 public final class LogRecordDecoder implements RequestVisitor {
-  private static final LogVisitor NOBODY = logRecord -> {};
+  private static final LogVisitor NO_OP_VISITOR = logRecord -> {};
 
   private final LogRecordView logRecord = new LogRecordView();
-  private LogVisitor visitor = NOBODY;
+  private LogVisitor visitor = NO_OP_VISITOR;
 
   /** Passes log records to {@code visitor} from now on. */
   public LogRecordDecoder into(LogVisitor visitor) {

@@ -13,7 +13,7 @@ public final class PointDecoder implements PointVisitor {
   private final HistogramPointView histogram = new HistogramPointView();
   private final ExponentialHistogramPointView exponential = new ExponentialHistogramPointView();
   private final SummaryPointView summary = new SummaryPointView();
-  private MetricVisitor visitor = Nobody.INSTANCE;
+  private MetricVisitor visitor = NoOpVisitor.INSTANCE;
   private MetricType type = MetricType.NONE;
 
   /** Passes metrics and points to {@code visitor} from now on. */
@@ -51,7 +51,7 @@ public final class PointDecoder implements PointVisitor {
     }
   }
 
-  private enum Nobody implements MetricVisitor {
+  private enum NoOpVisitor implements MetricVisitor {
     INSTANCE;
 
     @Override

@@ -10,10 +10,10 @@ import io.heliograph.wire.ScopeView;
  * <p>Mutable and reusable. Confined to one thread.
  */
 public final class SpanDecoder implements RequestVisitor {
-  private static final TraceVisitor NOBODY = span -> {};
+  private static final TraceVisitor NO_OP_VISITOR = span -> {};
 
   private final SpanView span = new SpanView();
-  private TraceVisitor visitor = NOBODY;
+  private TraceVisitor visitor = NO_OP_VISITOR;
 
   /** Passes spans to {@code visitor} from now on. */
   public SpanDecoder into(TraceVisitor visitor) {

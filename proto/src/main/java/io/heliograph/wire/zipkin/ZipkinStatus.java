@@ -11,10 +11,10 @@ import java.util.Map;
  * Maps between a Zipkin span's tags and the OTLP status.
  *
  * @param code the OTLP status code; 0 if the tags specify none
- * @param saysAll whether {@link #tags} reproduces the tags, so that they need not be stored as
+ * @param replacesTags whether {@link #tags} reproduces the tags, so that they need not be stored as
  *     attributes
  */
-public record ZipkinStatus(int code, Slice message, boolean saysAll) {
+public record ZipkinStatus(int code, Slice message, boolean replacesTags) {
 
   /** The tag that has the code's name, {@link #OK_NAME} or {@link #ERROR_NAME}. */
   public static final String CODE_TAG = "otel.status_code";

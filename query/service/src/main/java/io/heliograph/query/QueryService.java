@@ -229,7 +229,7 @@ public final class QueryService implements AutoCloseable {
                     new RecordDeletions(stores.shards(), aside),
                     new SpanDeletions(stores.shards(), config.timeout().stores(), aside),
                     new PointDeletions(stores.shards(), aside)),
-                new AdminApi.Insight(plans, slow, usage)));
+                new AdminApi.Reports(plans, slow, usage)));
     List<ServerServiceDefinition> services =
         Stream.concat(apis.stream(), server.access().services().stream())
             .map(BindableService::bindService)

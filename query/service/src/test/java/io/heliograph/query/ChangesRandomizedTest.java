@@ -134,7 +134,7 @@ class ChangesRandomizedTest {
   }
 
   private void check(GetChangesRequest request, GetChangesResponse changes) {
-    Predicate<Sent> isMeant =
+    Predicate<Sent> isSelected =
         one ->
             (request.getService().isEmpty() || request.getService().equals(one.service))
                 && (request.getOperation().isEmpty()
@@ -142,9 +142,9 @@ class ChangesRandomizedTest {
                 && (request.getResourceCount() == 0
                     || request.getResource(0).getValue().getStringValue().equals(one.pod));
     List<Sent> now =
-        sent.stream().filter(isMeant).filter(one -> one.isIn(request.getRange())).toList();
+        sent.stream().filter(isSelected).filter(one -> one.isIn(request.getRange())).toList();
     List<Sent> before =
-        sent.stream().filter(isMeant).filter(one -> one.isIn(changes.getBaseline())).toList();
+        sent.stream().filter(isSelected).filter(one -> one.isIn(changes.getBaseline())).toList();
 
     check(changes.getMetrics(), now);
     check(changes.getBaselineMetrics(), before);

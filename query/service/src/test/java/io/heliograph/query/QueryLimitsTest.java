@@ -253,10 +253,10 @@ class QueryLimitsTest {
   void status_is_answered_while_no_query_has_a_turn_left() throws InterruptedException {
     CountDownLatch end = new CountDownLatch(1);
     fixture.whileRunning = () -> Uninterruptibles.awaitUninterruptibly(end);
-    List<Thread> askers = new ArrayList<>();
+    List<Thread> clients = new ArrayList<>();
     while (fixture.load().waiting() == 0) {
-      if (fixture.load().running() == askers.size()) {
-        askers.add(Thread.ofVirtual().start(QueryLimitsTest::ask));
+      if (fixture.load().running() == clients.size()) {
+        clients.add(Thread.ofVirtual().start(QueryLimitsTest::ask));
       }
       Thread.onSpinWait();
     }
@@ -270,7 +270,7 @@ class QueryLimitsTest {
 
     fixture.whileRunning = () -> {};
     end.countDown();
-    for (Thread asker : askers) {
+    for (Thread asker : clients) {
       asker.join();
     }
   }

@@ -110,8 +110,8 @@ public final class RegexSize {
       return;
     }
     at = count.end();
-    String most = count.group(2) == null || count.group(2).isEmpty() ? "0" : count.group(2);
-    int times = Math.max(Integer.parseInt(count.group(1)), Integer.parseInt(most));
+    String max = count.group(2) == null || count.group(2).isEmpty() ? "0" : count.group(2);
+    int times = Math.max(Integer.parseInt(count.group(1)), Integer.parseInt(max));
     long more = (long) last * Math.max(0, times - 1);
     if (added + more > ADDED_MAX) {
       throw new IllegalArgumentException(

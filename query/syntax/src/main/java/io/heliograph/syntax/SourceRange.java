@@ -10,7 +10,7 @@ package io.heliograph.syntax;
 public record SourceRange(int start, int end) {
 
   /** The position of something that does not come from a query. */
-  public static final SourceRange NOWHERE = new SourceRange(0, 0);
+  public static final SourceRange NONE = new SourceRange(0, 0);
 
   /** The range from the start of this one to the end of another. */
   public SourceRange to(SourceRange last) {

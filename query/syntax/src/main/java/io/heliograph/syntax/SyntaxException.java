@@ -25,7 +25,7 @@ public final class SyntaxException extends IllegalArgumentException {
   }
 
   /** Returns a copy with another message. */
-  public SyntaxException worded(String message) {
+  public SyntaxException withMessage(String message) {
     return new SyntaxException(message, line, column, problem);
   }
 

@@ -165,7 +165,7 @@ final class TemplateExecution {
           case Term.Call(TemplateFunction function, List<Term> arguments, int place) ->
               call(function, evaluate(arguments, dot), place);
           case Term.Decision(boolean isTrue, List<Term> values) -> decide(isTrue, values, dot);
-          case Term.Mistake(String problem) -> throw new TemplateException(problem);
+          case Term.Invalid(String problem) -> throw new TemplateException(problem);
         };
     depth--;
     return value;

@@ -31,5 +31,5 @@ sealed interface Term {
   record Decision(boolean isDecidedByTrue, List<Term> values) implements Term {}
 
   /** A term that fails when it is evaluated. */
-  record Mistake(String problem) implements Term {}
+  record Invalid(String problem) implements Term {}
 }

@@ -201,7 +201,7 @@ final class TermParser {
     if (dialect.isStrict()) {
       throw mistake;
     }
-    return new Term.Mistake(GoTemplate.message(mistake));
+    return new Term.Invalid(GoTemplate.message(mistake));
   }
 
   /** Parses a value and the member accesses that directly follow it. */

@@ -15,17 +15,17 @@ public record Grant(Set<Permission> rights, Set<String> tenants) {
   }
 
   /** Grants a permission in all tenants. */
-  public static Grant everywhere(Permission right) {
-    return new Grant(Set.of(right), Set.of());
+  public static Grant everywhere(Permission permission) {
+    return new Grant(Set.of(permission), Set.of());
   }
 
   public boolean isForAllTenants() {
     return tenants.isEmpty();
   }
 
-  boolean gives(Permission right) {
+  boolean allows(Permission permission) {
     for (Permission given : rights) {
-      if (given.includes(right)) {
+      if (given.includes(permission)) {
         return true;
       }
     }

@@ -34,16 +34,17 @@ public record Identity(
     grants = List.copyOf(grants);
   }
 
-  public boolean may(Permission right, String tenant) {
+  public boolean may(Permission permission, String tenant) {
     if (tenant.equals(CREDENTIAL_TENANT)) {
       return false;
     }
     if (tenant.equals(AUDIT_TENANT)) {
-      return right == Permission.READ
-          && (mayEverywhere(Permission.ADMINISTER) || tenantsWith(right).contains(tenant));
+      return permission == Permission.READ
+          && (mayInAllTenants(Permission.ADMINISTER) || tenantsWith(permission).contains(tenant));
     }
     for (Grant grant : grants) {
-      if (grant.gives(right) && (grant.isForAllTenants() || grant.tenants().contains(tenant))) {
+      if (grant.allows(permission)
+          && (grant.isForAllTenants() || grant.tenants().contains(tenant))) {
         return true;
       }
     }
@@ -51,27 +52,27 @@ public record Identity(
   }
 
   /** Whether the caller has the permission in all tenants, including future ones. */
-  public boolean mayEverywhere(Permission right) {
-    return grants.stream().anyMatch(grant -> grant.gives(right) && grant.isForAllTenants());
+  public boolean mayInAllTenants(Permission permission) {
+    return grants.stream().anyMatch(grant -> grant.allows(permission) && grant.isForAllTenants());
   }
 
   /** Whether the caller has the permission in at least one tenant. */
-  public boolean maySomewhere(Permission right) {
-    return grants.stream().anyMatch(grant -> grant.gives(right));
+  public boolean mayInAnyTenant(Permission permission) {
+    return grants.stream().anyMatch(grant -> grant.allows(permission));
   }
 
   /** Whether the caller administers all tenants of the grant, and so may issue and revoke it. */
   public boolean administers(Grant grant) {
-    return mayEverywhere(Permission.ADMINISTER)
+    return mayInAllTenants(Permission.ADMINISTER)
         || (!grant.isForAllTenants()
             && grant.tenants().stream().allMatch(tenant -> may(Permission.ADMINISTER, tenant)));
   }
 
   /** The only tenant in which the caller has the permission, if any; the default for requests. */
-  public Optional<String> onlyTenant(Permission right) {
+  public Optional<String> onlyTenant(Permission permission) {
     String only = null;
     for (Grant grant : grants) {
-      if (grant.gives(right)) {
+      if (grant.allows(permission)) {
         if (grant.tenants().size() != 1 || (only != null && !grant.tenants().contains(only))) {
           return Optional.empty();
         }
@@ -81,9 +82,9 @@ public record Identity(
     return Optional.ofNullable(only);
   }
 
-  private Set<String> tenantsWith(Permission right) {
+  private Set<String> tenantsWith(Permission permission) {
     return grants.stream()
-        .filter(grant -> grant.gives(right))
+        .filter(grant -> grant.allows(permission))
         .flatMap(grant -> grant.tenants().stream())
         .collect(Collectors.toSet());
   }

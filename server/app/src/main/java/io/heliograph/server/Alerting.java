@@ -122,7 +122,7 @@ record Alerting(
                 new StoredCauses(stores),
                 () -> lease.epoch() != 0 && around.areDocumentsReady().getAsBoolean(),
                 clock));
-    ServerRules.Dependencies ruled =
+    ServerRules.Dependencies ruleDependencies =
         new ServerRules.Dependencies(
             lease.log(),
             stores,
@@ -132,7 +132,7 @@ record Alerting(
             servers,
             tenant -> new TenantCauses(causes, tenant),
             clock);
-    ServerRules rules = open.add(openRules(config, ruled));
+    ServerRules rules = open.add(openRules(config, ruleDependencies));
     rules.register(meter);
     ErrorAlerts errors =
         open.add(
@@ -152,14 +152,15 @@ record Alerting(
     detection.ifPresent(running -> running.register(meter));
     return new Alerting(
         rules,
-        ServerRules.trials(config, ruled),
+        ServerRules.trials(config, ruleDependencies),
         new DetectionQueries(incidents, notifier, clock, () -> detection),
         receivers.checkedChanges());
   }
 
-  private static ServerRules openRules(RulesConfig config, ServerRules.Dependencies ruled) {
+  private static ServerRules openRules(
+      RulesConfig config, ServerRules.Dependencies ruleDependencies) {
     try {
-      return ServerRules.open(config, ruled);
+      return ServerRules.open(config, ruleDependencies);
     } catch (RuleFileException e) {
       throw new ConfigException("rules: " + e.getMessage());
     }

@@ -108,7 +108,7 @@ record Backend(
     Optional<ArchiveReport> archive =
         archiving.map(next -> next.start(running, receivedClock, open));
     if (role != Role.RECEIVER) {
-      lanes.tell(storage, !running.agents().behind().isEmpty(), clock);
+      lanes.announce(storage, !running.agents().behind().isEmpty(), clock);
       startStoreTasks(settings, mode, clock, open);
     }
     Optional<Sharding> sharding =

@@ -51,13 +51,13 @@ public final class Restore implements Callable<Integer> {
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     CommandLine command = new CommandLine(new Restore());
-    command.setParameterExceptionHandler((error, given) -> say(error.getMessage(), EXIT_USAGE));
+    command.setParameterExceptionHandler((error, given) -> fail(error.getMessage(), EXIT_USAGE));
     command.setExecutionExceptionHandler((error, line, result) ->
-        say(error instanceof ConfigException ? error.getMessage() : error, EXIT_FAILED));
+        fail(error instanceof ConfigException ? error.getMessage() : error, EXIT_FAILED));
     System.exit(command.execute(arguments));
   }
 
-  private static int say(@Nullable Object error, int status) {
+  private static int fail(@Nullable Object error, int status) {
     System.err.println("heliograph: " + error);
     return status;
   }
@@ -68,7 +68,7 @@ public final class Restore implements Callable<Integer> {
     try {
       time = Optional.ofNullable(until).map(Restore::parse);
     } catch (DateTimeException | ArithmeticException e) {
-      return say(
+      return fail(
           "--to: '" + until + "' (expected: a time with its zone, such as 2026-12-24T09:30:00Z)",
           EXIT_USAGE);
     }

@@ -35,9 +35,9 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 public final class Verify implements Callable<Integer> {
 
-  private static final int EXIT_SOUND = 0;
+  private static final int EXIT_OK = 0;
   private static final int EXIT_CORRUPT = 1;
-  private static final int EXIT_NOT_READ = 2;
+  private static final int EXIT_UNREADABLE = 2;
 
   @Parameters(paramLabel = "DATA_DIR", arity = "0..1", description = "the server's data-dir")
   private @Nullable Path directory;
@@ -57,14 +57,14 @@ public final class Verify implements Callable<Integer> {
   private static int notRead(Exception error) {
     System.err.println(
         "heliograph: " + (error instanceof ConfigException ? error.getMessage() : error));
-    return EXIT_NOT_READ;
+    return EXIT_UNREADABLE;
   }
 
   @Override
   public Integer call() throws IOException {
     int corrupt =
         verify(Optional.ofNullable(directory), options.resolve(Map.of()), System.out::println);
-    return corrupt == 0 ? EXIT_SOUND : EXIT_CORRUPT;
+    return corrupt == 0 ? EXIT_OK : EXIT_CORRUPT;
   }
 
   /** Verifies a directory, the configured object store, or both. Returns the number of errors. */

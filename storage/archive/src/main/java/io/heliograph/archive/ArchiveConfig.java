@@ -14,13 +14,13 @@ import java.time.Duration;
 public record ArchiveConfig(
     Duration snapshotInterval, Duration restoreWindow, Duration gracePeriod) {
 
-  private static final Duration UPKEEP_INTERVAL_MAX = Duration.ofHours(1);
+  private static final Duration MAINTENANCE_INTERVAL_MAX = Duration.ofHours(1);
   private static final Duration TIMEOUT_MAX = Duration.ofMinutes(2);
   private static final Duration ROUND_INTERVAL_MAX = Duration.ofSeconds(10);
-  private static final Duration LEAST = Duration.ofSeconds(1);
+  private static final Duration DURATION_MIN = Duration.ofSeconds(1);
 
   public ArchiveConfig {
-    if (snapshotInterval.compareTo(LEAST) < 0 || gracePeriod.compareTo(LEAST) < 0) {
+    if (snapshotInterval.compareTo(DURATION_MIN) < 0 || gracePeriod.compareTo(DURATION_MIN) < 0) {
       throw new IllegalArgumentException(
           "snapshot-interval and grace-period: %d and %d ms (expected: at least 1s each)"
               .formatted(snapshotInterval.toMillis(), gracePeriod.toMillis()));
@@ -34,7 +34,7 @@ public record ArchiveConfig(
 
   /** Time between two runs that list the archive, reconcile with it and collect garbage. */
   Duration maintenanceInterval() {
-    return Comparators.min(snapshotInterval, UPKEEP_INTERVAL_MAX);
+    return Comparators.min(snapshotInterval, MAINTENANCE_INTERVAL_MAX);
   }
 
   /** How long a server waits for the lease holder to make an upload before making it itself. */

@@ -33,11 +33,11 @@ final class TaskErrors {
         throw new InterruptedException();
       }
       boolean isBug = e instanceof RuntimeException && !(e instanceof StorageException);
-      String why = isBug || e instanceof FileSystemException ? e.toString() : e.getMessage();
-      if (byKind.put(kind, String.valueOf(why)) == null) {
+      String reason = isBug || e instanceof FileSystemException ? e.toString() : e.getMessage();
+      if (byKind.put(kind, String.valueOf(reason)) == null) {
         LOG.atWarn()
             .addKeyValue("work", kind)
-            .addKeyValue("why", why)
+            .addKeyValue("why", reason)
             .setCause(isBug ? e : null)
             .log("archiving failed; it will be retried");
       }

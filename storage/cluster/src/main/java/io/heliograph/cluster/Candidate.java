@@ -74,9 +74,9 @@ final class Candidate {
       if (!isFit) {
         holding = null;
       }
-      Heartbeat.LeaseRequest wish =
+      Heartbeat.LeaseRequest leaseRequest =
           isFit ? Heartbeat.LeaseRequest.RENEW : Heartbeat.LeaseRequest.RELEASE;
-      return new Heartbeat(wish, claimed, isLast, report);
+      return new Heartbeat(leaseRequest, claimed, isLast, report);
     }
     // A second claim would fail, and make this server forget a successful first one.
     return isFit && isOpen && seenOffset >= claimed
@@ -96,7 +96,7 @@ final class Candidate {
 
   /** Records that a heartbeat was appended. */
   void appended(Heartbeat beat, long offset) {
-    if (beat.wish() == Heartbeat.LeaseRequest.CLAIM) {
+    if (beat.leaseRequest() == Heartbeat.LeaseRequest.CLAIM) {
       claimed = offset + 1;
     }
   }

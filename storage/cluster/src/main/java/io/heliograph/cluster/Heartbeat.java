@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param sharding empty if the server's version has no shards, or if read from the roster file
  */
 record Heartbeat(
-    LeaseRequest wish,
+    LeaseRequest leaseRequest,
     long argument,
     boolean isLast,
     ServerReport report,
@@ -37,12 +37,12 @@ record Heartbeat(
     RELEASE
   }
 
-  Heartbeat(LeaseRequest wish, long argument, boolean isLast, ServerReport report) {
-    this(wish, argument, isLast, report, Optional.empty());
+  Heartbeat(LeaseRequest leaseRequest, long argument, boolean isLast, ServerReport report) {
+    this(leaseRequest, argument, isLast, report, Optional.empty());
   }
 
   Heartbeat with(ShardingReport appended) {
-    return new Heartbeat(wish, argument, isLast, report, Optional.of(appended));
+    return new Heartbeat(leaseRequest, argument, isLast, report, Optional.of(appended));
   }
 
   boolean isOfReceiver() {
@@ -74,7 +74,7 @@ record Heartbeat(
 
   void encode(ByteOutput out) {
     out.u8(
-        switch (wish) {
+        switch (leaseRequest) {
           case NONE -> 0;
           case CLAIM -> 1;
           case RENEW -> 2;
@@ -86,7 +86,8 @@ record Heartbeat(
   }
 
   static Heartbeat decode(ByteInput in) {
-    LeaseRequest wish = LeaseRequest.values()[in.size("wish", LeaseRequest.values().length - 1)];
-    return new Heartbeat(wish, in.varint(), in.u8() != 0, ServerReport.decode(in));
+    LeaseRequest leaseRequest =
+        LeaseRequest.values()[in.size("lease request", LeaseRequest.values().length - 1)];
+    return new Heartbeat(leaseRequest, in.varint(), in.u8() != 0, ServerReport.decode(in));
   }
 }

@@ -38,7 +38,7 @@ final class HeartbeatConsumer implements LogConsumer {
   private final long liveOffset;
 
   /** The time at which each server's last heartbeat was read, by server name. */
-  private final Map<String, Long> heardNanos = new ConcurrentHashMap<>();
+  private final Map<String, Long> lastHeartbeatNanos = new ConcurrentHashMap<>();
 
   private volatile HeartbeatHistory history;
   private volatile long checkpointedOffset;
@@ -89,8 +89,8 @@ final class HeartbeatConsumer implements LogConsumer {
   private void take(Heartbeat beat, long offset, long unixNanos) {
     HeartbeatHistory next = history.after(beat, offset, unixNanos, this::isHeard);
     if (offset >= liveOffset) {
-      heardNanos.put(beat.report().identity().name(), nanoTime.getAsLong());
-      heardNanos.keySet().retainAll(next.servers().keySet());
+      lastHeartbeatNanos.put(beat.report().identity().name(), nanoTime.getAsLong());
+      lastHeartbeatNanos.keySet().retainAll(next.servers().keySet());
     }
     if (next.lease().changedOffset() == offset) {
       leaseChangedNanos = nanoTime.getAsLong();
@@ -129,12 +129,12 @@ final class HeartbeatConsumer implements LogConsumer {
   /** The members, sorted by name. */
   List<Member> members() {
     return history.servers().values().stream()
-        .map(heard ->
+        .map(receivedNanos ->
             new Member(
-                heard.beat().report(),
-                heard.unixNanos(),
-                stateOf(heard.beat()),
-                heard.beat().sharding()))
+                receivedNanos.beat().report(),
+                receivedNanos.unixNanos(),
+                stateOf(receivedNanos.beat()),
+                receivedNanos.beat().sharding()))
         .toList();
   }
 
@@ -145,17 +145,19 @@ final class HeartbeatConsumer implements LogConsumer {
     history
         .servers()
         .forEach((name, last) -> {
-          Long heard = heardNanos.get(name);
-          if (heard != null && !last.beat().isLast() && now - heard <= SILENT_NANOS) {
-            clocks.put(name, last.unixNanos() + now - heard);
+          Long receivedNanos = lastHeartbeatNanos.get(name);
+          if (receivedNanos != null
+              && !last.beat().isLast()
+              && now - receivedNanos <= SILENT_NANOS) {
+            clocks.put(name, last.unixNanos() + now - receivedNanos);
           }
         });
     return clocks;
   }
 
   private boolean isHeard(String name) {
-    Long heard = heardNanos.get(name);
-    return heard != null && nanoTime.getAsLong() - heard <= SILENT_NANOS;
+    Long receivedNanos = lastHeartbeatNanos.get(name);
+    return receivedNanos != null && nanoTime.getAsLong() - receivedNanos <= SILENT_NANOS;
   }
 
   private Member.State stateOf(Heartbeat last) {

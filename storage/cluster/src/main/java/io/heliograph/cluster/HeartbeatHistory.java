@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param epochs the most recent epochs, ascending
  * @param servers each server's last heartbeat, by name
  */
-record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> servers) {
+record HeartbeatHistory(
+    LeaseState lease, List<Long> epochs, Map<String, ReceivedHeartbeat> servers) {
 
   static final HeartbeatHistory EMPTY =
       new HeartbeatHistory(LeaseState.NEVER_HELD, List.of(), Map.of());
@@ -30,22 +31,22 @@ record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> 
 
   private static final long FORGOTTEN_NANOS = Duration.ofDays(1).toNanos();
 
-  record Heard(Heartbeat beat, long unixNanos) {}
+  record ReceivedHeartbeat(Heartbeat beat, long unixNanos) {}
 
   /**
    * @param isHeard whether a server is known to be running; it is then kept regardless of clocks
    */
   HeartbeatHistory after(Heartbeat beat, long offset, long unixNanos, Predicate<String> isHeard) {
     LeaseState next = lease.after(beat, offset, unixNanos);
-    Map<String, Heard> heard = new TreeMap<>(servers);
-    heard.put(beat.report().identity().name(), new Heard(beat, unixNanos));
-    heard
+    Map<String, ReceivedHeartbeat> latest = new TreeMap<>(servers);
+    latest.put(beat.report().identity().name(), new ReceivedHeartbeat(beat, unixNanos));
+    latest
         .entrySet()
         .removeIf(last ->
             last.getValue().unixNanos() < unixNanos - FORGOTTEN_NANOS
                 && !isHeard.test(last.getKey()));
     return new HeartbeatHistory(
-        next, next.epoch() == lease.epoch() ? epochs : with(next.epoch()), heard);
+        next, next.epoch() == lease.epoch() ? epochs : with(next.epoch()), latest);
   }
 
   private List<Long> with(long epoch) {
@@ -68,9 +69,9 @@ record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> 
     out.varint(epochs.size());
     epochs.forEach(out::varint);
     out.varint(servers.size());
-    for (Heard heard : servers.values()) {
-      heard.beat().encode(out);
-      out.u64(heard.unixNanos());
+    for (ReceivedHeartbeat latest : servers.values()) {
+      latest.beat().encode(out);
+      out.u64(latest.unixNanos());
     }
   }
 
@@ -80,10 +81,10 @@ record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> 
     for (int left = in.count(); left > 0; left--) {
       epochs.add(in.varint());
     }
-    Map<String, Heard> servers = new TreeMap<>();
+    Map<String, ReceivedHeartbeat> servers = new TreeMap<>();
     for (int left = in.count(); left > 0; left--) {
-      Heard heard = new Heard(Heartbeat.decode(in), in.u64());
-      servers.put(heard.beat().report().identity().name(), heard);
+      ReceivedHeartbeat latest = new ReceivedHeartbeat(Heartbeat.decode(in), in.u64());
+      servers.put(latest.beat().report().identity().name(), latest);
     }
     return new HeartbeatHistory(lease, epochs, servers);
   }

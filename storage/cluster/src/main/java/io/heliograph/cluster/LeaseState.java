@@ -21,7 +21,7 @@ public record LeaseState(long epoch, String holder, long sinceUnixNanos, long ch
   LeaseState after(Heartbeat beat, long offset, long unixNanos) {
     String name = beat.report().identity().name();
     long argument = beat.argument();
-    return switch (beat.wish()) {
+    return switch (beat.leaseRequest()) {
       case NONE -> this;
       case CLAIM ->
           changedOffset < argument ? new LeaseState(offset + 1, name, unixNanos, offset) : this;

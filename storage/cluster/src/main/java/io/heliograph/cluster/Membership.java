@@ -50,8 +50,8 @@ public final class Membership implements Lease, AutoCloseable {
    */
   private volatile OptionalLong unacknowledgedSince = OptionalLong.empty();
 
-  private long toldEpoch;
-  private boolean hasToldOfNamesake;
+  private long loggedEpoch;
+  private boolean hasWarnedOfDuplicateName;
 
   /**
    * A server's options.
@@ -154,14 +154,14 @@ public final class Membership implements Lease, AutoCloseable {
 
   /** Returns a reason if the stores lag too far or the log has been unreachable for too long. */
   public Optional<String> lagFailure() {
-    return troubleOf(lagOf(stores.progress()));
+    return failureOf(lagOf(stores.progress()));
   }
 
   /** This server's current status. */
   public ServerReport report() {
     List<ServerReport.Store> progress = stores.progress();
     Duration behind = lagOf(progress);
-    String failure = stores.failure().or(() -> troubleOf(behind)).orElse("");
+    String failure = stores.failure().or(() -> failureOf(behind)).orElse("");
     return new ServerReport(identity, behind, failure, progress);
   }
 
@@ -169,7 +169,7 @@ public final class Membership implements Lease, AutoCloseable {
     return lag.at(progress.stream().mapToLong(ServerReport.Store::appliedOffset).min().orElse(0));
   }
 
-  private Optional<String> troubleOf(Duration behind) {
+  private Optional<String> failureOf(Duration behind) {
     return behind.compareTo(options.lagMax()) <= 0
         ? Optional.empty()
         : Optional.of(
@@ -209,7 +209,7 @@ public final class Membership implements Lease, AutoCloseable {
       lag.sent(position.offset(), sentNanos);
       storeLags.values().forEach(ofStore -> ofStore.sent(position.offset(), sentNanos));
       candidate.appended(beat, position.offset());
-      if (beat.wish() != Heartbeat.LeaseRequest.RELEASE
+      if (beat.leaseRequest() != Heartbeat.LeaseRequest.RELEASE
           && roster.awaitApplied(position.offset() + 1, TIMEOUT)) {
         holdIfGranted(sentNanos);
       }
@@ -240,15 +240,15 @@ public final class Membership implements Lease, AutoCloseable {
 
   /** Warns of a duplicate name. The lease ignores names, but operators and new servers use them. */
   private void warnOfDuplicateName() {
-    if (!hasToldOfNamesake && roster.members().stream().anyMatch(this::isNamesake)) {
-      hasToldOfNamesake = true;
+    if (!hasWarnedOfDuplicateName && roster.members().stream().anyMatch(this::hasDuplicateName)) {
+      hasWarnedOfDuplicateName = true;
       LOG.atWarn()
           .addKeyValue("name", name())
           .log("another server in the cluster has the same name");
     }
   }
 
-  private boolean isNamesake(Member member) {
+  private boolean hasDuplicateName(Member member) {
     return member.name().equals(name())
         && member.state() == Member.State.READY
         && !member.report().identity().equals(identity);
@@ -256,14 +256,14 @@ public final class Membership implements Lease, AutoCloseable {
 
   private void logChange() {
     long epoch = epoch();
-    if (epoch != toldEpoch) {
+    if (epoch != loggedEpoch) {
       LOG.atInfo()
-          .addKeyValue("epoch", epoch == 0 ? toldEpoch : epoch)
+          .addKeyValue("epoch", epoch == 0 ? loggedEpoch : epoch)
           .log(
               epoch == 0
                   ? "no longer the leader: lease ended"
                   : "became the leader: lease acquired");
-      toldEpoch = epoch;
+      loggedEpoch = epoch;
     }
   }
 

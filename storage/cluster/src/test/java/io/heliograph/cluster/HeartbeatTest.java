@@ -17,11 +17,14 @@ import org.junit.jupiter.api.Test;
 
 class HeartbeatTest {
 
-  private static Heartbeat beat(String name, Heartbeat.LeaseRequest wish, long argument) {
+  private static Heartbeat beat(String name, Heartbeat.LeaseRequest leaseRequest, long argument) {
     ServerReport.Identity identity = new ServerReport.Identity(name, "h", "1", 2);
     List<ServerReport.Store> stores = List.of(new ServerReport.Store("t", 4, 5, 6, 7));
     return new Heartbeat(
-        wish, argument, false, new ServerReport(identity, Duration.ofMillis(3), "", stores));
+        leaseRequest,
+        argument,
+        false,
+        new ServerReport(identity, Duration.ofMillis(3), "", stores));
   }
 
   private static byte[] payload(Heartbeat beat) {

@@ -19,7 +19,7 @@ public record Retention(
     Map<String, Duration> tenantAges,
     Map<String, Long> tenantSizesBytes) {
 
-  public static final Retention FOR_EVER = new Retention(Duration.ZERO, 0);
+  public static final Retention UNLIMITED = new Retention(Duration.ZERO, 0);
 
   public Retention {
     tenantAges = Map.copyOf(tenantAges);

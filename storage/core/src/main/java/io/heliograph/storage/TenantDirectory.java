@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class TenantDirectory {
 
-  private static final Pattern SIGNS = Pattern.compile("[^A-Za-z0-9_.-]");
+  private static final Pattern SPECIAL_CHARACTERS = Pattern.compile("[^A-Za-z0-9_.-]");
   private static final Pattern ANYTHING = Pattern.compile("(?s).");
   private static final Pattern WRITTEN = Pattern.compile("%([0-9a-f]{2})");
 
@@ -32,9 +32,10 @@ public final class TenantDirectory {
   }
 
   static Path of(Path store, String tenant, Predicate<Path> exists) {
-    Path usual = store.resolve(write(SIGNS, tenant));
-    boolean isTaken = isOfStore(tenant) ? !Files.isDirectory(usual) : isOfAnother(usual, exists);
-    return isTaken ? store.resolve(write(ANYTHING, tenant)) : usual;
+    Path standard = store.resolve(write(SPECIAL_CHARACTERS, tenant));
+    boolean isTaken =
+        isOfStore(tenant) ? !Files.isDirectory(standard) : hasCaseCollision(standard, exists);
+    return isTaken ? store.resolve(write(ANYTHING, tenant)) : standard;
   }
 
   private static String write(Pattern characters, String tenant) {
@@ -58,7 +59,7 @@ public final class TenantDirectory {
   }
 
   /** Whether the path resolves to an existing directory whose name differs only in case. */
-  private static boolean isOfAnother(Path directory, Predicate<Path> exists) {
+  private static boolean hasCaseCollision(Path directory, Predicate<Path> exists) {
     if (!exists.test(inOtherCase(directory)) || !exists.test(directory)) {
       return false;
     }

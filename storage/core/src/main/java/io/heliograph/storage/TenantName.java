@@ -13,7 +13,7 @@ public final class TenantName {
       "1 to 64 letters, digits or characters of -_.!*'(), and neither . nor ..";
 
   private static final int LENGTH_MAX = 64;
-  private static final String SIGNS = "-_.!*'()";
+  private static final String SPECIAL_CHARACTERS = "-_.!*'()";
 
   private TenantName() {}
 
@@ -29,7 +29,7 @@ public final class TenantName {
           (c >= 'a' && c <= 'z')
               || (c >= 'A' && c <= 'Z')
               || (c >= '0' && c <= '9')
-              || SIGNS.indexOf(c) >= 0;
+              || SPECIAL_CHARACTERS.indexOf(c) >= 0;
     }
     return isValid;
   }

@@ -19,11 +19,11 @@ public sealed interface ChangeResult {
   /**
    * A limit prevents another document.
    *
-   * @param what the limited resource
-   * @param most the limit
+   * @param resource the limited resource
+   * @param max the limit
    */
-  record Full(String what, int most) implements ChangeResult {}
+  record Full(String resource, int max) implements ChangeResult {}
 
   /** The change is invalid. Callers validate changes before they append them. */
-  record Malformed(String why) implements ChangeResult {}
+  record Malformed(String reason) implements ChangeResult {}
 }

@@ -109,20 +109,20 @@ final class DocumentConsumer implements LogConsumer {
     if (frame.kind() == FrameKind.DOCUMENT) {
       ChangeResult verdict = documents.apply(frame);
       log.advance(position.partition(), position.offset() + 1);
-      tell(frame, position, verdict);
+      report(frame, position, verdict);
     } else {
       timeFrames++;
       log.advance(position.partition(), position.offset() + 1);
     }
   }
 
-  private void tell(IngestFrame frame, LogPosition position, ChangeResult verdict) {
+  private void report(IngestFrame frame, LogPosition position, ChangeResult verdict) {
     if (verdict instanceof ChangeResult.Done(DocumentVersion made)) {
-      feed.tell(frame.tenant(), made);
+      feed.publish(frame.tenant(), made);
     }
-    if (verdict instanceof ChangeResult.Malformed(String why)) {
+    if (verdict instanceof ChangeResult.Malformed(String reason)) {
       malformed.incrementAndGet();
-      log.warn("skipping a malformed document change at {}: {}", position, why);
+      log.warn("skipping a malformed document change at {}: {}", position, reason);
     }
     outcomes.complete(frame.requestId(), verdict);
   }

@@ -30,7 +30,7 @@ final class DocumentFeed {
       this.tenant = tenant;
     }
 
-    void tell(DocumentVersion version) {
+    void publish(DocumentVersion version) {
       lock.lock();
       try {
         changed.remove(version.key());
@@ -69,10 +69,10 @@ final class DocumentFeed {
     return subscription;
   }
 
-  void tell(String tenant, DocumentVersion version) {
+  void publish(String tenant, DocumentVersion version) {
     for (Subscription subscription : subscriptions) {
       if (subscription.tenant.equals(tenant)) {
-        subscription.tell(version);
+        subscription.publish(version);
       }
     }
   }

@@ -3,7 +3,7 @@ package io.heliograph.documentstore;
 import io.heliograph.documentstore.DocumentFile.Span;
 import io.heliograph.documentstore.FileCatalogue.Entry;
 import io.heliograph.documentstore.FileCatalogue.Forgotten;
-import io.heliograph.documentstore.Rejections.Refusal;
+import io.heliograph.documentstore.Rejections.RejectedChange;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.DurableFiles;
 import io.heliograph.storage.file.StorageUnavailableException;
@@ -46,7 +46,7 @@ final class DocumentFiles {
   private long nextCommit = 1;
 
   /** The file written last, if it is unknown whether it exists. */
-  private @Nullable Path doubtful;
+  private @Nullable Path uncertainFile;
 
   private DocumentFiles(Path directory) {
     this.directory = directory;
@@ -55,7 +55,7 @@ final class DocumentFiles {
   /** The content that a commit adds. */
   record Commit(
       DocumentLogState log,
-      Map<String, List<Refusal>> rejections,
+      Map<String, List<RejectedChange>> rejections,
       List<Forgotten> forgotten,
       List<StoredVersion> versions) {}
 
@@ -145,9 +145,9 @@ final class DocumentFiles {
     }
   }
 
-  private void corrupt(String what) {
-    log.error("documents may be missing: {}", what);
-    corruption.add(what);
+  private void corrupt(String detail) {
+    log.error("documents may be missing: {}", detail);
+    corruption.add(detail);
   }
 
   /** Human-readable warnings about data that could not be read when the directory was opened. */
@@ -163,13 +163,13 @@ final class DocumentFiles {
   void commit(Commit added) {
     int from = files.size();
     long bytes = added.versions().stream().mapToLong(version -> version.json().length()).sum();
-    while (from > 0 && takesIn(files.get(from - 1), bytes) && isNext(from)) {
+    while (from > 0 && shouldMerge(files.get(from - 1), bytes) && isNext(from)) {
       from--;
       bytes += files.get(from).liveBytes();
     }
     write(from, files.size(), added);
     try {
-      removeWaste(added);
+      compactSparseFile(added);
     } catch (StorageUnavailableException e) {
       log.warn(
           "reclaiming the space of old document versions failed; the next commit will retry: {}",
@@ -177,7 +177,7 @@ final class DocumentFiles {
     }
   }
 
-  private static boolean takesIn(DocumentFile file, long bytes) {
+  private static boolean shouldMerge(DocumentFile file, long bytes) {
     long more = file.liveBytes();
     return more <= Math.max(SMALL_BYTES, 2 * bytes) && more + bytes <= LARGE_BYTES;
   }
@@ -189,7 +189,7 @@ final class DocumentFiles {
   }
 
   /** Merges the first old file that consists mostly of dropped versions with its successor. */
-  private void removeWaste(Commit last) {
+  private void compactSparseFile(Commit last) {
     for (int i = 0; i + 1 < files.size(); i++) {
       DocumentFile file = files.get(i);
       long live = file.liveBytes();
@@ -236,15 +236,15 @@ final class DocumentFiles {
 
   private void publish(Path path, byte[] catalogue, List<StoredVersion> versions) {
     try {
-      if (doubtful != null) {
-        Files.deleteIfExists(doubtful);
+      if (uncertainFile != null) {
+        Files.deleteIfExists(uncertainFile);
         DurableFiles.forceDirectory(directory);
       }
-      doubtful = path;
+      uncertainFile = path;
       // Delete any old temporary file, because a failed fsync must not be retried on it.
       Files.deleteIfExists(path.resolveSibling(path.getFileName() + DurableFiles.TEMPORARY_SUFFIX));
       DurableFiles.writeAtomically(path, FileLayout.encode(catalogue, versions));
-      doubtful = null;
+      uncertainFile = null;
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot write: " + path, e);
     }

@@ -3,7 +3,7 @@ package io.heliograph.documentstore;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.heliograph.documentstore.FileCatalogue.Forgotten;
-import io.heliograph.documentstore.Rejections.Refusal;
+import io.heliograph.documentstore.Rejections.RejectedChange;
 import io.heliograph.documentstore.TenantDocuments.Decision;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.storage.encoding.CorruptBytesException;
@@ -87,7 +87,7 @@ final class DocumentState {
     }
     return switch (documents.decide(change, frame.receivedUnixNanos(), frame.requestId())) {
       case Decision.Settled(ChangeResult verdict) -> verdict;
-      case Decision.Made(StoredVersion made) -> {
+      case Decision.Accepted(StoredVersion made) -> {
         add(documents, made);
         yield new ChangeResult.Done(made.version());
       }
@@ -112,9 +112,9 @@ final class DocumentState {
 
   /** The content of the next commit. */
   DocumentFiles.Commit toCommit() {
-    Map<String, List<Refusal>> rejections = new TreeMap<>();
+    Map<String, List<RejectedChange>> rejections = new TreeMap<>();
     tenants.forEach((name, documents) -> {
-      List<Refusal> rejected = documents.rejections().all();
+      List<RejectedChange> rejected = documents.rejections().all();
       if (!rejected.isEmpty()) {
         rejections.put(name, rejected);
       }

@@ -48,9 +48,9 @@ public final class DocumentVerifier {
   private void verify(Path path) {
     byte[] first = catalogue(path, true);
     byte[] last = catalogue(path, false);
-    byte[] sound = first.length == 0 ? last : first;
-    if (sound.length > 0) {
-      DocumentFile.versions(path, DocumentFile.decode(path, sound), sound.length)
+    byte[] intact = first.length == 0 ? last : first;
+    if (intact.length > 0) {
+      DocumentFile.versions(path, DocumentFile.decode(path, intact), intact.length)
           .forEach(this::verify);
     }
   }

@@ -1,6 +1,6 @@
 package io.heliograph.documentstore;
 
-import io.heliograph.documentstore.Rejections.Refusal;
+import io.heliograph.documentstore.Rejections.RejectedChange;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FileCatalogue(
     DocumentLogState log,
-    Map<String, List<Refusal>> rejections,
+    Map<String, List<RejectedChange>> rejections,
     List<Forgotten> forgotten,
     List<Entry> entries) {
 
@@ -69,10 +69,10 @@ record FileCatalogue(
     return out.toByteArray();
   }
 
-  private static void encode(Refusal rejection, ByteOutput out) {
+  private static void encode(RejectedChange rejection, ByteOutput out) {
     out.uuid(rejection.requestId());
     out.varint(rejection.newestVersion());
-    out.u8(rejection.isForRoom() ? 1 : 0);
+    out.u8(rejection.isOverLimit() ? 1 : 0);
   }
 
   private static void encode(DocumentKey key, ByteOutput out) {
@@ -102,12 +102,12 @@ record FileCatalogue(
 
   static FileCatalogue decode(ByteInput in) {
     DocumentLogState log = DocumentLogState.decode(in);
-    Map<String, List<Refusal>> rejections = new TreeMap<>();
+    Map<String, List<RejectedChange>> rejections = new TreeMap<>();
     for (int i = in.count(); i > 0; i--) {
       String tenant = in.string();
-      List<Refusal> rejected = new ArrayList<>();
+      List<RejectedChange> rejected = new ArrayList<>();
       for (int j = in.count(); j > 0; j--) {
-        rejected.add(new Refusal(in.uuid(), in.varint(), in.u8() == 1));
+        rejected.add(new RejectedChange(in.uuid(), in.varint(), in.u8() == 1));
       }
       rejections.put(tenant, rejected);
     }

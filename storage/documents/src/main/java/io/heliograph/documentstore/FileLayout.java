@@ -103,10 +103,10 @@ final class FileLayout {
     return bytes.array();
   }
 
-  private static void require(Path path, long offset, String what, int found, int expected) {
+  private static void require(Path path, long offset, String subject, int found, int expected) {
     if (found != expected) {
       throw new CorruptFileException(
-          path, offset, what + ": " + found + " (expected: " + expected + ")");
+          path, offset, subject + ": " + found + " (expected: " + expected + ")");
     }
   }
 }

@@ -14,17 +14,17 @@ final class Rejections {
   /** The number of rejections kept. No client retries after this many other rejections. */
   private static final int KEPT = 500;
 
-  private final Map<UUID, Refusal> byRequest = new LinkedHashMap<>();
+  private final Map<UUID, RejectedChange> byRequest = new LinkedHashMap<>();
 
   /**
    * A rejected change.
    *
    * @param newestVersion the document's version at the time; 0 if it did not exist
-   * @param isForRoom whether the reason was the document limit
+   * @param isOverLimit whether the reason was the document limit
    */
-  record Refusal(UUID requestId, long newestVersion, boolean isForRoom) {}
+  record RejectedChange(UUID requestId, long newestVersion, boolean isOverLimit) {}
 
-  void add(Refusal rejection) {
+  void add(RejectedChange rejection) {
     byRequest.put(rejection.requestId(), rejection);
     if (byRequest.size() > KEPT) {
       byRequest.remove(byRequest.keySet().iterator().next());
@@ -33,12 +33,12 @@ final class Rejections {
 
   /** Returns null if the request was not rejected. */
   @org.jspecify.annotations.Nullable
-  Refusal of(UUID requestId) {
+  RejectedChange of(UUID requestId) {
     return byRequest.get(requestId);
   }
 
   /** All rejections, oldest first. */
-  List<Refusal> all() {
+  List<RejectedChange> all() {
     return List.copyOf(byRequest.values());
   }
 }

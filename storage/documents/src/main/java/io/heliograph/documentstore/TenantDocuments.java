@@ -2,7 +2,7 @@ package io.heliograph.documentstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.documentstore.Rejections.Refusal;
+import io.heliograph.documentstore.Rejections.RejectedChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -100,7 +100,7 @@ final class TenantDocuments {
   sealed interface Decision {
 
     /** There is a new version, to be {@linkplain TenantDocuments#add added}. */
-    record Made(StoredVersion version) implements Decision {}
+    record Accepted(StoredVersion version) implements Decision {}
 
     /** Nothing changes. */
     record Settled(ChangeResult verdict) implements Decision {}
@@ -119,7 +119,7 @@ final class TenantDocuments {
       note(rejection.get(), newest, requestId);
       return new Decision.Settled(rejection.get());
     }
-    return new Decision.Made(
+    return new Decision.Accepted(
         next(change, newest == null ? 1 : newest.version() + 1, receivedUnixNanos, requestId));
   }
 
@@ -134,11 +134,11 @@ final class TenantDocuments {
         return Optional.of(new ChangeResult.Done(made.version()));
       }
     }
-    Refusal rejected = rejections.of(requestId);
+    RejectedChange rejected = rejections.of(requestId);
     if (rejected == null) {
       return Optional.empty();
     }
-    if (rejected.isForRoom()) {
+    if (rejected.isOverLimit()) {
       return Optional.of(new ChangeResult.Full("documents", DOCUMENTS_MAX));
     }
     return Optional.of(
@@ -156,19 +156,19 @@ final class TenantDocuments {
     boolean isPut = change.json() != null;
     if (newest == null) {
       return isPut && change.baseVersion() == 0
-          ? room(change.key())
+          ? checkLimit(change.key())
           : Optional.of(new ChangeResult.Unknown());
     }
     boolean isFromNewest = change.baseVersion() == newest.version();
     if (newest.isDeleted()) {
       return isPut && (isFromNewest || change.baseVersion() == 0)
-          ? room(change.key())
+          ? checkLimit(change.key())
           : Optional.of(new ChangeResult.Conflict(newest));
     }
     return isFromNewest ? Optional.empty() : Optional.of(new ChangeResult.Conflict(newest));
   }
 
-  private Optional<ChangeResult> room(DocumentKey key) {
+  private Optional<ChangeResult> checkLimit(DocumentKey key) {
     return key.isNote() || liveCount < DOCUMENTS_MAX
         ? Optional.empty()
         : Optional.of(new ChangeResult.Full("documents", DOCUMENTS_MAX));
@@ -178,7 +178,7 @@ final class TenantDocuments {
       ChangeResult rejection, @Nullable DocumentVersion newest, @Nullable UUID requestId) {
     if (requestId != null) {
       rejections.add(
-          new Refusal(
+          new RejectedChange(
               requestId,
               newest == null ? 0 : newest.version(),
               rejection instanceof ChangeResult.Full));

@@ -48,7 +48,7 @@ public final class CreateOnlyCheck {
    */
   private static final Retries RETRIES = Retries.within(Duration.ofSeconds(3));
 
-  private record Won(String key, int writer) {}
+  private record Winner(String key, int writer) {}
 
   /** The result or failure of one of several concurrent calls. */
   private record Outcome<T>(Optional<T> answer, Optional<IOException> failure) {}
@@ -82,7 +82,7 @@ public final class CreateOnlyCheck {
     }
   }
 
-  private Won createTwice() throws IOException, UnsafeStoreException {
+  private Winner createTwice() throws IOException, UnsafeStoreException {
     // A write that failed may have been stored, so each attempt takes a new key.
     boolean isCreated = RETRIES.run(this::createProbe);
     String key = probes.getLast();
@@ -91,7 +91,7 @@ public final class CreateOnlyCheck {
     } else if (RETRIES.run(() -> store.create(key, bytesOf(key, 1)))) {
       throw unsafe("second write of " + key + ": accepted (expected: rejected)");
     }
-    return new Won(key, 0);
+    return new Winner(key, 0);
   }
 
   private boolean createProbe() throws IOException {
@@ -99,8 +99,8 @@ public final class CreateOnlyCheck {
     return store.create(key, bytesOf(key, 0));
   }
 
-  private List<Won> race(Won first) throws IOException, UnsafeStoreException {
-    List<Won> won = new ArrayList<>(List.of(first));
+  private List<Winner> race(Winner first) throws IOException, UnsafeStoreException {
+    List<Winner> won = new ArrayList<>(List.of(first));
     for (int undecided = 0; won.size() <= ROUNDS; ) {
       String key = newProbe();
       List<Outcome<Boolean>> outcomes = createAtOnce(key);
@@ -108,7 +108,7 @@ public final class CreateOnlyCheck {
           IntStream.range(0, WRITERS).filter(i -> outcomes.get(i).answer().orElse(false)).toArray();
       Optional<IOException> failure = firstFailure(outcomes);
       if (winners.length == 1) {
-        won.add(new Won(key, winners[0]));
+        won.add(new Winner(key, winners[0]));
       } else if (winners.length > 1 || failure.isEmpty()) {
         throw unsafe(
             "successful writes among %d concurrent writes of %s: %d (expected: 1)"
@@ -133,7 +133,7 @@ public final class CreateOnlyCheck {
     return atOnce(writers);
   }
 
-  private void verify(List<Won> won) throws IOException, UnsafeStoreException {
+  private void verify(List<Winner> won) throws IOException, UnsafeStoreException {
     List<Outcome<Boolean>> outcomes =
         atOnce(won.stream().<Callable<Boolean>>map(probe -> () -> isKept(probe)).toList());
     for (int i = 0; i < won.size(); i++) {
@@ -147,7 +147,7 @@ public final class CreateOnlyCheck {
     }
   }
 
-  private boolean isKept(Won probe) throws IOException {
+  private boolean isKept(Winner probe) throws IOException {
     byte[] written = bytesOf(probe.key(), probe.writer());
     return store.get(probe.key()).filter(stored -> Arrays.equals(stored, written)).isPresent();
   }

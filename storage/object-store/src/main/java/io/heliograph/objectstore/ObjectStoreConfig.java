@@ -34,10 +34,10 @@ public record ObjectStoreConfig(
       check("secret key", secretKey);
     }
 
-    private static void check(String what, String value) {
+    private static void check(String subject, String value) {
       if (!value.matches("[!-~]([ -~]*[!-~])?")) {
         throw new IllegalArgumentException(
-            what + " of the object store: *** (expected: printable ASCII, no space around it)");
+            subject + " of the object store: *** (expected: printable ASCII, no space around it)");
       }
     }
 
@@ -80,12 +80,12 @@ public record ObjectStoreConfig(
   }
 
   /** Masks the user information and the query of a URL, which may contain secrets. */
-  static IllegalArgumentException rejected(String what, String value, String expected) {
+  static IllegalArgumentException rejected(String subject, String value, String expected) {
     String shown =
         value.contains("@") && value.contains("?")
             ? "***"
             : value.replaceFirst("(?s)^(\\w+://)?.*@", "$1***@").replaceFirst("(?s)\\?.*", "?***");
     return new IllegalArgumentException(
-        what + " of the object store: " + shown + " (expected: " + expected + ")");
+        subject + " of the object store: " + shown + " (expected: " + expected + ")");
   }
 }

@@ -37,7 +37,7 @@ final class Dfa {
    */
 
   private static final int UNKNOWN = 0;
-  private static final int REFUSED = 1;
+  private static final int NO_MATCH = 1;
   private static final int MATCHED = 2;
   private static final int FIRST_ROW = 3;
 
@@ -158,7 +158,7 @@ final class Dfa {
   private int follow(int row, int value) {
     simulation.resume(states.get((row - FIRST_ROW) / rowLength));
     boolean isMatched = advance(value);
-    int next = isMatched ? MATCHED : simulation.isOver() ? REFUSED : row(simulation.state());
+    int next = isMatched ? MATCHED : simulation.isOver() ? NO_MATCH : row(simulation.state());
     table[row + (value == NfaSimulation.END ? rowLength - 1 : byteClasses[value])] = next;
     return next;
   }

@@ -16,13 +16,13 @@ final class LiteralEnumerator {
 
   private static final Set<String> EMPTY_TEXT = Set.of("");
 
-  private final int most;
+  private final int maximum;
 
   /**
-   * @param most the maximum number of strings
+   * @param maximum the maximum number of strings
    */
-  LiteralEnumerator(int most) {
-    this.most = most;
+  LiteralEnumerator(int maximum) {
+    this.maximum = maximum;
   }
 
   /** All strings that an expression matches; null if there are too many, or they are unknown. */
@@ -54,7 +54,7 @@ final class LiteralEnumerator {
   }
 
   private @Nullable Set<String> characters(CodePoints points) {
-    if (points.size() > most || points.contains(REPLACEMENT)) {
+    if (points.size() > maximum || points.contains(REPLACEMENT)) {
       return null;
     }
     Set<String> characters = new LinkedHashSet<>();
@@ -81,7 +81,7 @@ final class LiteralEnumerator {
   }
 
   private @Nullable Set<String> product(Set<String> begins, @Nullable Set<String> ends) {
-    if (ends == null || (long) begins.size() * ends.size() > most) {
+    if (ends == null || (long) begins.size() * ends.size() > maximum) {
       return null;
     }
     Set<String> texts = new LinkedHashSet<>();
@@ -101,7 +101,7 @@ final class LiteralEnumerator {
       }
       texts.addAll(choice);
     }
-    return texts.size() > most ? null : texts;
+    return texts.size() > maximum ? null : texts;
   }
 
   private @Nullable Set<String> repeat(@Nullable Set<String> once, int min, int max) {
@@ -117,7 +117,7 @@ final class LiteralEnumerator {
       }
       texts = count == max ? texts : product(texts, once);
     }
-    return texts == null || found.size() > most ? null : found;
+    return texts == null || found.size() > maximum ? null : found;
   }
 
   /** The common prefix of all strings that an expression matches, which may be empty. */

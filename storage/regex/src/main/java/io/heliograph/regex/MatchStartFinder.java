@@ -48,7 +48,7 @@ final class MatchStartFinder {
   }
 
   /** For a program with a leading match-anything loop, finds where the rest can start. */
-  static MatchStartFinder behindFirstLoop(Program program) {
+  static MatchStartFinder afterFirstLoop(Program program) {
     int[] places = new int[ASCII];
     BitSet steps = new BitSet();
     reach(program, program.argument(program.start()), steps);

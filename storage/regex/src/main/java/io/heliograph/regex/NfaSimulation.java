@@ -128,10 +128,10 @@ final class NfaSimulation {
   }
 
   private void take(int step, int utf8State, int value) {
-    int followed = value == END ? Utf8Automaton.REFUSED : program.follow(utf8State, value);
+    int followed = value == END ? Utf8Automaton.NO_MATCH : program.follow(utf8State, value);
     if (followed == Utf8Automaton.ACCEPTED) {
       reach(then, program.next(step));
-    } else if (followed != Utf8Automaton.REFUSED) {
+    } else if (followed != Utf8Automaton.NO_MATCH) {
       then.add(step, followed);
     }
   }

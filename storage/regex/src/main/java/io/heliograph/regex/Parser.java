@@ -153,7 +153,7 @@ final class Parser {
     } else if (in.take("\\B")) {
       parts.add(new RegexNode.Place(Condition.NO_WORD_BOUNDARY));
     } else if (in.take("\\Q")) {
-      in.untilOrRest("\\E").codePoints().forEach(quoted -> parts.add(literal(quoted)));
+      in.readThrough("\\E").codePoints().forEach(quoted -> parts.add(literal(quoted)));
     } else if (in.take("\\C")) {
       throw in.error(begin, "characters, not single bytes");
     } else {

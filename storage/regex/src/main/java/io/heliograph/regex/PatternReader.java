@@ -71,7 +71,7 @@ final class PatternReader {
   }
 
   /** Consumes everything through the given end or, if there is none, the rest of the pattern. */
-  String untilOrRest(String end) {
+  String readThrough(String end) {
     int to = pattern.indexOf(end, at);
     String taken = pattern.substring(at, to < 0 ? pattern.length() : to);
     at += taken.length() + (to < 0 ? 0 : end.length());

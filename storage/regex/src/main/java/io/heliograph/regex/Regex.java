@@ -81,7 +81,7 @@ public final class Regex {
     return new Regex(
         expression,
         program,
-        beginsAnywhere ? MatchStartFinder.behindFirstLoop(program) : MatchStartFinder.UNKNOWN,
+        beginsAnywhere ? MatchStartFinder.afterFirstLoop(program) : MatchStartFinder.UNKNOWN,
         requirement,
         endsAnywhere && isText(parts.subList(0, end), requirement));
   }
@@ -131,24 +131,24 @@ public final class Regex {
 
   /**
    * Literals of which every matching string contains at least one, chosen to be long and few. Empty
-   * if no such set of at most {@code most} literals is known.
+   * if no such set of at most {@code max} literals is known.
    */
-  public List<Requirement.Text> requiredAlternatives(int most) {
-    return alternatives(requirement, most);
+  public List<Requirement.Text> requiredAlternatives(int max) {
+    return alternatives(requirement, max);
   }
 
-  private static List<Requirement.Text> alternatives(Requirement requirement, int most) {
+  private static List<Requirement.Text> alternatives(Requirement requirement, int max) {
     return switch (requirement) {
       case Requirement.Text text -> List.of(text);
       case Requirement.Any any -> {
         List<List<Requirement.Text>> parts =
-            any.parts().stream().map(part -> alternatives(part, most)).toList();
+            any.parts().stream().map(part -> alternatives(part, max)).toList();
         List<Requirement.Text> all = parts.stream().flatMap(List::stream).distinct().toList();
-        yield all.size() > most || parts.contains(List.of()) ? List.of() : all;
+        yield all.size() > max || parts.contains(List.of()) ? List.of() : all;
       }
       case Requirement.All all ->
           all.parts().stream()
-              .map(part -> alternatives(part, most))
+              .map(part -> alternatives(part, max))
               .filter(texts -> !texts.isEmpty())
               .max(MORE_SELECTIVE)
               .orElse(List.of());
@@ -163,8 +163,8 @@ public final class Regex {
    * All matching strings, as for an alternation of words. Empty if there are more than {@code
    * most}, or they are unknown.
    */
-  public Optional<List<String>> texts(int most) {
-    return Optional.ofNullable(new LiteralEnumerator(most).texts(expression)).map(List::copyOf);
+  public Optional<List<String>> texts(int max) {
+    return Optional.ofNullable(new LiteralEnumerator(max).texts(expression)).map(List::copyOf);
   }
 
   /** The common prefix of all matching strings, which may be empty. */

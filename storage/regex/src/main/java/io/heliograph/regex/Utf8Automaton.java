@@ -13,7 +13,7 @@ import java.util.Map;
 final class Utf8Automaton {
 
   /** No code point of the set begins with these bytes. */
-  static final int REFUSED = -1;
+  static final int NO_MATCH = -1;
 
   /** The bytes are a code point of the set. */
   static final int ACCEPTED = -2;
@@ -28,7 +28,7 @@ final class Utf8Automaton {
   private final Map<CodePoints, Integer> starts = new HashMap<>();
 
   /** For each number of remaining bytes, the state that accepts any continuation bytes. */
-  private final int[] whole = {ACCEPTED, REFUSED, REFUSED, REFUSED};
+  private final int[] whole = {ACCEPTED, NO_MATCH, NO_MATCH, NO_MATCH};
 
   private int rangeCount;
 
@@ -69,9 +69,9 @@ final class Utf8Automaton {
     CodePoints four = points.within(0x10000, Character.MAX_CODE_POINT);
     Targets targets = new Targets();
     for (int lead = 0; lead < 0x80; lead++) {
-      targets.add(lead, points.contains(lead) ? ACCEPTED : REFUSED);
+      targets.add(lead, points.contains(lead) ? ACCEPTED : NO_MATCH);
     }
-    targets.add(0xc1, REFUSED);
+    targets.add(0xc1, NO_MATCH);
     for (int lead = 0xc2; lead < 0xe0; lead++) {
       targets.add(lead, tail(two, (lead & 0x1f) << 6, 1));
     }
@@ -81,7 +81,7 @@ final class Utf8Automaton {
     for (int lead = 0xf0; lead < 0xf5; lead++) {
       targets.add(lead, tail(four, (lead & 7) << 18, 3));
     }
-    targets.add(0xff, REFUSED);
+    targets.add(0xff, NO_MATCH);
     return number(targets);
   }
 
@@ -89,26 +89,26 @@ final class Utf8Automaton {
   private int tail(CodePoints points, int first, int bytes) {
     int last = first + (1 << (6 * bytes)) - 1;
     if (!points.containsAny(first, last)) {
-      return REFUSED;
+      return NO_MATCH;
     }
     boolean isWhole = points.containsAll(first, last);
-    if (isWhole && whole[bytes] != REFUSED) {
+    if (isWhole && whole[bytes] != NO_MATCH) {
       return whole[bytes];
     }
     Targets targets = new Targets();
-    targets.add(0x7f, REFUSED);
+    targets.add(0x7f, NO_MATCH);
     if (bytes == 1) {
       for (int point = first; point <= last; point++) {
         boolean isAccepted = points.contains(point);
         point = Math.min(points.endOfRun(point), last);
-        targets.add(0x80 + point - first, isAccepted ? ACCEPTED : REFUSED);
+        targets.add(0x80 + point - first, isAccepted ? ACCEPTED : NO_MATCH);
       }
     } else {
       for (int i = 0; i < 64; i++) {
         targets.add(0x80 + i, tail(points, first + (i << (6 * (bytes - 1))), bytes - 1));
       }
     }
-    targets.add(0xff, REFUSED);
+    targets.add(0xff, NO_MATCH);
     int state = number(targets);
     if (isWhole) {
       whole[bytes] = state;

@@ -93,7 +93,7 @@ class GateIT {
   @TempDir static Path directory;
 
   private static GatedServer gated;
-  private static Map<String, Question> questions;
+  private static Map<String, Question> queries;
   private static Map<String, Map<String, String>> strangers;
   private static final Map<String, String> TOKENS = new HashMap<>();
 
@@ -123,7 +123,7 @@ class GateIT {
             "revoked", bearer(revoked),
             "ended session", sessionOfRevoked);
     Map<String, String> variables = new ZebraTelemetry(Instant.now()).variables("0");
-    questions =
+    queries =
         TenantQuestions.all().stream()
             .collect(Collectors.toMap(Question::subject, it -> it.with(variables)));
   }
@@ -207,7 +207,7 @@ class GateIT {
   }
 
   private static boolean ends(String subject) {
-    Question question = questions.get(subject);
+    Question question = queries.get(subject);
     return question == null || (question.kind() != Kind.TAIL && question.kind() != Kind.ENDLESS);
   }
 
@@ -268,7 +268,7 @@ class GateIT {
   }
 
   private static String request(String method) {
-    Question question = questions.get(method);
+    Question question = queries.get(method);
     return question == null || !question.request().startsWith("{") ? "{}" : question.request();
   }
 
@@ -319,7 +319,7 @@ class GateIT {
       if (subject.matches("/\\w+\\.[\\w.]+/\\w+") || subject.equals(GatedServer.API + "*")) {
         continue;
       }
-      Question question = questions.get(subject);
+      Question question = queries.get(subject);
       String path = question == null ? subject.replaceAll("[:*]", "x") : question.request();
       for (String method : methods(service.route(), subject)) {
         String body = method.equals("PUT") ? "{}" : "";

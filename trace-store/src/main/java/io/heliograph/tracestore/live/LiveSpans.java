@@ -112,7 +112,7 @@ public final class LiveSpans implements StripeRows {
     }
     spansBefore.release();
     traces.include(table.view(), 0);
-    traces.takeHeard(tracesBefore);
+    traces.copyUpdateTimes(tracesBefore);
   }
 
   /** Copies the span, so that the rest of its source buffer can be freed. */

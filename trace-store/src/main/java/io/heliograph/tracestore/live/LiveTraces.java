@@ -25,7 +25,7 @@ final class LiveTraces {
   private long[] highs = new long[INITIAL];
   private long[] lows = new long[INITIAL];
   private long[] starts = new long[INITIAL];
-  private long[] heard = new long[INITIAL];
+  private long[] updatedAt = new long[INITIAL];
   private long[] bytes = new long[INITIAL];
   private int size;
 
@@ -43,15 +43,15 @@ final class LiveTraces {
       int trace = number(view.traceId(rowCount));
       traceOfRow[rowCount] = trace;
       starts[trace] = Math.min(starts[trace], view.start(rowCount));
-      heard[trace] = nowNanos;
+      updatedAt[trace] = nowNanos;
       bytes[trace] += view.length(rowCount);
     }
   }
 
   /** Copies each trace's last update time from {@code before}, which must contain all traces. */
-  void takeHeard(LiveTraces before) {
+  void copyUpdateTimes(LiveTraces before) {
     for (int trace = 0; trace < size; trace++) {
-      heard[trace] = before.heard[before.number(new TraceId(highs[trace], lows[trace]))];
+      updatedAt[trace] = before.updatedAt[before.number(new TraceId(highs[trace], lows[trace]))];
     }
   }
 
@@ -89,7 +89,7 @@ final class LiveTraces {
     highs = Arrays.copyOf(highs, capacity);
     lows = Arrays.copyOf(lows, capacity);
     starts = Arrays.copyOf(starts, capacity);
-    heard = Arrays.copyOf(heard, capacity);
+    updatedAt = Arrays.copyOf(updatedAt, capacity);
     bytes = Arrays.copyOf(bytes, capacity);
   }
 
@@ -101,7 +101,7 @@ final class LiveTraces {
   BitSet quiet(long sinceNanos) {
     BitSet quiet = new BitSet(size);
     for (int trace = 0; trace < size; trace++) {
-      if (heard[trace] - sinceNanos <= 0) {
+      if (updatedAt[trace] - sinceNanos <= 0) {
         quiet.set(trace);
       }
     }
@@ -111,7 +111,8 @@ final class LiveTraces {
   /** Adds the least recently updated traces to {@code chosen} until it reaches the given size. */
   void chooseOldest(BitSet chosen, long wantedBytes) {
     long have = bytes(chosen);
-    int[] byAge = IndexSort.sorted(size, (left, right) -> Long.signum(heard[left] - heard[right]));
+    int[] byAge =
+        IndexSort.sorted(size, (left, right) -> Long.signum(updatedAt[left] - updatedAt[right]));
     for (int i = 0; i < size && have < wantedBytes; i++) {
       if (!chosen.get(byAge[i])) {
         chosen.set(byAge[i]);

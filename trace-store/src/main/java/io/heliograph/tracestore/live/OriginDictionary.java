@@ -12,19 +12,19 @@ final class OriginDictionary {
   private final List<byte[]> entries = new ArrayList<>();
 
   /** The last origin looked up. Cached with its entry, as consecutive spans often share one. */
-  private byte @Nullable [] asked;
+  private byte @Nullable [] lastOrigin;
 
   private byte[] found = new byte[0];
 
   /** Returns the entry equal to {@code origin}. Neither array may be modified. */
   @SuppressWarnings("ReferenceEquality") // Only the identical array skips the lookup.
   byte[] entry(byte[] origin) {
-    if (origin != asked) {
+    if (origin != lastOrigin) {
       int number = distinct.add(origin, 0, origin.length);
       if (number == entries.size()) {
         entries.add(origin);
       }
-      asked = origin;
+      lastOrigin = origin;
       found = entries.get(number);
     }
     return found;
@@ -38,6 +38,6 @@ final class OriginDictionary {
   void clear() {
     distinct.clear();
     entries.clear();
-    asked = null;
+    lastOrigin = null;
   }
 }

@@ -57,18 +57,18 @@ public final class SpanRouter implements TraceVisitor {
    * @return the spans for each lane, by lane index
    */
   public List<Spans> route(byte[] array, long logOffset, int laneCount, Runnable reading) {
-    List<Spans> dealt = new ArrayList<>(laneCount);
+    List<Spans> routed = new ArrayList<>(laneCount);
     for (int lane = 0; lane < laneCount; lane++) {
-      dealt.add(new Spans());
+      routed.add(new Spans());
     }
     this.logOffset = logOffset;
-    lanes = dealt;
+    lanes = routed;
     payload = ByteBuffer.wrap(array);
     reading.run();
     // Release the payload: it may be large, and the next frame may not arrive for a long time.
     lanes = List.of();
     payload = NO_PAYLOAD;
-    return dealt;
+    return routed;
   }
 
   @Override

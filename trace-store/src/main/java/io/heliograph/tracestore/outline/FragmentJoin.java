@@ -45,13 +45,13 @@ final class FragmentJoin {
     }
     FragmentJoin join = new FragmentJoin(added.stream().mapToInt(PageOutline::traceCount).sum());
     added.forEach(join::add);
-    List<PageOutline> concerned = new ArrayList<>(added);
+    List<PageOutline> affected = new ArrayList<>(added);
     for (PageOutline page : known) {
       if (join.probe(page)) {
-        concerned.add(page);
+        affected.add(page);
       }
     }
-    concerned.forEach(join::markSplit);
+    affected.forEach(join::markSplit);
   }
 
   private void add(PageOutline page) {
@@ -71,15 +71,15 @@ final class FragmentJoin {
 
   /** Merges the page's fragments of traces in the table. Returns false if there are none. */
   private boolean probe(PageOutline page) {
-    boolean isConcerned = false;
+    boolean isAffected = false;
     for (int trace = 0; trace < page.traceCount(); trace++) {
       int number = find(page.hash(trace));
       if (number != LongMap.ABSENT) {
         include(number, page, trace);
-        isConcerned = true;
+        isAffected = true;
       }
     }
-    return isConcerned;
+    return isAffected;
   }
 
   private void include(int number, PageOutline page, int trace) {

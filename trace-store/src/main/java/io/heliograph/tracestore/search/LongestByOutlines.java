@@ -46,18 +46,18 @@ final class LongestByOutlines {
   private record Ranked(ScannedPage page, PageOutline outline, long boundNanos) {}
 
   /** A matching trace with its duration, or with an upper bound if the trace is split. */
-  private record Met(TraceHit hit, boolean isSplit) {}
+  private record Candidate(TraceHit hit, boolean isSplit) {}
 
   /** The matching traces of the page at an index of the page ranking. */
-  private record Read(int place, List<Met> traces) {}
+  private record Read(int place, List<Candidate> traces) {}
 
   private final TraceReads reads;
   private final MatchedRows rows;
   private final TraceRanking best;
   private final Map<PageKey, PageOutline> outlines;
-  private final Set<TraceId> metSplit = new HashSet<>();
-  private final NavigableSet<Met> pending =
-      new TreeSet<>(Comparator.comparing(Met::hit, TraceHit.ORDER));
+  private final Set<TraceId> seenSplit = new HashSet<>();
+  private final NavigableSet<Candidate> pending =
+      new TreeSet<>(Comparator.comparing(Candidate::hit, TraceHit.ORDER));
 
   /**
    * @param outlines the outlines of the snapshot's pages, excluding corrupt pages
@@ -123,10 +123,10 @@ final class LongestByOutlines {
   }
 
   /** Returns a page's matching traces that may enter the ranking. Thread-safe. */
-  private List<Met> read(Ranked ranked) {
+  private List<Candidate> read(Ranked ranked) {
     long wanted = best.leastKey();
     PageOutline outline = ranked.outline();
-    List<Met> traces = new ArrayList<>();
+    List<Candidate> traces = new ArrayList<>();
     Optional<MatchedPage> evaluated =
         ranked.boundNanos() < wanted ? Optional.empty() : rows.evaluate(ranked.page());
     evaluated.ifPresent(page ->
@@ -138,16 +138,16 @@ final class LongestByOutlines {
     return traces;
   }
 
-  private static Met met(MatchedPage page, PageOutline outline, int trace) {
+  private static Candidate met(MatchedPage page, PageOutline outline, int trace) {
 
     boolean isSplit = outline.isSplit(trace);
     long nanos = isSplit ? outline.boundNanos(trace) : page.envelope(trace).durationNanos();
-    return new Met(new TraceHit(nanos, page.traceId(trace)), isSplit);
+    return new Candidate(new TraceHit(nanos, page.traceId(trace)), isSplit);
   }
 
-  private void meet(Met trace) {
+  private void meet(Candidate trace) {
     TraceHit hit = trace.hit();
-    if (trace.isSplit() ? !metSplit.add(hit.traceId()) : !best.isWanted(hit)) {
+    if (trace.isSplit() ? !seenSplit.add(hit.traceId()) : !best.isWanted(hit)) {
       return;
     }
     if (!trace.isSplit() && !best.hasConditions()) {
@@ -164,22 +164,24 @@ final class LongestByOutlines {
    * @param batch number of traces per lookup
    */
   private void settle(long leastNanos, int batch) {
-    for (List<Met> due = due(leastNanos, batch); !due.isEmpty(); due = due(leastNanos, batch)) {
+    for (List<Candidate> due = due(leastNanos, batch);
+        !due.isEmpty();
+        due = due(leastNanos, batch)) {
       best.offer(measured(due));
       due.forEach(pending::remove);
     }
   }
 
-  private List<Met> due(long leastNanos, int batch) {
+  private List<Candidate> due(long leastNanos, int batch) {
     long least = Math.max(leastNanos, best.leastKey());
     return pending.stream().limit(batch).filter(met -> met.hit().sortKey() >= least).toList();
   }
 
   /** Returns the traces with their exact durations, looking up the fragments of split traces. */
-  private List<TraceHit> measured(List<Met> traces) {
+  private List<TraceHit> measured(List<Candidate> traces) {
     List<TraceHit> hits = new ArrayList<>();
     Set<TraceId> split = new HashSet<>();
-    for (Met trace : traces) {
+    for (Candidate trace : traces) {
       if (trace.isSplit()) {
         split.add(trace.hit().traceId());
       } else {

@@ -101,15 +101,15 @@ final class LongestTraces {
     }
   }
 
-  /** Collects matching traces until there are more than {@code most}. */
-  private void collect(int most) {
+  /** Collects matching traces until there are more than {@code max}. */
+  private void collect(int max) {
     PageScan scan = rows.scan(ScanOrder.OLDEST_FIRST);
     ParallelPageEvaluator<MatchedPage> pages = reads.snapshot().evaluate(scan, rows::evaluate);
     for (var next = pages.next(); next.isPresent(); next = pages.next()) {
       MatchedPage page = next.get();
       scan.read(
           () -> page.forEachTrace(trace -> include(page.traceId(trace), page.envelope(trace))));
-      if (traces.size() > most) {
+      if (traces.size() > max) {
         return;
       }
     }

@@ -48,7 +48,7 @@ final class OrphanCounter {
       return 0;
     }
     long[] callers = sortedIds(span -> kinds[span] == SpanParents.CLIENT);
-    return (int) Arrays.stream(orphans).filter(span -> !isAnswer(span, callers)).count();
+    return (int) Arrays.stream(orphans).filter(span -> !isSharedServerSpan(span, callers)).count();
   }
 
   private long[] sortedIds(IntPredicate which) {
@@ -64,7 +64,7 @@ final class OrphanCounter {
   }
 
   /** Whether this is a server span that shares its ID with the calling client span. */
-  private boolean isAnswer(int span, long[] callers) {
+  private boolean isSharedServerSpan(int span, long[] callers) {
     return kinds[span] == SpanParents.SERVER && Arrays.binarySearch(callers, spanIds[span]) >= 0;
   }
 }

@@ -38,19 +38,19 @@ public final class SpanSamples implements AutoCloseable {
    *
    * @param scans the scans; their extent is always treated as {@link SpanScan.Extent#SPANS}
    * @param evaluation returns empty to skip a page; called concurrently
-   * @param taker called on the calling thread
+   * @param consumer called on the calling thread
    * @return whether the read completed; if not, {@link #outcome} gives the reason
    * @throws IllegalArgumentException if a filter is malformed
    */
   public <T> boolean read(
       List<SpanScan> scans,
       Function<SpanRows, Optional<T>> evaluation,
-      ParallelPageEvaluator.Taker<T> taker) {
+      ParallelPageEvaluator.ResultConsumer<T> consumer) {
     List<ParallelPageEvaluator<T>> pages =
         scans.stream().map(scan -> evaluate(scan, evaluation)).toList();
     AtomicBoolean isWhole = new AtomicBoolean();
     reads.run(() -> {
-      ParallelPageEvaluator.takeInTurn(pages, taker);
+      ParallelPageEvaluator.readRoundRobin(pages, consumer);
       isWhole.set(true);
     });
     return isWhole.get();

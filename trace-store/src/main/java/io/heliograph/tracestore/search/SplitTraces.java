@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SplitTraces {
 
-  private final boolean isRootEnough;
+  private final boolean needsOnlyRoot;
   private final boolean isOwnSpansOnly;
 
   /**
@@ -26,7 +26,7 @@ final class SplitTraces {
    */
   SplitTraces(SpanScan.Extent extent, boolean isOwnSpansOnly) {
     this.isOwnSpansOnly = isOwnSpansOnly;
-    this.isRootEnough = extent == SpanScan.Extent.ROOTS;
+    this.needsOnlyRoot = extent == SpanScan.Extent.ROOTS;
   }
 
   /**
@@ -44,7 +44,7 @@ final class SplitTraces {
 
   /** Records a trace, and returns whether the caller must emit the whole trace. */
   boolean add(TraceId traceId, List<Fragment> fragments) {
-    long root = isRootEnough ? SoleRoot.spanId(fragments) : SoleRoot.NONE;
+    long root = needsOnlyRoot ? SoleRoot.spanId(fragments) : SoleRoot.NONE;
     return roots.putIfAbsent(traceId, root) == null && root == SoleRoot.NONE;
   }
 

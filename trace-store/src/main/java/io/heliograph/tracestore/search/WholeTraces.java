@@ -40,7 +40,7 @@ import java.util.function.Predicate;
 final class WholeTraces {
 
   /** Maximum spans per temporary page, unless a single trace has more. */
-  private static final int SPANS_TOGETHER = 16_384;
+  private static final int SPANS_PER_PAGE = 16_384;
 
   /** Maximum factor by which growing columns overallocate. */
   private static final int GROWTH = 2;
@@ -250,7 +250,7 @@ final class WholeTraces {
     int spansOfGroup = 0;
     for (Map.Entry<TraceId, List<Fragment>> trace : traces.entrySet()) {
       int spans = trace.getValue().stream().mapToInt(fragment -> fragment.rows().size()).sum();
-      if (!group.isEmpty() && spansOfGroup + spans > SPANS_TOGETHER) {
+      if (!group.isEmpty() && spansOfGroup + spans > SPANS_PER_PAGE) {
         reads.readTogether(group, show);
         group.clear();
         spansOfGroup = 0;

@@ -140,8 +140,8 @@ public final class SpanParents {
       return caller;
     }
     int client = clients.get(spans.parentSpanId(span));
-    int answer = answers.get(key(client, spans.service(span)));
-    int parent = answer == ABSENT ? answers.get(key(client, OTHERS)) : answer;
+    int result = answers.get(key(client, spans.service(span)));
+    int parent = result == ABSENT ? answers.get(key(client, OTHERS)) : result;
     return parent == ABSENT ? named : parent;
   }
 }

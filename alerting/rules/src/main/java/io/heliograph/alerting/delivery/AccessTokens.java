@@ -90,13 +90,13 @@ final class AccessTokens {
     String failure;
     try (HttpEndpoint endpoint = new HttpEndpoint(client.tokenUrl(), "", timeout, tls)) {
       HttpResponse<byte[]> response = endpoint.postForm(form);
-      DeliveryResult answer = HttpEndpoint.answer(response);
+      DeliveryResult result = HttpEndpoint.answer(response);
       Map<String, String> fields = fields(response.body());
-      if (answer.isTaken() && fields.getOrDefault("access_token", "").matches("[!-~]+")) {
+      if (result.isTaken() && fields.getOrDefault("access_token", "").matches("[!-~]+")) {
         return fields;
       }
       String error = fields.getOrDefault("error", "");
-      failure = answer.text() + ", " + (ERRORS.contains(error) ? error : "no access_token");
+      failure = result.text() + ", " + (ERRORS.contains(error) ? error : "no access_token");
     } catch (IOException e) {
       failure = DeliveryResult.failed(e).text();
     }

@@ -24,7 +24,7 @@ final class Channel implements AutoCloseable {
 
   private static final int ALERTMANAGER_BATCH = 256;
 
-  private static final DeliveryResult NOTHING_TO_SAY = DeliveryResult.accepted("nothing to send");
+  private static final DeliveryResult NOTHING_TO_SEND = DeliveryResult.accepted("nothing to send");
 
   private interface Sender {
     DeliveryResult send(NotificationMessage message) throws InterruptedException;
@@ -62,7 +62,7 @@ final class Channel implements AutoCloseable {
       case Destination.Mail mail -> {
         Supplier<SmtpSender> smtp = Suppliers.memoize(() -> new SmtpSender(mail, timeout, tls));
         yield new Channel(
-            message -> message.alerts().isEmpty() ? NOTHING_TO_SAY : smtp.get().send(message),
+            message -> message.alerts().isEmpty() ? NOTHING_TO_SEND : smtp.get().send(message),
             () -> {});
       }
     };
@@ -71,22 +71,23 @@ final class Channel implements AutoCloseable {
   private static Channel posting(
       HttpEndpoint endpoint, Function<NotificationMessage, byte[]> form) {
     return new Channel(
-        message -> message.alerts().isEmpty() ? NOTHING_TO_SAY : endpoint.post(form.apply(message)),
+        message ->
+            message.alerts().isEmpty() ? NOTHING_TO_SEND : endpoint.post(form.apply(message)),
         endpoint::close);
   }
 
   private static DeliveryResult postAlerts(HttpEndpoint endpoint, NotificationMessage message)
       throws InterruptedException {
-    DeliveryResult answer = NOTHING_TO_SAY;
+    DeliveryResult result = NOTHING_TO_SEND;
     for (List<NotifiedAlert> batch : Lists.partition(message.alerts(), ALERTMANAGER_BATCH)) {
       // Alertmanager keeps the valid alerts of a rejected request, so try the remaining batches.
       DeliveryResult next = endpoint.post(AlertJson.alerts(message.with(batch)));
       if (next.isRetryable()) {
         return next;
       }
-      answer = answer.isTaken() ? next : answer;
+      result = result.isTaken() ? next : result;
     }
-    return answer;
+    return result;
   }
 
   private static DeliveryResult postEvent(
@@ -97,7 +98,7 @@ final class Channel implements AutoCloseable {
       return endpoint.post(PagerDutyEvent.trigger(message, key));
     }
     return message.isPartial()
-        ? NOTHING_TO_SAY
+        ? NOTHING_TO_SEND
         : endpoint.post(PagerDutyEvent.resolve(message, key));
   }
 

@@ -83,8 +83,9 @@ record DeliveryResult(boolean isTaken, boolean isRetryable, String text, Duratio
    * Returns a copy with the delay of a {@code Retry-After} header: seconds or a date (RFC 9110).
    */
   DeliveryResult retryAfter(String header, Instant now) {
-    Duration asked = Comparators.max(Duration.ZERO, pause(header.strip(), now));
-    return new DeliveryResult(isTaken, isRetryable, text, Comparators.min(asked, RETRY_AFTER_MAX));
+    Duration requested = Comparators.max(Duration.ZERO, pause(header.strip(), now));
+    return new DeliveryResult(
+        isTaken, isRetryable, text, Comparators.min(requested, RETRY_AFTER_MAX));
   }
 
   private static Duration pause(String header, Instant now) {

@@ -82,7 +82,7 @@ public final class Outbox<P extends PendingNotification<P>> implements AutoClose
   public DeliveryStatistics statistics() {
     lock.lock();
     try {
-      int waiting = queue.parcels().mapToInt(this::count).sum();
+      int waiting = queue.notifications().mapToInt(this::count).sum();
       return new DeliveryStatistics(
           destination.address().toString(), sent.sum(), dropped.sum(), waiting);
     } finally {
@@ -118,26 +118,26 @@ public final class Outbox<P extends PendingNotification<P>> implements AutoClose
   }
 
   private void send(OutboxQueue.Waiting<P> waiting) throws InterruptedException {
-    DeliveryResult answer = channel.send(waiting.pendingNotification().message());
-    note(answer);
-    if (answer.isComplete()) {
+    DeliveryResult result = channel.send(waiting.pendingNotification().message());
+    note(result);
+    if (result.isComplete()) {
       sent.add(count(waiting.pendingNotification()));
       waiting.pendingNotification().onTaken();
     }
     change(() -> {
-      boolean isGivenUp = isClosing && !answer.isComplete();
-      queue.onAnswer(
-          waiting, isGivenUp ? DeliveryResult.rejected("closed") : answer, System.nanoTime());
+      boolean isGivenUp = isClosing && !result.isComplete();
+      queue.onResult(
+          waiting, isGivenUp ? DeliveryResult.rejected("closed") : result, System.nanoTime());
     });
   }
 
-  private void note(DeliveryResult answer) {
-    if (!answer.isComplete() && !isFailing) {
-      log.warn("notification delivery failed: {}: {}", destination.address(), answer.text());
-    } else if (answer.isComplete() && isFailing) {
+  private void note(DeliveryResult result) {
+    if (!result.isComplete() && !isFailing) {
+      log.warn("notification delivery failed: {}: {}", destination.address(), result.text());
+    } else if (result.isComplete() && isFailing) {
       log.info("notification delivery recovered: {}", destination.address());
     }
-    isFailing = !answer.isComplete();
+    isFailing = !result.isComplete();
   }
 
   /** Tries each queued message once, until the close timeout expires. Idempotent. */

@@ -73,7 +73,7 @@ final class OutboxQueue<P extends PendingNotification<P>> {
     return fresh.isEmpty() && backlog.isEmpty();
   }
 
-  Stream<P> parcels() {
+  Stream<P> notifications() {
     return Stream.concat(
         fresh.stream(), backlog.values().stream().map(Waiting::pendingNotification));
   }
@@ -99,12 +99,12 @@ final class OutboxQueue<P extends PendingNotification<P>> {
   }
 
   /** Records the outcome of the message that was dequeued last. */
-  void onAnswer(Waiting<P> tried, DeliveryResult answer, long now) {
-    if (answer.isRetryable()) {
+  void onResult(Waiting<P> tried, DeliveryResult result, long now) {
+    if (result.isRetryable()) {
       failures = Math.min(failures + 1, delivery.attempts());
       failedAt = now;
-      retryAfter = answer.retryAfter();
-      if (answer.isTaken()) {
+      retryAfter = result.retryAfter();
+      if (result.isTaken()) {
         // Only some recipients failed: the other messages must not wait for them.
         arrivals = fresh.size();
       }
@@ -112,7 +112,7 @@ final class OutboxQueue<P extends PendingNotification<P>> {
       return;
     }
     failures = 0;
-    if (!answer.isTaken()) {
+    if (!result.isTaken()) {
       dropped.accept(tried.pendingNotification);
     }
   }

@@ -85,22 +85,22 @@ final class SmtpSender {
   DeliveryResult send(NotificationMessage message) throws InterruptedException {
     Deferred earlier = deferred.getIfPresent(message.groupHash());
     boolean isRetry = earlier != null && earlier.message.equals(message);
-    DeliveryResult answer =
+    DeliveryResult result =
         send(message, earlier != null && isRetry ? earlier.recipients : mail.to());
-    if (!answer.isRetryable()) {
+    if (!result.isRetryable()) {
       deferred.invalidate(message.groupHash());
     }
-    return isRetry ? afterPartialDelivery(answer) : answer;
+    return isRetry ? afterPartialDelivery(result) : result;
   }
 
   /** The message counts as delivered even if the remaining recipients reject it. */
-  private DeliveryResult afterPartialDelivery(DeliveryResult answer) {
-    if (answer.isTaken()) {
-      return answer;
+  private DeliveryResult afterPartialDelivery(DeliveryResult result) {
+    if (result.isTaken()) {
+      return result;
     }
-    return answer.isRetryable()
-        ? DeliveryResult.partlyTaken(answer.text())
-        : rejectedBySome(answer.text());
+    return result.isRetryable()
+        ? DeliveryResult.partlyTaken(result.text())
+        : rejectedBySome(result.text());
   }
 
   private DeliveryResult send(NotificationMessage message, List<String> recipients)
@@ -124,7 +124,7 @@ final class SmtpSender {
     } catch (AddressException e) {
       return DeliveryResult.rejected(e.toString());
     } catch (SendFailedException e) {
-      return answer(e, message);
+      return toResponse(e, message);
     } catch (AuthenticationFailedException e) {
       tokens.ifPresent(AccessTokens::invalidate);
       return loginFailure(transport, isTokenCached);
@@ -207,7 +207,7 @@ final class SmtpSender {
     return mime;
   }
 
-  private DeliveryResult answer(SendFailedException failure, NotificationMessage message) {
+  private DeliveryResult toResponse(SendFailedException failure, NotificationMessage message) {
     List<String> reasons = new ArrayList<>();
     List<String> deferring = new ArrayList<>();
     boolean isTemporary = false;

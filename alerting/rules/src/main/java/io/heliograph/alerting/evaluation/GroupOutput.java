@@ -164,10 +164,10 @@ final class GroupOutput implements SeriesAccess {
             matchers.stream()
                 .filter(matcher -> matcher.name().equals(LabelMatcher.METRIC_NAME))
                 .toList());
-    boolean isAskedFor =
+    boolean isRequested =
         unseen.stream()
             .anyMatch(name -> names.matches(Labels.EMPTY.with(Labels.METRIC_NAME, name)));
-    if (!isAskedFor) {
+    if (!isRequested) {
       return;
     }
     flush();

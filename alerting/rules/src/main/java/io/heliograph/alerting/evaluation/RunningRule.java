@@ -90,7 +90,7 @@ final class RunningRule {
       }
       output.add(this, results(time, new InstantQueries(output, settings.queries())), time);
       if (rule instanceof Rule.Alerting alerting) {
-        tell(alerting, time, ports.alerts());
+        notifyListener(alerting, time, ports.alerts());
       }
       succeededAt = time.unixMillis();
     } catch (RuntimeException e) {
@@ -98,7 +98,7 @@ final class RunningRule {
       if (succeededAt != 0
           && rule instanceof Rule.Alerting alerting
           && ports.series().isUnavailable(e)) {
-        tell(alerting, time, ports.alerts());
+        notifyListener(alerting, time, ports.alerts());
         repeatedAt = time.unixMillis();
       }
     }
@@ -220,19 +220,20 @@ final class RunningRule {
     return Labels.of(all);
   }
 
-  private void tell(Rule.Alerting alerting, EvaluationTime time, AlertListener listener) {
+  private void notifyListener(Rule.Alerting alerting, EvaluationTime time, AlertListener listener) {
     long interval = group.interval().toMillis();
     long previous =
         succeededAt == 0 ? time.unixMillis() - interval : Math.max(succeededAt, repeatedAt);
-    List<Alert> told =
+    List<Alert> reported =
         alerts.all().stream().filter(alert -> alert.isFiring() || alert.isResolved()).toList();
     Set<Labels> pending =
         alerts.all().stream()
             .filter(alert -> alert.phase() instanceof Alert.Phase.Pending)
             .map(Alert::labels)
             .collect(Collectors.toSet());
-    RuleAlerts result = new RuleAlerts(group, alerting, previous, time.unixMillis(), told, pending);
-    if (told.isEmpty()) {
+    RuleAlerts result =
+        new RuleAlerts(group, alerting, previous, time.unixMillis(), reported, pending);
+    if (reported.isEmpty()) {
       listener.onQuiet(result);
     } else {
       listener.onAlerts(result);

@@ -48,16 +48,17 @@ public final class AlertJson {
             "commonLabels", message.common(NotifiedAlert::labels),
             "commonAnnotations", message.common(NotifiedAlert::annotations),
             "externalURL", message.pages().externalUrl(),
-            "alerts", alerts.stream().limit(WEBHOOK_ALERTS_MAX).map(AlertJson::told).toList()));
+            "alerts",
+                alerts.stream().limit(WEBHOOK_ALERTS_MAX).map(AlertJson::webhookAlert).toList()));
   }
 
-  private static Map<String, Object> told(NotifiedAlert alert) {
+  private static Map<String, Object> webhookAlert(NotifiedAlert alert) {
     String endsAt =
         alert.isResolved() ? Instant.ofEpochMilli(alert.resolvedAt()).toString() : NO_TIME;
-    Map<String, Object> told = PayloadJson.object("status", status(alert.isResolved()));
-    told.putAll(fields(alert, endsAt));
-    told.put("fingerprint", alert.fingerprint());
-    return told;
+    Map<String, Object> webhookAlert = PayloadJson.object("status", status(alert.isResolved()));
+    webhookAlert.putAll(fields(alert, endsAt));
+    webhookAlert.put("fingerprint", alert.fingerprint());
+    return webhookAlert;
   }
 
   private static String status(boolean isResolved) {

@@ -25,7 +25,7 @@ public record UiLinks(URI externalUrl, String tenant) {
   private static final Duration AFTER = Duration.ofMinutes(10);
 
   /** The feedback labels that users can give an incident. */
-  private static final List<String> ANSWERS = List.of("problem", "expected", "noise");
+  private static final List<String> FEEDBACK_LABELS = List.of("problem", "expected", "noise");
 
   /** The list of alerts. */
   public String alerts() {
@@ -44,7 +44,7 @@ public record UiLinks(URI externalUrl, String tenant) {
   public SortedMap<String, String> incident(String id) {
     String path = "/incidents/" + ExpressionLink.escaped(id);
     SortedMap<String, String> links = new TreeMap<>(Map.of("link", page(path)));
-    ANSWERS.forEach(answer -> links.put(answer, page(path + "?label=" + answer)));
+    FEEDBACK_LABELS.forEach(label -> links.put(label, page(path + "?label=" + label)));
     return links;
   }
 

@@ -44,7 +44,7 @@ record AlertSource(
    * @param resolvedAt 0 while it fires
    * @param endNumber a sequence number, from 1, of resolutions that were not silenced; 0 if the
    *     alert fires, or if its resolution goes only to receivers that consider it firing
-   * @param told builds the alert at send time, because its link may change until then
+   * @param notified builds the alert at send time, because its link may change until then
    * @param cause looks up the root cause of a firing alert
    */
   record ObservedAlert(
@@ -52,7 +52,7 @@ record AlertSource(
       long startsAt,
       long resolvedAt,
       long endNumber,
-      Supplier<NotifiedAlert> told,
+      Supplier<NotifiedAlert> notified,
       Supplier<Cause> cause) {
 
     static ObservedAlert of(NotifiedAlert alert) {
@@ -74,7 +74,7 @@ record AlertSource(
               startsAt,
               resolvedAt,
               endNumber,
-              () -> told.get().withRootCause(lookup.get().summary()),
+              () -> notified.get().withRootCause(lookup.get().summary()),
               lookup);
     }
 
@@ -84,21 +84,21 @@ record AlertSource(
 
     ObservedAlert startingAt(long time) {
       return new ObservedAlert(
-          labels, time, resolvedAt, endNumber, () -> told.get().startingAt(time), cause);
+          labels, time, resolvedAt, endNumber, () -> notified.get().startingAt(time), cause);
     }
 
     ObservedAlert numbered(long number) {
-      return new ObservedAlert(labels, startsAt, resolvedAt, number, told, cause);
+      return new ObservedAlert(labels, startsAt, resolvedAt, number, notified, cause);
     }
   }
 
   /**
    * Creates the subject for a rule evaluation.
    *
-   * @param told converts an alert to its notification form
+   * @param notified converts an alert to its notification form
    */
   static AlertSource of(
-      RuleAlerts alerts, Function<Alert, NotifiedAlert> told, Function<Alert, Cause> cause) {
+      RuleAlerts alerts, Function<Alert, NotifiedAlert> notified, Function<Alert, Cause> cause) {
     Map<String, ObservedAlert> seen = new HashMap<>();
     for (Alert alert : alerts.alerts()) {
       long since = alert.phase().since();
@@ -112,7 +112,7 @@ record AlertSource(
                   startsAt,
                   resolvedAt,
                   0,
-                  () -> told.apply(alert),
+                  () -> notified.apply(alert),
                   () -> Cause.UNKNOWN)
               .causedBy(() -> cause.apply(alert)));
     }
@@ -135,7 +135,7 @@ record AlertSource(
         IncidentNotice.ALERT_NAME,
         unixMillis,
         Duration.ZERO,
-        Map.of(incident.id(), ObservedAlert.of(incident.told(pages)).causedBy(cause)),
+        Map.of(incident.id(), ObservedAlert.of(incident.notified(pages)).causedBy(cause)),
         Set.of());
   }
 
@@ -154,7 +154,7 @@ record AlertSource(
 
   /** Creates the subject for this server's log outage. It is repeated like a rule's alert. */
   static AlertSource of(OutageNotice outage, UiLinks pages, long unixMillis) {
-    NotifiedAlert alert = outage.told(pages);
+    NotifiedAlert alert = outage.notified(pages);
     return new AlertSource(
         "outage " + outage.kind() + " " + outage.subject(),
         NotificationMessage.groupKey(outage.kind().alertName, outage.subject()),
@@ -168,13 +168,13 @@ record AlertSource(
   /** Several rules of a group may have the same name and labels. */
   private static String key(RuleAlerts alerts) {
     Rule rule = alerts.rule();
-    long namesakes =
+    long duplicates =
         alerts.group().rules().stream()
             .filter(other -> other.name().equals(rule.name()))
             .takeWhile(other -> !other.equals(rule))
             .filter(other -> other.writtenLabels().equals(rule.writtenLabels()))
             .count();
-    return alerts.ruleKey() + ";" + namesakes;
+    return alerts.ruleKey() + ";" + duplicates;
   }
 
   private static String fingerprint(Labels labels) {

@@ -18,7 +18,7 @@ final class GroupMessage {
    * An alert expires in Alertmanager after this many evaluation or resend intervals, so it survives
    * one fewer consecutive failures.
    */
-  private static final int LIVES = 4;
+  private static final int EXPIRY_INTERVALS = 4;
 
   private final String id;
   private final String groupKey;
@@ -37,7 +37,7 @@ final class GroupMessage {
     labels.values().removeIf(String::isEmpty);
     Duration period =
         Comparators.max(subject.interval(), NotificationPolicy.ALERTMANAGER_REPETITION);
-    this.expiresAt = subject.unixMillis() + LIVES * period.toMillis();
+    this.expiresAt = subject.unixMillis() + EXPIRY_INTERVALS * period.toMillis();
   }
 
   /** The unique ID of an alert's group. */
@@ -47,17 +47,17 @@ final class GroupMessage {
 
   /** Adds an alert of the group, unless it is held. */
   void add(
-      AlertSource subject, NotificationLog notificationLog, NotificationLog.AlertStatus standing) {
-    if (standing.urgency() == NotificationPolicy.Urgency.HELD) {
-      isPartial |= standing.isKnown();
+      AlertSource subject, NotificationLog notificationLog, NotificationLog.AlertStatus status) {
+    if (status.urgency() == NotificationPolicy.Urgency.HELD) {
+      isPartial |= status.isKnown();
       return;
     }
-    NotifiedAlert told = standing.alert().told().get();
+    NotifiedAlert notified = status.alert().notified().get();
     alerts
         .computeIfAbsent(notificationLog, _ -> new TreeMap<>())
         .put(
-            standing.fingerprint(),
-            new Receipt.Entry(told, standing.group(), subject.unixMillis()));
+            status.fingerprint(),
+            new Receipt.Entry(notified, status.group(), subject.unixMillis()));
   }
 
   Notification finish(Notification.Tenant tenant, long epoch) {

@@ -56,7 +56,7 @@ public record IncidentNotice(
     return Labels.of(Map.of(Alert.NAME_LABEL, ALERT_NAME, "service", service, SEVERITY, severity));
   }
 
-  NotifiedAlert told(UiLinks pages) {
+  NotifiedAlert notified(UiLinks pages) {
     SortedMap<String, String> annotations = pages.incident(id);
     annotations.put("summary", summary);
     annotations.put(SYMPTOMS, symptoms);

@@ -36,7 +36,7 @@ record Notification(
   public NotificationMessage message() {
     return envelope.with(
         alerts.values().stream()
-            .flatMap(told -> told.values().stream())
+            .flatMap(notified -> notified.values().stream())
             .map(Receipt.Entry::alert)
             .filter(alert -> !alert.labels().isEmpty())
             .map(alert -> alert.with(tenant.externalLabels))
@@ -47,8 +47,8 @@ record Notification(
   public Notification after(Notification earlier) {
     Map<NotificationLog, Map<String, Receipt.Entry>> all = new LinkedHashMap<>();
     for (Notification each : List.of(earlier, this)) {
-      each.alerts.forEach((notificationLog, told) ->
-          all.computeIfAbsent(notificationLog, _ -> new TreeMap<>()).putAll(told));
+      each.alerts.forEach((notificationLog, notified) ->
+          all.computeIfAbsent(notificationLog, _ -> new TreeMap<>()).putAll(notified));
     }
     return new Notification(tenant, epoch, envelope, all);
   }

@@ -92,7 +92,7 @@ final class NotificationDispatcher {
       if (epoch != 0) {
         subscriptions
             .values()
-            .forEach(each -> each.tell(subject, subjects.values(), epoch, subject.unixMillis()));
+            .forEach(each -> each.sendDue(subject, subjects.values(), epoch, subject.unixMillis()));
       }
     }
   }

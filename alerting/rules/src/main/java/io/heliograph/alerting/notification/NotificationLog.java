@@ -159,7 +159,8 @@ final class NotificationLog {
 
   private Optional<AlertStatus> ofUnknown(
       String fingerprint, AlertSource.ObservedAlert alert, NotificationPolicy policy, long now) {
-    if (alert.isResolved() && sent.knowsEnd(fingerprint, alert.startsAt(), alert.resolvedAt())) {
+    if (alert.isResolved()
+        && sent.hasSentResolution(fingerprint, alert.startsAt(), alert.resolvedAt())) {
       return Optional.empty();
     }
     return policy
@@ -189,8 +190,8 @@ final class NotificationLog {
   }
 
   /** Whether an alert has resolved that only this server knows was sent. */
-  boolean isOwnToResolve(AlertStatus standing) {
-    return standing.alert().isResolved() && sentAsStandIn.contains(standing.fingerprint());
+  boolean isOwnToResolve(AlertStatus status) {
+    return status.alert().isResolved() && sentAsStandIn.contains(status.fingerprint());
   }
 
   /**

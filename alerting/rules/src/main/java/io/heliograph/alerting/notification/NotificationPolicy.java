@@ -48,8 +48,8 @@ record NotificationPolicy(
   /** The urgency of a firing or resolved alert whose state the receiver does not have yet. */
   Urgency urgencyOfChange(AlertSource.ObservedAlert alert, Route route, long now) {
     // Resolving a PagerDuty alert pages nobody, and stops its escalation.
-    boolean isWelcome = alert.isResolved() && destination instanceof Destination.PagerDuty;
-    if (!isWelcome && isHeld(alert, route, now)) {
+    boolean bypassesHold = alert.isResolved() && destination instanceof Destination.PagerDuty;
+    if (!bypassesHold && isHeld(alert, route, now)) {
       return Urgency.HELD;
     }
     if (alert.cause().get().isPending()) {
@@ -77,9 +77,10 @@ record NotificationPolicy(
       return Urgency.HELD;
     }
     long ageMillis = Math.abs(subject.unixMillis() - sent.notifiedAt());
-    return sent.notifiedAt() == Receipt.Entry.LONG_AGO
+    return sent.notifiedAt() == Receipt.Entry.DUE_NOW
             || isRepeated(subject, route, ageMillis)
-            || (subject.isIncident() && hasEscalated(sent.alert(), alert.told().get(), ageMillis))
+            || (subject.isIncident()
+                && hasEscalated(sent.alert(), alert.notified().get(), ageMillis))
         ? Urgency.DUE
         : Urgency.KNOWN;
   }

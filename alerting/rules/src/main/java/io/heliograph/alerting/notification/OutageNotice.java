@@ -41,7 +41,7 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
     }
   }
 
-  NotifiedAlert told(UiLinks pages) {
+  NotifiedAlert notified(UiLinks pages) {
     return new NotifiedAlert(
         new TreeMap<>(
             Map.of(Alert.NAME_LABEL, kind.alertName, kind.label, subject, "severity", "critical")),

@@ -74,10 +74,10 @@ public record QuietHours(ZoneId zone, Set<DayOfWeek> days, LocalTime start, Loca
 
   boolean covers(long unixMillis) {
     ZonedDateTime now = Instant.ofEpochMilli(unixMillis).atZone(zone);
-    boolean hasBegun = days.contains(now.getDayOfWeek()) && !now.toLocalTime().isBefore(start);
+    boolean hasStarted = days.contains(now.getDayOfWeek()) && !now.toLocalTime().isBefore(start);
     boolean isBeforeEnd = now.toLocalTime().isBefore(end);
     return end.isAfter(start)
-        ? hasBegun && isBeforeEnd
-        : hasBegun || (isBeforeEnd && days.contains(now.getDayOfWeek().minus(1)));
+        ? hasStarted && isBeforeEnd
+        : hasStarted || (isBeforeEnd && days.contains(now.getDayOfWeek().minus(1)));
   }
 }

@@ -31,7 +31,7 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
   record Entry(NotifiedAlert alert, SortedMap<String, String> group, long notifiedAt) {
 
     /** A value for {@code notifiedAt} that makes the alert due again immediately. */
-    static final long LONG_AGO = -1;
+    static final long DUE_NOW = -1;
   }
 
   Receipt {
@@ -39,14 +39,14 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
   }
 
   /** Returns a copy that includes newly sent alerts. */
-  Receipt with(Map<String, Entry> told) {
-    long latest = told.values().stream().mapToLong(Entry::notifiedAt).max().orElse(unixMillis);
+  Receipt with(Map<String, Entry> notified) {
+    long latest = notified.values().stream().mapToLong(Entry::notifiedAt).max().orElse(unixMillis);
     Map<String, Entry> after = new HashMap<>(alerts);
     after
         .values()
         .removeIf(
             each -> each.alert.isResolved() && each.notifiedAt < latest - END_RETENTION.toMillis());
-    after.putAll(told);
+    after.putAll(notified);
     return new Receipt(Math.max(unixMillis, latest), after);
   }
 
@@ -64,7 +64,7 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
    * Whether an alert's resolution was already sent. Servers record slightly different times, so
    * overlapping periods count as the same alert.
    */
-  boolean knowsEnd(String fingerprint, long startsAt, long resolvedAt) {
+  boolean hasSentResolution(String fingerprint, long startsAt, long resolvedAt) {
     Entry known = alerts.get(fingerprint);
     return known != null
         && known.alert.isResolved()

@@ -44,11 +44,11 @@ final class ReceiptJson {
       for (Map.Entry<String, Receipt.Entry> each : new TreeMap<>(receipt.alerts()).entrySet()) {
         int written = bytes.size() + out.getOutputBuffered();
         if (written < BYTES_MAX) {
-          Receipt.Entry told = each.getValue();
+          Receipt.Entry notified = each.getValue();
           out.writeFieldName(each.getKey());
           boolean hasTexts =
-              !told.alert().isResolved() && written + textBytesMax(told) < TEXT_BYTES_MAX;
-          write(told, receipt.unixMillis(), hasTexts, out);
+              !notified.alert().isResolved() && written + textBytesMax(notified) < TEXT_BYTES_MAX;
+          write(notified, receipt.unixMillis(), hasTexts, out);
         }
       }
       out.writeEndObject();
@@ -59,10 +59,10 @@ final class ReceiptJson {
     return bytes.toString(UTF_8);
   }
 
-  private static long textBytesMax(Receipt.Entry told) {
-    NotifiedAlert alert = told.alert();
+  private static long textBytesMax(Receipt.Entry notified) {
+    NotifiedAlert alert = notified.alert();
     long pairs =
-        Stream.of(alert.labels(), alert.annotations(), told.group())
+        Stream.of(alert.labels(), alert.annotations(), notified.group())
             .flatMap(texts -> texts.entrySet().stream())
             .mapToLong(text -> text.getKey().length() + text.getValue().length() + 1L)
             .sum();
@@ -70,16 +70,17 @@ final class ReceiptJson {
   }
 
   private static void write(
-      Receipt.Entry told, long unixMillis, boolean hasTexts, JsonGenerator out) throws IOException {
-    NotifiedAlert alert = told.alert();
+      Receipt.Entry notified, long unixMillis, boolean hasTexts, JsonGenerator out)
+      throws IOException {
+    NotifiedAlert alert = notified.alert();
     out.writeStartObject();
     out.writeNumberField("startsAt", alert.startsAt());
     out.writeNumberField("resolvedAt", alert.resolvedAt());
-    if (told.notifiedAt() != unixMillis) {
-      out.writeNumberField("toldAt", told.notifiedAt());
+    if (notified.notifiedAt() != unixMillis) {
+      out.writeNumberField("toldAt", notified.notifiedAt());
     }
-    if (hasTexts && !told.group().isEmpty()) {
-      write("group", told.group(), out);
+    if (hasTexts && !notified.group().isEmpty()) {
+      write("group", notified.group(), out);
     }
     if (hasTexts) {
       write("labels", alert.labels(), out);
@@ -121,8 +122,10 @@ final class ReceiptJson {
 
   /** An alert without its own time was sent with the last message. */
   private static Receipt receipt(long unixMillis, Map<String, Receipt.Entry> alerts) {
-    alerts.replaceAll((_, told) ->
-        told.notifiedAt() == 0 ? new Receipt.Entry(told.alert(), told.group(), unixMillis) : told);
+    alerts.replaceAll((_, notified) ->
+        notified.notifiedAt() == 0
+            ? new Receipt.Entry(notified.alert(), notified.group(), unixMillis)
+            : notified);
     return new Receipt(unixMillis, alerts);
   }
 

@@ -43,7 +43,7 @@ public record ReceiverDraft(Destination destination, List<Route> routes, boolean
 
   /** Returns an alert's route; empty if the receiver does not get the alert. */
   Optional<Route> route(Labels labels, Collection<ReceiverDraft> all) {
-    if (isFallback && all.stream().anyMatch(other -> other.asksFor(labels))) {
+    if (isFallback && all.stream().anyMatch(other -> other.matches(labels))) {
       return Optional.empty();
     }
     return routes.isEmpty()
@@ -51,7 +51,7 @@ public record ReceiverDraft(Destination destination, List<Route> routes, boolean
         : routes.stream().filter(route -> route.matcher().matches(labels)).findFirst();
   }
 
-  private boolean asksFor(Labels labels) {
+  private boolean matches(Labels labels) {
     return !isFallback
         && routes.stream()
             .anyMatch(route -> route.isSelective() && route.matcher().matches(labels));

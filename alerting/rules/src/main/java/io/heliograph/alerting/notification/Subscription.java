@@ -75,13 +75,13 @@ final class Subscription {
       if (isNew
           || waiting.contains(subject.key())
           || (notificationLog != null && notificationLog.hasDiscarded())) {
-        tell(subject, all, presentEpoch, now);
+        sendDue(subject, all, presentEpoch, now);
       }
     }
   }
 
   /** Sends a message for each group in which an alert of a subject is due. */
-  void tell(AlertSource subject, Collection<AlertSource> all, long presentEpoch, long now) {
+  void sendDue(AlertSource subject, Collection<AlertSource> all, long presentEpoch, long now) {
     if (epoch != presentEpoch) {
       epoch = presentEpoch;
       known.clear();
@@ -118,7 +118,8 @@ final class Subscription {
       Notification notification = message.finish(tenant, epoch);
       notification
           .alerts()
-          .forEach((each, told) -> sent.computeIfAbsent(each, _ -> new HashMap<>()).putAll(told));
+          .forEach((each, notified) ->
+              sent.computeIfAbsent(each, _ -> new HashMap<>()).putAll(notified));
       outbox.add(notification);
     }
     sent.forEach(
@@ -145,10 +146,10 @@ final class Subscription {
    */
   private static Receipt dueAgain(Receipt kept) {
     Map<String, Receipt.Entry> alerts = new HashMap<>(kept.alerts());
-    alerts.replaceAll((_, told) ->
-        told.group().isEmpty()
-            ? told
-            : new Receipt.Entry(told.alert(), told.group(), Receipt.Entry.LONG_AGO));
+    alerts.replaceAll((_, notified) ->
+        notified.group().isEmpty()
+            ? notified
+            : new Receipt.Entry(notified.alert(), notified.group(), Receipt.Entry.DUE_NOW));
     return new Receipt(kept.unixMillis(), alerts);
   }
 

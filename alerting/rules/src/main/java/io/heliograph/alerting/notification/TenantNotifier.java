@@ -67,7 +67,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
         new NotificationDispatcher(
             new Notification.Tenant(pages, common.config().externalLabels(), new NoReceipts()),
             isSilenced);
-    subscribe(ofSettings());
+    subscribe(configuredReceivers());
   }
 
   private void subscribe(List<NotificationDispatcher.Receiver> receivers) {
@@ -85,7 +85,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
             .toList());
   }
 
-  private List<NotificationDispatcher.Receiver> ofSettings() {
+  private List<NotificationDispatcher.Receiver> configuredReceivers() {
     return common.outboxes().stream()
         .map(outbox ->
             new NotificationDispatcher.Receiver("", outbox, _ -> Optional.of(Route.EVERYTHING)))
@@ -110,7 +110,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   public synchronized void use(Map<String, ReceiverDraft> drafts) {
     Map<String, Outbox<Notification>> earlier = new HashMap<>(outboxes);
     Map<String, Outbox<Notification>> next = new HashMap<>();
-    List<NotificationDispatcher.Receiver> receivers = new ArrayList<>(ofSettings());
+    List<NotificationDispatcher.Receiver> receivers = new ArrayList<>(configuredReceivers());
     List<ReceiverDraft> all = List.copyOf(drafts.values());
     drafts.forEach((name, draft) -> {
       Outbox<Notification> known = earlier.get(name);

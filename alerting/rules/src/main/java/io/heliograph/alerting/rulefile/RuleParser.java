@@ -81,7 +81,7 @@ final class RuleParser {
     }
   }
 
-  private boolean isSound() {
+  private boolean isValid() {
     return problems.count() == earlierProblems;
   }
 
@@ -100,7 +100,7 @@ final class RuleParser {
     } else if (!name.isEmpty() && !Labels.isName(name)) {
       report("record", "invalid recording rule name: " + name);
     }
-    return expression.filter(tree -> isSound()).map(tree -> new Rule.Recording(name, tree, labels));
+    return expression.filter(tree -> isValid()).map(tree -> new Rule.Recording(name, tree, labels));
   }
 
   private Optional<Rule> alerting(
@@ -114,7 +114,7 @@ final class RuleParser {
     SortedMap<String, AlertTemplate> annotations =
         templates("annotation", fields.pairs("annotations"));
     return expression
-        .filter(tree -> isSound())
+        .filter(tree -> isValid())
         .map(tree ->
             new Rule.Alerting(
                 name, tree, holdDuration, keepFiringFor, expandedLabels, annotations));

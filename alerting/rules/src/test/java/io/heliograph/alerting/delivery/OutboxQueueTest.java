@@ -59,7 +59,7 @@ class OutboxQueueTest {
     now += Math.max(0, queue.delayNanos(now));
     OutboxQueue.Waiting<Text> next = queue.next();
     add(meanwhile);
-    queue.onAnswer(next, answer, now);
+    queue.onResult(next, answer, now);
     return next.pendingNotification().text + " at " + now / SECOND;
   }
 

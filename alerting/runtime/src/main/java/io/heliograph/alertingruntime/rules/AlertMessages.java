@@ -80,7 +80,7 @@ final class AlertMessages {
 
   private static Optional<AlertCondition> condition(AlertRule rule) {
     if (rule.hasUnusual()) {
-      return Optional.of(unusual(rule));
+      return Optional.of(anomaly(rule));
     }
     if (!rule.hasThreshold()) {
       return Optional.empty();
@@ -97,7 +97,7 @@ final class AlertMessages {
     return Optional.of(new Threshold(side, given.getValue()));
   }
 
-  private static AnomalyCondition unusual(AlertRule rule) {
+  private static AnomalyCondition anomaly(AlertRule rule) {
     if (rule.hasThreshold()) {
       throw new IllegalArgumentException("unusual: cannot be combined with a threshold");
     }

@@ -43,10 +43,10 @@ final class AnomalousValues {
     return seen.stream()
         .map(series -> {
           ValueSeries none = new ValueSeries(series.labels(), new long[0], new double[0]);
-          List<Optional<BaselineRange>> usual =
+          List<Optional<BaselineRange>> baselines =
               BaselineTraining.of(
                   histories.getOrDefault(series.labels(), none), series.unixMillis());
-          return series.where(i -> isAlert(condition, usual.get(i), series.values()[i]));
+          return series.where(i -> isAlert(condition, baselines.get(i), series.values()[i]));
         })
         .filter(series -> series.values().length > 0)
         .toList();
@@ -64,8 +64,9 @@ final class AnomalousValues {
   }
 
   /** A value without a baseline is never anomalous. */
-  static boolean isAlert(AnomalyCondition condition, Optional<BaselineRange> usual, double value) {
-    return usual
+  static boolean isAlert(
+      AnomalyCondition condition, Optional<BaselineRange> baselines, double value) {
+    return baselines
         .map(range ->
             switch (condition.side()) {
               case ABOVE -> value > range.high();

@@ -26,16 +26,16 @@ final class IncidentAlerts implements AlertListener {
   private static final Duration REPETITION = Duration.ofMinutes(1);
 
   private final String tenant;
-  private final IncidentRecorder book;
+  private final IncidentRecorder recorder;
   private final UiLinks pages;
   private final AlertListener next;
 
   /** IDs of open incidents by rule and alert. */
   private final Map<String, Map<Labels, String>> incidents = new ConcurrentHashMap<>();
 
-  IncidentAlerts(String tenant, IncidentRecorder book, UiLinks pages, AlertListener next) {
+  IncidentAlerts(String tenant, IncidentRecorder recorder, UiLinks pages, AlertListener next) {
     this.tenant = tenant;
-    this.book = book;
+    this.recorder = recorder;
     this.pages = pages;
     this.next = next;
   }
@@ -72,12 +72,12 @@ final class IncidentAlerts implements AlertListener {
     Instant since = Instant.ofEpochMilli(alert.phase().since());
     if (alert.isResolved()) {
       if (alerts.isNew(alert)) {
-        book.resolved(tenant, rule(alerts, alert), since);
+        recorder.resolved(tenant, rule(alerts, alert), since);
       }
       return known;
     }
     return known.isEmpty() || alerts.isDue(alert, REPETITION)
-        ? book.fired(tenant, rule(alerts, alert), since)
+        ? recorder.fired(tenant, rule(alerts, alert), since)
         : known;
   }
 

@@ -72,8 +72,8 @@ final class RulePreviews {
     return switch (expression) {
       case PromqlExpression promql -> queries.promql(call, promql.text(), steps, warnings);
       case StoreExpression other ->
-          other.condition().orElse(null) instanceof AnomalyCondition unusual
-              ? AnomalousValues.find(queries, call, other.text(), unusual, steps, warnings)
+          other.condition().orElse(null) instanceof AnomalyCondition anomaly
+              ? AnomalousValues.find(queries, call, other.text(), anomaly, steps, warnings)
               : new WindowedQuery(queries, other, interval).alerts(call, steps, warnings);
     };
   }

@@ -35,23 +35,23 @@ final class RuleSeries implements SeriesAccess {
   private final ShardWatermark watermark;
   private final String tenant;
   private final Budgets budgets;
-  private final Semaphore turns;
+  private final Semaphore slots;
 
   /**
    * @param queries reads the data of all shards
-   * @param turns the query slots shared by the rules of all tenants
+   * @param slots the query slots shared by the rules of all tenants
    */
   RuleSeries(
       AlertQueries queries,
       ShardWatermark watermark,
       String tenant,
       Budgets budgets,
-      Semaphore turns) {
+      Semaphore slots) {
     this.watermark = watermark;
     this.queries = queries;
     this.tenant = tenant;
     this.budgets = budgets;
-    this.turns = turns;
+    this.slots = slots;
   }
 
   @Override
@@ -61,7 +61,7 @@ final class RuleSeries implements SeriesAccess {
 
   private BudgetedReading read() {
     CallShards shards = watermark.requirements();
-    turns.acquireUninterruptibly();
+    slots.acquireUninterruptibly();
     return new BudgetedReading(new Call(tenant, budgets.begin(() -> false), false, shards));
   }
 
@@ -79,8 +79,8 @@ final class RuleSeries implements SeriesAccess {
   @Override
   public StoreQuery open(StoreExpression expression, Duration interval) {
     AlertSearch search =
-        expression.condition().orElse(null) instanceof AnomalyCondition unusual
-            ? new LiveBaselines(queries, expression.text(), unusual)::alerts
+        expression.condition().orElse(null) instanceof AnomalyCondition anomaly
+            ? new LiveBaselines(queries, expression.text(), anomaly)::alerts
             : new LiveWindows(new WindowedQuery(queries, expression, interval), interval)::alerts;
     return unixMillis -> {
       try (BudgetedReading reading = read()) {
@@ -123,7 +123,7 @@ final class RuleSeries implements SeriesAccess {
     @Override
     public void close() {
       call.budget().close();
-      turns.release();
+      slots.release();
     }
   }
 }

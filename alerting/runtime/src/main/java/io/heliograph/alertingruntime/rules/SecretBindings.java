@@ -39,11 +39,11 @@ final class SecretBindings implements DocumentChanges {
   private final DocumentChanges changes;
   private final BindingDocuments bindings;
   private final BinaryOperator<String> secrets;
-  private final List<SecretUse> ofSettings;
+  private final List<SecretUse> settingsUses;
 
   /**
-   * @param secrets expands the references to a tenant's secrets, unchecked
-   * @param settingsUrls name secrets of the default tenant
+   * @param secrets expands the references to a tenant's secrets, without checking their bindings
+   * @param settingsUrls URLs from the settings, which may reference secrets of the default tenant
    */
   SecretBindings(
       DocumentStore documents,
@@ -54,7 +54,7 @@ final class SecretBindings implements DocumentChanges {
     this.changes = changes;
     this.bindings = new BindingDocuments(documents, changes);
     this.secrets = secrets;
-    this.ofSettings = settingsUrls.stream().map(SecretUse::ofUrl).toList();
+    this.settingsUses = settingsUrls.stream().map(SecretUse::ofUrl).toList();
   }
 
   /**
@@ -118,7 +118,8 @@ final class SecretBindings implements DocumentChanges {
   }
 
   private List<SecretUse> savedUses(String tenant) {
-    List<SecretUse> uses = new ArrayList<>(tenant.equals(Tenants.DEFAULT) ? ofSettings : List.of());
+    List<SecretUse> uses =
+        new ArrayList<>(tenant.equals(Tenants.DEFAULT) ? settingsUses : List.of());
     documents
         .all(tenant)
         .filter(document -> document.key().kind().equals(AlertDocuments.RECEIVER))

@@ -61,7 +61,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   private final Notifier notifier;
   private final AlertQueries queries;
   private final Budgets budgets;
-  private final Semaphore turns = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
+  private final Semaphore slots = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
   private final SortedMap<String, TenantRules> tenants = new ConcurrentSkipListMap<>();
   private final List<AlertDocumentWatch> watches = new ArrayList<>();
   private final List<Runnable> periodicTasks = new CopyOnWriteArrayList<>();
@@ -146,16 +146,16 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   private TenantRules open(String tenant, List<String> files) {
     RuleSeries series =
         new RuleSeries(
-            queries, ShardWatermark.of(dependencies.stores.shards()), tenant, budgets, turns);
+            queries, ShardWatermark.of(dependencies.stores.shards()), tenant, budgets, slots);
     RuleResults results = new RuleResults(dependencies.log, tenant, dependencies.clock);
     RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
     UiLinks pages = pages(config, tenant);
     return switch (dependencies.servers) {
       case Deployment.Single(IncidentRecorder incidents, ReceiptDocuments receipts) -> {
-        TenantNotifier told =
+        TenantNotifier tenantNotifier =
             new TenantNotifier(notifier, pages, receipts.of(tenant), (_, alert) -> alert);
-        AlertListener alerts = new IncidentAlerts(tenant, incidents, pages, told);
-        yield open(tenant, files, common, ports(series, results, alerts), told);
+        AlertListener alerts = new IncidentAlerts(tenant, incidents, pages, tenantNotifier);
+        yield open(tenant, files, common, ports(series, results, alerts), tenantNotifier);
       }
       case Deployment.Cluster several -> {
         OutageReceipts receipts =
@@ -179,11 +179,11 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       List<String> files,
       RuleSettings common,
       RulePorts ports,
-      TenantNotifier told) {
-    told.explainWith(dependencies.causes.apply(tenant));
+      TenantNotifier tenantNotifier) {
+    tenantNotifier.explainWith(dependencies.causes.apply(tenant));
     RuleConfig rules = new RuleConfig(files, settings.interval(), common);
     TenantRules opened =
-        new TenantRules(RuleService.open(rules, ports), told, dependencies.receivers);
+        new TenantRules(RuleService.open(rules, ports), tenantNotifier, dependencies.receivers);
     tenants.put(tenant, opened);
     return opened;
   }
@@ -195,10 +195,10 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
 
   /** Notifies of an incident that anomaly detection has opened, changed or closed. */
   public void tell(String tenant, IncidentNotice incident, long unixMillis) {
-    TenantNotifier told = tenant(tenant).notifier();
+    TenantNotifier tenantNotifier = tenant(tenant).notifier();
     switch (dependencies.servers) {
-      case Deployment.Single _ -> told.follow(incident, unixMillis);
-      case Deployment.Cluster _ -> told.tell(incident, unixMillis);
+      case Deployment.Single _ -> tenantNotifier.follow(incident, unixMillis);
+      case Deployment.Cluster _ -> tenantNotifier.tell(incident, unixMillis);
     }
   }
 
@@ -227,9 +227,9 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   private static void run(List<Runnable> periodicTasks) {
-    for (Runnable chore : periodicTasks) {
+    for (Runnable task : periodicTasks) {
       try {
-        chore.run();
+        task.run();
       } catch (RuntimeException e) {
         // Outermost loop of the thread: the next run may succeed.
         log.warn("periodic alerting task of the leader failed; will retry", e);
@@ -238,8 +238,8 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   /** Registers a task that runs every second, once receivers and silences are loaded. */
-  public void everySecond(Runnable chore) {
-    periodicTasks.add(chore);
+  public void everySecond(Runnable task) {
+    periodicTasks.add(task);
   }
 
   /** Returns the name of a silence that matches the labels; empty if they are not silenced. */

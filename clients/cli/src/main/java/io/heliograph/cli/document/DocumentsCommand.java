@@ -68,15 +68,18 @@ public final class DocumentsCommand extends ServerCommand {
             .setLimit(limit)
             .build();
     try (HeliographClient client = server.connect()) {
-      ListDocumentsResponse answer = client.documents(request);
-      output.print(answer.getDocumentsList(), page -> page.table(table(answer.getDocumentsList())));
-      answer.getWarningsList().forEach(warning -> output.notices().print("incomplete: " + warning));
-      if (answer.getDocumentsCount() == 0) {
+      ListDocumentsResponse response = client.documents(request);
+      output.print(
+          response.getDocumentsList(), page -> page.table(table(response.getDocumentsList())));
+      response
+          .getWarningsList()
+          .forEach(warning -> output.notices().print("incomplete: " + warning));
+      if (response.getDocumentsCount() == 0) {
         output.notices().print("no documents");
-      } else if (answer.getTotal() > answer.getDocumentsCount()) {
+      } else if (response.getTotal() > response.getDocumentsCount()) {
         output.notices().print("more results exist (raise --limit or add search words)");
       }
-      return ExitStatus.found(answer.getDocumentsCount() > 0);
+      return ExitStatus.found(response.getDocumentsCount() > 0);
     }
   }
 

@@ -31,12 +31,12 @@ final class GetCommand extends ServerCommand {
     GetDocumentRequest request =
         GetDocumentRequest.newBuilder().setKey(choice.key()).setVersion(version).build();
     try (HeliographClient client = server.connect()) {
-      GetDocumentResponse answer = client.document(request);
-      if (answer.getInfo().getDeleted()) {
+      GetDocumentResponse response = client.document(request);
+      if (response.getInfo().getDeleted()) {
         output.notices().print("the document was deleted in this version");
         return ExitStatus.NOT_FOUND;
       }
-      output.line(answer.getJson());
+      output.line(response.getJson());
       output.flush();
       return ExitStatus.FOUND;
     }

@@ -27,10 +27,13 @@ final class VersionsCommand extends ServerCommand {
     ListDocumentVersionsRequest request =
         ListDocumentVersionsRequest.newBuilder().setKey(choice.key()).build();
     try (HeliographClient client = server.connect()) {
-      ListDocumentVersionsResponse answer = client.documentVersions(request);
-      output.print(answer.getVersionsList(), page -> page.table(table(answer.getVersionsList())));
-      answer.getWarningsList().forEach(warning -> output.notices().print("incomplete: " + warning));
-      return output.found(answer.getVersionsCount(), "no such document in the version history");
+      ListDocumentVersionsResponse response = client.documentVersions(request);
+      output.print(
+          response.getVersionsList(), page -> page.table(table(response.getVersionsList())));
+      response
+          .getWarningsList()
+          .forEach(warning -> output.notices().print("incomplete: " + warning));
+      return output.found(response.getVersionsCount(), "no such document in the version history");
     }
   }
 

@@ -24,8 +24,8 @@ record LiveTail(List<Supplier<HeliographClient>> servers, LogPrinter printer)
             servers,
             this,
             part -> {
-              sayDropped(part.getDropped());
-              part.getWarningsList().forEach(this::say);
+              reportDropped(part.getDropped());
+              part.getWarningsList().forEach(this::printNotice);
               var _ = printer.print(part.getBatch());
               return !printer.isFull();
             });
@@ -38,31 +38,31 @@ record LiveTail(List<Supplier<HeliographClient>> servers, LogPrinter printer)
             servers,
             this,
             part -> {
-              sayDropped(part.getDropped());
-              part.getWarningsList().forEach(this::say);
+              reportDropped(part.getDropped());
+              part.getWarningsList().forEach(this::printNotice);
               var _ = printer.print(part.getLinesList(), part.getStreamsList());
               return !printer.isFull();
             });
   }
 
-  private void sayDropped(long records) {
+  private void reportDropped(long records) {
     if (records > 0) {
-      say(records + " records dropped: the output is not read fast enough");
+      printNotice(records + " records dropped: the output is not read fast enough");
     }
   }
 
   @Override
-  public void interrupted(Status why) {
-    String reason = Objects.requireNonNullElse(why.getDescription(), why.getCode().name());
-    say("interrupted: " + reason + "; reconnecting");
+  public void interrupted(Status detail) {
+    String reason = Objects.requireNonNullElse(detail.getDescription(), detail.getCode().name());
+    printNotice("interrupted: " + reason + "; reconnecting");
   }
 
   @Override
   public void resumed() {
-    say("reconnected; resuming from the last position");
+    printNotice("reconnected; resuming from the last position");
   }
 
-  private void say(String text) {
+  private void printNotice(String text) {
     printer.output().notices().print(text);
   }
 }

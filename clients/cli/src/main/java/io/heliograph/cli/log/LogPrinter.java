@@ -50,10 +50,10 @@ final class LogPrinter {
 
   /** Prints a batch and returns whether all its records fit within the limit. */
   boolean print(LogBatch batch) {
-    int room = room(batch.getEntriesCount());
-    List<LogEntry> entries = batch.getEntriesList().subList(0, room);
+    int available = room(batch.getEntriesCount());
+    List<LogEntry> entries = batch.getEntriesList().subList(0, available);
     if (output.format() == Format.OTLP) {
-      if (room > 0) {
+      if (available > 0) {
         output.line(
             OtlpJsonPrinter.logs(batch.toBuilder().clearEntries().addAllEntries(entries).build()));
       }
@@ -63,7 +63,7 @@ final class LogPrinter {
       entries.forEach(entry -> alone.add(alone(batch, entry)));
       output.print(alone, page -> alone.forEach(one -> show(one, page)));
     }
-    return room == batch.getEntriesCount();
+    return available == batch.getEntriesCount();
   }
 
   private void show(LogBatch batch, Page page) {
@@ -80,9 +80,9 @@ final class LogPrinter {
    * @param streams the streams that the lines refer to
    */
   boolean print(List<QueriedLine> lines, List<LogLabels> streams) {
-    int room = room(lines.size());
+    int available = room(lines.size());
     List<QueryLogsResponse> alone = new ArrayList<>();
-    lines.subList(0, room).forEach(line -> alone.add(alone(line, streams)));
+    lines.subList(0, available).forEach(line -> alone.add(alone(line, streams)));
     output.print(
         alone,
         page ->
@@ -90,20 +90,20 @@ final class LogPrinter {
                 page.line(
                     LogLineView.of(
                         one.getLines(0), one.getStreams(0).getLabelsMap(), page.terminal()))));
-    return room == lines.size();
+    return available == lines.size();
   }
 
   /** Prints the result of a LogQL metric query. The line limit does not apply. */
-  void printSeries(QueryLogsResponse answer) {
-    List<QueriedSeries> series = answer.getMetrics().getSeriesList();
+  void printSeries(QueryLogsResponse response) {
+    List<QueriedSeries> series = response.getMetrics().getSeriesList();
     printed += series.size();
-    output.print(series, page -> new QueriedValues(answer.getMetrics()).print(page));
+    output.print(series, page -> new QueriedValues(response.getMetrics()).print(page));
   }
 
   private int room(int count) {
-    int room = (int) Math.min(limit - printed, count);
-    printed += room;
-    return room;
+    int available = (int) Math.min(limit - printed, count);
+    printed += available;
+    return available;
   }
 
   /** Returns a self-contained batch with one record and its resource and scope. */

@@ -19,7 +19,7 @@ record LogqlRunner(
     HeliographClient client, RangeOptions range, LogPrinter printer, Terminal terminal) {
 
   private static final int MAX_LINES = 10_000;
-  private static final Duration USUAL_RANGE = Duration.ofHours(1);
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
   /** Queries stored data and prints the result. */
   void find(String query, boolean isOldestFirst) {
@@ -31,8 +31,8 @@ record LogqlRunner(
                 isOldestFirst
                     ? SearchLogsRequest.Order.ORDER_OLDEST
                     : SearchLogsRequest.Order.ORDER_NEWEST);
-    if (LogQueryInput.givesSeries(query)) {
-      TimeRange bounded = range.boundedRange(USUAL_RANGE);
+    if (LogQueryInput.isMetricQuery(query)) {
+      TimeRange bounded = range.boundedRange(DEFAULT_RANGE);
       int columns = QueriedValues.chartColumns(terminal.columns());
       request.setRange(bounded).setStepNanos(QuerySteps.nanos(bounded, columns));
     } else {

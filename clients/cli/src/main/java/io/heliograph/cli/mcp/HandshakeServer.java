@@ -81,10 +81,10 @@ final class HandshakeServer {
         definition,
         (context, request) -> {
           Toolbox toolbox = toolboxes.apply(context);
-          Toolbox.ToolResult answer = toolbox.call(toolbox.tool(tool.name()), request.arguments());
+          Toolbox.ToolResult result = toolbox.call(toolbox.tool(tool.name()), request.arguments());
           return McpSchema.CallToolResult.builder()
-              .addTextContent(answer.text())
-              .isError(answer.isError())
+              .addTextContent(result.text())
+              .isError(result.isError())
               .build();
         });
   }

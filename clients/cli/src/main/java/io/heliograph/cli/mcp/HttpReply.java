@@ -26,7 +26,7 @@ final class HttpReply {
 
   private final HttpExchange exchange;
   private final InFlightRequests open = new InFlightRequests();
-  private volatile boolean hasToolBegun;
+  private volatile boolean hasToolStarted;
   private boolean isStream;
 
   HttpReply(HttpExchange exchange) {
@@ -37,7 +37,7 @@ final class HttpReply {
   McpDispatcher.Caller caller(Toolbox tools) {
     Supplier<Toolbox> begin =
         () -> {
-          hasToolBegun = true;
+          hasToolStarted = true;
           return tools;
         };
     return new McpDispatcher.Caller(begin, open, Optional.of(new MirroredHeaders(this::header)));
@@ -86,7 +86,7 @@ final class HttpReply {
    * still be rejected with an HTTP status.
    */
   private void comment() throws IOException {
-    if (!hasToolBegun
+    if (!hasToolStarted
         || header("accept").stream().noneMatch(types -> types.contains(EVENT_STREAM))) {
       return;
     }

@@ -90,7 +90,7 @@ final class HttpTransport implements AutoCloseable {
     String authorization = exchange.getRequestHeaders().getFirst("authorization");
     Optional<Toolbox> tools = callers.toolsOf(authorization == null ? "" : authorization);
     if (tools.isPresent()) {
-      answer(exchange, tools.get());
+      respond(exchange, tools.get());
       return;
     }
     // RFC 6750 includes an error code only if the request has a credential.
@@ -104,7 +104,7 @@ final class HttpTransport implements AutoCloseable {
             + " (expected: Bearer and a Heliograph token)");
   }
 
-  private void answer(HttpExchange exchange, Toolbox tools) throws IOException {
+  private void respond(HttpExchange exchange, Toolbox tools) throws IOException {
     byte[] body = exchange.getRequestBody().readNBytes(MAX_MESSAGE_BYTES + 1);
     if (body.length > MAX_MESSAGE_BYTES) {
       HttpReply.send(

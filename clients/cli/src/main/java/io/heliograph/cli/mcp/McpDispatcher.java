@@ -110,7 +110,7 @@ final class McpDispatcher {
           ? invalid(
               request.id(),
               request.method() + ": not allowed in a batch; send it as a separate message")
-          : caller.open().add(request.id(), () -> answer(request, caller));
+          : caller.open().add(request.id(), () -> toResponse(request, caller));
     }
     if (message instanceof JSONRPCNotification notice && notice.method().equals(CANCELLED)) {
       member(notice.params(), "requestId").ifPresent(caller.open()::cancel);
@@ -118,7 +118,7 @@ final class McpDispatcher {
     return Optional::empty;
   }
 
-  private Reply answer(JSONRPCRequest request, Caller caller) {
+  private Reply toResponse(JSONRPCRequest request, Caller caller) {
     McpTransportContext context = McpTransportContext.create(Map.of(CALLER, caller));
     if (!isVersioned(request, caller)) {
       return new Reply(Reply.OK, handshakeServer.answer(context, request));

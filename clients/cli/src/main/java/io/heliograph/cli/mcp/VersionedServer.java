@@ -73,14 +73,14 @@ final class VersionedServer {
         definition,
         (context, request) -> {
           Toolbox toolbox = toolboxes.apply(context.transportContext());
-          Toolbox.ToolResult answer =
+          Toolbox.ToolResult reply =
               toolbox.call(
                   toolbox.tool(tool.name()),
                   Optional.ofNullable(request.arguments()).orElse(Map.of()));
           return McpSyncResponse.result(
               McpSchema.CallToolResult.builder()
-                  .addContent(McpSchema.TextContent.builder(answer.text()).build())
-                  .isError(answer.isError())
+                  .addContent(McpSchema.TextContent.builder(reply.text()).build())
+                  .isError(reply.isError())
                   .build());
         });
   }

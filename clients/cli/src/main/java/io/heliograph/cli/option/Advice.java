@@ -24,7 +24,8 @@ public record Advice(String address, boolean isTls, boolean hasToken) {
 
   /** Returns one line of advice, or empty if the call failed for another reason. */
   public Optional<String> on(Status status) {
-    String said = Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
+    String description =
+        Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
     return switch (status.getCode()) {
       case UNAUTHENTICATED ->
           Optional.of(
@@ -37,26 +38,26 @@ public record Advice(String address, boolean isTls, boolean hasToken) {
       case PERMISSION_DENIED ->
           Optional.of(
               "permission denied: "
-                  + said
+                  + description
                   + " (heliograph whoami shows the token's permissions; --tenant selects one of "
                   + "its tenants)");
-      case UNAVAILABLE, INTERNAL, UNKNOWN -> onConnection(said, causes(status));
+      case UNAVAILABLE, INTERNAL, UNKNOWN -> onConnection(description, causes(status));
       default -> Optional.empty();
     };
   }
 
-  private Optional<String> onConnection(String said, List<Throwable> causes) {
+  private Optional<String> onConnection(String description, List<Throwable> causes) {
     if (has(causes, ConnectException.class)
         || has(causes, NoRouteToHostException.class)
         || has(causes, UnknownHostException.class)
-        || (causes.isEmpty() && !said.startsWith("Network closed"))) {
+        || (causes.isEmpty() && !description.startsWith("Network closed"))) {
       return Optional.empty();
     }
     if (!isTls) {
       return Optional.of(
           server("closed the connection") + " (if it uses TLS: --server https://" + address + ")");
     }
-    String reason = causes.isEmpty() ? said : String.valueOf(causes.getLast().getMessage());
+    String reason = causes.isEmpty() ? description : String.valueOf(causes.getLast().getMessage());
     if (has(causes, CertificateException.class)) {
       return Optional.of(
           server("has a certificate that is not trusted: " + reason)

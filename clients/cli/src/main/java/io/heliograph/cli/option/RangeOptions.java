@@ -48,11 +48,15 @@ public final class RangeOptions {
         .build();
   }
 
-  /** Returns a range with both bounds set. Without {@code --since}, its length is {@code usual}. */
-  public TimeRange boundedRange(Duration usual) {
+  /**
+   * Returns a range with both bounds set. Without {@code --since}, its length is {@code
+   * defaultLength}.
+   */
+  public TimeRange boundedRange(Duration defaultLength) {
     Instant now = environment.clock().instant();
     long end = until == null ? TimeParser.unixNanos(now) : time("until", until, now);
-    long start = since == null ? Math.max(1, end - usual.toNanos()) : time("since", since, now);
+    long start =
+        since == null ? Math.max(1, end - defaultLength.toNanos()) : time("since", since, now);
     if (start >= end) {
       throw rejection("since: '" + since + "' (expected: before the end of the range)");
     }

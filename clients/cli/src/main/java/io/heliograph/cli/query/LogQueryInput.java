@@ -20,7 +20,7 @@ public final class LogQueryInput {
   }
 
   /** Returns whether a LogQL query is a metric query rather than a log query. */
-  public static boolean givesSeries(String logql) {
+  public static boolean isMetricQuery(String logql) {
     return SERIES.matcher(logql).matches();
   }
 }

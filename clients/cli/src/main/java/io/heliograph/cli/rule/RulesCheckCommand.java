@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 final class RulesCheckCommand implements Callable<Integer> {
 
   /** The exit status for rules that are valid but fail a lint check. */
-  private static final int EXIT_DOUBTFUL = 3;
+  private static final int EXIT_LINT_FAILED = 3;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -78,11 +78,11 @@ final class RulesCheckCommand implements Callable<Integer> {
     try {
       RuleFile.Options options = new RuleFile.Options(Duration.ofMinutes(1), ignoresUnknownFields);
       List<RuleGroup> groups = RuleFile.read(file, options, note -> out.println("  " + note));
-      String doubts = lint == Lint.NONE ? "" : RuleCheck.duplicates(groups);
-      if (!doubts.isEmpty()) {
-        fail(List.of("lint error " + doubts));
+      String lintWarnings = lint == Lint.NONE ? "" : RuleCheck.duplicates(groups);
+      if (!lintWarnings.isEmpty()) {
+        fail(List.of("lint error " + lintWarnings));
         out.println();
-        return isLintFatal ? EXIT_DOUBTFUL : CommandLine.ExitCode.OK;
+        return isLintFatal ? EXIT_LINT_FAILED : CommandLine.ExitCode.OK;
       }
       int count = groups.stream().mapToInt(group -> group.rules().size()).sum();
       out.println("  SUCCESS: " + count + " rules found");

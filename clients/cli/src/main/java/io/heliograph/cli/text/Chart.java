@@ -57,12 +57,12 @@ public final class Chart {
   }
 
   /** Returns a bar's height in eighths of a line, or 0 for a missing value. */
-  private static int eighths(double value, DoubleSummaryStatistics range, int most) {
+  private static int eighths(double value, DoubleSummaryStatistics range, int max) {
     if (!Double.isFinite(value)) {
       return 0;
     }
     double span = range.getMax() - range.getMin();
-    return span == 0 ? 1 : 1 + (int) Math.round((value - range.getMin()) / span * (most - 1));
+    return span == 0 ? 1 : 1 + (int) Math.round((value - range.getMin()) / span * (max - 1));
   }
 
   /**

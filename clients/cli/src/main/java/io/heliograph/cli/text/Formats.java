@@ -122,8 +122,8 @@ public final class Formats {
   }
 
   /** Formats a count with its noun: {@code 1 span}, {@code 2 spans}. */
-  public static String count(long count, String what) {
-    return count + " " + what + (count == 1 ? "" : "s");
+  public static String count(long count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
   }
 
   /** Returns {@code server}, {@code client} and so on, or an empty string if unspecified. */

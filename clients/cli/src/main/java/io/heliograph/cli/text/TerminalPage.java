@@ -11,7 +11,7 @@ public final class TerminalPage implements Page {
 
   private final PrintWriter out;
   private final Terminal terminal;
-  private boolean isBegun;
+  private boolean isStarted;
 
   public TerminalPage(PrintWriter out, Terminal terminal) {
     this.out = out;
@@ -30,7 +30,7 @@ public final class TerminalPage implements Page {
 
   @Override
   public void title(String text) {
-    if (isBegun) {
+    if (isStarted) {
       out.println();
     }
     line(terminal.bold(text));
@@ -38,7 +38,7 @@ public final class TerminalPage implements Page {
 
   @Override
   public void line(String text) {
-    isBegun = true;
+    isStarted = true;
     out.println(text);
   }
 

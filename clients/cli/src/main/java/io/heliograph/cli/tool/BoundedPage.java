@@ -83,12 +83,12 @@ final class BoundedPage implements Page {
   }
 
   private String cut(String line) {
-    int most = maxBytes / 4;
-    return line.length() <= most
+    int max = maxBytes / 4;
+    return line.length() <= max
         ? line
-        : line.substring(0, line.offsetByCodePoints(0, line.codePointCount(0, most)))
+        : line.substring(0, line.offsetByCodePoints(0, line.codePointCount(0, max)))
             + "… ("
-            + (line.length() - most)
+            + (line.length() - max)
             + " more characters)";
   }
 

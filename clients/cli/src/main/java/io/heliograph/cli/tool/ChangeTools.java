@@ -135,7 +135,7 @@ record ChangeTools(HeliographClient client, Links links) {
   }
 
   private void explain(ToolArguments arguments, BoundedPage page) {
-    ExplainResponse answer =
+    ExplainResponse response =
         client.explain(
             Selections.explain(
                     arguments.requiredText("query"),
@@ -143,8 +143,8 @@ record ChangeTools(HeliographClient client, Links links) {
                     arguments.range(Duration.ofHours(1)))
                 .setLimit(arguments.count("limit", 10, MAX_ITEMS))
                 .build());
-    ExplanationView.print(answer, page);
-    page.incomplete(answer.getStatistics());
+    ExplanationView.print(response, page);
+    page.incomplete(response.getStatistics());
   }
 
   private Tool correlate() {
@@ -180,20 +180,20 @@ record ChangeTools(HeliographClient client, Links links) {
         page.note("in the browser: " + links.trace(what));
       }
       case LOG_RECORD -> {
-        CorrelateLogRecordResponse answer =
+        CorrelateLogRecordResponse response =
             client.correlateLogRecord(CorrelateLogRecordRequest.newBuilder().setId(what).build());
-        CorrelationViews.print(answer, page);
-        page.incomplete(answer.getStatistics());
+        CorrelationViews.print(response, page);
+        page.incomplete(response.getStatistics());
       }
       case SERIES -> {
-        CorrelateSeriesResponse answer =
+        CorrelateSeriesResponse response =
             client.correlateSeries(
                 CorrelateSeriesRequest.newBuilder()
                     .setSelector(what)
                     .setRange(arguments.range(Duration.ofHours(1)))
                     .build());
-        CorrelationViews.print(answer, page);
-        page.incomplete(answer.getStatistics());
+        CorrelationViews.print(response, page);
+        page.incomplete(response.getStatistics());
       }
     }
   }

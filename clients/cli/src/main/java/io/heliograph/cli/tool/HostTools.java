@@ -37,10 +37,10 @@ record HostTools(HeliographClient client, Links links) {
                 .range("1h")
                 .count("limit", HOSTS_DEFAULT, HOSTS_MAX, "Hosts or pods.")
                 .build(),
-            this::answer));
+            this::respond));
   }
 
-  private void answer(ToolArguments arguments, BoundedPage page) {
+  private void respond(ToolArguments arguments, BoundedPage page) {
     TimeRange range = arguments.range(Duration.ofHours(1));
     boolean isOfPods = arguments.text("of").equals("pods");
     if (arguments.text("name").isEmpty()) {

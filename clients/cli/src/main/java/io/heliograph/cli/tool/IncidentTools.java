@@ -11,8 +11,8 @@ import java.util.List;
 /** The tools that list and read incidents. */
 record IncidentTools(HeliographClient client, Links links) {
 
-  private static final int USUAL = 20;
-  private static final int MOST = 1_000;
+  private static final int DEFAULT_LIMIT = 20;
+  private static final int LIMIT_MAX = 1_000;
 
   List<Tool> all() {
     return List.of(list(), read());
@@ -31,7 +31,7 @@ record IncidentTools(HeliographClient client, Links links) {
             .text("service", "Only incidents of this service.")
             .choice("state", "open, or all (default).", "open", "all")
             .range("1d")
-            .count("limit", USUAL, MOST, "Incidents.")
+            .count("limit", DEFAULT_LIMIT, LIMIT_MAX, "Incidents.")
             .build(),
         this::list);
   }
@@ -43,7 +43,7 @@ record IncidentTools(HeliographClient client, Links links) {
                 .setRange(arguments.range(Duration.ofDays(1)))
                 .setService(arguments.text("service"))
                 .setOpen(arguments.text("state").equals("open"))
-                .setLimit(arguments.count("limit", USUAL, MOST))
+                .setLimit(arguments.count("limit", DEFAULT_LIMIT, LIMIT_MAX))
                 .build());
     if (found.getIncidentsCount() == 0) {
       page.note("no incidents in the time range");

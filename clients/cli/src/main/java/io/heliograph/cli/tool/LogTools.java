@@ -24,7 +24,7 @@ record LogTools(HeliographClient client, Links links) {
 
   private static final int MAX_RECORDS = 1_000;
   private static final int MAX_PATTERNS = 200;
-  private static final Duration USUAL_RANGE = Duration.ofHours(1);
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
   private static final String QUERY =
       "Words (all must match), \"a phrase\", service:NAME, severity:>=warn, "
@@ -105,8 +105,8 @@ record LogTools(HeliographClient client, Links links) {
             .setQuery(logql)
             .setOrder(order(arguments))
             .setLimit(arguments.count("limit", 50, MAX_RECORDS));
-    if (LogQueryInput.givesSeries(logql)) {
-      TimeRange range = arguments.range(USUAL_RANGE);
+    if (LogQueryInput.isMetricQuery(logql)) {
+      TimeRange range = arguments.range(DEFAULT_RANGE);
       request.setRange(range).setStepNanos(QuerySteps.nanos(range, SeriesDigest.VALUES));
     } else {
       request.setRange(arguments.range());
@@ -153,11 +153,11 @@ record LogTools(HeliographClient client, Links links) {
             .setLimit(arguments.count("limit", 30, MAX_PATTERNS))
             .setBuckets(PatternTable.BUCKETS);
     boolean isLogql = LogQueryInput.isLogql(query);
-    GetLogPatternsResponse answer =
+    GetLogPatternsResponse response =
         client.logPatterns((isLogql ? request.setLogql(query) : request.setQuery(query)).build());
-    page.line(answer.getTotal() + " records, " + answer.getKinds() + " patterns");
-    page.table(PatternTable.of(answer));
-    page.incomplete(answer.getStatistics());
+    page.line(response.getTotal() + " records, " + response.getKinds() + " patterns");
+    page.table(PatternTable.of(response));
+    page.incomplete(response.getStatistics());
     if (!isLogql) {
       page.note("in the browser: " + links.logs(query, request.getRange()));
     }

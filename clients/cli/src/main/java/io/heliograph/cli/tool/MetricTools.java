@@ -36,18 +36,18 @@ record MetricTools(HeliographClient client) {
 
   private void list(ToolArguments arguments, BoundedPage page) {
     int limit = arguments.count("limit", 100, MAX_METRICS);
-    ListMetricsResponse answer =
+    ListMetricsResponse response =
         client.listMetrics(
             ListMetricsRequest.newBuilder()
                 .setContains(arguments.text("contains"))
                 .setRange(arguments.range())
                 .setLimit(limit)
                 .build());
-    page.table(MetricTable.of(answer, page.terminal()));
-    if (answer.getMetricsCount() == limit) {
+    page.table(MetricTable.of(response, page.terminal()));
+    if (response.getMetricsCount() == limit) {
       page.note("there may be more (raise limit, or filter with contains)");
     }
-    page.incomplete(answer.getStatistics());
+    page.incomplete(response.getStatistics());
   }
 
   private Tool query() {
@@ -75,19 +75,19 @@ record MetricTools(HeliographClient client) {
     if (arguments.text("since").isEmpty()) {
       request.setStartUnixNano(range.getEndUnixNano());
     } else {
-      Duration usual = Duration.ofNanos(QuerySteps.nanos(range, SeriesDigest.VALUES));
+      Duration defaultStep = Duration.ofNanos(QuerySteps.nanos(range, SeriesDigest.VALUES));
       request
           .setStartUnixNano(range.getStartUnixNano())
           .setEndUnixNano(range.getEndUnixNano())
-          .setStepNanos(arguments.duration("step", usual).toNanos());
+          .setStepNanos(arguments.duration("step", defaultStep).toNanos());
     }
-    QueryResponse answer = client.queryMetrics(request.build());
-    if (answer.getSeriesCount() == 0 && answer.getText().isEmpty()) {
+    QueryResponse response = client.queryMetrics(request.build());
+    if (response.getSeriesCount() == 0 && response.getText().isEmpty()) {
       page.note("no series (list_metrics lists the available metrics)");
     } else {
-      SeriesDigest.print(answer, page);
+      SeriesDigest.print(response, page);
     }
-    answer.getWarningsList().forEach(page::note);
-    answer.getInfosList().forEach(page::note);
+    response.getWarningsList().forEach(page::note);
+    response.getInfosList().forEach(page::note);
   }
 }

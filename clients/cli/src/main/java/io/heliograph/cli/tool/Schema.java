@@ -34,27 +34,27 @@ final class Schema {
     return this;
   }
 
-  Schema count(String name, int usual, int most, String description) {
+  Schema count(String name, int fallback, int max, String description) {
     properties.put(
         name,
         Map.of(
             "type", "integer",
             "minimum", 1,
-            "maximum", most,
-            "default", usual,
+            "maximum", max,
+            "default", fallback,
             "description", description));
     return this;
   }
 
   /**
-   * @param usual describes the default range, which applies without {@code since}
+   * @param fallback describes the default range, which applies without {@code since}
    */
-  Schema range(String usual) {
+  Schema range(String fallback) {
     return text(
             "since",
             "Start of the time range: a duration before now such as 15m, 2h or 7d, or a "
                 + "time in UTC such as 2026-10-02T09:30:00. Default: "
-                + usual
+                + fallback
                 + ".")
         .text("until", "End of the time range, in the same format. Default: now.");
   }

@@ -17,8 +17,8 @@ final class SeriesDigest {
 
   private SeriesDigest() {}
 
-  static void print(QueryResponse answer, Page page) {
-    QueriedValues values = new QueriedValues(answer);
+  static void print(QueryResponse response, Page page) {
+    QueriedValues values = new QueriedValues(response);
     if (values.times().length <= 1) {
       values.print(page);
       return;
@@ -32,7 +32,7 @@ final class SeriesDigest {
             + Formats.timeMillis(times[times.length - 1])
             + " UTC; - stands for no value");
     Table table = new Table("SERIES", "MIN", "MAX", "VALUES");
-    for (QueriedSeries series : answer.getSeriesList()) {
+    for (QueriedSeries series : response.getSeriesList()) {
       Chart chart = new Chart(values.values(series));
       table.row(
           QueriedValues.name(series),

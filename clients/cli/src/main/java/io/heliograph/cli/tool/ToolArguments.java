@@ -40,16 +40,16 @@ record ToolArguments(Map<String, Object> values, Instant now) {
         : List.of(text(name));
   }
 
-  /** Returns an integer argument from 1 to {@code most}, or {@code usual} if it is absent. */
-  int count(String name, int usual, int most) {
-    Object value = values.getOrDefault(name, usual);
+  /** Returns an integer argument from 1 to {@code max}, or {@code fallback} if it is absent. */
+  int count(String name, int fallback, int max) {
+    Object value = values.getOrDefault(name, fallback);
     if (value instanceof Number number
         && number.doubleValue() == number.intValue()
         && number.intValue() >= 1
-        && number.intValue() <= most) {
+        && number.intValue() <= max) {
       return number.intValue();
     }
-    throw new BadArgumentException(name, value + " (expected: 1 to " + most + ")");
+    throw new BadArgumentException(name, value + " (expected: 1 to " + max + ")");
   }
 
   /** Returns the time range. Without {@code since}, it covers all retained data. */
@@ -60,10 +60,12 @@ record ToolArguments(Map<String, Object> values, Instant now) {
         .build();
   }
 
-  /** Returns a range with both bounds set. Without {@code since}, its length is {@code usual}. */
-  TimeRange range(Duration usual) {
+  /**
+   * Returns a range with both bounds set. Without {@code since}, its length is {@code fallback}.
+   */
+  TimeRange range(Duration fallback) {
     long end = text("until").isEmpty() ? TimeParser.unixNanos(now) : time("until");
-    long start = text("since").isEmpty() ? Math.max(1, end - usual.toNanos()) : time("since");
+    long start = text("since").isEmpty() ? Math.max(1, end - fallback.toNanos()) : time("since");
     if (start >= end) {
       throw new BadArgumentException("since", text("since") + " (expected: before the end)");
     }
@@ -78,9 +80,9 @@ record ToolArguments(Map<String, Object> values, Instant now) {
     }
   }
 
-  Duration duration(String name, Duration usual) {
+  Duration duration(String name, Duration fallback) {
     try {
-      return text(name).isEmpty() ? usual : TimeParser.duration(text(name));
+      return text(name).isEmpty() ? fallback : TimeParser.duration(text(name));
     } catch (IllegalArgumentException e) {
       throw new BadArgumentException(name, String.valueOf(e.getMessage()));
     }

@@ -56,7 +56,7 @@ record TraceDigest(List<SpanTree.Row> rows) {
     page.title("errors, deepest first");
     Table table = new Table("AT", "DURATION", "SPAN", "SPAN_ID", "MESSAGE");
     for (SpanTree.Row row : errors.subList(0, Math.min(LISTED, errors.size()))) {
-      table.row(at(row, start), took(row), name(row), id(row), why(row.span()));
+      table.row(at(row, start), took(row), name(row), id(row), errorText(row.span()));
     }
     page.table(table);
     if (errors.size() > LISTED) {
@@ -65,17 +65,18 @@ record TraceDigest(List<SpanTree.Row> rows) {
   }
 
   /** Returns the status message followed by the exceptions. */
-  private static String why(Span span) {
-    StringBuilder why = new StringBuilder(Formats.printable(span.getStatus().getMessage()));
+  private static String errorText(Span span) {
+    StringBuilder reason = new StringBuilder(Formats.printable(span.getStatus().getMessage()));
     for (Span.Event event : span.getEventsList()) {
       if (event.getName().equals("exception")) {
-        why.append(why.isEmpty() ? "" : "; ")
+        reason
+            .append(reason.isEmpty() ? "" : "; ")
             .append(Formats.find(event.getAttributesList(), ExceptionAttributes.TYPE))
             .append(": ")
             .append(Formats.find(event.getAttributesList(), ExceptionAttributes.MESSAGE));
       }
     }
-    return why.toString();
+    return reason.toString();
   }
 
   private void printSlowest(long start, Page page) {

@@ -62,17 +62,17 @@ record TraceTools(HeliographClient client, Links links) {
                     : SearchTracesRequest.Order.ORDER_NEWEST);
     String query = arguments.text("query");
     TraceQueryInput.addTo(request, query.isEmpty() ? List.of() : List.of(query.split("\\s+")));
-    SearchTracesResponse answer = client.tracePages(request.build()).next();
-    if (answer.getTracesCount() == 0) {
+    SearchTracesResponse response = client.tracePages(request.build()).next();
+    if (response.getTracesCount() == 0) {
       page.note("no trace matches");
     } else {
-      page.table(TraceListView.table(answer.getTracesList(), Terminal.NONE));
+      page.table(TraceListView.table(response.getTracesList(), Terminal.NONE));
       page.note("in the browser: " + links.trace("TRACE"));
     }
-    if (!answer.getNextCursor().isEmpty()) {
-      page.note("more results: cursor=" + answer.getNextCursor());
+    if (!response.getNextCursor().isEmpty()) {
+      page.note("more results: cursor=" + response.getNextCursor());
     }
-    page.incomplete(answer.getStatistics());
+    page.incomplete(response.getStatistics());
   }
 
   private Tool read() {
@@ -139,9 +139,9 @@ record TraceTools(HeliographClient client, Links links) {
     } else {
       request.setOtherTraceId(other);
     }
-    CompareTracesResponse answer = client.compareTraces(request.build());
-    ComparisonView.print(answer, page);
-    page.incomplete(answer.getStatistics());
+    CompareTracesResponse response = client.compareTraces(request.build());
+    ComparisonView.print(response, page);
+    page.incomplete(response.getStatistics());
     page.note("in the browser: " + links.trace(traceId));
   }
 }

@@ -16,11 +16,11 @@ public final class ComparisonView {
 
   private ComparisonView() {}
 
-  public static void print(CompareTracesResponse answer, Page page) {
-    page.line("this trace compared with " + Formats.count(answer.getTraceCount(), "other"));
+  public static void print(CompareTracesResponse response, Page page) {
+    page.line("this trace compared with " + Formats.count(response.getTraceCount(), "other"));
     Table table =
         new Table("~CALL", ">SPANS", ">OTHERS", ">ERR", ">OTHERS", ">TIME", ">OTHERS", ">MORE");
-    for (ComparedCall call : answer.getCallsList()) {
+    for (ComparedCall call : response.getCallsList()) {
       CallTotals trace = call.getTrace();
       CallTotals others = call.getOthers();
       table.row(

@@ -15,13 +15,13 @@ public final class CorrelationViews {
   private CorrelationViews() {}
 
   /** Prints the record's trace, its span and the surrounding records, marking the record itself. */
-  public static void print(CorrelateLogRecordResponse answer, Page page) {
-    if (answer.hasTrace()) {
+  public static void print(CorrelateLogRecordResponse response, Page page) {
+    if (response.hasTrace()) {
       page.title("trace");
-      page.table(TraceListView.table(List.of(answer.getTrace()), page.terminal()));
+      page.table(TraceListView.table(List.of(response.getTrace()), page.terminal()));
     }
-    if (answer.hasSpan()) {
-      FoundSpan span = answer.getSpan();
+    if (response.hasSpan()) {
+      FoundSpan span = response.getSpan();
       page.title("span");
       page.line(
           Formats.printable(span.getName())
@@ -31,30 +31,30 @@ public final class CorrelationViews {
               + Formats.printable(span.getSpanId()));
     }
     page.title("log records of the same resource");
-    LogBatch batch = answer.getBatch();
+    LogBatch batch = response.getBatch();
     for (int i = 0; i < batch.getEntriesCount(); i++) {
-      String mark = i == answer.getPosition() ? "> " : "  ";
+      String mark = i == response.getPosition() ? "> " : "  ";
       page.line(mark + LogLineView.of(batch, batch.getEntries(i), page));
     }
   }
 
-  public static void print(CorrelateSeriesResponse answer, Page page) {
+  public static void print(CorrelateSeriesResponse response, Page page) {
     page.title("sent by");
-    if (answer.getResourcesCount() == 0) {
+    if (response.getResourcesCount() == 0) {
       page.line("no resources in the time range");
     }
-    for (ResourceIdentity resource : answer.getResourcesList()) {
+    for (ResourceIdentity resource : response.getResourcesList()) {
       page.line(Formats.attributes(resource.getAttributesList()));
     }
-    if (answer.getExemplarsCount() > 0) {
+    if (response.getExemplarsCount() > 0) {
       page.title("exemplars");
-      page.table(SeriesTables.exemplarsOfTraces(answer.getExemplarsList()));
+      page.table(SeriesTables.exemplarsOfTraces(response.getExemplarsList()));
     }
-    TraceListView.print("traces of the exemplars", answer.getExemplarTracesList(), page);
-    TraceListView.print("longest traces of these resources", answer.getTracesList(), page);
-    if (answer.getLogs().getEntriesCount() > 0) {
+    TraceListView.print("traces of the exemplars", response.getExemplarTracesList(), page);
+    TraceListView.print("longest traces of these resources", response.getTracesList(), page);
+    if (response.getLogs().getEntriesCount() > 0) {
       page.title("latest log records of these resources");
-      LogLineView.print(answer.getLogs(), page);
+      LogLineView.print(response.getLogs(), page);
     }
   }
 }

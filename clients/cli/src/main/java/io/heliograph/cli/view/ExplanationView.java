@@ -13,21 +13,21 @@ public final class ExplanationView {
 
   private ExplanationView() {}
 
-  public static void print(ExplainResponse answer, Page page) {
+  public static void print(ExplainResponse response, Page page) {
     page.line(
-        answer.getSelectionCount()
+        response.getSelectionCount()
             + " selected, "
-            + answer.getBaselineCount()
+            + response.getBaselineCount()
             + " others"
-            + (answer.getSampledShare() < 1
-                ? "; the sample is " + SpanTotals.percent(answer.getSampledShare()) + " of all"
+            + (response.getSampledShare() < 1
+                ? "; the sample is " + SpanTotals.percent(response.getSampledShare()) + " of all"
                 : ""));
-    if (answer.getAttributesCount() == 0) {
+    if (response.getAttributesCount() == 0) {
       page.line("no attribute distinguishes them");
       return;
     }
     Table table = new Table(">DIFFERS", "~ATTRIBUTE", "~VALUE", ">SELECTED", ">OTHERS");
-    for (AttributeDifference attribute : answer.getAttributesList()) {
+    for (AttributeDifference attribute : response.getAttributesList()) {
       String difference = SpanTotals.percent(attribute.getDifference());
       String name = name(attribute);
       for (ValueDifference value : attribute.getValuesList()) {
@@ -35,8 +35,8 @@ public final class ExplanationView {
             difference,
             name,
             value(value),
-            SpanTotals.percent(value.getSelectionCount(), answer.getSelectionCount()),
-            SpanTotals.percent(value.getBaselineCount(), answer.getBaselineCount()));
+            SpanTotals.percent(value.getSelectionCount(), response.getSelectionCount()),
+            SpanTotals.percent(value.getBaselineCount(), response.getBaselineCount()));
         // Show these only in the attribute's first row.
         difference = "";
         name = "";

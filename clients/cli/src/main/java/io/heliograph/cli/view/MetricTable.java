@@ -11,14 +11,14 @@ public final class MetricTable {
 
   private MetricTable() {}
 
-  public static Table of(ListMetricsResponse answer, Terminal terminal) {
-    return terminal.isNarrow() ? narrow(answer) : wide(answer);
+  public static Table of(ListMetricsResponse response, Terminal terminal) {
+    return terminal.isNarrow() ? narrow(response) : wide(response);
   }
 
   /** Omits the last point's time and the description, to fit a narrow terminal. */
-  private static Table narrow(ListMetricsResponse answer) {
+  private static Table narrow(ListMetricsResponse response) {
     Table table = new Table("~METRIC", "~TYPE", "~UNIT", ">SERIES");
-    for (Metric metric : answer.getMetricsList()) {
+    for (Metric metric : response.getMetricsList()) {
       table.row(
           Formats.printable(metric.getName()),
           Formats.printable(metric.getType()),
@@ -28,10 +28,10 @@ public final class MetricTable {
     return table;
   }
 
-  private static Table wide(ListMetricsResponse answer) {
+  private static Table wide(ListMetricsResponse response) {
     Table table =
         new Table("~METRIC", "TYPE", "~UNIT", ">SERIES", "LAST POINT, UTC", "~DESCRIPTION");
-    for (Metric metric : answer.getMetricsList()) {
+    for (Metric metric : response.getMetricsList()) {
       table.row(
           Formats.printable(metric.getName()),
           Formats.printable(metric.getType()),

@@ -14,9 +14,9 @@ public final class PatternTable {
 
   private PatternTable() {}
 
-  public static Table of(GetLogPatternsResponse answer) {
+  public static Table of(GetLogPatternsResponse response) {
     Table table = new Table(">COUNT", "WHEN", "SEVERITY", "~MESSAGE");
-    for (LogPattern pattern : answer.getPatternsList()) {
+    for (LogPattern pattern : response.getPatternsList()) {
       double[] counts =
           pattern.getTimeCountsList().stream()
               .mapToDouble(count -> count == 0 ? Double.NaN : count)

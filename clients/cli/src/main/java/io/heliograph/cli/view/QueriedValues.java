@@ -26,15 +26,15 @@ public final class QueriedValues {
   /** The width reserved for the other columns in a table of charts. */
   private static final int OTHER_COLUMNS = 50;
 
-  private final QueryResponse answer;
+  private final QueryResponse response;
 
   /** The timestamps of all series, so that the charts share one axis. */
   private final long[] times;
 
-  public QueriedValues(QueryResponse answer) {
-    this.answer = answer;
+  public QueriedValues(QueryResponse response) {
+    this.response = response;
     this.times =
-        answer.getSeriesList().stream()
+        response.getSeriesList().stream()
             .flatMapToLong(one -> valuesByTime(one).keySet().stream().mapToLong(Long::longValue))
             .sorted()
             .distinct()
@@ -51,9 +51,9 @@ public final class QueriedValues {
   }
 
   public void print(Page page) {
-    List<QueriedSeries> series = answer.getSeriesList();
-    if (answer.getType().equals("string")) {
-      page.line(Formats.printable(answer.getText()));
+    List<QueriedSeries> series = response.getSeriesList();
+    if (response.getType().equals("string")) {
+      page.line(Formats.printable(response.getText()));
     } else if (series.stream().allMatch(one -> count(one) <= 1)) {
       page.table(latest(series));
     } else if (page.terminal().columns() == 0) {

@@ -44,19 +44,19 @@ public final class SeriesTables {
   }
 
   /** Creates a table. On a narrow terminal, the time and point count are omitted. */
-  private static Table table(String what, Terminal terminal) {
+  private static Table table(String subject, Terminal terminal) {
     return terminal.isNarrow()
-        ? new Table(what, "~ATTRIBUTES", ">LAST VALUE")
-        : new Table(what, "~ATTRIBUTES", ">LAST VALUE", "LAST POINT, UTC", ">POINTS");
+        ? new Table(subject, "~ATTRIBUTES", ">LAST VALUE")
+        : new Table(subject, "~ATTRIBUTES", ">LAST VALUE", "LAST POINT, UTC", ">POINTS");
   }
 
-  private static void row(Table table, String what, LastPoint last, Terminal terminal) {
+  private static void row(Table table, String subject, LastPoint last, Terminal terminal) {
     String attributes = Formats.attributes(last.attributes());
     if (terminal.isNarrow()) {
-      table.row(what, attributes, last.value());
+      table.row(subject, attributes, last.value());
     } else {
       table.row(
-          what,
+          subject,
           attributes,
           last.value(),
           Formats.timeMillis(last.timeUnixNanos()),

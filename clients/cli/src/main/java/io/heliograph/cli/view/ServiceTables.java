@@ -18,13 +18,13 @@ public final class ServiceTables {
   private ServiceTables() {}
 
   /**
-   * @param answer a response with metrics
+   * @param response a response with metrics
    * @param range rates are omitted if it has no start
    */
-  public static Table services(ListServicesResponse answer, TimeRange range) {
+  public static Table services(ListServicesResponse response, TimeRange range) {
     Table table =
         new Table("~SERVICE", ">REQUESTS", ">PER SEC", ">ERRORS", ">P50", ">P99", ">STORED SPANS");
-    for (Service service : answer.getServicesList()) {
+    for (Service service : response.getServicesList()) {
       SpanTotals totals = new SpanTotals(service.getRequests(), range);
       table.row(
           Formats.printable(service.getName()),
@@ -39,11 +39,11 @@ public final class ServiceTables {
   }
 
   /**
-   * @param answer a response with a single step that covers the whole range
+   * @param response a response with a single step that covers the whole range
    */
-  public static Table operations(GetOperationMetricsResponse answer, TimeRange range) {
+  public static Table operations(GetOperationMetricsResponse response, TimeRange range) {
     Table table = new Table("~OPERATION", "KIND", ">PER SEC", ">ERRORS", ">P50", ">P99");
-    for (OperationMetrics operation : answer.getOperationsList()) {
+    for (OperationMetrics operation : response.getOperationsList()) {
       SpanTotals totals = new SpanTotals(operation.getSteps(0).getMetrics(), range);
       table.row(
           Formats.printable(operation.getName()),
@@ -56,8 +56,8 @@ public final class ServiceTables {
     return table;
   }
 
-  public static Table calls(GetServiceGraphResponse answer, TimeRange range) {
-    return calls(answer.getCallsList(), range);
+  public static Table calls(GetServiceGraphResponse response, TimeRange range) {
+    return calls(response.getCallsList(), range);
   }
 
   static Table calls(List<ServiceCalls> edges, TimeRange range) {

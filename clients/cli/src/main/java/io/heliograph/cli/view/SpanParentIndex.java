@@ -23,12 +23,12 @@ final class SpanParentIndex {
   /** A key for all services other than those that served a call. */
   private static final String OTHERS = "\0";
 
-  private record Answer(int caller, String service) {}
+  private record SharedSpanKey(int caller, String service) {}
 
   private final List<SpanTree.Node> spans;
   private final Map<ByteString, Integer> earliest = new HashMap<>();
   private final Map<ByteString, Integer> clients = new HashMap<>();
-  private final Map<Answer, Integer> answers = new HashMap<>();
+  private final Map<SharedSpanKey, Integer> answers = new HashMap<>();
 
   private SpanParentIndex(List<SpanTree.Node> spans) {
     this.spans = spans;
@@ -56,8 +56,8 @@ final class SpanParentIndex {
     for (int i = 0; i < spans.size(); i++) {
       Integer caller = caller(spans.get(i).span());
       if (caller != null) {
-        answers.putIfAbsent(new Answer(caller, spans.get(i).service()), i);
-        answers.putIfAbsent(new Answer(caller, OTHERS), caller);
+        answers.putIfAbsent(new SharedSpanKey(caller, spans.get(i).service()), i);
+        answers.putIfAbsent(new SharedSpanKey(caller, OTHERS), caller);
       }
     }
   }
@@ -75,9 +75,10 @@ final class SpanParentIndex {
     }
     ByteString id = node.span().getParentSpanId();
     int client = clients.getOrDefault(id, ABSENT);
-    Integer answer = answers.get(new Answer(client, node.service()));
+    Integer answer = answers.get(new SharedSpanKey(client, node.service()));
     return answer != null
         ? answer
-        : answers.getOrDefault(new Answer(client, OTHERS), earliest.getOrDefault(id, ABSENT));
+        : answers.getOrDefault(
+            new SharedSpanKey(client, OTHERS), earliest.getOrDefault(id, ABSENT));
   }
 }

@@ -59,9 +59,9 @@ public final class Waterfall {
   /** Prints one line per span. */
   public void print(Page page) {
     Terminal terminal = page.terminal();
-    int room = (terminal.columns() == 0 ? COLUMNS : terminal.columns()) - OTHER_COLUMNS;
-    int barColumns = Math.clamp(room * 2L / 5, MIN_BAR_COLUMNS, MAX_BAR_COLUMNS);
-    int nameColumns = Math.max(1, room - barColumns);
+    int available = (terminal.columns() == 0 ? COLUMNS : terminal.columns()) - OTHER_COLUMNS;
+    int barColumns = Math.clamp(available * 2L / 5, MIN_BAR_COLUMNS, MAX_BAR_COLUMNS);
+    int nameColumns = Math.max(1, available - barColumns);
     List<String> names = names(terminal.columns() > 0, nameColumns);
     int longest = names.stream().mapToInt(Cell::columns).max().orElse(0);
     int width = Math.min(nameColumns, longest);

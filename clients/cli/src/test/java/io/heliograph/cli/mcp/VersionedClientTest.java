@@ -55,7 +55,7 @@ class VersionedClientTest {
   void tools_are_served_on_streams() throws Exception {
     Pipe in = Pipe.open();
     Pipe out = Pipe.open();
-    try (OutputStream questions = Channels.newOutputStream(in.sink());
+    try (OutputStream queries = Channels.newOutputStream(in.sink());
         InputStream asked = Channels.newInputStream(in.source());
         OutputStream answers = Channels.newOutputStream(out.sink());
         InputStream answered = Channels.newInputStream(out.source())) {
@@ -70,10 +70,10 @@ class VersionedClientTest {
                 }
               });
       try (StdioMcpClientTransport transport =
-          StdioMcpClientTransport.builder(answered, questions).start()) {
+          StdioMcpClientTransport.builder(answered, queries).start()) {
         verifyTools(transport);
       }
-      questions.close();
+      queries.close();
       // The end of the input ends the server.
       server.join();
     }

@@ -28,10 +28,10 @@ class QueryTextTest {
         "body:{\"app\":1}; false; false",
         "\"a = {\"; false; false"
       })
-  void logql_is_known_by_its_selector(String text, boolean isLogql, boolean givesSeries) {
+  void logql_is_known_by_its_selector(String text, boolean isLogql, boolean isMetricQuery) {
     assertThat(LogQueryInput.isLogql(text)).isEqualTo(isLogql);
     if (isLogql) {
-      assertThat(LogQueryInput.givesSeries(text)).isEqualTo(givesSeries);
+      assertThat(LogQueryInput.isMetricQuery(text)).isEqualTo(isMetricQuery);
     }
   }
 

@@ -109,15 +109,15 @@ public final class DeadLetterDirectory implements DeadLetterStore {
 
   private void replay(Path file, DeadLetterMetadata label, LogConsumer consumer, IngestLog log) {
     DeadLetterReplay frameReturn = new DeadLetterReplay(log, file);
-    if (label.build().equals(build) && !frameReturn.hasBegun()) {
+    if (label.build().equals(build) && !frameReturn.hasStarted()) {
       return;
     }
     LogPosition position = label.position();
-    boolean comesAnyway =
+    boolean isReplayedFromLog =
         label.incarnation().equals(incarnation)
             && consumer.checkpointedOffset(position.partition()) <= position.offset();
     try {
-      if (comesAnyway || frameReturn.run()) {
+      if (isReplayedFromLog || frameReturn.run()) {
         frameReturn.finish();
         labels.remove(file);
         LOG.info("retrying dead-lettered frame: {}", label.summary());

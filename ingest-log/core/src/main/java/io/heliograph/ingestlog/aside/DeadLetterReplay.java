@@ -45,7 +45,7 @@ final class DeadLetterReplay {
   }
 
   /** Whether an earlier attempt to append this frame was interrupted. */
-  boolean hasBegun() {
+  boolean hasStarted() {
     return !file.getFileName().toString().equals(name);
   }
 
@@ -59,7 +59,7 @@ final class DeadLetterReplay {
       // confirmation.
       return true;
     }
-    if (hasBegun() && isInLog(frame)) {
+    if (hasStarted() && isInLog(frame)) {
       return true;
     }
     rename(name + MARK + ends());

@@ -43,7 +43,7 @@ final class FileLogReader implements LogReader {
   private long receivedUnixNanos;
 
   /** Whether corrupt bytes followed the last frame. Only then do missing offsets count as a gap. */
-  private boolean damaged;
+  private boolean sawCorruption;
 
   /** Whether the current wait, or else the next one, is cancelled. */
   private volatile boolean wokenUp;
@@ -124,7 +124,7 @@ final class FileLogReader implements LogReader {
       boolean sealed = segment.isSealed();
       long segmentEnd = segment.endOffset();
       long durablePosition = segment.durablePosition();
-      if (!damaged && segment.endOf(kinds) <= nextOffset) {
+      if (!sawCorruption && segment.endOf(kinds) <= nextOffset) {
         cursor.skipTo(durablePosition);
       }
       switch (cursor.step(durablePosition, this::isWanted)) {
@@ -139,12 +139,12 @@ final class FileLogReader implements LogReader {
             // The segment was deleted concurrently, and its file may have been reused.
             return next();
           }
-          damaged = true;
+          sawCorruption = true;
           quarantine.keep(
               segment.path(), segment.sequence(), cursor.corruptionStart(), cursor.position());
         }
         case END -> {
-          if (damaged && nextOffset < segmentEnd) {
+          if (sawCorruption && nextOffset < segmentEnd) {
             return missing(segmentEnd);
           }
           nextOffset = Math.max(nextOffset, segmentEnd);
@@ -164,11 +164,11 @@ final class FileLogReader implements LogReader {
   }
 
   private @Nullable LogEntry onFrame(FrameHeader frame) {
-    if (damaged && frame.offset() > nextOffset) {
+    if (sawCorruption && frame.offset() > nextOffset) {
       cursor.stepBack();
       return missing(frame.offset());
     }
-    damaged = false;
+    sawCorruption = false;
     receivedUnixNanos = Math.max(receivedUnixNanos, frame.receivedUnixNanos());
     if (!isWanted(frame)) {
       nextOffset = frame.isMark() ? nextOffset : Math.max(nextOffset, frame.offset() + 1);
@@ -242,14 +242,14 @@ final class FileLogReader implements LogReader {
   private LogEntry truncated(long start) {
     long fromOffset = nextOffset;
     nextOffset = start;
-    damaged = false;
+    sawCorruption = false;
     return gap(fromOffset, start, GapReason.TRUNCATED, "log starts at " + start);
   }
 
   private LogEntry missing(long toOffset) {
     long fromOffset = nextOffset;
     nextOffset = toOffset;
-    damaged = false;
+    sawCorruption = false;
     return corrupt(fromOffset, toOffset);
   }
 

@@ -13,13 +13,13 @@ final class FreeSpace {
   static final long BELIEVED_NANOS = 20_000_000L;
 
   /** More than can be written to a disk while the value is cached. */
-  static final long PLENTY_BYTES = 1L << 30;
+  static final long SAFE_MARGIN_BYTES = 1L << 30;
 
   private final LongSupplier usableBytes;
   private final long reserveBytes;
   private final LongSupplier nanoTime;
-  private long roomBytes;
-  private long askedNanos;
+  private long availableBytes;
+  private long checkedNanos;
 
   FreeSpace(LongSupplier usableBytes, long reserveBytes, LongSupplier nanoTime) {
     this.usableBytes = usableBytes;
@@ -36,12 +36,12 @@ final class FreeSpace {
   }
 
   /** The free bytes above the reserve; negative if free space is below the reserve. */
-  long roomBytes() {
+  long availableBytes() {
     long now = nanoTime.getAsLong();
-    if (roomBytes < PLENTY_BYTES || now - askedNanos >= BELIEVED_NANOS) {
-      roomBytes = usableBytes.getAsLong() - reserveBytes;
-      askedNanos = now;
+    if (availableBytes < SAFE_MARGIN_BYTES || now - checkedNanos >= BELIEVED_NANOS) {
+      availableBytes = usableBytes.getAsLong() - reserveBytes;
+      checkedNanos = now;
     }
-    return roomBytes;
+    return availableBytes;
   }
 }

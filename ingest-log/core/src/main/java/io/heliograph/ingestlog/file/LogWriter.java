@@ -170,55 +170,55 @@ final class LogWriter implements Runnable {
 
   /** Rejects the frames that do not fit in the log's maximum size or on disk; returns the rest. */
   private List<PendingAppend> admit(List<PendingAppend> group) {
-    long budgetRoom = budgetRoom();
-    long diskRoom = diskRoom();
-    if (Math.min(budgetRoom, diskRoom) < bytesOf(group) && chain.spares().count() > 0) {
+    long freeBudgetBytes = freeBudgetBytes();
+    long freeDiskBytes = freeDiskBytes();
+    if (Math.min(freeBudgetBytes, freeDiskBytes) < bytesOf(group) && chain.spares().count() > 0) {
       chain.spares().deleteAll();
-      budgetRoom = budgetRoom();
-      diskRoom = diskRoom();
+      freeBudgetBytes = freeBudgetBytes();
+      freeDiskBytes = freeDiskBytes();
     }
     List<PendingAppend> admitted = new ArrayList<>(group.size());
     for (PendingAppend append : group) {
       boolean isExport = append.kind().isExport();
       Reason rejection = null;
-      if (append.frameBytes() - (isExport ? 0 : freeSpace.controlBytes()) > diskRoom) {
+      if (append.frameBytes() - (isExport ? 0 : freeSpace.controlBytes()) > freeDiskBytes) {
         rejection = Reason.DISK_FULL;
-      } else if (append.frameBytes() > budgetRoom) {
+      } else if (append.frameBytes() > freeBudgetBytes) {
         rejection = Reason.NO_SPACE;
       }
       if (isExport) {
         report(rejection);
       }
       if (rejection == null) {
-        budgetRoom -= append.frameBytes();
-        diskRoom -= append.frameBytes();
+        freeBudgetBytes -= append.frameBytes();
+        freeDiskBytes -= append.frameBytes();
         admitted.add(append);
       } else {
         reject(List.of(append), rejection);
       }
     }
     if (lastRejection == Reason.DISK_FULL) {
-      releaseSegment(diskRoom);
+      releaseSegment(freeDiskBytes);
     }
     return admitted;
   }
 
   /** Bytes left for frames within the log's maximum size, less the header of a new segment. */
-  private long budgetRoom() {
+  private long freeBudgetBytes() {
     long spareBytes = chain.spares().count() * setup.config().segmentBytes();
     return setup.config().budgetBytes() - chain.bytes() - spareBytes - SegmentLayout.FRAMES_START;
   }
 
   /** Bytes left for frames on the disk, less the header of a new segment. */
-  private long diskRoom() {
-    return freeSpace.roomBytes() - SegmentLayout.FRAMES_START;
+  private long freeDiskBytes() {
+    return freeSpace.availableBytes() - SegmentLayout.FRAMES_START;
   }
 
   /** Ends a large segment early: the newest one is never deleted, even when it is checkpointed. */
-  private void releaseSegment(long diskRoom) {
+  private void releaseSegment(long freeDiskBytes) {
     if (!failing
         && segment.durablePosition() >= RELEASED_BYTES_MIN
-        && diskRoom > -freeSpace.controlBytes()) {
+        && freeDiskBytes > -freeSpace.controlBytes()) {
       segment.seal();
       closeWriter();
       beginSegment();
@@ -317,16 +317,17 @@ final class LogWriter implements Runnable {
   private void complete(List<PendingAppend> group, long first) {
     long offset = first;
     for (PendingAppend append : group) {
-      answer(append, new AppendResult.Appended(new LogPosition(FileIngestLog.PARTITION, offset++)));
+      respond(
+          append, new AppendResult.Appended(new LogPosition(FileIngestLog.PARTITION, offset++)));
     }
   }
 
   private void reject(List<PendingAppend> appends, Reason reason) {
     AppendResult rejected = new AppendResult.Rejected(reason, setup.config().retryAfter());
-    appends.forEach(append -> answer(append, rejected));
+    appends.forEach(append -> respond(append, rejected));
   }
 
-  private static void answer(PendingAppend append, AppendResult result) {
+  private static void respond(PendingAppend append, AppendResult result) {
     try {
       append.listener().completed(result);
     } catch (RuntimeException e) {

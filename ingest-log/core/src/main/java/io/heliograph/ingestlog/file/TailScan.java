@@ -128,13 +128,14 @@ final class TailScan {
   List<Corruption> corruption() {
     long cut = cutPosition();
     return corruptions.stream()
-        .filter(damage -> damage.start() < cut)
-        .map(damage -> damage.end() == sizeBytes ? withEnd(damage, watermark) : damage)
+        .filter(corruption -> corruption.start() < cut)
+        .map(corruption ->
+            corruption.end() == sizeBytes ? withEnd(corruption, watermark) : corruption)
         .toList();
   }
 
-  private static Corruption withEnd(Corruption damage, long toOffset) {
-    return new Corruption(damage.start(), damage.end(), damage.fromOffset(), toOffset);
+  private static Corruption withEnd(Corruption corruption, long toOffset) {
+    return new Corruption(corruption.start(), corruption.end(), corruption.fromOffset(), toOffset);
   }
 
   /**
@@ -144,9 +145,9 @@ final class TailScan {
   long tornBytes() {
     long cut = cutPosition();
     return corruptions.stream()
-        .filter(damage -> damage.start() >= cut)
-        .mapToLong(
-            damage -> damage.end() == sizeBytes ? tornFrameBytes : damage.end() - damage.start())
+        .filter(corruption -> corruption.start() >= cut)
+        .mapToLong(corruption ->
+            corruption.end() == sizeBytes ? tornFrameBytes : corruption.end() - corruption.start())
         .sum();
   }
 
@@ -189,7 +190,7 @@ final class TailScan {
       return null;
     }
     int start = cursor.storedStart();
-    AppendListener nobody = result -> {};
+    AppendListener noOpListener = result -> {};
     return new PendingAppend(
         frame.kind(),
         frame.tenant(),
@@ -203,7 +204,7 @@ final class TailScan {
         frame.payloadCrc(),
         frame.isCompressed(),
         null,
-        nobody);
+        noOpListener);
   }
 
   /** Receives a frame that must be written again. */

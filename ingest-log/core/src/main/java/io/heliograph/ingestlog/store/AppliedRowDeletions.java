@@ -61,13 +61,13 @@ final class AppliedRowDeletions {
       edit = edits.apply(deletion.rows());
     } catch (IllegalArgumentException e) {
       forget(deletion);
-      tell(deletion, null, e);
+      report(deletion, null, e);
       return;
     }
     var _ =
         store
             .delete(deletion.frame().tenant(), deletion.position(), edit, () -> forget(deletion))
-            .whenComplete((rows, failure) -> tell(deletion, rows, failure));
+            .whenComplete((rows, failure) -> report(deletion, rows, failure));
   }
 
   /** Removes a finished deletion. A failed one stays recorded, for a retry or the next start. */
@@ -76,7 +76,7 @@ final class AppliedRowDeletions {
     store.notesChanged();
   }
 
-  private void tell(
+  private void report(
       PendingDeletion deletion, @Nullable DeletedRows rows, @Nullable Throwable failure) {
     if (failure instanceof CancellationException
         || (failure != null && failure.getCause() instanceof CancellationException)) {

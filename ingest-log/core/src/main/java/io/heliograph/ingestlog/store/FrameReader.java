@@ -37,7 +37,7 @@ public final class FrameReader {
   /** Passes the frame's items to {@code visitor}, in order and each once. */
   public <V> void read(IngestFrame frame, LogPosition position, Items<V> items, V visitor) {
     if (!frame.isOtlp()) {
-      leaveOut("unknown_format", frame, position, "payload format " + frame.formatVersion());
+      drop("unknown_format", frame, position, "payload format " + frame.formatVersion());
       return;
     }
     try {
@@ -48,25 +48,25 @@ public final class FrameReader {
           frame.payloadLength(),
           visitor);
     } catch (MalformedOtlpException e) {
-      leaveOut("malformed", frame, position, e.toString());
+      drop("malformed", frame, position, e.toString());
     }
   }
 
   /** Counts a frame that is dropped because the store has reached its tenant limit. */
   public void rejectTenant(IngestFrame frame, LogPosition position) {
-    leaveOut("tenant_limit", frame, position, "too many tenants");
+    drop("tenant_limit", frame, position, "too many tenants");
   }
 
   /** Counts a change frame whose format this version does not support. */
   void rejectChange(IngestFrame frame, LogPosition position, Exception reason) {
-    leaveOut("unknown_format", frame, position, reason.toString());
+    drop("unknown_format", frame, position, reason.toString());
   }
 
   /**
    * Counts a dropped frame. Logs only when the count is a power of two, because there may be very
    * many.
    */
-  private void leaveOut(String reason, IngestFrame frame, LogPosition position, String detail) {
+  private void drop(String reason, IngestFrame frame, LogPosition position, String detail) {
     long count = omitted.incrementAndGet(reason);
     if (Long.bitCount(count) == 1) {
       LOG.error("frame dropped ({} so far): {} at {}: {}", count, frame, position, detail);

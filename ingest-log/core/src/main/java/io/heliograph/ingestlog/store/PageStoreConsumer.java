@@ -72,7 +72,8 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
      * @param reader reads the frame's items, on any thread
      * @return at least one part, and at most one per lane
      */
-    List<LanePart<R>> deal(IngestFrame frame, LogPosition position, int lanes, FrameReader reader);
+    List<LanePart<R>> distribute(
+        IngestFrame frame, LogPosition position, int lanes, FrameReader reader);
 
     /**
      * Returns the edit that selects the rows to delete and rewrites the others.
@@ -253,14 +254,14 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
     ByteBuffer payload = store.keep(frame.payload(), frame.payloadOffset(), frame.payloadLength());
     int offset = payload.arrayOffset() + payload.position();
     IngestFrame kept = frame.withPayload(payload.array(), offset, payload.remaining());
-    for (LanePart<R> part : intake.deal(kept, position, store.laneCount(), reader)) {
+    for (LanePart<R> part : intake.distribute(kept, position, store.laneCount(), reader)) {
       store.add(frame.tenant(), position, frame.receivedUnixNanos(), part);
     }
   }
 
   @Override
-  public void behind(int partition, long endOffset, String why) {
-    store.behind(partition, endOffset, why);
+  public void behind(int partition, long endOffset, String reason) {
+    store.behind(partition, endOffset, reason);
   }
 
   /** A new store, or one that predates the log contract, has no gap before the log's start. */
@@ -293,7 +294,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       }
       store.work();
     });
-    if (store.isSealingToBeRetried()) {
+    if (store.needsSealingRetry()) {
       throw new RollBackException(
           "store of " + name() + " must be reopened to retry sealing its partitions",
           new IOException("the disk was full"));

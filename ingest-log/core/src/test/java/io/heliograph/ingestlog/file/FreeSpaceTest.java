@@ -15,22 +15,22 @@ class FreeSpaceTest {
 
   @Test
   void plenty_isBelievedForAMoment() {
-    usable.set(RESERVE + FreeSpace.PLENTY_BYTES);
-    assertThat(space.roomBytes()).isEqualTo(FreeSpace.PLENTY_BYTES);
+    usable.set(RESERVE + FreeSpace.SAFE_MARGIN_BYTES);
+    assertThat(space.availableBytes()).isEqualTo(FreeSpace.SAFE_MARGIN_BYTES);
 
     usable.set(0);
     nanos.set(FreeSpace.BELIEVED_NANOS - 1);
-    assertThat(space.roomBytes()).isEqualTo(FreeSpace.PLENTY_BYTES);
+    assertThat(space.availableBytes()).isEqualTo(FreeSpace.SAFE_MARGIN_BYTES);
     nanos.incrementAndGet();
-    assertThat(space.roomBytes()).isEqualTo(-RESERVE);
+    assertThat(space.availableBytes()).isEqualTo(-RESERVE);
   }
 
   @Test
   void lessThanPlenty_isAskedForEachTime() {
-    usable.set(RESERVE + FreeSpace.PLENTY_BYTES - 1);
-    assertThat(space.roomBytes()).isEqualTo(FreeSpace.PLENTY_BYTES - 1);
+    usable.set(RESERVE + FreeSpace.SAFE_MARGIN_BYTES - 1);
+    assertThat(space.availableBytes()).isEqualTo(FreeSpace.SAFE_MARGIN_BYTES - 1);
 
     usable.set(RESERVE + 5);
-    assertThat(space.roomBytes()).isEqualTo(5);
+    assertThat(space.availableBytes()).isEqualTo(5);
   }
 }

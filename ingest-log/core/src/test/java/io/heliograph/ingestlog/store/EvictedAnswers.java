@@ -25,7 +25,7 @@ public final class EvictedAnswers {
 
   private final MemoryObjects objects;
   private final SplittableRandom random;
-  private final Map<String, Supplier<Answer>> questions = new LinkedHashMap<>();
+  private final Map<String, Supplier<Answer>> queries = new LinkedHashMap<>();
   private final Map<String, Answer> local = new HashMap<>();
 
   public EvictedAnswers(MemoryObjects objects, SplittableRandom random) {
@@ -35,10 +35,10 @@ public final class EvictedAnswers {
 
   /** Asks a question now, and again in each check. */
   public void ask(String what, Supplier<Answer> question) {
-    String name = questions.size() + ": " + what;
+    String name = queries.size() + ": " + what;
     Answer answer = question.get();
     assertThat(answer.warnings()).as(name).isEmpty();
-    questions.put(name, question);
+    queries.put(name, question);
     local.put(name, answer);
   }
 
@@ -62,7 +62,7 @@ public final class EvictedAnswers {
    */
   public void check() {
     int incomplete = 0;
-    for (Map.Entry<String, Supplier<Answer>> question : questions.entrySet()) {
+    for (Map.Entry<String, Supplier<Answer>> question : queries.entrySet()) {
       String name = question.getKey();
       for (int sound : List.of(0, random.nextInt(8), random.nextInt(64))) {
         AtomicInteger left = new AtomicInteger(sound);

@@ -261,7 +261,9 @@ final class ParameterValues extends WordFinder {
     boolean isCdata = has(position, "<![CDATA[");
     int from = isCdata ? position + "<![CDATA[".length() : position;
     int to = from;
-    while (to < limit && text[to] != '<' && !(text[to] == '"' && syntax.closesSurroundings(to))) {
+    while (to < limit
+        && text[to] != '<'
+        && !(text[to] == '"' && syntax.closesEnclosingString(to))) {
       to++;
     }
     boolean isClosed = at(to) == '<' && at(afterBackslashes(to + 1)) == '/';

@@ -21,7 +21,7 @@ final class ValueSyntax extends TextView {
   }
 
   /** Whether the quote at an index closes a string that contains the parameter. */
-  boolean closesSurroundings(int quote) {
+  boolean closesEnclosingString(int quote) {
     return !isAlphanumeric(at(quote + 1))
         && (at(quote) == '"'
             ? QuoteContext.level(backslashesBefore(quote)) <= parameter.depth()
@@ -32,7 +32,7 @@ final class ValueSyntax extends TextView {
   boolean opensString(int quote) {
     int next = at(quote + 1);
     return isQuote(at(quote))
-        && !(closesSurroundings(quote) && (isBlank(next) || isOneOf(next, ",:;)]}\\\"")));
+        && !(closesEnclosingString(quote) && (isBlank(next) || isOneOf(next, ",:;)]}\\\"")));
   }
 
   /** The index of the quote that ends a string; the limit if the text is truncated. */
@@ -40,7 +40,7 @@ final class ValueSyntax extends TextView {
     int level = levelOf(opening);
     for (int index = opening + 1; index < limit; index++) {
       if (text[index] != text[opening]) {
-        if (text[index] == '"' && closesSurroundings(index)) {
+        if (text[index] == '"' && closesEnclosingString(index)) {
           return index;
         }
       } else if (levelOf(index) <= level) {
@@ -94,7 +94,7 @@ final class ValueSyntax extends TextView {
     while (at(index) >= ' '
         && !isClosingBracket(at(index))
         && !isEscapedBlank(index)
-        && !closesSurroundings(index)) {
+        && !closesEnclosingString(index)) {
       index++;
     }
     return index;
@@ -112,7 +112,7 @@ final class ValueSyntax extends TextView {
       int next = afterBackslashes(index);
       int c = at(next);
       if (isQuote(c)) {
-        if (closesSurroundings(next) || (nesting == 0 && endsJsonString(next))) {
+        if (closesEnclosingString(next) || (nesting == 0 && endsJsonString(next))) {
           return Math.max(index, beforeQuote(next));
         }
         boolean isQuotedPart = at(index - 1) == '=' && (isItem || hasParameters());

@@ -26,50 +26,52 @@ final class AdminPaths {
         .unary(
             "/status",
             AdminServiceGrpc.getGetStatusMethod(),
-            asked -> GetStatusRequest.getDefaultInstance())
+            request -> GetStatusRequest.getDefaultInstance())
         .stream(
             "/ingest-feed",
             AdminServiceGrpc.getWatchIngestMethod(),
-            asked ->
-                WatchIngestRequest.newBuilder().setRecent(asked.query().count("recent")).build(),
-            asked -> new StreamFormat.ServerSentEvents())
+            request ->
+                WatchIngestRequest.newBuilder().setRecent(request.query().count("recent")).build(),
+            request -> new StreamFormat.ServerSentEvents())
         .unary("/query-plan", AdminServiceGrpc.getGetQueryPlanMethod(), AdminPaths::plan)
         .unary(
             "/slow-queries",
             AdminServiceGrpc.getListSlowQueriesMethod(),
-            asked ->
-                ListSlowQueriesRequest.newBuilder().setLimit(asked.query().count("limit")).build())
+            request ->
+                ListSlowQueriesRequest.newBuilder()
+                    .setLimit(request.query().count("limit"))
+                    .build())
         .unary("/usage", AdminServiceGrpc.getGetUsageMethod(), AdminPaths::usage)
         .unary(
             "/tenants",
             AdminServiceGrpc.getListTenantUsageMethod(),
-            asked -> ListTenantUsageRequest.getDefaultInstance())
+            request -> ListTenantUsageRequest.getDefaultInstance())
         .unary(
             "/shards",
             ClusterServiceGrpc.getListShardsMethod(),
-            asked -> ListShardsRequest.getDefaultInstance())
+            request -> ListShardsRequest.getDefaultInstance())
         .unary(
             "/identity",
             AccessServiceGrpc.getGetIdentityMethod(),
-            asked -> GetIdentityRequest.getDefaultInstance())
+            request -> GetIdentityRequest.getDefaultInstance())
         .unary(
             "/tokens",
             AccessServiceGrpc.getListTokensMethod(),
-            asked -> ListTokensRequest.getDefaultInstance());
+            request -> ListTokensRequest.getDefaultInstance());
   }
 
-  private static GetUsageRequest usage(RestRequest asked) {
+  private static GetUsageRequest usage(RestRequest request) {
     return GetUsageRequest.newBuilder()
-        .setRange(asked.query().range())
-        .setLimit(asked.query().count("limit"))
+        .setRange(request.query().range())
+        .setLimit(request.query().count("limit"))
         .build();
   }
 
-  private static GetQueryPlanRequest plan(RestRequest asked) {
+  private static GetQueryPlanRequest plan(RestRequest request) {
     return GetQueryPlanRequest.newBuilder()
-        .setLanguage(language(asked.query().text("language")))
-        .setQuery(asked.query().text("query"))
-        .setRange(asked.query().range())
+        .setLanguage(language(request.query().text("language")))
+        .setQuery(request.query().text("query"))
+        .setRange(request.query().range())
         .build();
   }
 

@@ -33,55 +33,55 @@ final class CorrelationPaths {
             CorrelationPaths::rootCause);
   }
 
-  private static CorrelateRequest trace(RestRequest asked) {
+  private static CorrelateRequest trace(RestRequest request) {
     return CorrelateRequest.newBuilder()
-        .setTraceId(asked.traceId())
-        .setWithoutSpans(asked.query().flag("without_spans"))
-        .setWithoutLogs(asked.query().flag("without_logs"))
-        .setWithoutExemplars(asked.query().flag("without_exemplars"))
-        .setWithoutMetrics(asked.query().flag("without_metrics"))
-        .setSeriesPerResource(asked.query().count("series_per_resource"))
-        .setWindowNanos(asked.query().number("window_nanos"))
+        .setTraceId(request.traceId())
+        .setWithoutSpans(request.query().flag("without_spans"))
+        .setWithoutLogs(request.query().flag("without_logs"))
+        .setWithoutExemplars(request.query().flag("without_exemplars"))
+        .setWithoutMetrics(request.query().flag("without_metrics"))
+        .setSeriesPerResource(request.query().count("series_per_resource"))
+        .setWindowNanos(request.query().number("window_nanos"))
         .build();
   }
 
-  private static CorrelateLogRecordRequest logRecord(RestRequest asked) {
+  private static CorrelateLogRecordRequest logRecord(RestRequest request) {
     return CorrelateLogRecordRequest.newBuilder()
-        .setId(asked.path("id"))
-        .setBefore(asked.query().count("before"))
-        .setAfter(asked.query().count("after"))
+        .setId(request.path("id"))
+        .setBefore(request.query().count("before"))
+        .setAfter(request.query().count("after"))
         .build();
   }
 
-  private static CorrelateSeriesRequest series(RestRequest asked) {
+  private static CorrelateSeriesRequest series(RestRequest request) {
     return CorrelateSeriesRequest.newBuilder()
-        .setSelector(asked.query().text("selector"))
-        .setRange(asked.query().range())
-        .setLimit(asked.query().count("limit"))
+        .setSelector(request.query().text("selector"))
+        .setRange(request.query().range())
+        .setLimit(request.query().count("limit"))
         .build();
   }
 
-  private static GetChangesRequest changes(RestRequest asked) {
+  private static GetChangesRequest changes(RestRequest request) {
     return GetChangesRequest.newBuilder()
-        .setEnvironment(asked.query().text("environment"))
-        .setService(asked.query().text("service"))
-        .setOperation(asked.query().text("operation"))
-        .setRange(asked.query().range())
-        .setLimit(asked.query().count("limit"))
-        .setWithoutTraces(asked.query().flag("without_traces"))
-        .setWithoutLogs(asked.query().flag("without_logs"))
-        .setWithoutMetrics(asked.query().flag("without_metrics"))
-        .setWithoutRootCause(asked.query().flag("without_root_cause"))
+        .setEnvironment(request.query().text("environment"))
+        .setService(request.query().text("service"))
+        .setOperation(request.query().text("operation"))
+        .setRange(request.query().range())
+        .setLimit(request.query().count("limit"))
+        .setWithoutTraces(request.query().flag("without_traces"))
+        .setWithoutLogs(request.query().flag("without_logs"))
+        .setWithoutMetrics(request.query().flag("without_metrics"))
+        .setWithoutRootCause(request.query().flag("without_root_cause"))
         .build();
   }
 
-  private static FindRootCauseRequest rootCause(RestRequest asked) {
+  private static FindRootCauseRequest rootCause(RestRequest request) {
     return FindRootCauseRequest.newBuilder()
-        .setEnvironment(asked.query().text("environment"))
-        .setService(asked.query().text("service"))
-        .setOperation(asked.query().text("operation"))
-        .setRange(asked.query().range())
-        .setLimit(asked.query().count("limit"))
+        .setEnvironment(request.query().text("environment"))
+        .setService(request.query().text("service"))
+        .setOperation(request.query().text("operation"))
+        .setRange(request.query().range())
+        .setLimit(request.query().count("limit"))
         .build();
   }
 }

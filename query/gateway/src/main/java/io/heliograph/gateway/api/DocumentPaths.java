@@ -20,36 +20,36 @@ final class DocumentPaths {
         .unary(
             "/documents/{kind}/{name}/versions",
             DocumentServiceGrpc.getListDocumentVersionsMethod(),
-            asked -> ListDocumentVersionsRequest.newBuilder().setKey(key(asked)).build())
+            request -> ListDocumentVersionsRequest.newBuilder().setKey(key(request)).build())
         .unary(
             "/secrets",
             SecretServiceGrpc.getListSecretsMethod(),
-            asked -> ListSecretsRequest.getDefaultInstance())
+            request -> ListSecretsRequest.getDefaultInstance())
         .stream(
             "/document-changes",
             DocumentServiceGrpc.getWatchDocumentsMethod(),
-            asked ->
+            request ->
                 WatchDocumentsRequest.newBuilder()
-                    .setKind(asked.query().text("kind"))
-                    .setOwner(asked.query().text("owner"))
+                    .setKind(request.query().text("kind"))
+                    .setOwner(request.query().text("owner"))
                     .build(),
-            asked -> new StreamFormat.ServerSentEvents());
+            request -> new StreamFormat.ServerSentEvents());
   }
 
-  private static ListDocumentsRequest list(RestRequest asked) {
+  private static ListDocumentsRequest list(RestRequest request) {
     return ListDocumentsRequest.newBuilder()
-        .setKind(asked.query().text("kind"))
-        .setSearch(asked.query().text("search"))
-        .setOwner(asked.query().text("owner"))
-        .setLimit(asked.query().count("limit"))
+        .setKind(request.query().text("kind"))
+        .setSearch(request.query().text("search"))
+        .setOwner(request.query().text("owner"))
+        .setLimit(request.query().count("limit"))
         .build();
   }
 
-  static DocumentKey key(RestRequest asked) {
+  static DocumentKey key(RestRequest request) {
     return DocumentKey.newBuilder()
-        .setKind(asked.path("kind"))
-        .setName(asked.path("name"))
-        .setOwner(asked.query().text("owner"))
+        .setKind(request.path("kind"))
+        .setName(request.path("name"))
+        .setOwner(request.query().text("owner"))
         .build();
   }
 }

@@ -41,31 +41,32 @@ final class DocumentResource implements HttpService {
 
   @Override
   public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
-    RestRequest asked = RestRequest.of(context);
+    RestRequest restRequest = RestRequest.of(context);
     return switch (request.method()) {
-      case GET, HEAD -> checked(() -> get(asked));
+      case GET, HEAD -> checked(() -> get(restRequest));
       case PUT -> {
         context.setMaxRequestLength(BODY_BYTES_MAX);
         yield HttpResponse.of(
             request
                 .aggregate()
-                .thenApply(body -> checked(() -> put(asked, Utf8Text.of(body.content(), "json")))));
+                .thenApply(
+                    body -> checked(() -> put(restRequest, Utf8Text.of(body.content(), "json")))));
       }
-      case DELETE -> checked(() -> delete(asked));
+      case DELETE -> checked(() -> delete(restRequest));
       default -> GrpcErrors.methodNotAllowed("GET, PUT, DELETE");
     };
   }
 
-  private HttpResponse get(RestRequest asked) {
+  private HttpResponse get(RestRequest restRequest) {
     GetDocumentRequest request =
         GetDocumentRequest.newBuilder()
-            .setKey(DocumentPaths.key(asked))
-            .setVersion(asked.query().number("version"))
+            .setKey(DocumentPaths.key(restRequest))
+            .setVersion(restRequest.query().number("version"))
             .build();
-    asked.query().rejectOthers();
-    EntityTags known = EntityTags.of(asked.context(), HttpHeaderNames.IF_NONE_MATCH);
+    restRequest.query().rejectOthers();
+    EntityTags known = EntityTags.of(restRequest.context(), HttpHeaderNames.IF_NONE_MATCH);
     return bridge.unary(
-        asked.context(),
+        restRequest.context(),
         DocumentServiceGrpc.getGetDocumentMethod(),
         request,
         found -> document(found, known.has(found.getInfo().getVersion())));
@@ -82,20 +83,20 @@ final class DocumentResource implements HttpService {
         ? HttpResponse.of(
             ResponseHeaders.of(
                 HttpStatus.NOT_MODIFIED, HttpHeaderNames.ETAG, EntityTags.tag(info.getVersion())))
-        : answer(HttpStatus.OK, info, HttpData.ofUtf8(found.getJson()));
+        : toResponse(HttpStatus.OK, info, HttpData.ofUtf8(found.getJson()));
   }
 
-  private HttpResponse put(RestRequest asked, String json) {
+  private HttpResponse put(RestRequest restRequest, String json) {
     PutDocumentRequest request =
         PutDocumentRequest.newBuilder()
-            .setKey(DocumentPaths.key(asked))
-            .setBaseVersion(EntityTags.baseVersion(asked.context(), true))
-            .setRequestId(asked.query().text("request_id"))
+            .setKey(DocumentPaths.key(restRequest))
+            .setBaseVersion(EntityTags.baseVersion(restRequest.context(), true))
+            .setRequestId(restRequest.query().text("request_id"))
             .setJson(json)
             .build();
-    asked.query().rejectOthers();
+    restRequest.query().rejectOthers();
     return bridge.unary(
-        asked.context(),
+        restRequest.context(),
         DocumentServiceGrpc.getPutDocumentMethod(),
         request,
         (PutDocumentResponse made) ->
@@ -104,26 +105,26 @@ final class DocumentResource implements HttpService {
                 made.getInfo()));
   }
 
-  private HttpResponse delete(RestRequest asked) {
+  private HttpResponse delete(RestRequest restRequest) {
     DeleteDocumentRequest request =
         DeleteDocumentRequest.newBuilder()
-            .setKey(DocumentPaths.key(asked))
-            .setBaseVersion(EntityTags.baseVersion(asked.context(), false))
-            .setRequestId(asked.query().text("request_id"))
+            .setKey(DocumentPaths.key(restRequest))
+            .setBaseVersion(EntityTags.baseVersion(restRequest.context(), false))
+            .setRequestId(restRequest.query().text("request_id"))
             .build();
-    asked.query().rejectOthers();
+    restRequest.query().rejectOthers();
     return bridge.unary(
-        asked.context(),
+        restRequest.context(),
         DocumentServiceGrpc.getDeleteDocumentMethod(),
         request,
         (DeleteDocumentResponse made) -> changed(HttpStatus.OK, made.getInfo()));
   }
 
   private static HttpResponse changed(HttpStatus status, DocumentInfo info) {
-    return answer(status, info, HttpData.wrap(MessageJson.write(info)));
+    return toResponse(status, info, HttpData.wrap(MessageJson.write(info)));
   }
 
-  private static HttpResponse answer(HttpStatus status, DocumentInfo info, HttpData body) {
+  private static HttpResponse toResponse(HttpStatus status, DocumentInfo info, HttpData body) {
     return HttpResponse.of(
         ResponseHeaders.of(
             status,

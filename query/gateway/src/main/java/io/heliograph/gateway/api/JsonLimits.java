@@ -6,13 +6,13 @@ final class JsonLimits {
   private JsonLimits() {}
 
   /**
-   * Whether the input has more than {@code most} objects, arrays, members and elements. It need not
+   * Whether the input has more than {@code max} objects, arrays, members and elements. It need not
    * be valid JSON.
    */
-  static boolean hasMoreValuesThan(int most, String json) {
+  static boolean hasMoreValuesThan(int max, String json) {
     int values = 1;
     boolean isQuoted = false;
-    for (int i = 0; i < json.length() && values <= most; i++) {
+    for (int i = 0; i < json.length() && values <= max; i++) {
       switch (json.charAt(i)) {
         case '"' -> isQuoted = !isQuoted;
         case '\\' -> i++;
@@ -20,6 +20,6 @@ final class JsonLimits {
         default -> {}
       }
     }
-    return values > most;
+    return values > max;
   }
 }

@@ -27,30 +27,30 @@ final class LogPaths {
             "/logs/live",
             LogServiceGrpc.getTailLogsMethod(),
             LogPaths::tail,
-            asked ->
+            request ->
                 new StreamFormat.ServerSentEvents(part -> ((TailLogsResponse) part).getCursor()))
         .unary("/logs/facets", LogServiceGrpc.getGetLogFacetsMethod(), LogPaths::facets)
         .unary("/logs/patterns", LogServiceGrpc.getGetLogPatternsMethod(), LogPaths::patterns);
   }
 
-  private static SearchLogsRequest search(RestRequest asked) {
+  private static SearchLogsRequest search(RestRequest request) {
     SearchLogsRequest.Builder search =
         SearchLogsRequest.newBuilder()
-            .setRange(asked.query().range())
-            .setQuery(asked.query().text("query"))
-            .setLimit(asked.query().count("limit"))
-            .setCursor(asked.query().text("cursor"));
-    String traceId = asked.query().text("trace_id");
-    search.setOrder(order(asked.query().text("order"), !traceId.isEmpty()));
+            .setRange(request.query().range())
+            .setQuery(request.query().text("query"))
+            .setLimit(request.query().count("limit"))
+            .setCursor(request.query().text("cursor"));
+    String traceId = request.query().text("trace_id");
+    search.setOrder(order(request.query().text("order"), !traceId.isEmpty()));
     return traceId.isEmpty() ? search.build() : search.setFilter(ofTrace(traceId)).build();
   }
 
   /** A reconnecting browser reuses the URL and sends its position in Last-Event-ID. */
-  private static TailLogsRequest tail(RestRequest asked) {
-    String cursor = asked.query().text("cursor");
+  private static TailLogsRequest tail(RestRequest request) {
+    String cursor = request.query().text("cursor");
     return TailLogsRequest.newBuilder()
-        .setQuery(asked.query().text("query"))
-        .setCursor(asked.context().request().headers().get(HttpHeaderNames.LAST_EVENT_ID, cursor))
+        .setQuery(request.query().text("query"))
+        .setCursor(request.context().request().headers().get(HttpHeaderNames.LAST_EVENT_ID, cursor))
         .setHeartbeats(true)
         .build();
   }
@@ -70,33 +70,33 @@ final class LogPaths {
     };
   }
 
-  private static QueryLogsRequest query(RestRequest asked) {
+  private static QueryLogsRequest query(RestRequest request) {
     return QueryLogsRequest.newBuilder()
-        .setQuery(asked.query().text("query"))
-        .setRange(asked.query().range())
-        .setStepNanos(asked.query().number("step_nanos"))
-        .setOrder(order(asked.query().text("order"), false))
-        .setLimit(asked.query().count("limit"))
+        .setQuery(request.query().text("query"))
+        .setRange(request.query().range())
+        .setStepNanos(request.query().number("step_nanos"))
+        .setOrder(order(request.query().text("order"), false))
+        .setLimit(request.query().count("limit"))
         .build();
   }
 
-  private static GetLogFacetsRequest facets(RestRequest asked) {
+  private static GetLogFacetsRequest facets(RestRequest request) {
     return GetLogFacetsRequest.newBuilder()
-        .setRange(asked.query().range())
-        .setQuery(asked.query().text("query"))
-        .addAllFields(asked.query().texts("field"))
-        .setExact(asked.query().flag("exact"))
-        .setLimit(asked.query().count("limit"))
+        .setRange(request.query().range())
+        .setQuery(request.query().text("query"))
+        .addAllFields(request.query().texts("field"))
+        .setExact(request.query().flag("exact"))
+        .setLimit(request.query().count("limit"))
         .build();
   }
 
-  private static GetLogPatternsRequest patterns(RestRequest asked) {
+  private static GetLogPatternsRequest patterns(RestRequest request) {
     return GetLogPatternsRequest.newBuilder()
-        .setRange(asked.query().range())
-        .setQuery(asked.query().text("query"))
-        .setLimit(asked.query().count("limit"))
-        .setBuckets(asked.query().count("buckets"))
-        .setExact(asked.query().flag("exact"))
+        .setRange(request.query().range())
+        .setQuery(request.query().text("query"))
+        .setLimit(request.query().count("limit"))
+        .setBuckets(request.query().count("buckets"))
+        .setExact(request.query().flag("exact"))
         .build();
   }
 }

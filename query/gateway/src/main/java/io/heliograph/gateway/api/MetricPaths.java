@@ -15,22 +15,22 @@ final class MetricPaths {
         "/metrics/{name}",
         MetricServiceGrpc.getGetSeriesMethod(),
         MetricPaths::series,
-        asked -> StreamFormat.OtlpJsonDocument.metrics());
+        request -> StreamFormat.OtlpJsonDocument.metrics());
   }
 
-  private static ListMetricsRequest list(RestRequest asked) {
+  private static ListMetricsRequest list(RestRequest request) {
     return ListMetricsRequest.newBuilder()
-        .setRange(asked.query().range())
-        .setContains(asked.query().text("contains"))
-        .setLimit(asked.query().count("limit"))
+        .setRange(request.query().range())
+        .setContains(request.query().text("contains"))
+        .setLimit(request.query().count("limit"))
         .build();
   }
 
-  private static GetSeriesRequest series(RestRequest asked) {
+  private static GetSeriesRequest series(RestRequest request) {
     return GetSeriesRequest.newBuilder()
-        .setMetric(asked.path("name"))
-        .setRange(asked.query().range())
-        .setLimit(asked.query().count("limit"))
+        .setMetric(request.path("name"))
+        .setRange(request.query().range())
+        .setLimit(request.query().count("limit"))
         .build();
   }
 }

@@ -84,8 +84,8 @@ final class NoteResource {
         context, new Parameters(fields.toBuilder().add(context.queryParams()).build()));
   }
 
-  private HttpResponse list(RestRequest asked) {
-    Parameters query = asked.query();
+  private HttpResponse list(RestRequest restRequest) {
+    Parameters query = restRequest.query();
     ListNotesRequest request =
         ListNotesRequest.newBuilder()
             .setRange(
@@ -96,11 +96,11 @@ final class NoteResource {
             .setLimit(query.count("limit"))
             .build();
     query.rejectOthers();
-    return bridge.unary(asked.context(), NoteServiceGrpc.getListNotesMethod(), request);
+    return bridge.unary(restRequest.context(), NoteServiceGrpc.getListNotesMethod(), request);
   }
 
-  private HttpResponse create(RestRequest asked) {
-    Parameters form = asked.query();
+  private HttpResponse create(RestRequest restRequest) {
+    Parameters form = restRequest.query();
     CreateNoteRequest request =
         CreateNoteRequest.newBuilder()
             .setText(form.text("text"))
@@ -110,26 +110,28 @@ final class NoteResource {
             .setRequestId(form.text("request_id"))
             .build();
     form.rejectOthers();
-    return bridge.unary(asked.context(), NoteServiceGrpc.getCreateNoteMethod(), request);
+    return bridge.unary(restRequest.context(), NoteServiceGrpc.getCreateNoteMethod(), request);
   }
 
-  private HttpResponse update(RestRequest asked) {
-    Parameters form = asked.query();
-    UpdateNoteRequest.Builder request = UpdateNoteRequest.newBuilder().setId(asked.path("id"));
+  private HttpResponse update(RestRequest restRequest) {
+    Parameters form = restRequest.query();
+    UpdateNoteRequest.Builder request =
+        UpdateNoteRequest.newBuilder().setId(restRequest.path("id"));
     form.texts("text").forEach(request::setText);
     form.texts("service").forEach(request::setService);
     form.texts("start").forEach(text -> request.setStartUnixNano(time("start", text)));
     form.texts("end").forEach(text -> request.setEndUnixNano(time("end", text)));
     form.rejectOthers();
-    return bridge.unary(asked.context(), NoteServiceGrpc.getUpdateNoteMethod(), request.build());
+    return bridge.unary(
+        restRequest.context(), NoteServiceGrpc.getUpdateNoteMethod(), request.build());
   }
 
-  private HttpResponse delete(RestRequest asked) {
-    asked.query().rejectOthers();
+  private HttpResponse delete(RestRequest restRequest) {
+    restRequest.query().rejectOthers();
     return bridge.unary(
-        asked.context(),
+        restRequest.context(),
         NoteServiceGrpc.getDeleteNoteMethod(),
-        DeleteNoteRequest.newBuilder().setId(asked.path("id")).build());
+        DeleteNoteRequest.newBuilder().setId(restRequest.path("id")).build());
   }
 
   private static long time(Parameters given, String name) {

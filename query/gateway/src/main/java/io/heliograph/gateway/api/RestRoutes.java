@@ -30,7 +30,9 @@ final class RestRoutes {
   /** Adds a route that returns one message as JSON. */
   <ReqT extends Message, RespT extends Message> RestRoutes unary(
       String path, MethodDescriptor<ReqT, RespT> method, Function<RestRequest, ReqT> request) {
-    return get(path, asked -> bridge.unary(asked.context(), method, complete(asked, request)));
+    return get(
+        path,
+        restRequest -> bridge.unary(restRequest.context(), method, complete(restRequest, request)));
   }
 
   /** Adds a route that streams in the format that the request selects. */
@@ -41,19 +43,24 @@ final class RestRoutes {
       Function<RestRequest, StreamFormat> format) {
     return get(
         path,
-        asked ->
-            bridge.stream(asked.context(), method, complete(asked, request), format.apply(asked)));
+        restRequest ->
+            bridge.stream(
+                restRequest.context(),
+                method,
+                complete(restRequest, request),
+                format.apply(restRequest)));
   }
 
   /** Adds a route that streams newline-delimited JSON. */
   <ReqT extends Message, RespT extends Message> RestRoutes lines(
       String path, MethodDescriptor<ReqT, RespT> method, Function<RestRequest, ReqT> request) {
-    return stream(path, method, request, asked -> new StreamFormat.JsonLines());
+    return stream(path, method, request, restRequest -> new StreamFormat.JsonLines());
   }
 
-  private static <ReqT> ReqT complete(RestRequest asked, Function<RestRequest, ReqT> request) {
-    ReqT message = request.apply(asked);
-    asked.query().rejectOthers();
+  private static <ReqT> ReqT complete(
+      RestRequest restRequest, Function<RestRequest, ReqT> request) {
+    ReqT message = request.apply(restRequest);
+    restRequest.query().rejectOthers();
     return message;
   }
 

@@ -24,21 +24,22 @@ final class TracePaths {
     forms.unary("/traces", TraceServiceGrpc.getSearchTracesMethod(), TracePaths::search).stream(
             "/traces/{trace_id}",
             TraceServiceGrpc.getGetTraceMethod(),
-            asked -> GetTraceRequest.newBuilder().setTraceId(asked.traceId()).build(),
-            asked ->
-                asked.acceptsProtobuf()
+            restRequest -> GetTraceRequest.newBuilder().setTraceId(restRequest.traceId()).build(),
+            restRequest ->
+                restRequest.acceptsProtobuf()
                     ? new StreamFormat.TracesProtobuf()
                     : StreamFormat.OtlpJsonDocument.traces())
         .stream(
             "/traces/{trace_id}/skeleton",
             TraceServiceGrpc.getGetTraceSkeletonMethod(),
             TracePaths::skeleton,
-            asked -> new StreamFormat.Skeleton())
+            restRequest -> new StreamFormat.Skeleton())
         .unary("/traces/{trace_id}/spans", TraceServiceGrpc.getGetSpansMethod(), TracePaths::spans)
         .unary(
             "/traces/{trace_id}/critical-path",
             TraceServiceGrpc.getGetCriticalPathMethod(),
-            asked -> GetCriticalPathRequest.newBuilder().setTraceId(asked.traceId()).build())
+            restRequest ->
+                GetCriticalPathRequest.newBuilder().setTraceId(restRequest.traceId()).build())
         .unary(
             "/traces/{trace_id}/comparison",
             TraceServiceGrpc.getCompareTracesMethod(),
@@ -62,92 +63,92 @@ final class TracePaths {
             TracePaths::serviceGraph);
   }
 
-  private static SearchTracesRequest search(RestRequest asked) {
+  private static SearchTracesRequest search(RestRequest restRequest) {
     return SearchTracesRequest.newBuilder()
-        .setRange(asked.query().range())
-        .setQuery(asked.query().text("query"))
-        .setLimit(asked.query().count("limit"))
-        .setCursor(asked.query().text("cursor"))
+        .setRange(restRequest.query().range())
+        .setQuery(restRequest.query().text("query"))
+        .setLimit(restRequest.query().count("limit"))
+        .setCursor(restRequest.query().text("cursor"))
         .build();
   }
 
-  private static GetTraceSkeletonRequest skeleton(RestRequest asked) {
+  private static GetTraceSkeletonRequest skeleton(RestRequest restRequest) {
     return GetTraceSkeletonRequest.newBuilder()
-        .setTraceId(asked.traceId())
-        .setWithoutSpanIds(asked.query().flag("without_span_ids"))
+        .setTraceId(restRequest.traceId())
+        .setWithoutSpanIds(restRequest.query().flag("without_span_ids"))
         .build();
   }
 
-  private static GetSpansRequest spans(RestRequest asked) {
+  private static GetSpansRequest spans(RestRequest restRequest) {
     return GetSpansRequest.newBuilder()
-        .setTraceId(asked.traceId())
-        .addAllSpanIds(asked.query().texts("span_id"))
+        .setTraceId(restRequest.traceId())
+        .addAllSpanIds(restRequest.query().texts("span_id"))
         .build();
   }
 
   /** Compares with another trace if one is named, and otherwise with a cohort. */
-  private static CompareTracesRequest comparison(RestRequest asked) {
+  private static CompareTracesRequest comparison(RestRequest restRequest) {
     CompareTracesRequest.Builder request =
-        CompareTracesRequest.newBuilder().setTraceId(asked.traceId());
-    String other = asked.query().text("other");
+        CompareTracesRequest.newBuilder().setTraceId(restRequest.traceId());
+    String other = restRequest.query().text("other");
     if (!other.isEmpty()) {
       return request.setOtherTraceId(other).build();
     }
     TraceCohort.Builder cohort =
         TraceCohort.newBuilder()
-            .setQuery(asked.query().text("query"))
-            .setLimit(asked.query().count("limit"));
-    asked.rangeIfGiven().ifPresent(cohort::setRange);
+            .setQuery(restRequest.query().text("query"))
+            .setLimit(restRequest.query().count("limit"));
+    restRequest.rangeIfGiven().ifPresent(cohort::setRange);
     return request.setCohort(cohort).build();
   }
 
-  private static RankSpansRequest unusual(RestRequest asked) {
+  private static RankSpansRequest unusual(RestRequest restRequest) {
     RankSpansRequest.Builder request =
         RankSpansRequest.newBuilder()
-            .setTraceId(asked.traceId())
-            .addAllSpanIds(asked.query().texts("span_id"))
-            .setLimit(asked.query().count("limit"));
-    asked.rangeIfGiven().ifPresent(request::setRange);
+            .setTraceId(restRequest.traceId())
+            .addAllSpanIds(restRequest.query().texts("span_id"))
+            .setLimit(restRequest.query().count("limit"));
+    restRequest.rangeIfGiven().ifPresent(request::setRange);
     return request.build();
   }
 
-  private static QueryTraceMetricsRequest spanMetrics(RestRequest asked) {
+  private static QueryTraceMetricsRequest spanMetrics(RestRequest restRequest) {
     return QueryTraceMetricsRequest.newBuilder()
-        .setRange(asked.query().range())
-        .setQuery(asked.query().text("query"))
-        .setStepNanos(asked.query().number("step_nanos"))
-        .setExemplars(asked.query().count("exemplars"))
+        .setRange(restRequest.query().range())
+        .setQuery(restRequest.query().text("query"))
+        .setStepNanos(restRequest.query().number("step_nanos"))
+        .setExemplars(restRequest.query().count("exemplars"))
         .build();
   }
 
-  private static ListServicesRequest services(RestRequest asked) {
+  private static ListServicesRequest services(RestRequest restRequest) {
     return ListServicesRequest.newBuilder()
-        .setRange(asked.query().range())
-        .setEnvironment(asked.query().text("environment"))
-        .setWithMetrics(asked.query().flag("with_metrics"))
-        .setStepNanos(asked.query().number("step_nanos"))
-        .setWithHistograms(asked.query().flag("with_histograms"))
+        .setRange(restRequest.query().range())
+        .setEnvironment(restRequest.query().text("environment"))
+        .setWithMetrics(restRequest.query().flag("with_metrics"))
+        .setStepNanos(restRequest.query().number("step_nanos"))
+        .setWithHistograms(restRequest.query().flag("with_histograms"))
         .build();
   }
 
-  private static GetOperationMetricsRequest operationMetrics(RestRequest asked) {
+  private static GetOperationMetricsRequest operationMetrics(RestRequest restRequest) {
     return GetOperationMetricsRequest.newBuilder()
-        .setEnvironment(asked.query().text("environment"))
-        .setService(asked.query().text("service"))
-        .setRange(asked.query().range())
-        .setStepNanos(asked.query().number("step_nanos"))
-        .setLimit(asked.query().count("limit"))
-        .setWithHistograms(asked.query().flag("with_histograms"))
+        .setEnvironment(restRequest.query().text("environment"))
+        .setService(restRequest.query().text("service"))
+        .setRange(restRequest.query().range())
+        .setStepNanos(restRequest.query().number("step_nanos"))
+        .setLimit(restRequest.query().count("limit"))
+        .setWithHistograms(restRequest.query().flag("with_histograms"))
         .build();
   }
 
-  private static GetServiceGraphRequest serviceGraph(RestRequest asked) {
+  private static GetServiceGraphRequest serviceGraph(RestRequest restRequest) {
     return GetServiceGraphRequest.newBuilder()
-        .setEnvironment(asked.query().text("environment"))
-        .setRange(asked.query().range())
-        .setLimit(asked.query().count("limit"))
-        .setWithHistograms(asked.query().flag("with_histograms"))
-        .setWithNodes(asked.query().flag("with_nodes"))
+        .setEnvironment(restRequest.query().text("environment"))
+        .setRange(restRequest.query().range())
+        .setLimit(restRequest.query().count("limit"))
+        .setWithHistograms(restRequest.query().flag("with_histograms"))
+        .setWithNodes(restRequest.query().flag("with_nodes"))
         .build();
   }
 }

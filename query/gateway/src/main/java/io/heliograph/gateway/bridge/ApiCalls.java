@@ -52,20 +52,20 @@ public final class ApiCalls {
       ServiceRequestContext request,
       Body body,
       Function<StatusRuntimeException, HttpResponse> failure) {
-    CompletableFuture<HttpResponse> answer = new CompletableFuture<>();
+    CompletableFuture<HttpResponse> reply = new CompletableFuture<>();
     start(
         channel,
         request,
         calls -> {
           try {
-            answer.complete(body.answer(calls));
+            reply.complete(body.answer(calls));
           } catch (StatusRuntimeException e) {
-            answer.complete(failure.apply(e));
+            reply.complete(failure.apply(e));
           } catch (RuntimeException | Error e) {
-            answer.completeExceptionally(e);
+            reply.completeExceptionally(e);
           }
         });
-    return HttpResponse.of(answer);
+    return HttpResponse.of(reply);
   }
 
   /**

@@ -99,11 +99,11 @@ public final class CallBridge {
       ReqT request,
       CallOptions options,
       UnaryFormat<RespT> format) {
-    CompletableFuture<HttpResponse> answer = new CompletableFuture<>();
+    CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     ClientCall<ReqT, RespT> call = RetryAfter.intercept(context, channel).newCall(method, options);
-    begin(context, call, new UnaryListener<>(answer, format), request);
+    begin(context, call, new UnaryListener<>(response, format), request);
     call.request(2);
-    return HttpResponse.of(answer);
+    return HttpResponse.of(response);
   }
 
   /** Makes a streaming call and responds in the given format. */
@@ -160,12 +160,12 @@ public final class CallBridge {
   private static final class UnaryListener<RespT extends Message>
       extends ClientCall.Listener<RespT> {
 
-    private final CompletableFuture<HttpResponse> answer;
+    private final CompletableFuture<HttpResponse> response;
     private final UnaryFormat<RespT> format;
     private @Nullable RespT message;
 
-    UnaryListener(CompletableFuture<HttpResponse> answer, UnaryFormat<RespT> format) {
-      this.answer = answer;
+    UnaryListener(CompletableFuture<HttpResponse> response, UnaryFormat<RespT> format) {
+      this.response = response;
       this.format = format;
     }
 
@@ -177,7 +177,7 @@ public final class CallBridge {
     @Override
     public void onClose(Status status, Metadata trailers) {
       RespT received = message;
-      answer.complete(
+      response.complete(
           status.isOk() && received != null
               ? format.answer(received)
               : format.failure(status, trailers));
@@ -190,7 +190,7 @@ public final class CallBridge {
     private final ClientCall<?, RespT> call;
     private final HttpResponseWriter writer;
     private final StreamFormat format;
-    private boolean begun;
+    private boolean started;
 
     StreamListener(ClientCall<?, RespT> call, HttpResponseWriter writer, StreamFormat format) {
       this.call = call;
@@ -210,7 +210,7 @@ public final class CallBridge {
       if (status.isOk()) {
         begin();
         finish(format.end(), Status.UNKNOWN.withDescription("the response is incomplete"));
-      } else if (begun) {
+      } else if (started) {
         finish(format.failure(status), status);
       } else {
         writeHeaders(GrpcErrors.httpStatus(status), MediaType.JSON_UTF_8);
@@ -220,8 +220,8 @@ public final class CallBridge {
     }
 
     private void begin() {
-      if (!begun) {
-        begun = true;
+      if (!started) {
+        started = true;
         writeHeaders(HttpStatus.OK, format.mediaType());
       }
     }

@@ -62,9 +62,9 @@ public final class GrpcErrors {
   }
 
   /** Returns the supplier's response, or an error response if it throws a gRPC status. */
-  public static HttpResponse checked(Supplier<HttpResponse> answer) {
+  public static HttpResponse checked(Supplier<HttpResponse> response) {
     try {
-      return answer.get();
+      return response.get();
     } catch (StatusRuntimeException e) {
       return answer(e.getStatus(), e.getTrailers());
     }

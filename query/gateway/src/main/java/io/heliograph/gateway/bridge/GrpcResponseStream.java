@@ -16,7 +16,7 @@ public final class GrpcResponseStream<T> {
   /** A call's work. Its exception becomes the call's status. */
   @FunctionalInterface
   public interface Work<T> {
-    void run(ApiCalls calls, GrpcResponseStream<T> answer);
+    void run(ApiCalls calls, GrpcResponseStream<T> response);
   }
 
   private final ServerCallStreamObserver<T> observer;
@@ -32,8 +32,9 @@ public final class GrpcResponseStream<T> {
 
   /** Starts the work. Must be called on the thread that gRPC calls the service method on. */
   public static <T> void start(Channel channel, StreamObserver<T> observer, Work<T> work) {
-    GrpcResponseStream<T> answer = new GrpcResponseStream<>((ServerCallStreamObserver<T>) observer);
-    ApiCalls.start(channel, ServiceRequestContext.current(), calls -> answer.run(calls, work));
+    GrpcResponseStream<T> response =
+        new GrpcResponseStream<>((ServerCallStreamObserver<T>) observer);
+    ApiCalls.start(channel, ServiceRequestContext.current(), calls -> response.run(calls, work));
   }
 
   private void run(ApiCalls calls, Work<T> work) {

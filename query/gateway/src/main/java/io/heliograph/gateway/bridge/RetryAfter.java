@@ -49,12 +49,12 @@ public final class RetryAfter implements ClientInterceptor {
     return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
       @Override
       public void start(Listener<RespT> listener, Metadata headers) {
-        super.start(noting(listener), headers);
+        super.start(recording(listener), headers);
       }
     };
   }
 
-  private <RespT> ClientCall.Listener<RespT> noting(ClientCall.Listener<RespT> listener) {
+  private <RespT> ClientCall.Listener<RespT> recording(ClientCall.Listener<RespT> listener) {
     return new SimpleForwardingClientCallListener<>(listener) {
       @Override
       public void onClose(Status status, Metadata trailers) {

@@ -144,8 +144,8 @@ public abstract class StreamFormat {
   public static final class OtlpJsonDocument extends StreamFormat {
 
     private final String field;
-    private final StringBuilder remarks = new StringBuilder();
-    private boolean begun;
+    private final StringBuilder notes = new StringBuilder();
+    private boolean started;
 
     private OtlpJsonDocument(String field) {
       this.field = field;
@@ -169,12 +169,12 @@ public abstract class StreamFormat {
       List<? extends Message> parts =
           switch (message) {
             case GetTraceResponse traces -> {
-              remark(traces.getStatistics(), traces.hasStatistics());
+              addWarnings(traces.getStatistics(), traces.hasStatistics());
               yield traces.getResourceSpansList();
             }
             case GetSeriesResponse metrics -> {
-              remark(metrics.getStatistics(), metrics.hasStatistics());
-              remark(metrics.getSeriesLeftOut());
+              addWarnings(metrics.getStatistics(), metrics.hasStatistics());
+              addWarnings(metrics.getSeriesLeftOut());
               yield metrics.getResourceMetricsList();
             }
             default ->
@@ -183,24 +183,24 @@ public abstract class StreamFormat {
           };
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       for (Message part : parts) {
-        bytes.writeBytes((begun ? "," : opening()).getBytes(StandardCharsets.UTF_8));
-        begun = true;
+        bytes.writeBytes((started ? "," : opening()).getBytes(StandardCharsets.UTF_8));
+        started = true;
         bytes.writeBytes(MessageJson.write(part));
       }
       return HttpData.wrap(bytes.toByteArray());
     }
 
-    private void remark(QueryStatistics statistics, boolean isGiven) {
+    private void addWarnings(QueryStatistics statistics, boolean isGiven) {
       if (isGiven && !statistics.getComplete()) {
-        remarks
+        notes
             .append(",\"statistics\":")
             .append(new String(MessageJson.write(statistics), StandardCharsets.UTF_8));
       }
     }
 
-    private void remark(long seriesOmitted) {
+    private void addWarnings(long seriesOmitted) {
       if (seriesOmitted > 0) {
-        remarks.append(",\"seriesLeftOut\":\"").append(seriesOmitted).append('"');
+        notes.append(",\"seriesLeftOut\":\"").append(seriesOmitted).append('"');
       }
     }
 
@@ -210,7 +210,7 @@ public abstract class StreamFormat {
 
     @Override
     public Optional<HttpData> end() {
-      return Optional.of(HttpData.ofUtf8((begun ? "]" : opening() + "]") + remarks + "}"));
+      return Optional.of(HttpData.ofUtf8((started ? "]" : opening() + "]") + notes + "}"));
     }
   }
 

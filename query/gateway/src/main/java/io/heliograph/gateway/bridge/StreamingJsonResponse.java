@@ -42,7 +42,7 @@ public final class StreamingJsonResponse extends OutputStream {
   /** Makes the API calls for a request, and writes one JSON value. */
   @FunctionalInterface
   public interface Work {
-    void run(ApiCalls calls, StreamingJsonResponse answer) throws IOException;
+    void run(ApiCalls calls, StreamingJsonResponse reply) throws IOException;
   }
 
   private final HttpResponseWriter response;
@@ -50,7 +50,7 @@ public final class StreamingJsonResponse extends OutputStream {
   private final JsonGenerator json;
   private final Set<String> warnings;
   private HttpStatus status = HttpStatus.OK;
-  private boolean isBegun;
+  private boolean isStarted;
 
   /**
    * @param warnings a live view of the reasons that the result is incomplete
@@ -81,12 +81,12 @@ public final class StreamingJsonResponse extends OutputStream {
         channel,
         request,
         calls -> {
-          StreamingJsonResponse answer = new StreamingJsonResponse(response, calls.warnings());
+          StreamingJsonResponse reply = new StreamingJsonResponse(response, calls.warnings());
           try {
-            work.run(calls, answer);
-            answer.end();
+            work.run(calls, reply);
+            reply.end();
           } catch (StatusRuntimeException e) {
-            answer.fail(e.getStatus(), errorType, errors.apply(e.getStatus()));
+            reply.fail(e.getStatus(), errorType, errors.apply(e.getStatus()));
           } catch (IOException | RuntimeException | Error e) {
             response.close(e);
           }
@@ -112,8 +112,8 @@ public final class StreamingJsonResponse extends OutputStream {
   /** Sends a chunk, and waits until the client has consumed it. */
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
-    if (!isBegun) {
-      isBegun = true;
+    if (!isStarted) {
+      isStarted = true;
       send(
           ResponseHeaders.builder(status)
               .contentType(MediaType.JSON)
@@ -137,7 +137,7 @@ public final class StreamingJsonResponse extends OutputStream {
   /** Sends the rest. */
   void end() throws IOException {
     json.close();
-    boolean isWhole = !isBegun;
+    boolean isWhole = !isStarted;
     pieces.flush();
     if (!isWhole && !warnings.isEmpty()) {
       send(IncompleteHeader.of(warnings));
@@ -147,7 +147,7 @@ public final class StreamingJsonResponse extends OutputStream {
 
   /** Sends an error response, or aborts the response if it has started. */
   void fail(Status failure, MediaType type, HttpData error) {
-    if (isBegun) {
+    if (isStarted) {
       response.close(failure.asRuntimeException());
       return;
     }

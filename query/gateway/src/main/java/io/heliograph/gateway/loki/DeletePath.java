@@ -42,11 +42,11 @@ final class DeletePath implements HttpService {
   public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
     context.setMaxRequestLength(BODY_BYTES_MAX);
     return HttpResponse.of(
-        request.aggregate().thenApply(body -> answer(context, body.contentUtf8())));
+        request.aggregate().thenApply(body -> toResponse(context, body.contentUtf8())));
   }
 
   /** Includes form parameters, because ignoring an {@code end} there would delete too much. */
-  private HttpResponse answer(ServiceRequestContext context, String form) {
+  private HttpResponse toResponse(ServiceRequestContext context, String form) {
     QueryParams given =
         QueryParams.fromQueryString(form).toBuilder().add(context.queryParams()).build();
     return ApiCalls.answer(channel, context, calls -> delete(calls, given), GrpcErrors::text);

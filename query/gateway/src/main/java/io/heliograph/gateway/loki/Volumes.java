@@ -59,7 +59,7 @@ final class Volumes {
    * @param limit the maximum number of series; the largest are returned
    */
   HttpResponse vector(int limit) {
-    return answer(
+    return toResponse(
         limit,
         "vector",
         (out, volume) -> {
@@ -74,7 +74,7 @@ final class Volumes {
    * @param limit the maximum number of series; the largest are returned
    */
   HttpResponse matrix(int limit) {
-    return answer(
+    return toResponse(
         limit,
         "matrix",
         (out, volume) -> {
@@ -88,7 +88,7 @@ final class Volumes {
     void write(JsonGenerator out, Volume volume) throws IOException;
   }
 
-  private HttpResponse answer(int limit, String type, VolumeWriter values) {
+  private HttpResponse toResponse(int limit, String type, VolumeWriter values) {
     List<Volume> largest = volumes.values().stream().sorted(LARGEST_FIRST).limit(limit).toList();
     return LokiJson.success(
         List.copyOf(warnings),

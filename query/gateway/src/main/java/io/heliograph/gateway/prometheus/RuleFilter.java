@@ -116,7 +116,7 @@ record RuleFilter(
 
   private List<RuleStatus> rules(GroupStatus group) {
     return isAmong(groups, group.group().name()) && isAmong(files, group.group().file())
-        ? group.rules().stream().filter(status -> isAskedFor(status.rule())).toList()
+        ? group.rules().stream().filter(status -> isRequested(status.rule())).toList()
         : List.of();
   }
 
@@ -124,7 +124,7 @@ record RuleFilter(
     return wanted.isEmpty() || wanted.contains(name);
   }
 
-  private boolean isAskedFor(Rule rule) {
+  private boolean isRequested(Rule rule) {
     boolean isOfType =
         switch (type) {
           case "alert" -> rule instanceof Rule.Alerting;

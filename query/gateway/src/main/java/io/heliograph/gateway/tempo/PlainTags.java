@@ -29,8 +29,8 @@ final class PlainTags {
   static FieldExpr.Field field(String tag) {
     IntrinsicField field = FIELDS.get(tag);
     return field == null
-        ? new FieldExpr.Attribute(Scope.NONE, tag, false, SourceRange.NOWHERE)
-        : new FieldExpr.Intrinsic(field, false, SourceRange.NOWHERE);
+        ? new FieldExpr.Attribute(Scope.NONE, tag, false, SourceRange.NONE)
+        : new FieldExpr.Intrinsic(field, false, SourceRange.NONE);
   }
 
   /**

@@ -27,7 +27,7 @@ record QueryField(String text, Optional<FieldExpr> expression) {
   private static final Pattern CALCULATED = Pattern.compile("(?:by|avg|min|max|sum)\\((.*)\\)");
 
   /** The span and trace fields that responses carry outside the attribute list. */
-  private static final Set<IntrinsicField> BESIDE_ATTRIBUTES =
+  private static final Set<IntrinsicField> NON_ATTRIBUTE_FIELDS =
       Set.of(
           IntrinsicField.NAME,
           IntrinsicField.DURATION,
@@ -67,7 +67,7 @@ record QueryField(String text, Optional<FieldExpr> expression) {
     return field()
         .filter(field ->
             field instanceof FieldExpr.Intrinsic intrinsic
-                && BESIDE_ATTRIBUTES.contains(intrinsic.field()))
+                && NON_ATTRIBUTE_FIELDS.contains(intrinsic.field()))
         .isEmpty();
   }
 

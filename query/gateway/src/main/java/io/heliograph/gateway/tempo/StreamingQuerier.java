@@ -44,14 +44,14 @@ final class StreamingQuerier implements BindableService, StreamingQuerierGrpc.As
     GrpcResponseStream.start(
         channel,
         observer,
-        (calls, answer) ->
+        (calls, result) ->
             new TempoSearch(calls)
                 .search(
                     request,
                     found ->
                         MessageParts.of(found.getTracesList())
                             .forEach(traces ->
-                                answer.send(
+                                result.send(
                                     SearchResponse.newBuilder()
                                         .addAllTraces(traces)
                                         .setMetrics(found.getMetrics())
@@ -60,25 +60,25 @@ final class StreamingQuerier implements BindableService, StreamingQuerierGrpc.As
 
   @Override
   public void searchTags(SearchTagsRequest request, StreamObserver<SearchTagsResponse> observer) {
-    answer(observer, calls -> new TagLists(calls, clock.instant()).plain(request));
+    respond(observer, calls -> new TagLists(calls, clock.instant()).plain(request));
   }
 
   @Override
   public void searchTagsV2(
       SearchTagsRequest request, StreamObserver<SearchTagsV2Response> observer) {
-    answer(observer, calls -> new TagLists(calls, clock.instant()).byScope(request));
+    respond(observer, calls -> new TagLists(calls, clock.instant()).byScope(request));
   }
 
   @Override
   public void searchTagValues(
       SearchTagValuesRequest request, StreamObserver<SearchTagValuesResponse> observer) {
-    answer(observer, calls -> new TagValues(calls, clock.instant()).plain(request));
+    respond(observer, calls -> new TagValues(calls, clock.instant()).plain(request));
   }
 
   @Override
   public void searchTagValuesV2(
       SearchTagValuesRequest request, StreamObserver<SearchTagValuesV2Response> observer) {
-    answer(observer, calls -> new TagValues(calls, clock.instant()).typed(request));
+    respond(observer, calls -> new TagValues(calls, clock.instant()).typed(request));
   }
 
   @Override
@@ -87,21 +87,21 @@ final class StreamingQuerier implements BindableService, StreamingQuerierGrpc.As
     GrpcResponseStream.start(
         channel,
         observer,
-        (calls, answer) -> {
+        (calls, result) -> {
           QueryRangeResponse all = new SpanSeries(calls).range(request);
           MessageParts.of(all.getSeriesList())
               .forEach(series ->
-                  answer.send(all.toBuilder().clearSeries().addAllSeries(series).build()));
+                  result.send(all.toBuilder().clearSeries().addAllSeries(series).build()));
         });
   }
 
   @Override
   public void metricsQueryInstant(
       QueryInstantRequest request, StreamObserver<QueryInstantResponse> observer) {
-    answer(observer, calls -> new SpanSeries(calls).instant(request));
+    respond(observer, calls -> new SpanSeries(calls).instant(request));
   }
 
-  private <T> void answer(StreamObserver<T> observer, Function<ApiCalls, T> work) {
-    GrpcResponseStream.start(channel, observer, (calls, answer) -> answer.send(work.apply(calls)));
+  private <T> void respond(StreamObserver<T> observer, Function<ApiCalls, T> work) {
+    GrpcResponseStream.start(channel, observer, (calls, result) -> result.send(work.apply(calls)));
   }
 }

@@ -129,11 +129,11 @@ final class TagLists {
   }
 
   /**
-   * @param most the maximum number of tags; 0 for unlimited
+   * @param max the maximum number of tags; 0 for unlimited
    */
   private static void add(
-      SearchTagsV2Response.Builder response, String scope, Stream<String> tags, int most) {
-    List<String> shown = tags.limit(most <= 0 ? Long.MAX_VALUE : most).toList();
+      SearchTagsV2Response.Builder response, String scope, Stream<String> tags, int max) {
+    List<String> shown = tags.limit(max <= 0 ? Long.MAX_VALUE : max).toList();
     if (!shown.isEmpty()) {
       response.addScopes(SearchTagsV2Scope.newBuilder().setName(scope).addAllTags(shown));
     }

@@ -64,13 +64,13 @@ final class TagValues {
   }
 
   private Stream<TagValue> list(FieldExpr.Field field, SearchTagValuesRequest request) {
-    int most = request.getMaxTagValues();
+    int max = request.getMaxTagValues();
     Stream<TagValue> values =
         switch (field) {
           case FieldExpr.Attribute attribute -> attribute(attribute, request);
           case FieldExpr.Intrinsic intrinsic -> intrinsic(intrinsic.field(), request);
         };
-    return values.distinct().limit(most <= 0 ? VALUES_MAX : most);
+    return values.distinct().limit(max <= 0 ? VALUES_MAX : max);
   }
 
   private Stream<TagValue> attribute(

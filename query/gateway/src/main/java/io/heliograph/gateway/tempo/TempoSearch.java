@@ -22,8 +22,8 @@ final class TempoSearch {
   /** Larger searches would take too long. */
   private static final int TRACES_MAX = 10_000;
 
-  private static final int TRACES_A_CALL = 1_000;
-  private static final int SPANS_A_SET = 1_000;
+  private static final int TRACES_PER_CALL = 1_000;
+  private static final int SPANS_PER_SET_MAX = 1_000;
 
   private final ApiCalls calls;
   private final TempoSearchResults found = new TempoSearchResults();
@@ -47,7 +47,7 @@ final class TempoSearch {
   void search(SearchRequest request, Consumer<SearchResponse> parts) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_TRACES, TRACES_MAX);
     int missing = limit;
-    SearchTracesRequest.Builder next = call(request).setLimit(Math.min(limit, TRACES_A_CALL));
+    SearchTracesRequest.Builder next = call(request).setLimit(Math.min(limit, TRACES_PER_CALL));
     boolean isLast;
     do {
       SearchTracesResponse page =
@@ -79,7 +79,7 @@ final class TempoSearch {
                 : request.getQuery())
         .setRange(Seconds.range(request.getStart(), request.getEnd()))
         .setDurationNanos(duration(request))
-        .setSpansPerSpanset(spans <= 0 ? SPANS_A_SET : Math.min(spans, SPANS_A_SET));
+        .setSpansPerSpanset(spans <= 0 ? SPANS_PER_SET_MAX : Math.min(spans, SPANS_PER_SET_MAX));
   }
 
   private static NumberRange duration(SearchRequest request) {

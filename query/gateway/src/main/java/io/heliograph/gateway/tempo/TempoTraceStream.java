@@ -36,23 +36,23 @@ final class TempoTraceStream {
           .build();
 
   private final HttpResponseWriter body = HttpResponse.streaming();
-  private final CompletableFuture<HttpResponse> answer;
+  private final CompletableFuture<HttpResponse> response;
   private final TraceFormat form;
 
   /** Flags an incomplete trace: as a header, or as a trailer if parts were already sent. */
   private HttpHeaders incomplete = HttpHeaders.of();
 
-  private TempoTraceStream(CompletableFuture<HttpResponse> answer, TraceFormat form) {
-    this.answer = answer;
+  private TempoTraceStream(CompletableFuture<HttpResponse> response, TraceFormat form) {
+    this.response = response;
     this.form = form;
   }
 
   static HttpResponse start(
       Channel channel, ServiceRequestContext request, String traceId, TraceFormat form) {
-    CompletableFuture<HttpResponse> answer = new CompletableFuture<>();
+    CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     ApiCalls.start(
-        channel, request, calls -> new TempoTraceStream(answer, form).run(calls, traceId));
-    return HttpResponse.of(answer);
+        channel, request, calls -> new TempoTraceStream(response, form).run(calls, traceId));
+    return HttpResponse.of(response);
   }
 
   private void run(ApiCalls calls, String traceId) {
@@ -63,10 +63,10 @@ final class TempoTraceStream {
               GetTraceRequest.newBuilder().setTraceId(traceId).build());
       end(isMissing(parts) ? NO_SPANS : sendAllButLast(parts));
     } catch (StatusRuntimeException e) {
-      answer.complete(GrpcErrors.text(e));
+      response.complete(GrpcErrors.text(e));
       body.close(e);
     } catch (RuntimeException | Error e) {
-      answer.completeExceptionally(e);
+      response.completeExceptionally(e);
       body.close(e);
     }
   }
@@ -100,13 +100,13 @@ final class TempoTraceStream {
             .setMetrics(
                 TraceByIDMetrics.newBuilder().setInspectedBytes(statistics.getBytesDecoded()));
     if (!statistics.getComplete()) {
-      if (!form.hasEnvelope() && !answer.isDone() && last.getResourceSpansCount() == 0) {
+      if (!form.hasEnvelope() && !response.isDone() && last.getResourceSpansCount() == 0) {
         throw ApiCalls.nothingOf(statistics.getWarningsList());
       }
       incomplete = IncompleteHeader.of(statistics.getWarningsList());
       envelope.setStatus(PartialStatus.PARTIAL).setMessage(missing);
     }
-    boolean areHeadersSent = answer.isDone();
+    boolean areHeadersSent = response.isDone();
     write(form.part(last.getResourceSpansList()));
     write(form.end(envelope.build()));
     if (areHeadersSent && !incomplete.isEmpty()) {
@@ -116,13 +116,13 @@ final class TempoTraceStream {
   }
 
   private void write(HttpData data) {
-    if (!answer.isDone()) {
+    if (!response.isDone()) {
       body.write(
           ResponseHeaders.builder(HttpStatus.OK)
               .contentType(form.mediaType())
               .add(incomplete)
               .build());
-      answer.complete(body);
+      response.complete(body);
     }
     if (!data.isEmpty()) {
       body.write(data);

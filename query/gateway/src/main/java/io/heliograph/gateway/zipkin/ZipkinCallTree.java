@@ -50,10 +50,10 @@ final class ZipkinCallTree {
   }
 
   /** The key of a server span that shares its client span's ID. */
-  private record Answer(String id, String service) {}
+  private record SharedSpanKey(String id, String service) {}
 
   private final Map<String, Node> byId = new HashMap<>();
-  private final Map<Answer, Node> answers = new HashMap<>();
+  private final Map<SharedSpanKey, Node> answers = new HashMap<>();
   private final List<Node> orphans = new ArrayList<>();
   private @Nullable Node root;
 
@@ -78,7 +78,7 @@ final class ZipkinCallTree {
       Node node = new Node(span);
       if (span.isShared() || (span.kind() == ZipkinKind.SERVER && clients.contains(span.id()))) {
         answering.add(node);
-        answers.putIfAbsent(new Answer(span.id(), span.service()), node);
+        answers.putIfAbsent(new SharedSpanKey(span.id(), span.service()), node);
       } else {
         others.add(node);
         // A span may be reported in several pieces; prefer the one that has a kind.
@@ -90,8 +90,8 @@ final class ZipkinCallTree {
   }
 
   private @Nullable Node parent(CallSpan span) {
-    Node answer = answers.get(new Answer(span.parentId(), span.service()));
-    return answer == null ? byId.get(span.parentId()) : answer;
+    Node result = answers.get(new SharedSpanKey(span.parentId(), span.service()));
+    return result == null ? byId.get(span.parentId()) : result;
   }
 
   private void place(Node node, @Nullable Node parent) {

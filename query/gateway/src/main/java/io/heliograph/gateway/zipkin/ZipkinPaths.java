@@ -51,7 +51,7 @@ public final class ZipkinPaths {
   /** A route handler, which writes a response from API calls. */
   @FunctionalInterface
   private interface Path {
-    void answer(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse answer)
+    void answer(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
         throws IOException;
   }
 
@@ -96,7 +96,7 @@ public final class ZipkinPaths {
     add(
         builder,
         path,
-        (calls, parameters, answer) -> {
+        (calls, parameters, response) -> {
           NameLists lists = new NameLists(calls, recent());
           String[] sorted =
               names
@@ -105,7 +105,7 @@ public final class ZipkinPaths {
                   .distinct()
                   .sorted()
                   .toArray(String[]::new);
-          answer.json().writeArray(sorted, 0, sorted.length);
+          response.json().writeArray(sorted, 0, sorted.length);
         });
   }
 
@@ -132,13 +132,13 @@ public final class ZipkinPaths {
           context,
           MediaType.PLAIN_TEXT_UTF_8,
           GrpcErrors::description,
-          (calls, answer) -> path.answer(calls, parameters, answer));
+          (calls, response) -> path.answer(calls, parameters, response));
     };
   }
 
   /** Healthy unless the trace store has failed. */
   private static void health(
-      ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse answer)
+      ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
       throws IOException {
     GetStatusResponse status =
         calls.unary(AdminServiceGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance());
@@ -147,8 +147,8 @@ public final class ZipkinPaths {
             .filter(store -> store.getSignal().equals("traces"))
             .allMatch(store -> store.getFailure().isEmpty());
     String text = isHealthy ? "UP" : "DOWN";
-    answer.status(isHealthy ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE);
-    JsonGenerator out = answer.json();
+    response.status(isHealthy ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE);
+    JsonGenerator out = response.json();
     out.writeStartObject();
     out.writeStringField("status", text);
     out.writeObjectFieldStart("zipkin");
@@ -159,9 +159,9 @@ public final class ZipkinPaths {
 
   /** The Zipkin UI has a default for each setting, but does not start without a response. */
   private static void pageSettings(
-      ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse answer)
+      ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
       throws IOException {
-    answer.json().writeStartObject();
-    answer.json().writeEndObject();
+    response.json().writeStartObject();
+    response.json().writeEndObject();
   }
 }

@@ -50,7 +50,7 @@ final class ZipkinTracePaths {
   }
 
   /** Finds the traces that have a matching span, newest first. */
-  void search(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse answer)
+  void search(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
       throws IOException {
     TimeRange range = parameters.range(clock.instant());
     long limit = parameters.number("limit").orElse(DEFAULT_LIMIT);
@@ -62,13 +62,13 @@ final class ZipkinTracePaths {
     }
     ZipkinTraceReader reader = new ZipkinTraceReader(calls);
     Set<String> shown = new HashSet<>();
-    answer.json().writeStartArray();
+    response.json().writeStartArray();
     reader.find(
         SearchTracesRequest.newBuilder().setRange(range).setFilter(filter).build(),
         limit,
         trace ->
-            shown.add(identity(trace.getTraceId())) && write(trace.getTraceId(), reader, answer));
-    answer.json().writeEndArray();
+            shown.add(identity(trace.getTraceId())) && write(trace.getTraceId(), reader, response));
+    response.json().writeEndArray();
   }
 
   /** The key by which traces are merged into one. */
@@ -99,46 +99,46 @@ final class ZipkinTracePaths {
   }
 
   /** Writes a trace as an array of its spans, or nothing if there is no such trace. */
-  private boolean write(String traceId, ZipkinTraceReader reader, StreamingJsonResponse answer)
+  private boolean write(String traceId, ZipkinTraceReader reader, StreamingJsonResponse response)
       throws IOException {
     boolean isFound = false;
     for (String same : sameTraces(traceId, reader)) {
       Optional<Iterator<GetTraceResponse>> parts = reader.open(same);
       if (parts.isPresent()) {
         if (!isFound) {
-          answer.json().writeStartArray();
+          response.json().writeStartArray();
         }
         isFound = true;
-        reader.read(parts.get(), span -> ResponseSpanJson.write(answer.json(), span));
+        reader.read(parts.get(), span -> ResponseSpanJson.write(response.json(), span));
       }
     }
     if (isFound) {
-      answer.json().writeEndArray();
+      response.json().writeEndArray();
     }
     return isFound;
   }
 
   /** One trace. */
-  void trace(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse answer)
+  void trace(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
       throws IOException {
     String given = parameters.text("traceId").trim();
     String traceId = ZipkinParameters.traceId("traceId", given);
-    if (!write(traceId, new ZipkinTraceReader(calls), answer)) {
+    if (!write(traceId, new ZipkinTraceReader(calls), response)) {
       throw ApiErrors.notFound(given + " not found");
     }
   }
 
   /** Returns several traces, omitting missing ones. */
-  void traces(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse answer)
+  void traces(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
       throws IOException {
     ZipkinTraceReader reader = new ZipkinTraceReader(calls);
     Set<String> shown = new HashSet<>();
     Set<String> traceIds = traceIds(parameters.required("traceIds"));
-    answer.json().writeStartArray();
+    response.json().writeStartArray();
     for (String traceId : traceIds) {
-      boolean ignored = shown.add(identity(traceId)) && write(traceId, reader, answer);
+      boolean ignored = shown.add(identity(traceId)) && write(traceId, reader, response);
     }
-    answer.json().writeEndArray();
+    response.json().writeEndArray();
   }
 
   private static Set<String> traceIds(String given) {
@@ -157,9 +157,9 @@ final class ZipkinTracePaths {
   }
 
   /** The dependency links between services. */
-  void dependencies(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse answer)
+  void dependencies(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
       throws IOException {
     String ignored = parameters.required("endTs");
-    Dependencies.write(calls, parameters.range(clock.instant()), answer.json());
+    Dependencies.write(calls, parameters.range(clock.instant()), response.json());
   }
 }

@@ -69,11 +69,11 @@ public record MetricSearch(
                 steps,
                 IntMath.saturatedMultiply(seriesMax, REDUCED_SERIES_FACTOR));
     LogSeries series = new LogSeries(pushdown.aggregations(), limited, source, execution);
-    PromqlResult answer =
+    PromqlResult result =
         QueryEvaluation.evaluate(
             new PromqlQuery(text, tree, steps, series, SETTINGS, new Budget(execution.budget())));
     series.warnings().forEach(warnings);
-    return answer;
+    return result;
   }
 
   /** Charges the PromQL engine's work to the search's budget. */

@@ -44,7 +44,7 @@ final class RunningMoments implements PartialAggregate {
   /** Neumaier's summation. */
   private void addToSum(double value) {
     double next = sum + value;
-    compensation += CompensatedSum.lostBy(sum, value, next);
+    compensation += CompensatedSum.roundingError(sum, value, next);
     sum = next;
   }
 

@@ -41,16 +41,16 @@ final class KeepDropStage implements Action {
       drop(line.labels);
       return true;
     }
-    Set<String> meant = always;
+    Set<String> selected = always;
     if (!conditional.isEmpty()) {
-      meant = new HashSet<>(always);
+      selected = new HashSet<>(always);
       for (Conditional each : conditional) {
         if (each.test.matches(line.labels)) {
-          meant.add(each.label);
+          selected.add(each.label);
         }
       }
     }
-    line.labels.keep(meant);
+    line.labels.keep(selected);
     return true;
   }
 

@@ -17,7 +17,7 @@ public final class LineFilterTranslation {
    * Returns the filter for string bodies that match {@code sought}, ignoring any negation in {@code
    * match}. Empty if the storage engine has no such filter.
    */
-  public static Optional<Filter> of(Stage.LineMatch match, Stage.Sought sought) {
+  public static Optional<Filter> of(Stage.LineMatch match, Stage.Operand sought) {
     String text = sought.text();
     if (sought.isAddress() || text.isEmpty()) {
       return Optional.empty();

@@ -37,7 +37,7 @@ final class LineMatcher {
   }
 
   private static TextPredicate test(
-      Stage.LineMatch match, Stage.Sought sought, SearchBudget budget) {
+      Stage.LineMatch match, Stage.Operand sought, SearchBudget budget) {
     if (sought.isAddress()) {
       return IpRange.parse(sought.text());
     }
@@ -92,7 +92,7 @@ final class LineMatcher {
         requirement(filter.sought().get(alternative)));
   }
 
-  private Requirement requirement(Stage.Sought sought) {
+  private Requirement requirement(Stage.Operand sought) {
     if (sought.isAddress()) {
       return Requirement.NOTHING;
     }

@@ -38,7 +38,7 @@ public final class Parser {
       return query;
     }
     String problem = "unexpected metric query (expected: a log query)";
-    throw worded(new SyntaxException(text, SourceRange.NOWHERE, problem));
+    throw withMessage(new SyntaxException(text, SourceRange.NONE, problem));
   }
 
   /**
@@ -66,12 +66,13 @@ public final class Parser {
       }
       return read;
     } catch (SyntaxException e) {
-      throw worded(e);
+      throw withMessage(e);
     }
   }
 
   /** Formats the error message like Loki's. */
-  private static SyntaxException worded(SyntaxException e) {
-    return e.worded("parse error at line " + e.line() + ", col " + e.column() + ": " + e.problem());
+  private static SyntaxException withMessage(SyntaxException e) {
+    return e.withMessage(
+        "parse error at line " + e.line() + ", col " + e.column() + ": " + e.problem());
   }
 }

@@ -50,14 +50,14 @@ public sealed interface Stage {
    *
    * @param isAddress whether the string is an IP address or range
    */
-  record Sought(String text, boolean isAddress) {}
+  record Operand(String text, boolean isAddress) {}
 
   /**
    * Keeps lines that match any operand or, if negated, none.
    *
    * @param sought at least one
    */
-  record LineFilter(LineMatch match, List<Sought> sought, SourceRange place) implements Stage {
+  record LineFilter(LineMatch match, List<Operand> sought, SourceRange place) implements Stage {
     public LineFilter {
       sought = List.copyOf(sought);
     }

@@ -7,7 +7,7 @@ import io.heliograph.logql.literal.TextRegex;
 import io.heliograph.logql.syntax.LabelCondition.Unit;
 import io.heliograph.logql.syntax.Stage.Extraction;
 import io.heliograph.logql.syntax.Stage.LineMatch;
-import io.heliograph.logql.syntax.Stage.Sought;
+import io.heliograph.logql.syntax.Stage.Operand;
 import io.heliograph.logql.template.LineTemplate;
 import io.heliograph.syntax.SourceRange;
 import io.heliograph.syntax.Token;
@@ -60,21 +60,21 @@ final class StageParser {
   }
 
   private Stage lineFilter(SourceRange first, LineMatch match) {
-    List<Sought> sought = new ArrayList<>();
+    List<Operand> sought = new ArrayList<>();
     do {
       sought.add(sought(match));
     } while (tokens.takeWord("or"));
     return new Stage.LineFilter(match, sought, tokens.since(first));
   }
 
-  private Sought sought(LineMatch match) {
+  private Operand sought(LineMatch match) {
     String where = "line filter";
     if (tokens.peek().isWord("ip")) {
       if (match != LineMatch.CONTAINS && match != LineMatch.NOT_CONTAINS) {
         throw tokens.error(
             tokens.peek().place(), "ip() cannot follow " + match.text() + " (expected: |=)");
       }
-      return new Sought(conditions.address(where), true);
+      return new Operand(conditions.address(where), true);
     }
     String text =
         switch (match) {
@@ -82,7 +82,7 @@ final class StageParser {
           case REGEX, NOT_REGEX -> tokens.regex(where, TextRegex::anywhere);
           case PATTERN, NOT_PATTERN -> tokens.string(where, LinePattern::withoutLabels);
         };
-    return new Sought(text, false);
+    return new Operand(text, false);
   }
 
   private Stage piped(SourceRange first) {
@@ -107,8 +107,8 @@ final class StageParser {
               tokens.regex(tokens.next().text(), StageParser::checkGroups), tokens.since(first));
       case "line_format" ->
           new Stage.LineFormat(argument(StageParser::checkTemplate), tokens.since(first));
-      case "unpack" -> new Stage.Unpack(behindWord(first));
-      case "decolorize" -> new Stage.Decolorize(behindWord(first));
+      case "unpack" -> new Stage.Unpack(afterWord(first));
+      case "decolorize" -> new Stage.Decolorize(afterWord(first));
       case "label_format" -> new Stage.LabelFormat(formats(), tokens.since(first));
       case "keep" -> new Stage.Keep(choices("keep"), tokens.since(first));
       case "drop" -> new Stage.Drop(choices("drop"), tokens.since(first));
@@ -123,7 +123,7 @@ final class StageParser {
     return new Stage.LabelFilter(condition, tokens.since(first));
   }
 
-  private SourceRange behindWord(SourceRange first) {
+  private SourceRange afterWord(SourceRange first) {
     tokens.next();
     return tokens.since(first);
   }

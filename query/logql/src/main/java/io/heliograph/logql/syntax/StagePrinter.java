@@ -46,7 +46,7 @@ final class StagePrinter {
     return items.stream().map(print).collect(Collectors.joining(separator));
   }
 
-  private static String sought(Stage.Sought sought) {
+  private static String sought(Stage.Operand sought) {
     String text = Literals.quoted(sought.text());
     return sought.isAddress() ? "ip(" + text + ")" : text;
   }

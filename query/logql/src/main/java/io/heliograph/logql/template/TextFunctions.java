@@ -101,13 +101,13 @@ final class TextFunctions {
   }
 
   /**
-   * @param most maximum number of replacements; negative for no limit
+   * @param max maximum number of replacements; negative for no limit
    */
-  private static String replaced(String text, String old, String by, long most) {
+  private static String replaced(String text, String old, String by, long max) {
     BoundedStringBuilder replaced = new BoundedStringBuilder();
     int at = 0;
     int next = text.indexOf(old);
-    for (long count = 0; next >= 0 && (most < 0 || count < most); count++) {
+    for (long count = 0; next >= 0 && (max < 0 || count < max); count++) {
       replaced.append(text, at, next).append(by);
       at = next + old.length();
       // An empty search string matches at every code point boundary.

@@ -11,7 +11,7 @@ final class PlainJson {
   /** A part of an array or object as it is written, for when it becomes a label. */
   record Written(Object value, String text) {}
 
-  static final class Mistake extends RuntimeException {
+  static final class Invalid extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
@@ -29,7 +29,7 @@ final class PlainJson {
     members(object);
     space();
     if (at < text.length()) {
-      throw new Mistake();
+      throw new Invalid();
     }
   }
 
@@ -41,14 +41,14 @@ final class PlainJson {
 
   private char next() {
     if (at == text.length()) {
-      throw new Mistake();
+      throw new Invalid();
     }
     return text.charAt(at++);
   }
 
   private void expect(char expected) {
     if (next() != expected) {
-      throw new Mistake();
+      throw new Invalid();
     }
   }
 
@@ -85,7 +85,7 @@ final class PlainJson {
   private boolean more(char closing) {
     char next = next();
     if (next != ',' && next != closing) {
-      throw new Mistake();
+      throw new Invalid();
     }
     return next == ',';
   }
@@ -120,7 +120,7 @@ final class PlainJson {
     }
     String word = text.substring(start, at);
     if (!word.matches("true|false|null|-?[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]+)?")) {
-      throw new Mistake();
+      throw new Invalid();
     }
     return word.equals("null") ? "" : word;
   }

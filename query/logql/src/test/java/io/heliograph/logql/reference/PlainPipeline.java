@@ -113,7 +113,7 @@ final class PlainPipeline {
     return true;
   }
 
-  private boolean isThere(Stage.LineMatch match, Stage.Sought sought) {
+  private boolean isThere(Stage.LineMatch match, Stage.Operand sought) {
     if (sought.isAddress()) {
       return Pattern.compile("[0-9.]+")
           .matcher(text)
@@ -207,7 +207,7 @@ final class PlainPipeline {
     try {
       new PlainJson(text).object(object);
       return true;
-    } catch (PlainJson.Mistake e) {
+    } catch (PlainJson.Invalid e) {
       return false;
     }
   }

@@ -35,6 +35,6 @@ final class Reduction<A extends StepAccumulator> implements Group {
 
   @Override
   public void give(Consumer<SeriesValues> sink) {
-    new SeriesValues(labels, losesName, accumulator.values()).giveTo(sink);
+    new SeriesValues(labels, losesName, accumulator.values()).emitTo(sink);
   }
 }

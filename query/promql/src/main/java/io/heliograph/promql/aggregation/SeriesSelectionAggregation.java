@@ -50,7 +50,7 @@ interface SeriesSelectionAggregation {
   private static List<SeriesValues> best(
       List<SeriesValues> members,
       int step,
-      int most,
+      int max,
       int sign,
       IntBinaryOperator ties,
       Runnable ignoreHistogram) {
@@ -70,7 +70,7 @@ interface SeriesSelectionAggregation {
         continue;
       }
       hasHistograms |= values.isHistogram(step);
-      boolean isFull = worstFirst.size() == most;
+      boolean isFull = worstFirst.size() == max;
       int order = isFull ? Double.compare(rank, worst) : -1;
       if (values.isFloat(step)
           && (order < 0 || (order == 0 && ties.applyAsInt(i, worstFirst.element().index) < 0))) {
@@ -78,7 +78,7 @@ interface SeriesSelectionAggregation {
           worstFirst.remove();
         }
         worstFirst.add(new Ranked(rank, i));
-        worst = worstFirst.size() == most ? worstFirst.element().rank : Double.NaN;
+        worst = worstFirst.size() == max ? worstFirst.element().rank : Double.NaN;
       }
     }
     if (hasHistograms) {

@@ -100,7 +100,7 @@ public final class Sum implements StepAccumulator.Mergeable {
 
   private void addFloat(int step, double value) {
     double next = sums[step] + value;
-    lost[step] += CompensatedSum.lostBy(sums[step], value, next);
+    lost[step] += CompensatedSum.roundingError(sums[step], value, next);
     sums[step] = next;
   }
 

@@ -38,7 +38,7 @@ final class AbsentFunction {
         values.set(step, 1);
       }
     }
-    new SeriesValues(labels(absent.bare()), false, values).giveTo(sink);
+    new SeriesValues(labels(absent.bare()), false, values).emitTo(sink);
   }
 
   /** Merges the results of all shards: series are absent where they are absent on every shard. */
@@ -52,7 +52,7 @@ final class AbsentFunction {
     IntStream.range(0, values.steps())
         .filter(step -> absent.stream().allMatch(one -> one.values().isPresent(step)))
         .forEach(step -> values.set(step, 1));
-    first.with(values).giveTo(sink);
+    first.with(values).emitTo(sink);
   }
 
   private static Labels labels(Expr absent) {

@@ -74,7 +74,7 @@ record ElementOperation(BinaryOperator operator, boolean isBool, AnnotationRepor
     if (left.isFloat(step)) {
       isTrue = operator.isTrue(left.floatAt(step), right.floatAt(step));
     } else if (operator == BinaryOperator.EQUAL || operator == BinaryOperator.NOT_EQUAL) {
-      boolean isSame = left.histogramAt(step).holdsSameAs(right.histogramAt(step));
+      boolean isSame = left.histogramAt(step).equalsIgnoringHints(right.histogramAt(step));
       isTrue = isSame == (operator == BinaryOperator.EQUAL);
     } else {
       reject("histogram", "histogram");

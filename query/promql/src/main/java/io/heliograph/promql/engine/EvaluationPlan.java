@@ -18,7 +18,7 @@ import java.util.List;
 final class EvaluationPlan {
 
   private final List<Part> parts = new ArrayList<>();
-  private Part atWork = new Part("", -1);
+  private Part current = new Part("", -1);
   private long sinceNanos = System.nanoTime();
 
   private static final class Part {
@@ -40,14 +40,14 @@ final class EvaluationPlan {
   }
 
   void measure(Expr expression, Evaluation evaluation, SeriesSink sink) {
-    Part whole = atWork;
+    Part whole = current;
     Part part = new Part(Printer.print(expression), whole.depth + 1);
     parts.add(part);
-    turnTo(part);
+    switchTo(part);
     try {
       evaluation.evaluate(new MeasuredSink(part, whole, sink));
     } finally {
-      turnTo(whole);
+      switchTo(whole);
     }
   }
 
@@ -61,11 +61,11 @@ final class EvaluationPlan {
   void include(List<List<EvaluatedPart>> shards) {
     List<EvaluatedPart> slowest =
         shards.stream().max(Comparator.comparingLong(EvaluationPlan::nanos)).orElse(List.of());
-    turnTo(atWork);
-    atWork.nanos = Math.max(0, atWork.nanos - nanos(slowest));
+    switchTo(current);
+    current.nanos = Math.max(0, current.nanos - nanos(slowest));
     for (int i = 0; i < slowest.size(); i++) {
       EvaluatedPart evaluated = slowest.get(i);
-      Part part = new Part(evaluated.expression(), atWork.depth + 1 + evaluated.depth());
+      Part part = new Part(evaluated.expression(), current.depth + 1 + evaluated.depth());
       part.nanos = evaluated.nanos();
       for (List<EvaluatedPart> shard : shards) {
         part.series += shard.get(i).series();
@@ -94,9 +94,9 @@ final class EvaluationPlan {
     @Override
     public void accept(SeriesValues series) {
       part.series++;
-      turnTo(whole);
+      switchTo(whole);
       sink.accept(series);
-      turnTo(part);
+      switchTo(part);
     }
 
     @Override
@@ -114,19 +114,19 @@ final class EvaluationPlan {
         @Override
         public void merge() {
           part.series += count;
-          turnTo(whole);
+          switchTo(whole);
           batch.merge();
-          turnTo(part);
+          switchTo(part);
         }
       };
     }
   }
 
-  private void turnTo(Part next) {
+  private void switchTo(Part next) {
     long now = System.nanoTime();
-    atWork.nanos += now - sinceNanos;
+    current.nanos += now - sinceNanos;
     sinceNanos = now;
-    atWork = next;
+    current = next;
   }
 
   /** All parts, each before its subexpressions. */

@@ -180,7 +180,7 @@ final class Evaluator {
           vector,
           steps,
           sink.through((series, results) ->
-              withScalar(operation, series, scalars, isScalarLeft).giveTo(results)));
+              withScalar(operation, series, scalars, isScalarLeft).emitTo(results)));
 
       return;
     }

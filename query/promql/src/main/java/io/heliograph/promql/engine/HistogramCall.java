@@ -43,7 +43,7 @@ final class HistogramCall {
     if (call.name().equals("histogram_fraction")) {
       for (HistogramSeriesGroup distribution : distributions.values()) {
         StepValues values = fraction(distribution, numbers.getFirst(), numbers.getLast());
-        new SeriesValues(distribution.labels(), true, values).giveTo(sink);
+        new SeriesValues(distribution.labels(), true, values).emitTo(sink);
       }
       return;
     }
@@ -54,9 +54,9 @@ final class HistogramCall {
       for (HistogramSeriesGroup distribution : distributions.values()) {
         StepValues values = quantile(distribution, shares);
         if (call.name().equals("histogram_quantile")) {
-          new SeriesValues(distribution.labels(), true, values).giveTo(merger::add);
+          new SeriesValues(distribution.labels(), true, values).emitTo(merger::add);
         } else {
-          giveLabelled(values, shares, distribution, merger::add);
+          emitLabelled(values, shares, distribution, merger::add);
         }
       }
     }
@@ -89,7 +89,7 @@ final class HistogramCall {
   }
 
   /** Emits the values as series that are labelled with the quantile. */
-  private void giveLabelled(
+  private void emitLabelled(
       StepValues values,
       double[] shares,
       HistogramSeriesGroup distribution,
@@ -103,7 +103,7 @@ final class HistogramCall {
           .take(step, values);
     }
     byText.forEach((text, ofText) ->
-        new SeriesValues(distribution.labels().with(label, text), true, ofText).giveTo(sink));
+        new SeriesValues(distribution.labels().with(label, text), true, ofText).emitTo(sink));
   }
 
   private StepValues quantile(HistogramSeriesGroup distribution, double[] shares) {
@@ -118,7 +118,7 @@ final class HistogramCall {
           double quantile = histogram.quantile(shares[step]);
           if (shares[step] >= 0 && shares[step] <= 1 && histogram.hasNanObservations()) {
             String result = Double.isNaN(quantile) ? "NaN" : "skewed higher";
-            notes.informOf(
+            notes.addInfo(
                 labels, "input to histogram_quantile has NaN observations, result is " + result);
           }
           return quantile;
@@ -130,7 +130,7 @@ final class HistogramCall {
     Estimate<FloatHistogram> ofNative =
         (histogram, step) -> {
           if (lower[step] < upper[step] && histogram.hasNanObservations()) {
-            notes.informOf(
+            notes.addInfo(
                 distribution.labels(),
                 "input to histogram_fraction has NaN observations, which are excluded from all"
                     + " fractions");

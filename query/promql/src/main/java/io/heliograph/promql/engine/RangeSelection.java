@@ -125,7 +125,7 @@ final class RangeSelection {
       MatrixSelector matrix,
       Optional<Summaries> summaries,
       Supplier<SeriesBatch<StoredSeries>> batches) {
-    Set<String> labels = context.askedLabels(matrix.series());
+    Set<String> labels = context.usedLabels(matrix.series());
     SampleRange range = new SampleRange(before() + 1, end(), summaries, labels);
     context.query().source().evaluate(matrix.series().matchers(), range, steps.count(), batches);
   }

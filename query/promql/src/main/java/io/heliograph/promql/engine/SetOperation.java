@@ -39,13 +39,13 @@ final class SetOperation {
       SeriesMerger merger = new SeriesMerger(evaluator.context());
       Consumer<SeriesValues> noted = this::note;
       evaluator.vector(binary.left(), steps, noted.andThen(merger::add)::accept);
-      evaluator.vector(binary.right(), steps, series -> giveWhere(false, series, merger::add));
+      evaluator.vector(binary.right(), steps, series -> emitWhere(false, series, merger::add));
       merger.give(sink);
       return;
     }
     evaluator.vector(binary.right(), steps, this::note);
     boolean isPresent = binary.operator() == BinaryOperator.AND;
-    evaluator.vector(binary.left(), steps, series -> giveWhere(isPresent, series, sink));
+    evaluator.vector(binary.left(), steps, series -> emitWhere(isPresent, series, sink));
   }
 
   private void note(SeriesValues series) {
@@ -53,7 +53,7 @@ final class SetOperation {
     series.values().addPresent(present.computeIfAbsent(labels, _ -> new BitSet()));
   }
 
-  private void giveWhere(boolean isPresent, SeriesValues series, Consumer<SeriesValues> sink) {
+  private void emitWhere(boolean isPresent, SeriesValues series, Consumer<SeriesValues> sink) {
     BitSet at = present.getOrDefault(signature.apply(series.labels()), new BitSet());
     StepValues values = new StepValues(steps.count());
     for (int step = 0; step < steps.count(); step++) {
@@ -61,6 +61,6 @@ final class SetOperation {
         values.take(step, series.values());
       }
     }
-    series.with(values).giveTo(sink);
+    series.with(values).emitTo(sink);
   }
 }

@@ -62,19 +62,19 @@ final class SubexpressionCache {
       before.forEach(sink);
       return;
     }
-    Keeper keeper = new Keeper();
+    SeriesCollector collector = new SeriesCollector();
     evaluation.evaluate(series -> {
-      keeper.add(series);
+      collector.add(series);
       sink.accept(series);
     });
-    if (!keeper.isTooLarge()) {
-      known.put(key, keeper.series);
-      keeper.series.forEach(context::kept);
+    if (!collector.isTooLarge()) {
+      known.put(key, collector.series);
+      collector.series.forEach(context::kept);
     }
   }
 
   /** Collects series until they exceed the size limit. */
-  private static final class Keeper {
+  private static final class SeriesCollector {
 
     private final List<SeriesValues> series = new ArrayList<>();
     private long bytes;

@@ -89,7 +89,7 @@ record VectorCall(Invocation call) {
     }
     call.series(
         sink.through((series, results) ->
-            series.calculated(apply(function, series.values())).giveTo(results)));
+            series.calculated(apply(function, series.values())).emitTo(results)));
   }
 
   private static StepValues apply(ElementFunction function, StepValues values) {

@@ -170,7 +170,7 @@ final class VectorSelection {
       SeriesSink sink) {
     SampleRange range =
         SampleRange.of(reference.of(steps.start()) - lookback, reference.of(steps.end()) + beyond)
-            .with(context.askedLabels(selector));
+            .with(context.usedLabels(selector));
     SeriesSource source = context.query().source();
     source.evaluate(
         selector.matchers(),

@@ -42,7 +42,7 @@ public final class AnnotationReporter {
   }
 
   /** Appends the metric's name if there is one. */
-  public void informOf(Labels labels, String text) {
+  public void addInfo(Labels labels, String text) {
     inform(named(text, labels));
   }
 

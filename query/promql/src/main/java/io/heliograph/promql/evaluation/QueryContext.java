@@ -13,13 +13,13 @@ import java.util.Set;
 public final class QueryContext {
 
   private final PromqlQuery query;
-  private final UsedLabels askedLabels;
+  private final UsedLabels usedLabels;
   private final Annotations annotations;
   private final SampleCounts counts;
 
   public QueryContext(PromqlQuery query) {
     this.query = query;
-    this.askedLabels = new UsedLabels(query.expression());
+    this.usedLabels = new UsedLabels(query.expression());
     this.annotations = new Annotations(query.text());
     this.counts = new SampleCounts(query.steps());
   }
@@ -33,13 +33,13 @@ public final class QueryContext {
   }
 
   /** The labels that the query uses from a selector. */
-  public Set<String> askedLabels(Expr.VectorSelector selector) {
-    return askedLabels.of(selector);
+  public Set<String> usedLabels(Expr.VectorSelector selector) {
+    return usedLabels.of(selector);
   }
 
   /** A key that is equal for expressions that return the same series. */
   public String key(Expr expression) {
-    return Printer.print(expression) + askedLabels.text(expression);
+    return Printer.print(expression) + usedLabels.text(expression);
   }
 
   /** Creates a sample counter for one thread that reads series at the given steps. */

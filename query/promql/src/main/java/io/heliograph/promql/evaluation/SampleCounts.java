@@ -26,16 +26,17 @@ final class SampleCounts {
   /**
    * Adds series that were read.
    *
-   * @param mostOfSeries sample count of the largest series
+   * @param maxSamplesPerSeries sample count of the largest series
    * @param counts samples at each step of the query; empty for a subquery
    */
-  synchronized void add(long seriesCount, long sampleCount, long mostOfSeries, long[] counts) {
+  synchronized void add(
+      long seriesCount, long sampleCount, long maxSamplesPerSeries, long[] counts) {
     for (int step = 0; step < counts.length; step++) {
       atStep[step] += counts[step];
     }
     samples += sampleCount;
     series += seriesCount;
-    peak = Math.max(peak, kept + mostOfSeries);
+    peak = Math.max(peak, kept + maxSamplesPerSeries);
   }
 
   /** Accounts for the values of a buffered series. */

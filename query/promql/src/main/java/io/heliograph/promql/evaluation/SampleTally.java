@@ -12,7 +12,7 @@ public final class SampleTally {
   private final long[] atStep;
   private long samples;
   private long series;
-  private long mostOfSeries;
+  private long maxSamplesPerSeries;
 
   /** Series with the same sample times pass the same array, which is then summed only once. */
   private int[] repeated = new int[0];
@@ -54,17 +54,17 @@ public final class SampleTally {
     }
     samples += repeats * ofSeries;
     series += repeats;
-    mostOfSeries = Math.max(mostOfSeries, ofSeries);
+    maxSamplesPerSeries = Math.max(maxSamplesPerSeries, ofSeries);
     repeats = 0;
   }
 
   /** Moves the counts to the query's statistics. */
   public void flush() {
     addRepeats();
-    total.add(series, samples, mostOfSeries, atStep);
+    total.add(series, samples, maxSamplesPerSeries, atStep);
     Arrays.fill(atStep, 0);
     samples = 0;
     series = 0;
-    mostOfSeries = 0;
+    maxSamplesPerSeries = 0;
   }
 }

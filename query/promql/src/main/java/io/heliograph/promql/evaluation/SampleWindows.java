@@ -14,7 +14,7 @@ public final class SampleWindows {
   private final int[] counts;
 
   /**
-   * @param reference where the ranges end, inclusive
+   * @param reference the time at which the ranges end, inclusive
    * @param rangeMillis length of the ranges, whose start is exclusive
    */
   public SampleWindows(

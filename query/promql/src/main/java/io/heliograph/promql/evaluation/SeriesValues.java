@@ -32,7 +32,7 @@ public record SeriesValues(Labels labels, boolean losesName, StepValues values) 
   }
 
   /** Passes the series to a sink, unless it has no value at any step. */
-  public void giveTo(Consumer<SeriesValues> sink) {
+  public void emitTo(Consumer<SeriesValues> sink) {
     if (values.hasAny()) {
       sink.accept(this);
     }

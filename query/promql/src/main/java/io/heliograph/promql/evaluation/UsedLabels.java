@@ -24,7 +24,7 @@ final class UsedLabels {
   private final IdentityHashMap<VectorSelector, Set<String>> ofSelectors = new IdentityHashMap<>();
 
   UsedLabels(Expr expression) {
-    ask(expression, Set.of());
+    collect(expression, Set.of());
   }
 
   /** The labels that the query uses from a selector. */
@@ -49,17 +49,17 @@ final class UsedLabels {
   /**
    * @param names the labels that are needed from the expression's series
    */
-  private void ask(Expr expression, Set<String> names) {
+  private void collect(Expr expression, Set<String> names) {
     switch (expression) {
       case VectorSelector selector -> ofSelectors.put(selector, names);
       case Aggregation aggregation -> {
-        aggregation.parameter().ifPresent(parameter -> ask(parameter, Set.of()));
-        ask(aggregation.expression(), grouped(aggregation, names));
+        aggregation.parameter().ifPresent(parameter -> collect(parameter, Set.of()));
+        collect(aggregation.expression(), grouped(aggregation, names));
       }
       case Binary binary when binary.matching().isPresent() ->
           match(binary, binary.matching().get(), names);
       case Call call -> call(call, names);
-      default -> expression.parts().forEach(part -> ask(part, names));
+      default -> expression.parts().forEach(part -> collect(part, names));
     }
   }
 
@@ -84,23 +84,23 @@ final class UsedLabels {
       // All other labels must match, so request a label from both sides or from neither.
       Set<String> ofBoth = new HashSet<>(Sets.difference(names, own));
       ofBoth.removeIf(name -> !canHave(many, name) || !canHave(one, name));
-      ask(many, ofBoth);
-      ask(one, Sets.union(ofBoth, Sets.intersection(included, own)).immutableCopy());
+      collect(many, ofBoth);
+      collect(one, Sets.union(ofBoth, Sets.intersection(included, own)).immutableCopy());
       return;
     }
     switch (matching.cardinality()) {
       case ONE_TO_ONE -> {
-        ask(many, own);
-        ask(one, own);
+        collect(many, own);
+        collect(one, own);
       }
       case MANY_TO_ONE, ONE_TO_MANY -> {
-        ask(many, Sets.union(own, Sets.difference(names, included)).immutableCopy());
-        ask(one, Sets.union(own, included).immutableCopy());
+        collect(many, Sets.union(own, Sets.difference(names, included)).immutableCopy());
+        collect(one, Sets.union(own, included).immutableCopy());
       }
       case MANY_TO_MANY -> {
         Set<String> all = Sets.union(own, names).immutableCopy();
-        ask(many, all);
-        ask(one, all);
+        collect(many, all);
+        collect(one, all);
       }
     }
   }
@@ -124,15 +124,15 @@ final class UsedLabels {
           default -> List.of();
         };
     if (texts.isEmpty()) {
-      call.arguments().forEach(argument -> ask(argument, names));
+      call.arguments().forEach(argument -> collect(argument, names));
       return;
     }
-    Set<String> asked = new HashSet<>(names);
-    asked.remove(texts.getFirst());
-    asked.addAll(
+    Set<String> needed = new HashSet<>(names);
+    needed.remove(texts.getFirst());
+    needed.addAll(
         call.function().name().equals("label_join")
             ? texts.subList(2, texts.size())
             : texts.subList(2, 3));
-    ask(call.arguments().getFirst(), asked);
+    collect(call.arguments().getFirst(), needed);
   }
 }

@@ -27,7 +27,7 @@ final class CompensatedCounts {
   private void add(int index, double value) {
     int i = index - first;
     double next = sums[i] + value;
-    lost[i] += CompensatedSum.lostBy(sums[i], value, next);
+    lost[i] += CompensatedSum.roundingError(sums[i], value, next);
     sums[i] = next;
   }
 

@@ -11,7 +11,7 @@ public final class CompensatedSum {
 
   public void add(double value) {
     double next = sum + value;
-    lost += lostBy(sum, value, next);
+    lost += roundingError(sum, value, next);
     sum = next;
   }
 
@@ -35,7 +35,7 @@ public final class CompensatedSum {
   }
 
   /** The rounding error of the addition {@code a + b = rounded}. */
-  public static double lostBy(double a, double b, double rounded) {
+  public static double roundingError(double a, double b, double rounded) {
     // Knuth's two-sum has no branch that depends on the data; it is NaN if a step overflows.
     double ofB = rounded - a;
     double error = (a - (rounded - ofB)) + (b - ofB);

@@ -9,7 +9,7 @@ final class CounterResets {
    * Whether {@code next} lacks observations of {@code previous}. Without a reset, an exponential
    * histogram's resolution can only decrease, and its zero bucket can only grow by whole buckets.
    */
-  static boolean isFallen(FloatHistogram previous, FloatHistogram next) {
+  static boolean hasDecreased(FloatHistogram previous, FloatHistogram next) {
     if (next.count() < previous.count() || !next.isCompatibleWith(previous)) {
       return true;
     }

@@ -63,7 +63,7 @@ public record FloatHistogram(
   }
 
   /** Whether both are equal, ignoring reset hints: PromQL's {@code ==}. */
-  public boolean holdsSameAs(FloatHistogram other) {
+  public boolean equalsIgnoringHints(FloatHistogram other) {
     return equals(other.withResetHint(resetHint));
   }
 
@@ -144,7 +144,7 @@ public record FloatHistogram(
       case RESET -> true;
       case NOT_RESET -> false;
       // The query treats the series as a counter, even if it is a gauge.
-      case UNKNOWN, GAUGE -> CounterResets.isFallen(previous, this);
+      case UNKNOWN, GAUGE -> CounterResets.hasDecreased(previous, this);
     };
   }
 

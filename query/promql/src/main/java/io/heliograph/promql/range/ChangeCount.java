@@ -79,6 +79,6 @@ record ChangeCount(boolean countsResets) implements RangeFunction {
   private boolean isHistogramChange(Window window, int index) {
     return countsResets
         ? window.isHistogramReset(index - 1, index)
-        : !window.histogramAt(index).holdsSameAs(window.histogramAt(index - 1));
+        : !window.histogramAt(index).equalsIgnoringHints(window.histogramAt(index - 1));
   }
 }

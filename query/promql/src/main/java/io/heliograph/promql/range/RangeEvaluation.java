@@ -103,7 +103,7 @@ public final class RangeEvaluation {
     }
 
     private StepValues values(RangeSeries series) {
-      if (kernel.isPresent() && suitsKernels(series)) {
+      if (kernel.isPresent() && supportsKernels(series)) {
         FloatSamples samples = series.floats();
         if (windows == null || !windows.fit(samples)) {
           windows = new SampleWindows(samples, steps, bounds.reference(), bounds.range());
@@ -123,7 +123,7 @@ public final class RangeEvaluation {
     }
   }
 
-  private static boolean suitsKernels(RangeSeries series) {
+  private static boolean supportsKernels(RangeSeries series) {
     return series.floats().hasOneStart()
         && series.histograms().size() == 0
         && series.summaries().isEmpty()

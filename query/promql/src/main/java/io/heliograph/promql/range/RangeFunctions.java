@@ -20,7 +20,7 @@ final class RangeFunctions {
   private static final Set<String> KEEPING_NAME = Set.of("first_over_time", "last_over_time");
 
   /** Functions whose value for a sum of counters is the sum of their values. */
-  private static final Set<String> ADDING_UP =
+  private static final Set<String> ADDITIVE =
       Set.of(
           "avg_over_time",
           "changes",
@@ -42,7 +42,7 @@ final class RangeFunctions {
   private RangeFunctions() {}
 
   static boolean addsUp(String name) {
-    return ADDING_UP.contains(name);
+    return ADDITIVE.contains(name);
   }
 
   static boolean losesName(String name) {

@@ -8,7 +8,7 @@ import java.util.Arrays;
 final class ResetPositions {
 
   /** Up to this many positions, a linear scan is faster than a binary search. */
-  private static final int FEW = 8;
+  private static final int LINEAR_SCAN_MAX = 8;
 
   private final int[] resets;
   private final int[] overlaps;
@@ -68,7 +68,7 @@ final class ResetPositions {
 
   /** The index of the first position at or after a sample. */
   private static int firstFrom(int[] positions, int sample) {
-    if (positions.length > FEW) {
+    if (positions.length > LINEAR_SCAN_MAX) {
       int found = Arrays.binarySearch(positions, sample);
       return found < 0 ? -found - 1 : found;
     }

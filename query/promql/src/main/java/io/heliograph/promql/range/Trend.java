@@ -79,10 +79,10 @@ record Trend(double slope, double value) {
     return smoothed;
   }
 
-  private static void requireShare(String what, double value) {
+  private static void requireShare(String subject, double value) {
     if (!(value > 0 && value < 1)) {
       throw new EvaluationException(
-          what + ": " + GoNumbers.shortest(value) + " (expected: between 0 and 1)");
+          subject + ": " + GoNumbers.shortest(value) + " (expected: between 0 and 1)");
     }
   }
 }

@@ -25,11 +25,11 @@ public final class MemorySeries implements SeriesSource {
 
   private final Map<Labels, TreeMap<Long, Sample>> series = new TreeMap<>();
 
-  private boolean tellsResets;
+  private boolean reportsResets;
 
   /** Sets whether histogram hints report counter resets. */
-  public void tellResets(boolean isWanted) {
-    tellsResets = isWanted;
+  public void reportResets(boolean isWanted) {
+    reportsResets = isWanted;
   }
 
   public void clear() {
@@ -81,7 +81,8 @@ public final class MemorySeries implements SeriesSource {
     if (!histogram.isResetSince(previous)) {
       return histogram.withResetHint(CounterResetHint.NOT_RESET);
     }
-    return histogram.withResetHint(tellsResets ? CounterResetHint.RESET : CounterResetHint.UNKNOWN);
+    return histogram.withResetHint(
+        reportsResets ? CounterResetHint.RESET : CounterResetHint.UNKNOWN);
   }
 
   private static @Nullable FloatHistogram histogram(Map.@Nullable Entry<Long, Sample> sample) {

@@ -52,8 +52,8 @@ public final class Durations {
     StringBuilder text = new StringBuilder(millis < 0 ? "-" : "");
     long left = Math.abs(millis);
     for (int unit = 0; unit < UNITS.length; unit++) {
-      boolean mayStand = unit >= WHOLE_UNITS || left % UNIT_MILLIS[unit] == 0;
-      if (left >= UNIT_MILLIS[unit] && mayStand) {
+      boolean isUsable = unit >= WHOLE_UNITS || left % UNIT_MILLIS[unit] == 0;
+      if (left >= UNIT_MILLIS[unit] && isUsable) {
         text.append(left / UNIT_MILLIS[unit]).append(UNITS[unit]);
         left %= UNIT_MILLIS[unit];
       }

@@ -36,7 +36,7 @@ public final class Parser {
   public static Expr parse(String query) {
     Parser parser = new Parser(query, new RegexBudget());
     if (parser.tokens.peek().kind() == Kind.END) {
-      throw parser.tokens.error(SourceRange.NOWHERE, "no expression");
+      throw parser.tokens.error(SourceRange.NONE, "no expression");
     }
     Expr expression = parser.expression(0);
     parser.requireEnd();

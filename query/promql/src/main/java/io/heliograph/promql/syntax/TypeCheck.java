@@ -104,9 +104,9 @@ record TypeCheck(Tokens tokens) {
     }
   }
 
-  private SyntaxException wrong(Expr expression, String what, ExprType expected) {
+  private SyntaxException wrong(Expr expression, String detail, ExprType expected) {
     return tokens.error(
-        expression.place(), what + " " + expression.type() + " (expected: " + expected + ")");
+        expression.place(), detail + " " + expression.type() + " (expected: " + expected + ")");
   }
 
   /**

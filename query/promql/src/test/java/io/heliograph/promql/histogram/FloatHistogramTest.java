@@ -23,9 +23,9 @@ class FloatHistogramTest {
   void holdsSameAs_otherHint_isTrue() {
     FloatHistogram gauge = BOTH_SIDES.withResetHint(CounterResetHint.GAUGE);
 
-    assertThat(BOTH_SIDES.holdsSameAs(gauge)).isTrue();
+    assertThat(BOTH_SIDES.equalsIgnoringHints(gauge)).isTrue();
     assertThat(BOTH_SIDES).isNotEqualTo(gauge);
-    assertThat(BOTH_SIDES.holdsSameAs(BOTH_SIDES.times(2))).isFalse();
+    assertThat(BOTH_SIDES.equalsIgnoringHints(BOTH_SIDES.times(2))).isFalse();
   }
 
   @Test

@@ -90,7 +90,7 @@ public final class ScriptRunner {
   /** Describes the mismatch, if any. */
   private Optional<String> check(Command.Evaluate command) {
     Expectation expectation = new Expectation(command);
-    series.tellResets(command.query().startsWith("histogram_count("));
+    series.reportResets(command.query().startsWith("histogram_count("));
     Expr expression;
     PromqlResult answer;
     try {

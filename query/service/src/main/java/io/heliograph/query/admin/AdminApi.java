@@ -49,17 +49,17 @@ public final class AdminApi implements BindableService {
   private final Shards shards;
   private final IngestFeed feed;
   private final DeletionRequests deletions;
-  private final Insight insight;
+  private final Reports insight;
 
   /** The sources of reports on queries and tenants. */
-  public record Insight(QueryPlans plans, SlowQueries slow, UsageReports usage) {}
+  public record Reports(QueryPlans plans, SlowQueries slow, UsageReports usage) {}
 
   public AdminApi(
       CallRunner calls,
       Shards shards,
       IngestFeed feed,
       DeletionRequests deletions,
-      Insight insight) {
+      Reports insight) {
     this.calls = calls;
     this.shards = shards;
     this.feed = feed;

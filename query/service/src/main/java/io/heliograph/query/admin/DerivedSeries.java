@@ -94,9 +94,9 @@ final class DerivedSeries {
     return new Exclusive(labels.entries(), warnings);
   }
 
-  private static String remains(String why) {
+  private static String remains(String reason) {
     return "span metrics may still contain names of the deleted spans; delete them with"
         + " DeleteDataPoints: "
-        + why;
+        + reason;
   }
 }

@@ -90,7 +90,7 @@ public final class SlowQueries implements CompletedCall.Listener {
         shard.shared(Budgets.class).limitedTo(PLAN_TIME).begin(() -> false)) {
       Optional<GetQueryPlanRequest> query = PlannedRequests.of(call.request());
       return query
-          .map(asked -> plans.plan(new Call(call.tenant(), budget), asked).getStepsList())
+          .map(request -> plans.plan(new Call(call.tenant(), budget), request).getStepsList())
           .orElse(List.of());
     } catch (StatusRuntimeException
         | StorageException

@@ -40,9 +40,9 @@ final class SlowQueryLog {
             .addKeyValue("method", query.getMethod())
             .addKeyValue("elapsed_millis", query.getElapsedNanos() / NANOS_PER_MILLI)
             .addKeyValue("waited_millis", query.getWaitedNanos() / NANOS_PER_MILLI)
-            .addKeyValue("outcome", harmless(query.getOutcome()))
-            .addKeyValue("request", harmless(query.getRequest()))
-            .addKeyValue("plan", harmless(plan(query)));
+            .addKeyValue("outcome", sanitize(query.getOutcome()))
+            .addKeyValue("request", sanitize(query.getRequest()))
+            .addKeyValue("plan", sanitize(plan(query)));
     long others = omitted.getAndSet(0);
     (others == 0 ? line : line.addKeyValue("others_since", others)).log("slow query");
   }
@@ -58,19 +58,19 @@ final class SlowQueryLog {
   }
 
   /** Sanitizes and truncates query text so that it is safe within a log line. */
-  static String harmless(String text) {
-    StringBuilder harmless = new StringBuilder();
+  static String sanitize(String text) {
+    StringBuilder sanitize = new StringBuilder();
     text.codePoints()
         .limit(LENGTH_MAX)
-        .map(letter -> isHarmless(letter) ? letter : '?')
-        .forEach(harmless::appendCodePoint);
+        .map(letter -> isPrintable(letter) ? letter : '?')
+        .forEach(sanitize::appendCodePoint);
     return text.codePointCount(0, text.length()) > LENGTH_MAX
-        ? harmless.append('…').toString()
-        : harmless.toString();
+        ? sanitize.append('…').toString()
+        : sanitize.toString();
   }
 
   /** Whether a character neither breaks the line nor changes how the rest is displayed. */
-  private static boolean isHarmless(int letter) {
+  private static boolean isPrintable(int letter) {
     return switch (Character.getType(letter)) {
       case Character.CONTROL,
           Character.FORMAT,

@@ -58,7 +58,7 @@ public final class AlertQueries {
   public List<ValueSeries> promql(
       Call call, String text, EvaluationSteps steps, Collection<String> warnings) {
     ShardedSeries source = series(call);
-    PromqlResult answer =
+    PromqlResult outcome =
         QueryEvaluation.evaluate(
             new PromqlQuery(
                 text,
@@ -68,7 +68,7 @@ public final class AlertQueries {
                 PromqlQuery.Settings.DEFAULT,
                 PromqlQueries.budget(call)));
     warnings.addAll(source.warnings());
-    return series(answer.value(), steps);
+    return series(outcome.value(), steps);
   }
 
   /** Evaluates a LogQL metric query. */

@@ -111,7 +111,7 @@ final class LogqlInstant {
             values
                 .get(Integer.parseInt(matchers.getFirst().value()))
                 .forEach((labels, value) -> sink.accept(series(labels, steps.start(), value)));
-    PromqlResult answer =
+    PromqlResult result =
         QueryEvaluation.evaluate(
             new PromqlQuery(
                 text,
@@ -120,7 +120,7 @@ final class LogqlInstant {
                 source,
                 PromqlQuery.Settings.DEFAULT,
                 PromqlQueries.budget(call)));
-    QueryResponse response = PromqlMessages.response(answer, steps, call.budget()).build();
+    QueryResponse response = PromqlMessages.response(result, steps, call.budget()).build();
     List<String> warnings =
         parts.stream().flatMap(part -> part.warnings().stream()).distinct().toList();
     return Optional.of(new Result(response, warnings));

@@ -112,7 +112,7 @@ final class PromqlShape {
     ReferenceTime reference = reference(selector.shift());
     long from = reference.of(times.first) - before;
     long to = reference.of(times.last) + after;
-    SampleRange range = SampleRange.of(from, to).with(context.askedLabels(selector));
+    SampleRange range = SampleRange.of(from, to).with(context.usedLabels(selector));
     selections.add(new Selection(selector.matchers(), range));
     long first = saturatedMultiply(saturatedSubtract(from, times.slack), NANOS_PER_MILLI);
     long end = saturatedMultiply(saturatedAdd(to, times.slack + 1), NANOS_PER_MILLI);

@@ -83,15 +83,15 @@ public final class ApiErrors {
   /**
    * @param value the requested limit; 0 if unset
    * @param preset the default
-   * @param most the maximum
+   * @param max the maximum
    */
-  public static int limit(String field, int value, int preset, int most) {
+  public static int limit(String field, int value, int preset, int max) {
     if (value == 0) {
       return preset;
     }
-    if (value < 0 || value > most) {
+    if (value < 0 || value > max) {
       throw invalid(
-          field, Integer.toUnsignedString(value) + " (expected: 1 to " + most + ", or none)");
+          field, Integer.toUnsignedString(value) + " (expected: 1 to " + max + ", or none)");
     }
     return value;
   }

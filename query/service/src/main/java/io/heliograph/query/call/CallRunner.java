@@ -40,7 +40,7 @@ public final class CallRunner implements AutoCloseable {
   private final QueryThreads workers;
   private final CompletedCall.Listener listener;
   private final QueryRateLimiter rates;
-  private final QuerySlots turns;
+  private final QuerySlots slots;
   private final QuerySlots subscriptions;
   private final QuerySlots storeWaits;
   private final QuerySlots unqueuedParts;
@@ -72,7 +72,7 @@ public final class CallRunner implements AutoCloseable {
     this.budgets = budgets;
     this.workers = workers;
     this.listener = listener;
-    this.turns = new QuerySlots("queries", workers.callsAtOnce(), WAITING_MAX, budgets.memory());
+    this.slots = new QuerySlots("queries", workers.callsAtOnce(), WAITING_MAX, budgets.memory());
     this.subscriptions = new QuerySlots("subscriptions", SUBSCRIPTIONS_MAX, 0, budgets.memory());
     this.storeWaits =
         new QuerySlots("reads waiting for indexing", STORE_WAITS_MAX, 0, budgets.memory());
@@ -81,7 +81,7 @@ public final class CallRunner implements AutoCloseable {
 
   /** Runs the parts of other servers' queries, on the same slots and threads. */
   public PartRunner parts() {
-    return new PartRunner(watermark, timeout, budgets, workers, turns, unqueuedParts);
+    return new PartRunner(watermark, timeout, budgets, workers, slots, unqueuedParts);
   }
 
   /** A call with a single response. */
@@ -110,12 +110,12 @@ public final class CallRunner implements AutoCloseable {
 
   /** The load on the query slots. Calls that wait for the stores count as waiting. */
   public QueryLoad load() {
-    QueryLoad inTurn = turns.load();
+    QueryLoad slotLoad = slots.load();
     QueryLoad before = storeWaits.load();
     return new QueryLoad(
-        inTurn.running(),
-        inTurn.waiting() + before.running(),
-        inTurn.rejected() + before.rejected());
+        slotLoad.running(),
+        slotLoad.waiting() + before.running(),
+        slotLoad.rejected() + before.rejected());
   }
 
   /** Waits for cancelled calls to end, so that the stores can be closed. */
@@ -125,7 +125,7 @@ public final class CallRunner implements AutoCloseable {
       subscriptions.awaitIdle(END_TIMEOUT);
       storeWaits.awaitIdle(END_TIMEOUT);
       unqueuedParts.awaitIdle(END_TIMEOUT);
-      turns.awaitIdle(END_TIMEOUT);
+      slots.awaitIdle(END_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -142,11 +142,11 @@ public final class CallRunner implements AutoCloseable {
         observer,
         precondition,
         (call, answers) -> {
-          T answer = body.answer(call);
-          if (answer instanceof MessageLite message) {
+          T result = body.answer(call);
+          if (result instanceof MessageLite message) {
             call.budget().reserve(MEMORY_PER_BYTE * message.getSerializedSize());
           }
-          answers.send(answer);
+          answers.send(result);
         });
   }
 
@@ -163,7 +163,7 @@ public final class CallRunner implements AutoCloseable {
         (context, answers) -> {
           try {
             rates.admit(context.tenant());
-            inTurn(context, answers, precondition, body);
+            slotLoad(context, answers, precondition, body);
           } catch (RetryableRejection e) {
             rates.rejected(context.tenant());
             throw e;
@@ -222,7 +222,7 @@ public final class CallRunner implements AutoCloseable {
     }
   }
 
-  private <T> void inTurn(
+  private <T> void slotLoad(
       CallContext context, ResponseStream<T> answers, Precondition precondition, StreamBody<T> body)
       throws InterruptedException {
     long arrivedNanos = budgets.nanoTime().getAsLong();
@@ -233,7 +233,7 @@ public final class CallRunner implements AutoCloseable {
         precondition.await(context.tenant(), watermark, timeout.stores());
       }
     }
-    try (QuerySlots.Slot turn = take(turns, context, answers, timeout.turn())) {
+    try (QuerySlots.Slot turn = take(slots, context, answers, timeout.turn())) {
       long waitedNanos = budgets.nanoTime().getAsLong() - arrivedNanos;
       Budgets ofTenant = budgets.within(turn.memory());
       workers.run(() -> compute(context, answers, body, ofTenant, Duration.ofNanos(waitedNanos)));
@@ -251,10 +251,10 @@ public final class CallRunner implements AutoCloseable {
   }
 
   private static QuerySlots.Slot take(
-      QuerySlots turns, CallContext context, Client client, Duration timeout)
+      QuerySlots slots, CallContext context, Client client, Duration timeout)
       throws InterruptedException {
     int sizeBytes = context.request().message().getSerializedSize();
-    return turns.take(context.tenant(), sizeBytes, client, timeout);
+    return slots.take(context.tenant(), sizeBytes, client, timeout);
   }
 
   /**

@@ -28,7 +28,7 @@ public final class PartRunner {
   private final CallRunner.Timeouts timeout;
   private final Budgets budgets;
   private final QueryThreads workers;
-  private final QuerySlots turns;
+  private final QuerySlots slots;
   private final QuerySlots unqueued;
 
   PartRunner(
@@ -36,13 +36,13 @@ public final class PartRunner {
       CallRunner.Timeouts timeout,
       Budgets budgets,
       QueryThreads workers,
-      QuerySlots turns,
+      QuerySlots slots,
       QuerySlots unqueued) {
     this.watermark = watermark;
     this.timeout = timeout;
     this.budgets = budgets;
     this.workers = workers;
-    this.turns = turns;
+    this.slots = slots;
     this.unqueued = unqueued;
   }
 
@@ -76,7 +76,7 @@ public final class PartRunner {
       throws InterruptedException {
     Duration wait = Comparators.min(timeout.turn(), call.budget().timeLeft());
     try (QuerySlots.Slot held =
-        (slot == Slot.QUERY ? turns : unqueued).take(call.tenant(), 0, caller, wait)) {
+        (slot == Slot.QUERY ? slots : unqueued).take(call.tenant(), 0, caller, wait)) {
       switch (slot) {
         case QUERY -> workers.run(part::run);
         case UNQUEUED -> workers.runUnqueued(part::run);

@@ -34,7 +34,7 @@ public final class QueryRateLimiter {
    * @param perSecond admitted queries per second, over about the last minute
    * @param limit queries per second; 0 if unlimited
    */
-  public record Asked(long queries, long rejected, double perSecond, long limit) {}
+  public record QueryCounts(long queries, long rejected, double perSecond, long limit) {}
 
   private static final class Counts {
 
@@ -89,12 +89,12 @@ public final class QueryRateLimiter {
     counts.count(tenant, own -> own.rejected++);
   }
 
-  public Asked of(String tenant) {
+  public QueryCounts of(String tenant) {
     long limit = buckets.of(tenant).map(TokenBucket::tokensPerSecond).orElse(0L);
     return counts.read(
         tenant,
         own ->
-            new Asked(
+            new QueryCounts(
                 own.queries, own.rejected, own.admitted.perSecond(nanoTime.getAsLong()), limit));
   }
 }

@@ -58,7 +58,7 @@ final class QuerySlots {
     }
   }
 
-  private final String what;
+  private final String detail;
   private final int count;
   private final int waitingMax;
   private final MemoryBudget memory;
@@ -73,13 +73,13 @@ final class QuerySlots {
   private long rejected;
 
   /**
-   * @param what the kind of call, for error messages
+   * @param detail the kind of call, for error messages
    * @param count the number of slots
    * @param waitingMax the queue capacity
    * @param memory shared by all calls
    */
-  QuerySlots(String what, int count, int waitingMax, MemoryBudget memory) {
-    this.what = what;
+  QuerySlots(String detail, int count, int waitingMax, MemoryBudget memory) {
+    this.detail = detail;
     this.count = count;
     this.waitingMax = waitingMax;
     this.memory = memory;
@@ -221,7 +221,7 @@ final class QuerySlots {
     rejected++;
     return RetryableRejection.of(
         "server busy with %s: %s (%d running, %d queued); retry later"
-            .formatted(what, problem, running, waiting),
+            .formatted(detail, problem, running, waiting),
         RETRY_AFTER);
   }
 

@@ -61,7 +61,7 @@ public final class ReadInterceptor implements ServerInterceptor {
             !bypassesCache(headers),
             call.getMethodDescriptor().getFullMethodName(),
             new CallContext.Received());
-    return noting(
+    return recording(
         context.request(),
         Contexts.interceptCall(
             Context.current().withValues(CallContext.KEY, context, Principal.KEY, principal),
@@ -75,7 +75,7 @@ public final class ReadInterceptor implements ServerInterceptor {
     return values != null && BYPASS.matcher(String.join(",", values)).find();
   }
 
-  private static <ReqT> ServerCall.Listener<ReqT> noting(
+  private static <ReqT> ServerCall.Listener<ReqT> recording(
       CallContext.Received request, ServerCall.Listener<ReqT> listener) {
     return new SimpleForwardingServerCallListener<>(listener) {
       @Override

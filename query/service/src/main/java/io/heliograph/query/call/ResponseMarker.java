@@ -33,7 +33,7 @@ final class ResponseMarker {
     return (T)
         switch (message) {
           case ByteString encoded -> mark(decoded(method, encoded)).toByteString();
-          case Message answer -> mark(answer);
+          case Message result -> mark(result);
           default -> message;
         };
   }

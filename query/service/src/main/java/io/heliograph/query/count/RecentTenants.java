@@ -15,33 +15,33 @@ public final class RecentTenants<T> {
   /** 100 times the default tenant limit for ingestion; a few megabytes. */
   static final int TENANTS_MAX = 10_000;
 
-  private final Supplier<T> fresh;
+  private final Supplier<T> factory;
 
   /** Least recently counted first. Guarded by itself. */
   private final LinkedHashMap<String, T> counts = new LinkedHashMap<>();
 
-  public RecentTenants(Supplier<T> fresh) {
-    this.fresh = fresh;
+  public RecentTenants(Supplier<T> factory) {
+    this.factory = factory;
   }
 
   /** Changes a tenant's counts. */
   public void count(String tenant, Consumer<T> change) {
     synchronized (counts) {
       T known = counts.get(tenant);
-      T own = known == null ? fresh.get() : known;
-      counts.putLast(tenant, own);
+      T tenantCounts = known == null ? factory.get() : known;
+      counts.putLast(tenant, tenantCounts);
       if (counts.size() > TENANTS_MAX) {
         counts.pollFirstEntry();
       }
-      change.accept(own);
+      change.accept(tenantCounts);
     }
   }
 
-  /** Reads a tenant's counts; an unknown tenant gets fresh ones. */
+  /** Reads a tenant's counts; an unknown tenant gets empty counts. */
   public <R> R read(String tenant, Function<T, R> reading) {
     synchronized (counts) {
       T known = counts.get(tenant);
-      return reading.apply(known == null ? fresh.get() : known);
+      return reading.apply(known == null ? factory.get() : known);
     }
   }
 

@@ -33,11 +33,11 @@ final class DocumentWriter {
               .withDescription(conflict(newest, change.baseVersion()))
               .asRuntimeException();
       case ChangeResult.Unknown() -> throw ApiErrors.notFound("document: " + change.key());
-      case ChangeResult.Full(String what, int most) ->
+      case ChangeResult.Full(String resource, int max) ->
           throw Status.RESOURCE_EXHAUSTED
-              .withDescription("too many " + what + " (expected: at most " + most + ")")
+              .withDescription("too many " + resource + " (expected: at most " + max + ")")
               .asRuntimeException();
-      case ChangeResult.Malformed(String why) -> throw ApiErrors.invalid("request", why);
+      case ChangeResult.Malformed(String reason) -> throw ApiErrors.invalid("request", reason);
     };
   }
 

@@ -35,18 +35,18 @@ public final class Notes {
     List<StoredNote> found = find(tenant, request);
     TimeRange range = request.getRange();
     long end = range.getEndUnixNano() == 0 ? Long.MAX_VALUE : range.getEndUnixNano();
-    ListNotesResponse.Builder answer =
+    ListNotesResponse.Builder result =
         ListNotesResponse.newBuilder()
             .setTotal(found.size())
             .addAllWarnings(store.warnings(range.getStartUnixNano(), end));
     for (StoredNote note : found.subList(0, Math.min(limit, found.size()))) {
       try {
-        read(tenant, note).ifPresent(answer::addNotes);
+        read(tenant, note).ifPresent(result::addNotes);
       } catch (StorageException e) {
-        answer.addWarnings("The note " + note.version().key().name() + " can't be read.");
+        result.addWarnings("The note " + note.version().key().name() + " can't be read.");
       }
     }
-    return answer.build();
+    return result.build();
   }
 
   private List<StoredNote> find(String tenant, ListNotesRequest request) {

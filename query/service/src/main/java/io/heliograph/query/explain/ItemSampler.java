@@ -19,12 +19,12 @@ import java.util.Optional;
  * @param <T> the counts of one page
  */
 final class ItemSampler<P extends ItemPage, T>
-    implements ParallelPageEvaluator.Taker<ItemSampler.Counted<P, T>> {
+    implements ParallelPageEvaluator.ResultConsumer<ItemSampler.Counted<P, T>> {
 
   private static final long ITEMS_MAX = 1_000_000;
 
   /** This sample size gives each proportion to within 3 percentage points. */
-  private static final long ENOUGH = 1_000;
+  private static final long SUFFICIENT_SAMPLE = 1_000;
 
   /**
    * The counts of a page.
@@ -110,8 +110,8 @@ final class ItemSampler<P extends ItemPage, T>
     if (selection + baseline <= ITEMS_MAX) {
       return PackedCounts.BOTH;
     }
-    return (selection < ENOUGH ? PackedCounts.SELECTION : 0)
-        | (baseline < ENOUGH ? PackedCounts.BASELINE : 0);
+    return (selection < SUFFICIENT_SAMPLE ? PackedCounts.SELECTION : 0)
+        | (baseline < SUFFICIENT_SAMPLE ? PackedCounts.BASELINE : 0);
   }
 
   /** The items that were read. */

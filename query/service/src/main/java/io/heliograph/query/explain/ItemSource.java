@@ -16,13 +16,13 @@ interface ItemSource<P extends ItemPage> extends AutoCloseable {
    * Reads pages of the ranges alternately, until the taker has enough of each.
    *
    * @param evaluation called concurrently; returns empty if the page has no relevant items
-   * @param taker called on this thread
+   * @param consumer called on this thread
    * @return whether all wanted pages were read; if not, {@link #warnings} gives the reason
    */
   <T> boolean read(
       List<ItemSets.Scan> scans,
       Function<P, Optional<T>> evaluation,
-      ParallelPageEvaluator.Taker<T> taker);
+      ParallelPageEvaluator.ResultConsumer<T> consumer);
 
   /** The reasons why items are missing so far. */
   List<String> warnings();

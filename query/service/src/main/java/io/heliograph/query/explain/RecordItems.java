@@ -77,11 +77,11 @@ record RecordItems(MatchedPage records) implements ItemPage {
     public <T> boolean read(
         List<ItemSets.Scan> scans,
         Function<RecordItems, Optional<T>> evaluation,
-        ParallelPageEvaluator.Taker<T> taker) {
+        ParallelPageEvaluator.ResultConsumer<T> consumer) {
       return records.read(
           scans.stream().map(scan -> RecordQuery.sample(scan.candidates(), scan.range())).toList(),
           page -> evaluation.apply(new RecordItems(page)),
-          taker);
+          consumer);
     }
 
     @Override

@@ -78,13 +78,13 @@ record SpanItems(SpanRows spans) implements ItemPage {
     public <T> boolean read(
         List<ItemSets.Scan> scans,
         Function<SpanItems, Optional<T>> evaluation,
-        ParallelPageEvaluator.Taker<T> taker) {
+        ParallelPageEvaluator.ResultConsumer<T> consumer) {
       return spans.read(
           scans.stream()
               .map(scan -> new SpanScan(scan.range(), scan.candidates(), SpanScan.Extent.SPANS))
               .toList(),
           rows -> evaluation.apply(new SpanItems(rows)),
-          taker);
+          consumer);
     }
 
     @Override

@@ -122,7 +122,7 @@ public final class LogApi implements BindableService {
     String cursor = request.getCursor();
     while (true) {
       int wanted = Math.min(left, CHUNK_RECORDS);
-      LogSearchResult answer =
+      LogSearchResult result =
           found(
               call,
               new LogSearch(
@@ -131,11 +131,11 @@ public final class LogApi implements BindableService {
                   order,
                   wanted,
                   cursor));
-      left -= answer.batch().entries().size();
-      cursor = answer.nextCursor();
-      boolean isLast = left <= 0 || cursor.isEmpty() || !answer.statistics().complete();
+      left -= result.batch().entries().size();
+      cursor = result.nextCursor();
+      boolean isLast = left <= 0 || cursor.isEmpty() || !result.statistics().complete();
       SearchLogsResponse.Builder response =
-          SearchLogsResponse.newBuilder().setBatch(LogMessages.batch(answer.batch()));
+          SearchLogsResponse.newBuilder().setBatch(LogMessages.batch(result.batch()));
       if (isLast) {
         if (request.getCursor().isEmpty() && left == limit) {
           addReading(request.getQuery(), isKey, response);
@@ -143,7 +143,7 @@ public final class LogApi implements BindableService {
         answers.send(
             response
                 .setNextCursor(cursor)
-                .setStatistics(LogMessages.statistics(answer.statistics()))
+                .setStatistics(LogMessages.statistics(result.statistics()))
                 .build());
         return;
       }

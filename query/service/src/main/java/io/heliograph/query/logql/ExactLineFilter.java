@@ -78,13 +78,13 @@ public final class ExactLineFilter {
     if (lines.isEmpty()) {
       return selected;
     }
-    Filter untextual = Filter.and(selected, LineFilters.UNTEXTUAL);
-    LogStreams others = logs.streams(call, range, Filter.ALL, untextual);
+    Filter nonString = Filter.and(selected, LineFilters.NON_STRING);
+    LogStreams others = logs.streams(call, range, Filter.ALL, nonString);
     requireWhole(others.statistics(), gaps);
     if (!others.streams().isEmpty()) {
       throw rejection("a line filter on non-string bodies", "labels that exclude them");
     }
-    return Filter.and(selected, Filter.not(LineFilters.UNTEXTUAL), new Filter.And(lines));
+    return Filter.and(selected, Filter.not(LineFilters.NON_STRING), new Filter.And(lines));
   }
 
   /** A gap does not block a deletion: its records will never arrive. */
@@ -98,7 +98,7 @@ public final class ExactLineFilter {
 
   private static Filter line(Stage.LineFilter filter) {
     List<Filter> either = new ArrayList<>();
-    for (Stage.Sought sought : filter.sought()) {
+    for (Stage.Operand sought : filter.sought()) {
       if (sought.isAddress()) {
         throw rejection("ip()", "a string or a regular expression");
       }
@@ -184,8 +184,8 @@ public final class ExactLineFilter {
     };
   }
 
-  private static RuntimeException rejection(String what, String expected) {
+  private static RuntimeException rejection(String detail, String expected) {
     return ApiErrors.invalid(
-        FIELD, "a deletion cannot use " + what + " (expected: " + expected + ")");
+        FIELD, "a deletion cannot use " + detail + " (expected: " + expected + ")");
   }
 }

@@ -29,7 +29,7 @@ import java.util.List;
 public final class LineTail implements AutoCloseable {
 
   /** A batch with this many lines is sent without waiting for more. */
-  private static final int LINES_ENOUGH = 1_000;
+  private static final int FLUSH_LINES = 1_000;
 
   private final RecordTail tail;
   private final LogQuery query;
@@ -108,7 +108,7 @@ public final class LineTail implements AutoCloseable {
   private void gather(Found found, SearchBudget budget) throws InterruptedException {
     long end = budget.statistics().nanos() + gathering.toNanos();
     long left = gathering.toNanos();
-    while (left > 0 && found.lines.size() < LINES_ENOUGH && budget.exceeded().isEmpty()) {
+    while (left > 0 && found.lines.size() < FLUSH_LINES && budget.exceeded().isEmpty()) {
       LogTail.Arrived arrived = tail.next(Duration.ofNanos(left));
       found.add(arrived);
       // An empty batch means that the wait timed out.

@@ -108,10 +108,10 @@ public final class LogqlQueries {
       Call call, String text, EvaluationSteps steps, Collection<String> warnings) {
     MetricExpr metric = metric(text);
     ShardLines source = logs.lines(call, clock.instant());
-    PromqlResult answer =
+    PromqlResult reply =
         source.evaluate(new MetricSearch(text, metric, steps, SERIES_MAX), _ -> {});
     warnings.addAll(source.warnings());
-    return answer;
+    return reply;
   }
 
   /** Parses a metric query. Throws INVALID_ARGUMENT for any other input. */
@@ -203,13 +203,13 @@ public final class LogqlQueries {
     EvaluationSteps steps = steps(request);
     long startNanos = budget.statistics().nanos();
     List<String> warnings = new ArrayList<>();
-    PromqlResult answer =
+    PromqlResult reply =
         source.evaluate(
             new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX), warnings::add);
     long nanos = budget.statistics().nanos() - startNanos;
-    return PromqlMessages.response(answer, steps, budget)
+    return PromqlMessages.response(reply, steps, budget)
         .addAllWarnings(warnings)
-        .setStatistics(PromqlMessages.statistics(answer, steps, nanos))
+        .setStatistics(PromqlMessages.statistics(reply, steps, nanos))
         .build();
   }
 

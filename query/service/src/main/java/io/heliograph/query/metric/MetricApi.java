@@ -54,7 +54,7 @@ public final class MetricApi implements BindableService {
   private static final int DEFAULT_SERIES = 100;
   private static final int DEFAULT_EXEMPLARS = 1_000;
   private static final int DEFAULT_CARDINALITY_ENTRIES = 10;
-  private static final int MOST = 10_000;
+  private static final int LIMIT_MAX = 10_000;
 
   private final Metrics metrics;
   private final CallRunner calls;
@@ -98,12 +98,12 @@ public final class MetricApi implements BindableService {
         metrics.cardinality(
             call,
             range,
-            ApiErrors.limit("limit", request.getLimit(), DEFAULT_CARDINALITY_ENTRIES, MOST)));
+            ApiErrors.limit("limit", request.getLimit(), DEFAULT_CARDINALITY_ENTRIES, LIMIT_MAX)));
   }
 
   private ListMetricsResponse metrics(Call call, ListMetricsRequest request) {
     TimeRange range = ApiConversions.range(request.getRange(), "range");
-    int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_METRICS, MOST);
+    int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_METRICS, LIMIT_MAX);
     MetricList found = metrics.listMetrics(call, request.getContains(), range);
     // A metric that only carries exemplars has its samples in another of the same name.
     List<MetricList.Entry> entries =
@@ -121,7 +121,8 @@ public final class MetricApi implements BindableService {
   private ListLabelsResponse labels(Call call, ListLabelsRequest request) {
     TimeRange range = ApiConversions.range(request.getRange(), "range");
     AttributeKeyList found =
-        metrics.attributeKeys(call, query(filter(request.getMetric(), List.of()), range, MOST));
+        metrics.attributeKeys(
+            call, query(filter(request.getMetric(), List.of()), range, LIMIT_MAX));
     return ListLabelsResponse.newBuilder()
         .setStatistics(MetricMessages.statistics(found.statistics()))
         .addAllLabels(AttributeKeyMessages.messages(found.keys()))
@@ -132,9 +133,9 @@ public final class MetricApi implements BindableService {
       Call call, GetSeriesRequest request, ResponseStream<GetSeriesResponse> answers)
       throws InterruptedException {
     TimeRange range = ApiConversions.range(request.getRange(), "range");
-    int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_SERIES, MOST);
+    int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_SERIES, LIMIT_MAX);
     SeriesQuery query = query(filter(request.getMetric(), request.getMatchersList()), range, limit);
-    SeriesReadResult answer =
+    SeriesReadResult result =
         metrics.readSeries(
             call,
             query,
@@ -147,8 +148,8 @@ public final class MetricApi implements BindableService {
             });
     answers.send(
         GetSeriesResponse.newBuilder()
-            .setSeriesLeftOut(answer.seriesOmitted())
-            .setStatistics(MetricMessages.statistics(answer.statistics()))
+            .setSeriesLeftOut(result.seriesOmitted())
+            .setStatistics(MetricMessages.statistics(result.statistics()))
             .build());
   }
 
@@ -177,7 +178,7 @@ public final class MetricApi implements BindableService {
             traceId,
             range.startUnixNanos(),
             range.endUnixNanos(),
-            ApiErrors.limit("limit", request.getLimit(), DEFAULT_EXEMPLARS, MOST));
+            ApiErrors.limit("limit", request.getLimit(), DEFAULT_EXEMPLARS, LIMIT_MAX));
     ExemplarList found = metrics.listExemplars(call, query);
     ListExemplarsResponse.Builder response =
         ListExemplarsResponse.newBuilder()

@@ -39,10 +39,11 @@ public final class MetricMessages {
   }
 
   /** Converts statistics, with a warning if {@code omitted} results were omitted. */
-  static QueryStatistics statistics(ReadStatistics statistics, long omitted, String what) {
+  static QueryStatistics statistics(ReadStatistics statistics, long omitted, String itemName) {
     QueryStatistics.Builder message = statistics(statistics).toBuilder();
     if (omitted > 0) {
-      message.addWarnings(omitted + " more " + what + " omitted; raise the limit or add a matcher");
+      message.addWarnings(
+          omitted + " more " + itemName + " omitted; raise the limit or add a matcher");
     }
     return message.build();
   }

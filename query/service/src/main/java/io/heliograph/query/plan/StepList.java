@@ -8,7 +8,7 @@ import java.util.List;
 final class StepList {
 
   /** The maximum number of steps shown. Steps that read a store are always shown. */
-  private static final int MOST = 100;
+  private static final int STEPS_MAX = 100;
 
   private final List<PlanStep> steps = new ArrayList<>();
 
@@ -18,7 +18,7 @@ final class StepList {
    * @param depth the nesting level
    */
   void add(int depth, String operation, String detail) {
-    if (steps.size() < MOST) {
+    if (steps.size() < STEPS_MAX) {
       steps.add(step(depth, operation, detail).build());
     }
   }

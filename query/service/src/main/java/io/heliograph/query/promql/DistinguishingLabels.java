@@ -45,8 +45,8 @@ record DistinguishingLabels(Map<Owner, List<String>> names) {
    *
    * @param groups of series with the same labels, ignoring the metric name
    */
-  static Map<Owner, List<List<Member>>> rivals(Collection<List<Member>> groups) {
-    Map<Owner, List<List<Member>>> rivals = new LinkedHashMap<>();
+  static Map<Owner, List<List<Member>>> collisions(Collection<List<Member>> groups) {
+    Map<Owner, List<List<Member>>> collisions = new LinkedHashMap<>();
     for (List<Member> group : groups) {
       if (group.size() > 1) {
         Map<Owner, List<Member>> byOwner = new LinkedHashMap<>();
@@ -58,23 +58,23 @@ record DistinguishingLabels(Map<Owner, List<String>> names) {
         }
         byOwner.forEach((owner, members) -> {
           if (members.size() > 1) {
-            rivals.computeIfAbsent(owner, absent -> new ArrayList<>()).add(members);
+            collisions.computeIfAbsent(owner, absent -> new ArrayList<>()).add(members);
           }
         });
       }
     }
-    return rivals;
+    return collisions;
   }
 
-  /** The distinguishing labels of {@link #rivals} in a range. */
+  /** The distinguishing labels of {@link #collisions} in a range. */
   static DistinguishingLabels of(
-      SeriesScan scan, Map<Owner, List<List<Member>>> rivals, SampleRange range) {
-    if (rivals.isEmpty()) {
+      SeriesScan scan, Map<Owner, List<List<Member>>> collisions, SampleRange range) {
+    if (collisions.isEmpty()) {
       return NONE;
     }
     Map<Owner, List<String>> names = new HashMap<>();
     try (SeriesScan.Reader reader = scan.reader()) {
-      rivals.forEach((owner, ofOwner) -> {
+      collisions.forEach((owner, ofOwner) -> {
         boolean areOneProcess = !owner.target.get("instance").isEmpty();
         List<String> chosen =
             new DistinguishingLabelChooser(reader, range, areOneProcess).of(ofOwner);
@@ -111,7 +111,7 @@ record DistinguishingLabels(Map<Owner, List<String>> names) {
                     Field.intrinsic("name"), owners.metrics().stream().map(Value::of).toList()),
                 filter));
     List<Member> members = new MemberMatcher(selector).members(scan.select(shared), budget);
-    return of(scan, rivals(SeriesGroups.byLabels(members).values()), range);
+    return of(scan, collisions(SeriesGroups.byLabels(members).values()), range);
   }
 
   /** Merges the labels of several shards, each of which owns other targets. */

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 final class FirstEntries<T extends Comparable<T>> {
 
   private static final int DEFAULT_LIMIT = 10_000;
-  private static final int MOST = 100_000;
+  private static final int ENTRIES_MAX = 100_000;
 
   private final int limit;
 
@@ -24,7 +24,7 @@ final class FirstEntries<T extends Comparable<T>> {
    * @param wanted the limit from the request; 0 for the default
    */
   FirstEntries(int wanted) {
-    this.limit = ApiErrors.limit("limit", wanted, DEFAULT_LIMIT, MOST);
+    this.limit = ApiErrors.limit("limit", wanted, DEFAULT_LIMIT, ENTRIES_MAX);
   }
 
   void add(T entry) {

@@ -105,7 +105,7 @@ final class GroupReader implements AutoCloseable {
       SampleSummary next = summaries.get(i);
       if (next.first() < before.last()
           && next.startTime() < before.lastTime()
-          && MixedCounters.haveDifferentBegins(before.startTime(), next.startTime())) {
+          && MixedCounters.haveDifferentStarts(before.startTime(), next.startTime())) {
         return true;
       }
     }

@@ -22,7 +22,7 @@ final class ListedParts {
   private static final Set<Double> ANY = Set.of(Double.POSITIVE_INFINITY);
 
   /** The name cache is reset after this many series, to bound its memory. */
-  private static final int NAMED_TOGETHER = 10_000;
+  private static final int NAME_CACHE_SERIES_MAX = 10_000;
 
   private static final int ORIGIN_BYTES = 100;
 
@@ -98,7 +98,7 @@ final class ListedParts {
   }
 
   private void show(SeriesParts series, MetricMatch metric, Set<Double> boundaries) {
-    if (++named % NAMED_TOGETHER == 0) {
+    if (++named % NAME_CACHE_SERIES_MAX == 0) {
       budget.checkTime();
       names = new SeriesNames();
     }

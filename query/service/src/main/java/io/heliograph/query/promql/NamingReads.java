@@ -107,13 +107,13 @@ record NamingReads(Metrics metrics, Call call) {
             .members(scan.select(selector.filter(scan.metrics())), call.budget());
     Collection<List<Member>> groups = SeriesGroups.byLabels(members).values();
     DistinguishingLabels labels =
-        DistinguishingLabels.of(scan, DistinguishingLabels.rivals(groups), range);
+        DistinguishingLabels.of(scan, DistinguishingLabels.collisions(groups), range);
     for (List<Member> group : groups) {
-      Map<Object, List<String>> askedValues = new HashMap<>();
+      Map<Object, List<String>> requestedValues = new HashMap<>();
       for (Member member : group) {
         List<String> values = range.labels().stream().map(member.naming()::value).toList();
         Object series = labels.shown(member.metric(), member.naming());
-        if (!askedValues.computeIfAbsent(series, _ -> values).equals(values)) {
+        if (!requestedValues.computeIfAbsent(series, _ -> values).equals(values)) {
           return Optional.empty();
         }
       }

@@ -34,7 +34,7 @@ public final class OrderedParallelEvaluator<P, R> {
   private final Function<P, R> evaluation;
   private final int threadCount;
   private final Executor threads;
-  private final Deque<FutureTask<R>> begun = new ArrayDeque<>();
+  private final Deque<FutureTask<R>> inFlight = new ArrayDeque<>();
 
   /** The submitted parts that no thread has claimed yet, oldest first. */
   private final Queue<FutureTask<R>> unclaimed = new ConcurrentLinkedQueue<>();
@@ -61,21 +61,21 @@ public final class OrderedParallelEvaluator<P, R> {
   public void forEach(Iterable<P> parts, Consumer<R> sink) {
     Iterator<P> next = parts.iterator();
     try {
-      while (next.hasNext() || !begun.isEmpty()) {
-        while (next.hasNext() && begun.size() < PARTS_PER_THREAD * threadCount) {
+      while (next.hasNext() || !inFlight.isEmpty()) {
+        while (next.hasNext() && inFlight.size() < PARTS_PER_THREAD * threadCount) {
           begin(next.next());
         }
         startWorkers();
-        FutureTask<R> oldest = begun.element();
+        FutureTask<R> oldest = inFlight.element();
         while (!oldest.isDone() && runUnclaimed()) {
           // The calling thread works instead of waiting.
         }
-        sink.accept(result(begun.remove()));
+        sink.accept(result(inFlight.remove()));
       }
     } finally {
       isOver = true;
       unclaimed.clear();
-      begun.forEach(OrderedParallelEvaluator::await);
+      inFlight.forEach(OrderedParallelEvaluator::await);
     }
   }
 
@@ -87,7 +87,7 @@ public final class OrderedParallelEvaluator<P, R> {
           }
           return evaluation.apply(part);
         });
-    begun.add(task);
+    inFlight.add(task);
     unclaimed.add(task);
   }
 

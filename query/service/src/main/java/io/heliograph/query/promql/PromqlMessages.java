@@ -29,13 +29,13 @@ public final class PromqlMessages {
    * @param budget charged for the message, which may exceed the memory limit
    */
   public static QueryResponse.Builder response(
-      PromqlResult answer, EvaluationSteps steps, SearchBudget budget) {
-    budget.reserve(ApiConversions.VALUE_BYTES * valueCount(answer.value(), steps));
+      PromqlResult result, EvaluationSteps steps, SearchBudget budget) {
+    budget.reserve(ApiConversions.VALUE_BYTES * valueCount(result.value(), steps));
     QueryResponse.Builder response =
         QueryResponse.newBuilder()
-            .addAllWarnings(answer.annotations().warnings())
-            .addAllInfos(answer.annotations().infos());
-    return switch (answer.value()) {
+            .addAllWarnings(result.annotations().warnings())
+            .addAllInfos(result.annotations().infos());
+    return switch (result.value()) {
       case PromqlResult.Value.Text(String text) ->
           response
               .setType("string")
@@ -74,8 +74,8 @@ public final class PromqlMessages {
    * @param nanos the duration of the evaluation
    */
   public static EvaluationStatistics statistics(
-      PromqlResult answer, EvaluationSteps steps, long nanos) {
-    QueryStatistics statistics = answer.statistics();
+      PromqlResult result, EvaluationSteps steps, long nanos) {
+    QueryStatistics statistics = result.statistics();
     EvaluationStatistics.Builder message =
         EvaluationStatistics.newBuilder()
             .setSampleCount(statistics.samplesRead())
@@ -86,7 +86,7 @@ public final class PromqlMessages {
     for (int step = 0; step < samples.length; step++) {
       message.addStepTimesUnixNano(unixNanos(steps, step)).addStepSampleCounts(samples[step]);
     }
-    answer
+    result
         .parts()
         .forEach(part ->
             message.addParts(

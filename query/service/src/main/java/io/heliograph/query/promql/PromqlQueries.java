@@ -59,10 +59,10 @@ public final class PromqlQueries {
             prepared.settings(),
             prepared.budget());
     long startNanos = call.budget().statistics().nanos();
-    PromqlResult answer = QueryEvaluation.evaluate(query);
+    PromqlResult result = QueryEvaluation.evaluate(query);
     long nanos = call.budget().statistics().nanos() - startNanos;
-    return PromqlMessages.response(answer, steps, call.budget())
-        .setStatistics(PromqlMessages.statistics(answer, steps, nanos))
+    return PromqlMessages.response(result, steps, call.budget())
+        .setStatistics(PromqlMessages.statistics(result, steps, nanos))
         .addAllWarnings(series.warnings())
         .build();
   }

@@ -30,7 +30,7 @@ final class SelectorView implements SeriesView<SelectorView.Named> {
   /** A member has up to three sets of labels; the strings are shared. */
   private static final int LABEL_BYTES = 24;
 
-  private record Key(List<LabelMatcher> matchers, List<String> askedLabels) {}
+  private record Key(List<LabelMatcher> matchers, List<String> usedLabels) {}
 
   /** The groups of the members at some positions. */
   private record Grouped(BitSet positions, SeriesGroups groups) {}
@@ -92,7 +92,7 @@ final class SelectorView implements SeriesView<SelectorView.Named> {
 
   @Override
   public Object key() {
-    return new Key(selector.matchers(), SeriesGroups.asked(range));
+    return new Key(selector.matchers(), SeriesGroups.requestedLabels(range));
   }
 
   @Override

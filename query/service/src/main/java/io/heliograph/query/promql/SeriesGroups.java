@@ -28,7 +28,7 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
       Set.of(Labels.METRIC_NAME, "job", "instance", "le", "quantile");
 
   /** The labels that a query requests and that series may not have by default, sorted. */
-  static List<String> asked(SampleRange range) {
+  static List<String> requestedLabels(SampleRange range) {
     return range.labels().stream().filter(name -> !ALWAYS_SHOWN.contains(name)).sorted().toList();
   }
 
@@ -43,22 +43,22 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
       SampleRange range,
       Optional<DistinguishingLabels> given) {
     Map<Labels, List<Member>> groups = byLabels(members);
-    Map<Owner, List<List<Member>>> rivals = DistinguishingLabels.rivals(groups.values());
+    Map<Owner, List<List<Member>>> collisions = DistinguishingLabels.collisions(groups.values());
     DistinguishingLabels distinguishing =
-        given.orElseGet(() -> DistinguishingLabels.of(scan, rivals, range));
+        given.orElseGet(() -> DistinguishingLabels.of(scan, collisions, range));
     if (!distinguishing.isEmpty()) {
       groups = apart(groups, distinguishing);
     }
-    List<String> asked = asked(range);
+    List<String> requestedLabels = requestedLabels(range);
     List<SeriesGroup> all = new ArrayList<>(groups.size());
     groups.forEach((labels, ofGroup) -> {
-      ofGroup.replaceAll(member -> member.with(added(member, asked)));
+      ofGroup.replaceAll(member -> member.with(added(member, requestedLabels)));
       add(labels, ofGroup, all);
     });
     return new SeriesGroups(
         all,
         all.stream().allMatch(SeriesGroup::isOfNumbers),
-        !rivals.isEmpty() || !distinguishing.isEmpty());
+        !collisions.isEmpty() || !distinguishing.isEmpty());
   }
 
   /** Groups series by their default labels. */
@@ -102,9 +102,9 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
     return groups;
   }
 
-  private static Labels added(Member member, List<String> asked) {
+  private static Labels added(Member member, List<String> requestedLabels) {
     Labels labels = member.labels();
-    for (String name : asked) {
+    for (String name : requestedLabels) {
       if (labels.get(name).isEmpty()) {
         labels = labels.with(Labels.of(name, member.naming().value(name)));
       }

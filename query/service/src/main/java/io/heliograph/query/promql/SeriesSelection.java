@@ -63,14 +63,14 @@ public final class SeriesSelection {
           metrics.computeIfAbsent(
               series.parts().metric(),
               part -> selector.matchExemplars(series.parts().metricMessage()));
-      if (metric.isWanted() && isMeant(metric, names.of(series))) {
+      if (metric.isWanted() && isSelected(metric, names.of(series))) {
         selected.add(series);
       }
     }
     return selected;
   }
 
-  private boolean isMeant(MetricMatch metric, SeriesNaming naming) {
+  private boolean isSelected(MetricMatch metric, SeriesNaming naming) {
     return selector.onSeries().matches(naming::value)
         && (!metric.isOfNumbers() || selector.onParts().matches(naming::value));
   }

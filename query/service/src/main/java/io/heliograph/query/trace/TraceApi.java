@@ -97,12 +97,12 @@ public final class TraceApi implements BindableService {
   private void trace(Call call, GetTraceRequest request, ResponseStream<ByteString> answers)
       throws InterruptedException {
     TraceId traceId = traceId(call, request.getTraceId());
-    TraceResponseSender answer = new TraceResponseSender(answers);
-    TraceRead read = traces.trace(call, traceId, answer);
+    TraceResponseSender reply = new TraceResponseSender(answers);
+    TraceRead read = traces.trace(call, traceId, reply);
     if (read.spanCount() == 0 && isFinal(call, traceId, read)) {
       throw notFound(call, traceId, read);
     }
-    answer.end(ApiConversions.statistics(read.outcome()));
+    reply.end(ApiConversions.statistics(read.outcome()));
   }
 
   private void skeleton(

@@ -66,60 +66,63 @@ public final class UsageReports {
   }
 
   private List<TenantLimit> limits(String tenant, ShardUsage.Totals stored) {
-    TenantAccounts.Limits most = accounts.limits(tenant);
+    TenantAccounts.Limits limits = accounts.limits(tenant);
     TenantAccounts.Received sent = accounts.received(tenant);
-    QueryRateLimiter.Asked asked = rates.of(tenant);
+    QueryRateLimiter.QueryCounts queryCounts = rates.of(tenant);
     return Stream.of(
             limit(
                 TenantLimit.Kind.KIND_BYTES_PER_SECOND,
-                most.bytesPerSecond(),
+                limits.bytesPerSecond(),
                 sent::bytesPerSecond),
             limit(
                 TenantLimit.Kind.KIND_ITEMS_PER_SECOND,
-                most.itemsPerSecond(),
+                limits.itemsPerSecond(),
                 sent::itemsPerSecond),
-            limit(TenantLimit.Kind.KIND_QUERIES_PER_SECOND, asked.limit(), asked::perSecond),
+            limit(
+                TenantLimit.Kind.KIND_QUERIES_PER_SECOND,
+                queryCounts.limit(),
+                queryCounts::perSecond),
             limit(
                 TenantLimit.Kind.KIND_SERIES,
-                most.series(),
+                limits.series(),
                 () -> (double) stored.metrics().series()),
             limit(
                 TenantLimit.Kind.KIND_TRACES_BYTES,
-                most.tracesBytes(),
+                limits.tracesBytes(),
                 () -> (double) stored.traces().sizeBytes()),
             limit(
                 TenantLimit.Kind.KIND_LOGS_BYTES,
-                most.logsBytes(),
+                limits.logsBytes(),
                 () -> (double) stored.logs().sizeBytes()),
             limit(
                 TenantLimit.Kind.KIND_METRICS_BYTES,
-                most.metricsBytes(),
+                limits.metricsBytes(),
                 () -> (double) stored.metrics().sizeBytes()))
         .flatMap(Optional::stream)
         .toList();
   }
 
   private static Optional<TenantLimit> limit(
-      TenantLimit.Kind kind, long most, DoubleSupplier used) {
-    return most == 0
+      TenantLimit.Kind kind, long limits, DoubleSupplier used) {
+    return limits == 0
         ? Optional.empty()
         : Optional.of(
             TenantLimit.newBuilder()
                 .setKind(kind)
-                .setLimit(most)
+                .setLimit(limits)
                 .setUsed(used.getAsDouble())
                 .build());
   }
 
   private TenantActivity activity(String tenant) {
     TenantAccounts.Received sent = accounts.received(tenant);
-    QueryRateLimiter.Asked asked = rates.of(tenant);
+    QueryRateLimiter.QueryCounts queryCounts = rates.of(tenant);
     return TenantActivity.newBuilder()
         .setReceivedBytes(sent.bytes())
         .setReceivedItemCount(sent.items())
         .setLimitedRequestCount(sent.limitedRequests())
-        .setQueryCount(asked.queries())
-        .setRefusedQueryCount(asked.rejected())
+        .setQueryCount(queryCounts.queries())
+        .setRefusedQueryCount(queryCounts.rejected())
         .build();
   }
 

@@ -36,9 +36,9 @@ class SlowQueryTextTest {
 
   @Test
   void line_of_the_log_has_no_character_that_breaks_or_turns_it() {
-    assertThat(SlowQueryLog.harmless("a\nb\u001b[31m\u202e\u2028é日\uD83D\uDE00"))
+    assertThat(SlowQueryLog.sanitize("a\nb\u001b[31m\u202e\u2028é日\uD83D\uDE00"))
         .isEqualTo("a?b?[31m??é日\uD83D\uDE00");
-    assertThat(SlowQueryLog.harmless("x".repeat(10_000))).hasSize(501);
+    assertThat(SlowQueryLog.sanitize("x".repeat(10_000))).hasSize(501);
   }
 
   @Test

@@ -82,7 +82,7 @@ class ItemSamplerTest {
     public <T> boolean read(
         List<ItemSets.Scan> scans,
         Function<Page, Optional<T>> evaluation,
-        ParallelPageEvaluator.Taker<T> taker) {
+        ParallelPageEvaluator.ResultConsumer<T> taker) {
       Queue<Optional<T>> evaluated = new ArrayDeque<>();
       int next = 0;
       for (int page = 1; page <= pages && taker.wantsMore(0); page++) {

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 record ConstantComparison(Sources sources) {
 
   /** A placeholder field for matching a regular expression against values instead of rows. */
-  private static final Field ALONE = Field.intrinsic("value");
+  private static final Field VALUE_FIELD = Field.intrinsic("value");
 
   Filter filter(FieldExpr.Field field, FieldOperator operator, FieldValue constant) {
     if (constant instanceof FieldValue.Nil) {
@@ -146,12 +146,12 @@ record ConstantComparison(Sources sources) {
 
   /** Returns a field with the strings that do not match a regular expression. */
   private Field unmatched(Field name, String pattern) {
-    SharedPageFilter regex = SharedPageFilter.compile(new Filter.Regex(ALONE, pattern));
+    SharedPageFilter regex = SharedPageFilter.compile(new Filter.Regex(VALUE_FIELD, pattern));
     return sources.add(table -> {
       List<Values> found = new ArrayList<>();
       for (Values values : table.resolve(name)) {
         if (values instanceof Values.Text text) {
-          RowSet matching = regex.evaluate(new Alone(text), table.budget());
+          RowSet matching = regex.evaluate(new SingleValueRows(text), table.budget());
           found.add(chosen(values, value -> !matching.contains(value)));
         }
       }
@@ -160,7 +160,7 @@ record ConstantComparison(Sources sources) {
   }
 
   /** Presents each value as a row of its own. */
-  private record Alone(Values.Text values) implements ColumnResolver {
+  private record SingleValueRows(Values.Text values) implements ColumnResolver {
     @Override
     public int rowCount() {
       return values.count();
@@ -181,7 +181,7 @@ record ConstantComparison(Sources sources) {
   /** Compares the selected values of a field one by one. Used for arrays, and IDs as strings. */
   private Filter oneByOne(
       FieldExpr.Field field,
-      Predicate<Values> isMeant,
+      Predicate<Values> isSelected,
       FieldOperator operator,
       FieldValue constant) {
     Field name = sources.of(field);
@@ -190,7 +190,7 @@ record ConstantComparison(Sources sources) {
     return Filter.exists(
         sources.add(table ->
             table.resolve(name).stream()
-                .filter(isMeant)
+                .filter(isSelected)
                 .map(values -> chosen(values, value -> test.test(reader.at(values, value))))
                 .toList()));
   }

@@ -21,10 +21,10 @@ record PredicateRows(IntPredicate test) implements ValueRows {
 
   @Override
   public RowSet of(RowSet values, RowSet among) {
-    RowSet asked = RowSet.none(among.size());
-    asked.or(among);
-    asked.and(values);
-    return asked.where(test);
+    RowSet candidates = RowSet.none(among.size());
+    candidates.or(among);
+    candidates.and(values);
+    return candidates.where(test);
   }
 
   @Override

@@ -15,14 +15,14 @@ public final class PartialQuery {
    * none. Never fails, for any input.
    */
   public static Filter conditions(String query) {
-    Filter meant = Filter.ALL;
+    Filter combined = Filter.ALL;
     for (ConditionParts.Part part : ConditionParts.of(query)) {
       Filter filter = part.condition().map(CandidateFilter::of).orElse(Filter.ALL);
-      meant =
+      combined =
           part.operator() == FieldOperator.OR
-              ? CandidateFilter.or(meant, filter)
-              : CandidateFilter.and(meant, filter);
+              ? CandidateFilter.or(combined, filter)
+              : CandidateFilter.and(combined, filter);
     }
-    return meant;
+    return combined;
   }
 }

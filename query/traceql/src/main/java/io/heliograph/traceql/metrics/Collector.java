@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 interface Collector {
 
   /** A factory for the collectors of a query. Immutable. */
-  interface Maker {
+  interface Factory {
 
     Collector make(MemoryTracker memory);
 

@@ -17,7 +17,7 @@ record Comparison(
     SpansetStage spans,
     SharedPageFilter selection,
     MetricSteps steps)
-    implements Collector.Maker {
+    implements Collector.Factory {
 
   static Comparison of(
       MetricExpr.Comparison expression, ConditionCompiler conditions, MetricSteps steps) {

@@ -102,12 +102,12 @@ final class ComparisonCollector implements Collector {
   private static List<FieldExpr.Field> fields(SpanColumnTable spans) {
     List<FieldExpr.Field> fields = new ArrayList<>();
     for (IntrinsicField field : FIELDS) {
-      fields.add(new FieldExpr.Intrinsic(field, field.text(false).isEmpty(), SourceRange.NOWHERE));
+      fields.add(new FieldExpr.Intrinsic(field, field.text(false).isEmpty(), SourceRange.NONE));
     }
     for (Level level : Level.values()) {
       for (Bytes key : spans.attributeKeys(level)) {
         if (key.length() > 0) {
-          fields.add(new FieldExpr.Attribute(scope(level), key.utf8(), false, SourceRange.NOWHERE));
+          fields.add(new FieldExpr.Attribute(scope(level), key.utf8(), false, SourceRange.NONE));
         }
       }
     }

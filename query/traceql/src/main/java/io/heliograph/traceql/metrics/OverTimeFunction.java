@@ -30,7 +30,7 @@ record OverTimeFunction(
     MetricSteps steps,
     int exemplarsMax,
     Optional<TotalsQuery> totals)
-    implements Collector.Maker {
+    implements Collector.Factory {
 
   static OverTimeFunction of(
       MetricExpr.OverTime expression,

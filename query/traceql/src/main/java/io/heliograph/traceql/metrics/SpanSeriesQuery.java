@@ -28,13 +28,13 @@ public final class SpanSeriesQuery {
   private final MetricExpr expression;
   private final MetricSteps steps;
   private final Sources sources;
-  private final Map<MetricExpr.OfSpans, Collector.Maker> functions;
+  private final Map<MetricExpr.OfSpans, Collector.Factory> functions;
 
   private SpanSeriesQuery(
       MetricExpr expression,
       MetricSteps steps,
       Sources sources,
-      Map<MetricExpr.OfSpans, Collector.Maker> functions) {
+      Map<MetricExpr.OfSpans, Collector.Factory> functions) {
     this.expression = expression;
     this.steps = steps;
     this.sources = sources;
@@ -53,15 +53,15 @@ public final class SpanSeriesQuery {
         !query.hint("extrapolate").equals(Optional.of(new FieldValue.Bool(true))),
         "the hint extrapolate=true is not supported");
     ConditionCompiler conditions = new ConditionCompiler(new Sources());
-    Map<MetricExpr.OfSpans, Collector.Maker> functions = new LinkedHashMap<>();
+    Map<MetricExpr.OfSpans, Collector.Factory> functions = new LinkedHashMap<>();
     for (MetricExpr.OfSpans function : functions(query.expression())) {
       functions.computeIfAbsent(
-          function, ignored -> maker(function, conditions, steps, exemplarsMax));
+          function, ignored -> factory(function, conditions, steps, exemplarsMax));
     }
     return new SpanSeriesQuery(query.expression(), steps, conditions.sources(), functions);
   }
 
-  private static Collector.Maker maker(
+  private static Collector.Factory factory(
       MetricExpr.OfSpans function,
       ConditionCompiler conditions,
       MetricSteps steps,
@@ -146,8 +146,8 @@ public final class SpanSeriesQuery {
   public SeriesAccumulator accumulator(SearchBudget budget) {
     MemoryTracker memory = new MemoryTracker(budget);
     Map<MetricExpr, Collector> collectors = new LinkedHashMap<>();
-    functions.forEach((function, maker) -> collectors.put(function, maker.make(memory)));
-    boolean takesTotals = functions.values().stream().allMatch(Collector.Maker::takesTotals);
+    functions.forEach((function, factory) -> collectors.put(function, factory.make(memory)));
+    boolean takesTotals = functions.values().stream().allMatch(Collector.Factory::takesTotals);
     return new SeriesAccumulator(expression, steps, takesTotals, sources, collectors, budget);
   }
 }

@@ -8,18 +8,18 @@ import io.heliograph.syntax.Tokens;
 /** Checks the types of field expressions. Confined to one thread. */
 record FieldTypes(Tokens tokens) {
 
-  void requireBoolean(FieldExpr expression, String what) {
-    require(expression.type().mayBeBoolean(), expression, what, "true or false");
+  void requireBoolean(FieldExpr expression, String subject) {
+    require(expression.type().mayBeBoolean(), expression, subject, "true or false");
   }
 
-  void requireNumber(FieldExpr expression, String what) {
-    require(expression.type().mayBeNumber(), expression, what, "a number");
+  void requireNumber(FieldExpr expression, String subject) {
+    require(expression.type().mayBeNumber(), expression, subject, "a number");
   }
 
-  private void require(boolean isRight, FieldExpr expression, String what, String expected) {
+  private void require(boolean isRight, FieldExpr expression, String subject, String expected) {
     if (!isRight) {
       throw tokens.error(
-          expression.place(), what + ": " + expression.type() + " (expected: " + expected + ")");
+          expression.place(), subject + ": " + expression.type() + " (expected: " + expected + ")");
     }
   }
 

@@ -120,9 +120,9 @@ public final class AuditLog implements Audit, AutoCloseable {
 
   private boolean write(List<Entry> batch) throws InterruptedException {
     List<LogRecord> records = new ArrayList<>(batch.stream().map(Entry::record).toList());
-    long lacking = omitted.getAndSet(0);
-    if (lacking > 0) {
-      records.add(AuditRecords.ofOmitted(lacking, clock.instant()));
+    long omittedCount = omitted.getAndSet(0);
+    if (omittedCount > 0) {
+      records.add(AuditRecords.ofOmitted(omittedCount, clock.instant()));
     }
     byte[] request = AuditRecords.request(records);
     while (!records.isEmpty() && !sink.write(request)) {

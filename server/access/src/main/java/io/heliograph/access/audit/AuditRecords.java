@@ -25,13 +25,13 @@ final class AuditRecords {
   private AuditRecords() {}
 
   static LogRecord of(AuditEvent event, Instant time) {
-    String who = event.principal().isEmpty() ? "somebody" : event.principal();
+    String principal = event.principal().isEmpty() ? "somebody" : event.principal();
     String where = event.tenant().isEmpty() ? "" : " in " + event.tenant();
     // Include the request in the body, because full-text search looks there.
-    String what = event.request().isEmpty() ? "" : ": " + event.request();
+    String detail = event.request().isEmpty() ? "" : ": " + event.request();
     LogRecord.Builder record =
         record(
-            who + ": " + event.action() + where + ": " + event.outcome() + what,
+            principal + ": " + event.action() + where + ": " + event.outcome() + detail,
             event.kind() == AuditEvent.Kind.REFUSAL,
             time);
     Stream.of(

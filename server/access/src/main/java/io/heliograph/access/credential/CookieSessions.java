@@ -59,17 +59,23 @@ public final class CookieSessions implements Sessions {
     this.clock = clock;
   }
 
-  private interface Answer {
+  private interface ResponseFactory {
     ResponseHeaders make() throws InterruptedException;
   }
 
   /** Adds the two routes. The gate requires read permission for the token route. */
   public void install(ServerBuilder builder) {
-    builder.route().post(TOKEN_PATH).build((context, request) -> answer(() -> withToken(context)));
-    builder.route().post("/auth/logout").build((context, request) -> answer(() -> logOut(context)));
+    builder
+        .route()
+        .post(TOKEN_PATH)
+        .build((context, request) -> toResponse(() -> withToken(context)));
+    builder
+        .route()
+        .post("/auth/logout")
+        .build((context, request) -> toResponse(() -> logOut(context)));
   }
 
-  private static HttpResponse answer(Answer answer) {
+  private static HttpResponse toResponse(ResponseFactory answer) {
     CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     Thread.ofVirtual()
         .name("session")
@@ -142,8 +148,8 @@ public final class CookieSessions implements Sessions {
       ServiceRequestContext request)
       throws InterruptedException {
     CredentialRegistry.Issued session = credentials.beginSession(principal, grants, end, tokenId);
-    String how = tokenId.isEmpty() ? "provider" : "token " + tokenId;
-    note("login", session.credential().identity(), how, request);
+    String loginMethod = tokenId.isEmpty() ? "provider" : "token " + tokenId;
+    note("login", session.credential().identity(), loginMethod, request);
     long seconds = Duration.between(clock.instant(), end).toSeconds() + 1;
     return cookie(session.secret(), request).maxAge(seconds).build();
   }
@@ -156,7 +162,8 @@ public final class CookieSessions implements Sessions {
         .secure(site.isBehindTls() || request.sessionProtocol().isTls());
   }
 
-  private void note(String action, Identity session, String how, ServiceRequestContext request) {
+  private void note(
+      String action, Identity session, String loginMethod, ServiceRequestContext request) {
     audit.note(
         new AuditEvent(
             AuditEvent.Kind.CHANGE,
@@ -164,7 +171,7 @@ public final class CookieSessions implements Sessions {
             session.credentialId(),
             "",
             action,
-            how,
+            loginMethod,
             AuditEvent.OK,
             peer(request)));
   }

@@ -74,7 +74,7 @@ public final class CredentialJson {
   private static Grant grant(JsonNode json) {
     return new Grant(
         list(json, "rights")
-            .map(right -> Permission.valueOf(right.asText()))
+            .map(permission -> Permission.valueOf(permission.asText()))
             .collect(Collectors.toSet()),
         list(json, "tenants").map(JsonNode::asText).collect(Collectors.toSet()));
   }

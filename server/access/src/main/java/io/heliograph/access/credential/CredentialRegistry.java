@@ -71,7 +71,7 @@ public final class CredentialRegistry {
    * Whether the result of {@link #verify} is reliable. Shortly after startup, the store may not
    * have applied a token's creation or revocation yet.
    */
-  public boolean isSure(Optional<Identity> verified) {
+  public boolean isAuthoritative(Optional<Identity> verified) {
     return store.isReady() || verified.filter(found -> isAdmin(found.credentialId())).isPresent();
   }
 

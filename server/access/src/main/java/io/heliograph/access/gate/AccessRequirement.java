@@ -3,7 +3,7 @@ package io.heliograph.access.gate;
 import io.heliograph.access.Permission;
 
 /** The requirement for admitting a request: a permission and its scope. */
-record AccessRequirement(Scope scope, Permission right) {
+record AccessRequirement(Scope scope, Permission permission) {
 
   /** Credentials are ignored. */
   static final AccessRequirement NOTHING = new AccessRequirement(Scope.OPEN, Permission.READ);

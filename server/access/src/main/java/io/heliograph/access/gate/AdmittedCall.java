@@ -26,7 +26,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
   private static final Duration AUDIT_TIMEOUT = Duration.ofSeconds(2);
 
   /** Not audited, because every open UI page polls these methods. */
-  private static final Set<String> NOT_NOTED =
+  private static final Set<String> NOT_AUDITED =
       Set.of(
           "GetIdentity",
           "GetStatus",
@@ -36,7 +36,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
           "ServerReflectionInfo");
 
   /** Long-running calls, audited at their start in case the server stops before they end. */
-  private static final Set<String> NOTED_WHEN_BEGUN =
+  private static final Set<String> AUDITED_AT_START =
       Set.of("DeleteSpans", "DeleteLogRecords", "DeleteDataPoints", "TailLogs", "TailLogLines");
 
   private final String name;
@@ -58,13 +58,13 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
     super(call);
     this.name = String.valueOf(call.getMethodDescriptor().getBareMethodName());
     this.kind =
-        need.right() == Permission.READ || name.startsWith("List")
+        need.permission() == Permission.READ || name.startsWith("List")
             ? AuditEvent.Kind.QUERY
             : AuditEvent.Kind.CHANGE;
     this.admitted = admitted;
     this.peer = peer;
     this.gate = gate;
-    this.audit = NOT_NOTED.contains(name) ? Audit.NONE : audit;
+    this.audit = NOT_AUDITED.contains(name) ? Audit.NONE : audit;
   }
 
   /** The method name without its package. */
@@ -117,7 +117,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
     if (!audit.equals(Audit.NONE)) {
       request = MessageRules.withoutSecrets(message);
     }
-    if (NOTED_WHEN_BEGUN.contains(name)) {
+    if (AUDITED_AT_START.contains(name)) {
       audit.note(event("begun"));
     }
     return true;

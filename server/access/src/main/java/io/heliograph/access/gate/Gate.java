@@ -97,8 +97,8 @@ public final class Gate {
     for (PresentedCredential shown : presented) {
       Optional<Identity> identity = credentials.verify(shown.kind(), shown.secret());
       // During startup, accept known ingest tokens: an exporter that waits too long drops data.
-      boolean isKnownSender = identity.isPresent() && need.right() == Permission.INGEST;
-      if (!isKnownSender && !credentials.isSure(identity)) {
+      boolean isKnownSender = identity.isPresent() && need.permission() == Permission.INGEST;
+      if (!isKnownSender && !credentials.isAuthoritative(identity)) {
         return new AccessDecision.Rejected(STARTING, Optional.empty(), "");
       }
       if (identity.isPresent()) {
@@ -117,30 +117,30 @@ public final class Gate {
 
   static AccessDecision authorize(
       AccessRequirement need, Identity identity, @Nullable String chosenTenant) {
-    Permission right = need.right();
+    Permission permission = need.permission();
     return switch (need.scope()) {
       case OPEN, OPTIONAL, KNOWN -> new AccessDecision.Admitted(identity, "");
       case TENANT ->
           inTenant(
-              right,
+              permission,
               identity,
               chosenTenant != null
                   ? chosenTenant
-                  : identity.onlyTenant(right).orElse(DEFAULT_TENANT));
+                  : identity.onlyTenant(permission).orElse(DEFAULT_TENANT));
       case CLUSTER -> new AccessDecision.Rejected(ClusterToken.REJECTED, Optional.of(identity), "");
-      case SELF -> inTenant(right, identity, SELF_TENANT);
+      case SELF -> inTenant(permission, identity, SELF_TENANT);
       case SOME_TENANT ->
-          identity.maySomewhere(right)
+          identity.mayInAnyTenant(permission)
               ? new AccessDecision.Admitted(identity, "")
-              : lacks(identity, right, "any tenant", "");
+              : denyMissingPermission(identity, permission, "any tenant", "");
       case ALL_TENANTS ->
-          identity.mayEverywhere(right)
+          identity.mayInAllTenants(permission)
               ? new AccessDecision.Admitted(identity, "")
-              : lacks(identity, right, "all tenants", "");
+              : denyMissingPermission(identity, permission, "all tenants", "");
     };
   }
 
-  private static AccessDecision inTenant(Permission right, Identity identity, String tenant) {
+  private static AccessDecision inTenant(Permission permission, Identity identity, String tenant) {
     if (!TenantName.isValid(tenant)) {
       return new AccessDecision.Rejected(
           Status.INVALID_ARGUMENT.withDescription(
@@ -148,18 +148,18 @@ public final class Gate {
           Optional.of(identity),
           "");
     }
-    return identity.may(right, tenant)
+    return identity.may(permission, tenant)
         ? new AccessDecision.Admitted(identity, tenant)
-        : lacks(identity, right, "the tenant " + tenant, tenant);
+        : denyMissingPermission(identity, permission, "the tenant " + tenant, tenant);
   }
 
-  private static AccessDecision lacks(
-      Identity identity, Permission right, String where, String tenant) {
+  private static AccessDecision denyMissingPermission(
+      Identity identity, Permission permission, String where, String tenant) {
     String description =
         "%s may not %s in %s (expected: a credential with that permission%s)"
             .formatted(
                 identity.principal(),
-                right,
+                permission,
                 where,
                 tenant.isEmpty() ? "" : ", or another " + TENANT_HEADER);
     return new AccessDecision.Rejected(

@@ -42,10 +42,11 @@ final class MessageRules {
     String principal = admitted.identity().principal();
     boolean isForAdministrators =
         switch (request) {
-          case GetDocumentRequest get -> isOthers(get.getKey().getOwner(), principal);
-          case ListDocumentVersionsRequest list -> isOthers(list.getKey().getOwner(), principal);
-          case ListDocumentsRequest list -> isOthers(list.getOwner(), principal);
-          case WatchDocumentsRequest watch -> isOthers(watch.getOwner(), principal);
+          case GetDocumentRequest get -> isOwnedByOther(get.getKey().getOwner(), principal);
+          case ListDocumentVersionsRequest list ->
+              isOwnedByOther(list.getKey().getOwner(), principal);
+          case ListDocumentsRequest list -> isOwnedByOther(list.getOwner(), principal);
+          case WatchDocumentsRequest watch -> isOwnedByOther(watch.getOwner(), principal);
           case PutDocumentRequest put -> isGuarded(put.getKey(), principal);
           case DeleteDocumentRequest delete -> isGuarded(delete.getKey(), principal);
           default -> false;
@@ -56,10 +57,10 @@ final class MessageRules {
   }
 
   private static boolean isGuarded(DocumentKey key, String principal) {
-    return key.getKind().equals(RECEIVER_KIND) || isOthers(key.getOwner(), principal);
+    return key.getKind().equals(RECEIVER_KIND) || isOwnedByOther(key.getOwner(), principal);
   }
 
-  private static boolean isOthers(String owner, String principal) {
+  private static boolean isOwnedByOther(String owner, String principal) {
     return !owner.isEmpty() && !owner.equals(principal);
   }
 
@@ -81,14 +82,15 @@ final class MessageRules {
    * credentials unless the caller administers the tenant.
    */
   @SuppressWarnings("unchecked") // the result has the same type as the argument
-  static <T> T shownTo(Identity identity, String tenant, T answer) {
-    if (answer instanceof GetDocumentResponse document
+  static <T> T shownTo(Identity identity, String tenant, T result) {
+    if (result instanceof GetDocumentResponse document
         && document.getInfo().getKey().getKind().equals(RECEIVER_KIND)
         && !identity.may(Permission.ADMINISTER, tenant)) {
       return (T) document.toBuilder().setJson(ReceiverMask.masked(document.getJson())).build();
     }
-    if (!(answer instanceof GetStatusResponse status) || identity.mayEverywhere(Permission.READ)) {
-      return answer;
+    if (!(result instanceof GetStatusResponse status)
+        || identity.mayInAllTenants(Permission.READ)) {
+      return result;
     }
     GetStatusResponse.Builder shown = status.toBuilder().clearDataDirectory();
     hideFailures(shown.getStoresBuilderList());

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * @param secret 256 random bits, from which the state, nonce and code verifier are derived
  * @param next the path to redirect to after the login
  */
-record Attempt(String secret, Instant begun, String next) {
+record Attempt(String secret, Instant started, String next) {
 
   /** Enough to find a password and a second factor. */
   static final Duration LIFETIME = Duration.ofMinutes(10);
@@ -75,13 +75,13 @@ record Attempt(String secret, Instant begun, String next) {
   String serialize() {
     return secret
         + "."
-        + begun.getEpochSecond()
+        + started.getEpochSecond()
         + "."
         + BASE64.encodeToString(next.getBytes(US_ASCII));
   }
 
   boolean isOver(Instant now) {
-    return Duration.between(begun, now).abs().compareTo(LIFETIME) > 0;
+    return Duration.between(started, now).abs().compareTo(LIFETIME) > 0;
   }
 
   boolean hasState(String state) {
@@ -107,6 +107,6 @@ record Attempt(String secret, Instant begun, String next) {
 
   @Override
   public String toString() {
-    return "login started at " + begun;
+    return "login started at " + started;
   }
 }

@@ -48,7 +48,7 @@ final class AttemptCookies {
     return request.cookies().stream()
         .filter(cookie -> cookie.name().startsWith(prefix))
         .flatMap(cookie -> Attempt.parse(cookie.value()).stream())
-        .sorted(Comparator.comparing(Attempt::begun).reversed())
+        .sorted(Comparator.comparing(Attempt::started).reversed())
         .toList();
   }
 

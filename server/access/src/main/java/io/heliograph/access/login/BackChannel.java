@@ -38,9 +38,10 @@ final class BackChannel {
   /**
    * Waits for the response, whatever its status.
    *
-   * @param what names the request in errors
+   * @param operation names the request in errors
    */
-  HTTPResponse send(String what, HTTPRequest request) throws LoginException, InterruptedException {
+  HTTPResponse send(String operation, HTTPRequest request)
+      throws LoginException, InterruptedException {
     HttpClient client =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls).build();
     try {
@@ -51,11 +52,13 @@ final class BackChannel {
                   BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), ANSWER_BYTES_MAX))
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
-      throw LoginException.ofProvider(what + ": no response within " + timeout.toMillis() + " ms");
+      throw LoginException.ofProvider(
+          operation + ": no response within " + timeout.toMillis() + " ms");
     } catch (ExecutionException e) {
-      throw LoginException.ofProvider(what + ": " + describe(e));
+      throw LoginException.ofProvider(operation + ": " + describe(e));
     } catch (IllegalArgumentException e) {
-      throw LoginException.ofProvider(what + ": the URL or token is not valid in an HTTP request");
+      throw LoginException.ofProvider(
+          operation + ": the URL or token is not valid in an HTTP request");
     } finally {
       client.shutdownNow();
     }
@@ -88,13 +91,13 @@ final class BackChannel {
     return builder.build();
   }
 
-  private static HTTPResponse convert(HttpResponse<String> answer) {
-    HTTPResponse response = new HTTPResponse(answer.statusCode());
-    answer
+  private static HTTPResponse convert(HttpResponse<String> reply) {
+    HTTPResponse response = new HTTPResponse(reply.statusCode());
+    reply
         .headers()
         .firstValue("Content-Type")
         .ifPresent(type -> response.setHeader("Content-Type", type));
-    response.setBody(answer.body());
+    response.setBody(reply.body());
     return response;
   }
 }

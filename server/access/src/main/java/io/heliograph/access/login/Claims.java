@@ -25,7 +25,7 @@ final class Claims {
   private final boolean isEmailUnverified;
 
   Claims(Map<String, Object> values) {
-    this(values, saysUnverified(values));
+    this(values, isMarkedUnverified(values));
   }
 
   private Claims(Map<String, Object> values, boolean isEmailUnverified) {
@@ -34,7 +34,7 @@ final class Claims {
   }
 
   /** Some providers send the boolean as a string. */
-  private static boolean saysUnverified(Map<String, Object> values) {
+  private static boolean isMarkedUnverified(Map<String, Object> values) {
     Object verified = values.get("email_verified");
     return verified != null && !verified.toString().equalsIgnoreCase("true");
   }

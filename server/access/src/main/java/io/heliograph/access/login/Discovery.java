@@ -48,7 +48,7 @@ final class Discovery {
   Endpoints endpoints() throws LoginException, InterruptedException {
     Known now = known;
     if (now == null || clock.instant().isAfter(now.until)) {
-      now = new Known(ask(), clock.instant().plus(KEPT));
+      now = new Known(fetch(), clock.instant().plus(KEPT));
       known = now;
     }
     return now.endpoints;
@@ -59,16 +59,16 @@ final class Discovery {
     known = null;
   }
 
-  private Endpoints ask() throws LoginException, InterruptedException {
+  private Endpoints fetch() throws LoginException, InterruptedException {
     URI address = URI.create(withoutSlash(issuer.toString()) + "/.well-known/openid-configuration");
-    HTTPResponse answer =
+    HTTPResponse response =
         channel.send("discovery", new HTTPRequest(HTTPRequest.Method.GET, address));
-    if (!answer.indicatesSuccess()) {
+    if (!response.indicatesSuccess()) {
       throw LoginException.ofProvider(
-          "discovery failed with HTTP status " + answer.getStatusCode() + " from " + address);
+          "discovery failed with HTTP status " + response.getStatusCode() + " from " + address);
     }
     try {
-      return read(JSONObjectUtils.parse(answer.getBody()));
+      return read(JSONObjectUtils.parse(response.getBody()));
     } catch (ParseException e) {
       throw LoginException.ofProvider("discovery: no OpenID provider metadata at " + address);
     }

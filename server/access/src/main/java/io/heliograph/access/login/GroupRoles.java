@@ -16,7 +16,7 @@ import java.util.Set;
 /** Maps groups to roles in tenants. Immutable. */
 public final class GroupRoles {
 
-  private static final String EVERYBODY = "*";
+  private static final String ANY_GROUP = "*";
   private static final String ALL_TENANTS = "";
   private static final String EXPECTED =
       "GROUP=ROLE or GROUP=ROLE:TENANT, with the role viewer, editor or administrator";
@@ -29,7 +29,7 @@ public final class GroupRoles {
           "administrator",
           Permission.ADMINISTER);
 
-  private record Entry(String group, Permission right, String tenant) {}
+  private record Entry(String group, Permission permission, String tenant) {}
 
   private final List<Entry> entries;
 
@@ -52,36 +52,36 @@ public final class GroupRoles {
     int equals = text.lastIndexOf('=');
     String group = text.substring(0, Math.max(equals, 0)).strip();
     String[] role = text.substring(equals + 1).split(":", 2);
-    Permission right = ROLES.get(role[0].strip().toLowerCase(Locale.ROOT));
-    if (group.isEmpty() || right == null) {
+    Permission permission = ROLES.get(role[0].strip().toLowerCase(Locale.ROOT));
+    if (group.isEmpty() || permission == null) {
       throw new IllegalArgumentException("'" + text + "' (expected: " + EXPECTED + ")");
     }
     if (role.length == 1) {
-      return new Entry(group, right, ALL_TENANTS);
+      return new Entry(group, permission, ALL_TENANTS);
     }
     String tenant = role[1].strip();
     checkArgument(!tenant.equals("*"), "'%s' (expected: GROUP=ROLE for all tenants)", text);
     checkArgument(
         TenantName.isValid(tenant), "'%s' (expected: a tenant of %s)", text, TenantName.RULE);
-    return new Entry(group, right, tenant);
+    return new Entry(group, permission, tenant);
   }
 
   /** Whether any role depends on group membership. */
   boolean namesGroups() {
-    return entries.stream().anyMatch(entry -> !entry.group.equals(EVERYBODY));
+    return entries.stream().anyMatch(entry -> !entry.group.equals(ANY_GROUP));
   }
 
   /** One grant for each role that a member of these groups has. */
   List<Grant> grantsOf(Set<String> groups) {
     Map<Permission, Set<String>> tenants = new EnumMap<>(Permission.class);
     for (Entry entry : entries) {
-      if (entry.group.equals(EVERYBODY) || groups.contains(entry.group)) {
-        tenants.computeIfAbsent(entry.right, _ -> new HashSet<>()).add(entry.tenant);
+      if (entry.group.equals(ANY_GROUP) || groups.contains(entry.group)) {
+        tenants.computeIfAbsent(entry.permission, _ -> new HashSet<>()).add(entry.tenant);
       }
     }
     List<Grant> grants = new ArrayList<>();
-    tenants.forEach((right, names) ->
-        grants.add(new Grant(Set.of(right), names.contains(ALL_TENANTS) ? Set.of() : names)));
+    tenants.forEach((permission, names) ->
+        grants.add(new Grant(Set.of(permission), names.contains(ALL_TENANTS) ? Set.of() : names)));
     return grants;
   }
 }

@@ -94,10 +94,10 @@ public final class LoginPaths {
         TimeoutMode.SET_FROM_NOW, config.timeout().multipliedBy(TIMEOUTS_OF_REQUEST));
     return HttpResponse.of(
         CompletableFuture.supplyAsync(
-            () -> answer(step, request), task -> Thread.ofVirtual().name("login").start(task)));
+            () -> toResponse(step, request), task -> Thread.ofVirtual().name("login").start(task)));
   }
 
-  private HttpResponse answer(Step step, ServiceRequestContext request) {
+  private HttpResponse toResponse(Step step, ServiceRequestContext request) {
     try {
       return step.take(request);
     } catch (LoginException e) {

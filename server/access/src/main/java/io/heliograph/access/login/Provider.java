@@ -90,15 +90,15 @@ final class Provider {
         config.client().secret().isEmpty()
             ? new TokenRequest.Builder(endpoints.token(), client, grant)
             : new TokenRequest.Builder(endpoints.token(), authentication(endpoints), grant);
-    HTTPResponse answer = channel.send("token endpoint", request.build().toHTTPRequest());
-    if (!answer.indicatesSuccess()) {
-      String error = LoginException.shown(ErrorObject.parse(answer).getCode());
+    HTTPResponse response = channel.send("token endpoint", request.build().toHTTPRequest());
+    if (!response.indicatesSuccess()) {
+      String error = LoginException.shown(ErrorObject.parse(response).getCode());
       throw new LoginException(
           error.equals("invalid_grant") ? Kind.EXPIRED : Kind.PROVIDER,
-          "token endpoint: " + error + " with status " + answer.getStatusCode());
+          "token endpoint: " + error + " with status " + response.getStatusCode());
     }
     try {
-      OIDCTokens tokens = OIDCTokenResponse.parse(answer).getOIDCTokens();
+      OIDCTokens tokens = OIDCTokenResponse.parse(response).getOIDCTokens();
       if (tokens.getIDToken() == null) {
         throw LoginException.ofProvider("token endpoint: the response contains no ID token");
       }
@@ -145,16 +145,16 @@ final class Provider {
     }
   }
 
-  private Map<String, Object> json(String what, HTTPRequest request)
+  private Map<String, Object> json(String operation, HTTPRequest request)
       throws LoginException, InterruptedException {
-    HTTPResponse answer = channel.send(what, request);
-    if (!answer.indicatesSuccess()) {
-      throw LoginException.ofProvider(what + ": status " + answer.getStatusCode());
+    HTTPResponse response = channel.send(operation, request);
+    if (!response.indicatesSuccess()) {
+      throw LoginException.ofProvider(operation + ": status " + response.getStatusCode());
     }
     try {
-      return JSONObjectUtils.parse(answer.getBody());
+      return JSONObjectUtils.parse(response.getBody());
     } catch (ParseException e) {
-      throw LoginException.ofProvider(what + ": response is not a JSON object");
+      throw LoginException.ofProvider(operation + ": response is not a JSON object");
     }
   }
 }

@@ -19,20 +19,21 @@ final class Expiry {
    * Warns only in the last fifth of the lifetime. Renewal usually happens with a third left, and
    * short-lived certificates must not warn constantly.
    */
-  private static final int PARTS_OF_LIFE = 5;
+  private static final int LIFETIME_DIVISOR = 5;
 
-  private String said = "";
-  private Instant saidAt = Instant.EPOCH;
+  private String lastWarning = "";
+  private Instant lastWarnedAt = Instant.EPOCH;
 
   /** The warning that is due now. */
   Optional<String> warning(List<X509Certificate> chain, Instant now) {
     Optional<String> warning =
         chain.stream().flatMap(certificate -> problem(certificate, now).stream()).findFirst();
-    if (warning.isEmpty() || (warning.get().equals(said) && now.isBefore(saidAt.plus(REPEAT)))) {
+    if (warning.isEmpty()
+        || (warning.get().equals(lastWarning) && now.isBefore(lastWarnedAt.plus(REPEAT)))) {
       return Optional.empty();
     }
-    said = warning.get();
-    saidAt = now;
+    lastWarning = warning.get();
+    lastWarnedAt = now;
     return warning;
   }
 
@@ -46,7 +47,7 @@ final class Expiry {
     } else if (now.isBefore(start)) {
       problem = "is not valid before " + start;
     } else if (left.compareTo(NOTICE_MAX) < 0
-        && left.compareTo(Duration.between(start, end).dividedBy(PARTS_OF_LIFE)) < 0) {
+        && left.compareTo(Duration.between(start, end).dividedBy(LIFETIME_DIVISOR)) < 0) {
       problem = "expires at " + end;
     } else {
       return Optional.empty();

@@ -64,8 +64,9 @@ public final class IncomingTls implements AutoCloseable {
   }
 
   /** Makes an HTTP server listen on the address with TLS, for HTTP/2 and HTTP/1.1. */
-  public void listen(ServerBuilder builder, InetSocketAddress address, boolean asksForCertificate) {
-    ServerContexts.Use use = new ServerContexts.Use(false, asksForCertificate);
+  public void listen(
+      ServerBuilder builder, InetSocketAddress address, boolean requestsClientCertificate) {
+    ServerContexts.Use use = new ServerContexts.Use(false, requestsClientCertificate);
     KeyAndChain first = contexts.current().identity;
     // Armeria requires a key, and would choose a context by host name. We replace its SNI handler
     // with our own TLS handler; if there were none to replace, the connection would be closed.
@@ -78,8 +79,8 @@ public final class IncomingTls implements AutoCloseable {
   }
 
   /** Enables TLS on a gRPC server. */
-  public void protect(NettyServerBuilder builder, boolean asksForCertificate) {
-    ServerContexts.Use use = new ServerContexts.Use(true, asksForCertificate);
+  public void protect(NettyServerBuilder builder, boolean requestsClientCertificate) {
+    ServerContexts.Use use = new ServerContexts.Use(true, requestsClientCertificate);
     builder.sslContext(new CurrentContext(() -> contexts.current().of(use)));
   }
 

@@ -20,21 +20,21 @@ final class Reloaded<T> {
   private record Reading(List<Pem> texts, @Nullable String failure) {}
 
   private final List<PemFile> files;
-  private final Function<List<Pem>, T> maker;
+  private final Function<List<Pem>, T> factory;
   private volatile T current;
   private Reading seen;
   private Reading tried;
 
   /**
-   * @param maker receives the contents in the order of {@code files}
+   * @param factory receives the contents in the order of {@code files}
    * @throws TlsFileException if the files are currently unusable
    */
-  Reloaded(List<PemFile> files, Function<List<Pem>, T> maker) {
+  Reloaded(List<PemFile> files, Function<List<Pem>, T> factory) {
     this.files = files;
-    this.maker = maker;
+    this.factory = factory;
     seen = new Reading(files.stream().map(PemFile::read).toList(), null);
     tried = seen;
-    current = maker.apply(seen.texts());
+    current = factory.apply(seen.texts());
   }
 
   T current() {
@@ -91,7 +91,7 @@ final class Reloaded<T> {
       return reading.failure();
     }
     try {
-      current = maker.apply(reading.texts());
+      current = factory.apply(reading.texts());
       return null;
     } catch (TlsFileException e) {
       return e.getMessage();

@@ -23,7 +23,7 @@ import javax.net.ssl.SSLException;
 final class ServerContexts {
 
   /** The TLS requirements of a port. */
-  record Use(boolean isGrpc, boolean asksForCertificate) {}
+  record Use(boolean isGrpc, boolean requestsClientCertificate) {}
 
   final KeyAndChain identity;
   private final Map<Use, SslContext> contexts = new HashMap<>();

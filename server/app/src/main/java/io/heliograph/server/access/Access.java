@@ -161,7 +161,7 @@ public final class Access implements AutoCloseable {
         .setHasProvider(hasProvider)
         .addAllWarnings(warnings)
         .addAllTlsPorts(names(tls::isEncrypted))
-        .addAllClientCertificatePorts(names(tls::asksForCertificate))
+        .addAllClientCertificatePorts(names(tls::requestsClientCertificate))
         .build();
   }
 
@@ -236,8 +236,9 @@ public final class Access implements AutoCloseable {
       log.info("the admin token is in {}", file);
       return made;
     } catch (IOException e) {
-      String why = e instanceof FileSystemException ? e.getClass().getSimpleName() : e.getMessage();
-      throw new ConfigException(key.key() + ": '" + file + "': " + why);
+      String reason =
+          e instanceof FileSystemException ? e.getClass().getSimpleName() : e.getMessage();
+      throw new ConfigException(key.key() + ": '" + file + "': " + reason);
     }
   }
 

@@ -86,7 +86,7 @@ final class LoginSettings {
     }
   }
 
-  private static ConfigException bad(ConfigKey key, String what, String expected) {
-    return new ConfigException(key.key() + ": " + what + " (expected: " + expected + ")");
+  private static ConfigException bad(ConfigKey key, String detail, String expected) {
+    return new ConfigException(key.key() + ": " + detail + " (expected: " + expected + ")");
   }
 }

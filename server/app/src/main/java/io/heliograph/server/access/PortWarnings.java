@@ -24,12 +24,12 @@ final class PortWarnings {
       if (!isOpen || address.getAddress().isLoopbackAddress()) {
         continue;
       }
-      if (!authenticates && !tls.asksForCertificate(port)) {
-        String what =
+      if (!authenticates && !tls.requestsClientCertificate(port)) {
+        String detail =
             port == Port.QUERY ? "read, change and delete everything" : "send to any tenant";
         warnings.add(
             "The port %s is open without authentication: anyone who can reach it can %s. Set auth.enabled."
-                .formatted(port, what));
+                .formatted(port, detail));
       } else if (!tls.isEncrypted(port)) {
         warnings.add(
             "The port %s accepts tokens without TLS: anyone who sees its traffic can read them. Set tls.certificate-file."

@@ -29,22 +29,22 @@ public final class ServerTls implements AutoCloseable {
 
   private final @Nullable IncomingTls tls;
   private final Set<Port> encrypted;
-  private final Set<Port> asking;
+  private final Set<Port> certificatePorts;
 
-  private ServerTls(@Nullable IncomingTls tls, Set<Port> encrypted, Set<Port> asking) {
+  private ServerTls(@Nullable IncomingTls tls, Set<Port> encrypted, Set<Port> certificatePorts) {
     this.tls = tls;
     this.encrypted = encrypted;
-    this.asking = asking;
+    this.certificatePorts = certificatePorts;
   }
 
   /** Reads and validates the configured certificate, key and CA files. */
   public static ServerTls open(Settings settings) {
     Set<Port> encrypted = encryptedPorts(settings);
-    Set<Port> asking = ports(settings, ConfigKey.TLS_CLIENT_CERTIFICATE_PORTS);
-    asking.retainAll(encrypted);
+    Set<Port> certificatePorts = ports(settings, ConfigKey.TLS_CLIENT_CERTIFICATE_PORTS);
+    certificatePorts.retainAll(encrypted);
     Optional<PemFile> clients = file(settings, ConfigKey.TLS_CLIENT_CA_FILE);
     Optional<OutgoingTls.ClientCertificate> own = own(settings);
-    if (clients.isPresent() && asking.isEmpty()) {
+    if (clients.isPresent() && certificatePorts.isEmpty()) {
       throw new ConfigException(
           "tls.client-ca-file: set, but no port would require a client certificate "
               + "(expected: tls.certificate-file, and one of tls.client-certificate-ports "
@@ -58,7 +58,7 @@ public final class ServerTls implements AutoCloseable {
         checked(() ->
             IncomingTls.open(
                 own.get().certificate(), own.get().key(), clients, InstantSource.system()));
-    return new ServerTls(tls, encrypted, clients.isPresent() ? asking : Set.of());
+    return new ServerTls(tls, encrypted, clients.isPresent() ? certificatePorts : Set.of());
   }
 
   /** The TLS context for outgoing connections. */
@@ -166,13 +166,13 @@ public final class ServerTls implements AutoCloseable {
     return new PortGuard() {
       @Override
       public void listen(ServerBuilder builder, InetSocketAddress address) {
-        incoming.listen(builder, address, asksForCertificate(port));
+        incoming.listen(builder, address, requestsClientCertificate(port));
         builder.childChannelPipelineCustomizer(new FailedHandshakes()::watch);
       }
 
       @Override
       public void protect(NettyServerBuilder builder) {
-        incoming.protect(builder, asksForCertificate(port));
+        incoming.protect(builder, requestsClientCertificate(port));
       }
     };
   }
@@ -181,8 +181,8 @@ public final class ServerTls implements AutoCloseable {
     return encrypted.contains(port);
   }
 
-  boolean asksForCertificate(Port port) {
-    return asking.contains(port);
+  boolean requestsClientCertificate(Port port) {
+    return certificatePorts.contains(port);
   }
 
   @Override

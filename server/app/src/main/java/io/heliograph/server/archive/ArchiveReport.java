@@ -83,8 +83,9 @@ public final class ArchiveReport {
     archive.flatMap(Archive::shipper).map(ArchiveReport::log).ifPresent(status::setLog);
     progress
         .errors()
-        .forEach((work, why) ->
-            status.addTroubles(work + ": " + (hidesNames ? "failing; see the server's log" : why)));
+        .forEach((work, reason) ->
+            status.addTroubles(
+                work + ": " + (hidesNames ? "failing; see the server's log" : reason)));
     return status.build();
   }
 

@@ -53,9 +53,9 @@ public final class ObjectStoreSettings {
   }
 
   /** The error that ends a program that can't use its object store. */
-  static ConfigException rejection(Exception why) {
+  static ConfigException rejection(Exception reason) {
     return new ConfigException(
         "object-store: "
-            + (why instanceof FileSystemException ? why.toString() : why.getMessage()));
+            + (reason instanceof FileSystemException ? reason.toString() : reason.getMessage()));
   }
 }

@@ -255,7 +255,7 @@ public final class Restoration {
   /** Returns once the stores have durably applied the whole log. */
   private void replay(IngestLog log, Storage storage) throws IOException, InterruptedException {
     try (ConsumerAgents agents =
-        ConsumerAgents.startWithoutGivingBack(
+        ConsumerAgents.startWithoutRetries(
             log, storage.consumers(), Mode.setAside(storage), environment.nanoTime())) {
       while (!agents.flush(REPLAY_STEP)) {
         if (!agents.errors().isEmpty()) {

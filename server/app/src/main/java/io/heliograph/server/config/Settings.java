@@ -107,7 +107,7 @@ public final class Settings {
     }
     for (String variable : environment.keySet()) {
       if (variable.startsWith(ENVIRONMENT_PREFIX)
-          && !OTHERS_VARIABLES.contains(variable)
+          && !NON_SERVER_VARIABLES.contains(variable)
           && !(environment.containsKey("KUBERNETES_SERVICE_HOST")
               && SERVICE_LINK.matcher(variable).matches())
           && List.of(ConfigKey.values()).stream()
@@ -119,7 +119,7 @@ public final class Settings {
   }
 
   /** Read by the launcher script and the clients, not by the server. */
-  private static final List<String> OTHERS_VARIABLES =
+  private static final List<String> NON_SERVER_VARIABLES =
       List.of(
           "HELIOGRAPH_EXTRA_JARS",
           "HELIOGRAPH_JAVA_HOME",

@@ -137,8 +137,8 @@ public final class DashboardFiles implements AutoCloseable {
         .replaceFirst("^[-_.]+", "");
   }
 
-  private static void problem(Path file, String what) {
-    log.warn("dashboards.files: {} {}", file, what);
+  private static void problem(Path file, String detail) {
+    log.warn("dashboards.files: {} {}", file, detail);
   }
 
   /** Imports a file. Returns false if the import must be retried although the file is unchanged. */
@@ -171,8 +171,8 @@ public final class DashboardFiles implements AutoCloseable {
 
   private static String principal(Path file) {
     String path = file.toString();
-    int most = PRINCIPAL_LENGTH_MAX - PRINCIPAL.length();
-    return PRINCIPAL + path.substring(Math.max(0, path.length() - most));
+    int max = PRINCIPAL_LENGTH_MAX - PRINCIPAL.length();
+    return PRINCIPAL + path.substring(Math.max(0, path.length() - max));
   }
 
   private boolean put(DocumentKey key, String json, String principal) throws InterruptedException {

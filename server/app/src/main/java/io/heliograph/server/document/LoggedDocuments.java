@@ -62,9 +62,9 @@ public final class LoggedDocuments implements DocumentChanges {
     }
   }
 
-  private static StatusRuntimeException unavailable(String why) {
+  private static StatusRuntimeException unavailable(String reason) {
     return Status.UNAVAILABLE
-        .withDescription("document update not confirmed: " + why + "; it may still be applied")
+        .withDescription("document update not confirmed: " + reason + "; it may still be applied")
         .asRuntimeException();
   }
 }

@@ -19,14 +19,14 @@ public final class SecretKeyFile {
 
   private static final int KEY_BYTES = 32;
 
-  private final String what;
+  private final String detail;
   private final Path path;
 
   /**
-   * @param what the prefix of error messages
+   * @param detail the prefix of error messages
    */
-  public SecretKeyFile(String what, Path path) {
-    this.what = what;
+  public SecretKeyFile(String detail, Path path) {
+    this.detail = detail;
     this.path = path;
   }
 
@@ -43,11 +43,14 @@ public final class SecretKeyFile {
       String text = TextFiles.strip(TextFiles.decodeOrLatin1(Files.readAllBytes(path)));
       if (!text.matches("[0-9a-fA-F]{64}")) {
         throw new IllegalStateException(
-            what + ": " + path + " does not contain a valid key (expected: 64 hexadecimal digits)");
+            detail
+                + ": "
+                + path
+                + " does not contain a valid key (expected: 64 hexadecimal digits)");
       }
       return Optional.of(HexFormat.of().parseHex(text));
     } catch (IOException e) {
-      throw new IllegalStateException(what + ": can't read " + path + ": " + e, e);
+      throw new IllegalStateException(detail + ": can't read " + path + ": " + e, e);
     }
   }
 
@@ -71,7 +74,7 @@ public final class SecretKeyFile {
       DurableFiles.createPrivate(path, US_ASCII.encode(HexFormat.of().formatHex(bytes) + "\n"));
       return bytes;
     } catch (IOException e) {
-      throw new IllegalStateException(what + ": can't write " + path + ": " + e, e);
+      throw new IllegalStateException(detail + ": can't write " + path + ": " + e, e);
     }
   }
 

@@ -184,7 +184,7 @@ public final class Secrets implements SecretCipher {
     }
   }
 
-  private static IllegalStateException problem(String name, String what) {
-    return new IllegalStateException("secret " + name + ": " + what);
+  private static IllegalStateException problem(String name, String detail) {
+    return new IllegalStateException("secret " + name + ": " + detail);
   }
 }

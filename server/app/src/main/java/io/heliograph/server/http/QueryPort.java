@@ -71,7 +71,7 @@ public final class QueryPort implements AutoCloseable {
    * Like {@link #open}, for a server without the query API and the UI.
    *
    * @param routes adds the few routes that it has
-   * @param refusal the message of the 404 response to all other requests
+   * @param notFoundMessage the message of the 404 response to all other requests
    */
   public static QueryPort openRestricted(
       InetSocketAddress address,
@@ -80,7 +80,7 @@ public final class QueryPort implements AutoCloseable {
       Consumer<ServerBuilder> routes,
       Readiness readiness,
       Supplier<String> metrics,
-      String refusal,
+      String notFoundMessage,
       Duration requestTimeout,
       Duration drainTimeout)
       throws IOException {
@@ -91,7 +91,8 @@ public final class QueryPort implements AutoCloseable {
     builder.serviceUnder(
         "/",
         (context, request) ->
-            HttpResponse.of(HttpStatus.NOT_FOUND, MediaType.PLAIN_TEXT_UTF_8, refusal + "\n"));
+            HttpResponse.of(
+                HttpStatus.NOT_FOUND, MediaType.PLAIN_TEXT_UTF_8, notFoundMessage + "\n"));
     return start(builder, address, base);
   }
 

@@ -35,7 +35,7 @@ public final class SnapshotPaths {
   private static final int REQUESTS_MAX = 16;
 
   /** Builds a response. May block. */
-  private interface Answer {
+  private interface ResponseFactory {
     HttpResponse make(ServiceRequestContext context) throws IOException, InterruptedException;
   }
 
@@ -54,7 +54,8 @@ public final class SnapshotPaths {
     paths.route(builder, HttpMethod.DELETE, "/{id}", paths::release);
   }
 
-  private void route(ServerBuilder builder, HttpMethod method, String path, Answer answer) {
+  private void route(
+      ServerBuilder builder, HttpMethod method, String path, ResponseFactory answer) {
     builder
         .route()
         .methods(method)
@@ -64,7 +65,7 @@ public final class SnapshotPaths {
 
   // No stage that is chained to the response can fail.
   @SuppressWarnings("FutureReturnValueIgnored")
-  private HttpResponse serve(ServiceRequestContext context, Answer answer) {
+  private HttpResponse serve(ServiceRequestContext context, ResponseFactory answer) {
     if (!requests.tryAcquire()) {
       return text(
           HttpStatus.SERVICE_UNAVAILABLE,
@@ -78,16 +79,17 @@ public final class SnapshotPaths {
     return HttpResponse.of(response);
   }
 
-  private static HttpResponse make(ServiceRequestContext context, Answer answer) {
+  private static HttpResponse make(ServiceRequestContext context, ResponseFactory answer) {
     try {
       return answer.make(context);
     } catch (IllegalArgumentException e) {
       return text(HttpStatus.BAD_REQUEST, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       // The message of a file system exception may be just a path.
-      String why = e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
-      LOG.warn("snapshot request rejected: {}", why);
-      return text(HttpStatus.SERVICE_UNAVAILABLE, why);
+      String reason =
+          e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
+      LOG.warn("snapshot request rejected: {}", reason);
+      return text(HttpStatus.SERVICE_UNAVAILABLE, reason);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return text(HttpStatus.SERVICE_UNAVAILABLE, "server is stopping");

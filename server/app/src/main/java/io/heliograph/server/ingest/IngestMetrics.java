@@ -108,7 +108,7 @@ public final class IngestMetrics implements IngestListener {
         .setDescription(
             "Acknowledged frames that the store failed to apply, dead-lettered for a later version")
         .setUnit("{frame}")
-        .buildWithCallback(measurement -> recordSetAside(measurement, stores, agents));
+        .buildWithCallback(measurement -> recordDeadLettered(measurement, stores, agents));
   }
 
   private static void recordOmitted(
@@ -121,7 +121,7 @@ public final class IngestMetrics implements IngestListener {
     }
   }
 
-  private static void recordSetAside(
+  private static void recordDeadLettered(
       ObservableLongMeasurement measurement, List<LogConsumer> stores, ConsumerAgents agents) {
     Map<String, List<String>> setAside = agents.setAside();
     for (LogConsumer store : stores) {

@@ -208,7 +208,7 @@ final class RulesFile {
     return node.literal();
   }
 
-  private FileSyntaxException bad(YamlValue node, String what, String expected) {
-    return node.error(what + " (expected: " + expected + ")");
+  private FileSyntaxException bad(YamlValue node, String detail, String expected) {
+    return node.error(detail + " (expected: " + expected + ")");
   }
 }

@@ -80,7 +80,7 @@ final class ClusterMode implements Mode {
         open.add(MemberList.follow(storage.ingestLog(), directory.members(), nanoTime));
     ConsumerAgents agents =
         open.add(
-            ConsumerAgents.startWithoutGivingBack(
+            ConsumerAgents.startWithoutRetries(
                 members.fencedLog(), consumers, Mode.setAside(storage), nanoTime));
     Membership.Options options =
         new Membership.Options(

@@ -46,14 +46,14 @@ record ClusterSettings(
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
   /** The minimum for the lag limit. Heartbeats measure the lag, and need some margin. */
-  private static final Duration LAG_LEAST = Duration.ofSeconds(1);
+  private static final Duration LAG_MIN = Duration.ofSeconds(1);
 
   /**
    * @throws ConfigException if the settings are invalid
    */
   static ClusterSettings of(Settings settings) {
     Duration lagMax = settings.duration(ConfigKey.CLUSTER_MAX_LAG);
-    if (lagMax.compareTo(LAG_LEAST) < 0) {
+    if (lagMax.compareTo(LAG_MIN) < 0) {
       throw new ConfigException(
           "%s: %s (expected: at least 1s)"
               .formatted(

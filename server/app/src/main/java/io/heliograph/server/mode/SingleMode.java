@@ -26,7 +26,7 @@ record SingleMode(Storage storage, Duration drainTimeout, LongSupplier nanoTime)
 
   private static final Logger LOG = LoggerFactory.getLogger(SingleMode.class);
 
-  private record Alone(ConsumerAgents agents, Lease lease) implements Mode.Running {}
+  private record Standalone(ConsumerAgents agents, Lease lease) implements Mode.Running {}
 
   static SingleMode open(
       Settings settings,
@@ -65,7 +65,7 @@ record SingleMode(Storage storage, Duration drainTimeout, LongSupplier nanoTime)
     ConsumerAgents agents =
         open.add(ConsumerAgents.start(log, consumers, Mode.setAside(storage), nanoTime));
     open.add(() -> drain(agents));
-    return new Alone(agents, Lease.ofSingleServer(log));
+    return new Standalone(agents, Lease.ofSingleServer(log));
   }
 
   private void drain(ConsumerAgents agents) {

@@ -159,19 +159,19 @@ final class TopicJoiner {
 
   private static List<URI> peers(IngestLog log, int rounds) {
     LOG.info("data-dir is empty: waiting for heartbeats of other servers");
-    List<String> heard = List.of();
-    for (int round = 0; round < rounds && heard.isEmpty(); round++) {
-      heard = Peers.listen(log);
+    List<String> peerAddresses = List.of();
+    for (int round = 0; round < rounds && peerAddresses.isEmpty(); round++) {
+      peerAddresses = Peers.listen(log);
     }
-    return heard.stream().map(URI::create).toList();
+    return peerAddresses.stream().map(URI::create).toList();
   }
 
-  private void beginWithoutHistory(String why) {
+  private void beginWithoutHistory(String reason) {
     if (settings.mustFetch()) {
       throw new ConfigException(
           ("data-dir is empty, %s does not contain the cluster's full history, and %s; "
                   + "start a server that has the data, or set %s=false to start without it")
-              .formatted(settings.kafka(), why, ConfigKey.CLUSTER_FETCH.key()));
+              .formatted(settings.kafka(), reason, ConfigKey.CLUSTER_FETCH.key()));
     }
     LOG.warn(
         "starting from the earliest offset of the topic: older data on other servers is missing on this one");

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * Immutable.
  *
  * @param endUnixNanos the time from which the metric store counts spans itself
- * @param reached by tenant
+ * @param reached for each tenant, the time up to which its spans have metrics
  */
 record BackfillProgress(long endUnixNanos, Map<String, Long> reached) {
 

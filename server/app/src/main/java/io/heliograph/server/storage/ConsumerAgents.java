@@ -71,7 +71,7 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
    * Starts the agents without retrying dead-lettered frames: on a shared log, every server would
    * append the same frame again.
    */
-  public static ConsumerAgents startWithoutGivingBack(
+  public static ConsumerAgents startWithoutRetries(
       IngestLog log,
       List<? extends LogConsumer> consumers,
       DeadLetterDirectory setAside,

@@ -11,7 +11,7 @@ public record HeapShares(long heapBytes) {
   private static final long LIVE_ROWS_BYTES_MAX = 192L << 20;
 
   /** Queries get at least this much, if it is no more than a third of the heap. */
-  private static final long QUERY_BYTES_LEAST = 128L << 20;
+  private static final long QUERY_BYTES_MIN = 128L << 20;
 
   public static HeapShares ofThisProcess() {
     return new HeapShares(Runtime.getRuntime().maxMemory());
@@ -20,7 +20,7 @@ public record HeapShares(long heapBytes) {
   /** The memory of all running queries. */
   public long queryBytes(Settings settings) {
     return settings.isAuto(ConfigKey.QUERY_MAX_MEMORY)
-        ? Math.max(heapBytes / 4, Math.min(QUERY_BYTES_LEAST, heapBytes / 3))
+        ? Math.max(heapBytes / 4, Math.min(QUERY_BYTES_MIN, heapBytes / 3))
         : settings.sizeBytes(ConfigKey.QUERY_MAX_MEMORY);
   }
 

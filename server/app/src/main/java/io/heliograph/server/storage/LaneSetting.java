@@ -32,7 +32,7 @@ public final class LaneSetting {
   /** With more lanes, routing spans takes longer than indexing them. */
   private static final int AUTO_MAX = 8;
 
-  private static final long HEAP_BYTES_OF_A_LANE = 120L << 20;
+  private static final long HEAP_BYTES_PER_LANE = 120L << 20;
 
   private final int count;
   private final boolean isSet;
@@ -51,7 +51,7 @@ public final class LaneSetting {
     String text = settings.text(ConfigKey.INGEST_LOG_LANES).trim();
     if (text.equalsIgnoreCase(AUTO)) {
       // The other half of the cores is for receiving and for queries.
-      long fitting = Math.min(cores / 2, heapBytes / HEAP_BYTES_OF_A_LANE);
+      long fitting = Math.min(cores / 2, heapBytes / HEAP_BYTES_PER_LANE);
       return new LaneSetting(Math.clamp(fitting, 1, AUTO_MAX), false);
     }
     Integer count = Ints.tryParse(text);
@@ -69,18 +69,18 @@ public final class LaneSetting {
    * @param ofStores the current lane count of each store
    * @param areBehind whether the log has frames that the stores have not seen
    */
-  OptionalInt toTell(List<Integer> ofStores, boolean areBehind) {
-    boolean isNews =
+  OptionalInt toAnnounce(List<Integer> ofStores, boolean areBehind) {
+    boolean needsUpdate =
         isSet
             ? areBehind || ofStores.stream().anyMatch(lanes -> lanes != count)
             : ofStores.stream().allMatch(lanes -> lanes <= count)
                 && ofStores.stream().anyMatch(lanes -> lanes < count);
-    return isNews ? OptionalInt.of(count) : OptionalInt.empty();
+    return needsUpdate ? OptionalInt.of(count) : OptionalInt.empty();
   }
 
   /** Appends the lane count if needed, and retries while the log rejects it. Does not block. */
-  public void tell(Storage storage, boolean areBehind, InstantSource clock) {
-    toTell(List.copyOf(storage.laneCounts().values()), areBehind)
+  public void announce(Storage storage, boolean areBehind, InstantSource clock) {
+    toAnnounce(List.copyOf(storage.laneCounts().values()), areBehind)
         .ifPresent(lanes -> append(storage.ingestLog(), lanes, clock));
   }
 

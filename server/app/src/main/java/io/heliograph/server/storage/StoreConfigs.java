@@ -142,9 +142,9 @@ public final class StoreConfigs {
   }
 
   /** Reports values that are valid individually but conflict with each other. */
-  private static <T> T checked(Supplier<T> making) {
+  private static <T> T checked(Supplier<T> factory) {
     try {
-      return making.get();
+      return factory.get();
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new ConfigException("invalid configuration: " + e.getMessage());
     }

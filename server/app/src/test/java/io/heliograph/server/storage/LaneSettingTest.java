@@ -24,24 +24,24 @@ class LaneSettingTest {
   @Test
   void auto_followsCoresAndHeap() {
     List<Integer> one = List.of(1, 1);
-    assertThat(read("auto", 2, HEAP).toTell(one, true)).isEmpty();
-    assertThat(read("Auto", 6, HEAP).toTell(one, false)).hasValue(3);
-    assertThat(read("auto", 32, HEAP).toTell(one, false)).hasValue(4);
-    assertThat(read("auto", 32, 16 * HEAP).toTell(one, false)).hasValue(8);
+    assertThat(read("auto", 2, HEAP).toAnnounce(one, true)).isEmpty();
+    assertThat(read("Auto", 6, HEAP).toAnnounce(one, false)).hasValue(3);
+    assertThat(read("auto", 32, HEAP).toAnnounce(one, false)).hasValue(4);
+    assertThat(read("auto", 32, 16 * HEAP).toAnnounce(one, false)).hasValue(8);
   }
 
   @Test
   void auto_neverTakesLanesAway() {
-    assertThat(read("auto", 4, HEAP).toTell(List.of(5, 5), true)).isEmpty();
-    assertThat(read("auto", 4, HEAP).toTell(List.of(5, 1), true)).isEmpty();
+    assertThat(read("auto", 4, HEAP).toAnnounce(List.of(5, 5), true)).isEmpty();
+    assertThat(read("auto", 4, HEAP).toAnnounce(List.of(5, 1), true)).isEmpty();
   }
 
   @Test
   void number_isTold_unlessTheStoresAreKnownToHaveIt() {
-    assertThat(read("2", 2, HEAP).toTell(List.of(5, 5), false)).hasValue(2);
-    assertThat(read("2", 2, HEAP).toTell(List.of(2, 1), false)).hasValue(2);
-    assertThat(read("2", 2, HEAP).toTell(List.of(2, 2), true)).hasValue(2);
-    assertThat(read("2", 2, HEAP).toTell(List.of(2, 2), false)).isEmpty();
+    assertThat(read("2", 2, HEAP).toAnnounce(List.of(5, 5), false)).hasValue(2);
+    assertThat(read("2", 2, HEAP).toAnnounce(List.of(2, 1), false)).hasValue(2);
+    assertThat(read("2", 2, HEAP).toAnnounce(List.of(2, 2), true)).hasValue(2);
+    assertThat(read("2", 2, HEAP).toAnnounce(List.of(2, 2), false)).isEmpty();
   }
 
   @Test

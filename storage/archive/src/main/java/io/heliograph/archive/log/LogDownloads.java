@@ -106,7 +106,7 @@ final class LogDownloads implements AutoCloseable {
   /**
    * Starts a download if there is room. Returns whether the object is downloaded or in progress.
    */
-  private boolean begin(ShippedObject object, boolean mustHaveRoom) throws IOException {
+  private boolean begin(ShippedObject object, boolean requiresSpace) throws IOException {
     if (threads.isShutdown()) {
       throw new IOException("shipped log is closed");
     }
@@ -116,7 +116,7 @@ final class LogDownloads implements AutoCloseable {
     if (usedBytes + weight(object) > budgetBytes) {
       deletePassed();
     }
-    if (usedBytes + weight(object) > budgetBytes && !mustHaveRoom) {
+    if (usedBytes + weight(object) > budgetBytes && !requiresSpace) {
       return false;
     }
     Path file = directory.resolve(nextFile++ + ShippedObject.SUFFIX);

@@ -17,7 +17,7 @@ final class ObjectSelector {
   private final List<ShippedObject> objects;
 
   /** Objects that should have the frame at the offset, but lack it. */
-  private final List<ShippedObject> lacking = new ArrayList<>();
+  private final List<ShippedObject> incomplete = new ArrayList<>();
 
   /** The lowest offset at which one of the lacking objects has an intact frame again, or ends. */
   private long intactOffset = Long.MAX_VALUE;
@@ -40,7 +40,7 @@ final class ObjectSelector {
   void moveTo(long newOffset) {
     if (newOffset > offset) {
       offset = newOffset;
-      lacking.clear();
+      incomplete.clear();
       intactOffset = Long.MAX_VALUE;
     }
   }
@@ -56,7 +56,7 @@ final class ObjectSelector {
     ShippedObject chosen = null;
     for (ShippedObject object : objects.subList(first, firstLater())) {
       if (object.toOffset() > (chosen == null ? offset : chosen.toOffset())
-          && !lacking.contains(object)) {
+          && !incomplete.contains(object)) {
         chosen = object;
       }
     }
@@ -84,14 +84,14 @@ final class ObjectSelector {
    * Records that an object has no intact frame from the current offset to {@code toOffset}
    * (exclusive).
    */
-  void lacks(ShippedObject object, long toOffset) {
-    lacking.add(object);
+  void recordGap(ShippedObject object, long toOffset) {
+    incomplete.add(object);
     intactOffset = Math.min(intactOffset, toOffset);
   }
 
   /** An object that should have had the frame; null at a hole. */
   @Nullable ShippedObject corrupt() {
-    return lacking.isEmpty() ? null : lacking.getFirst();
+    return incomplete.isEmpty() ? null : incomplete.getFirst();
   }
 
   /** The next offset for which an object may have a frame. Used when no object can be chosen. */

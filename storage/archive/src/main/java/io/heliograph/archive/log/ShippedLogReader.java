@@ -155,20 +155,20 @@ final class ShippedLogReader implements LogReader {
     boolean isFound = excerpt.next(route.offset(), kinds);
     long reached = isFound ? excerpt.offset() : from.object().toOffset();
     if (reached > route.offset()) {
-      route.lacks(from.object(), reached);
+      route.recordGap(from.object(), reached);
       return false;
     }
     return isFound && reached < endOffset;
   }
 
-  private LogEntry gap(Missing told, long beforeUnixNanos) {
+  private LogEntry gap(Missing range, long beforeUnixNanos) {
     missing = null;
     return new LogEntry.Gap(
         ShippedLog.PARTITION,
-        told.fromOffset(),
+        range.fromOffset(),
         route.offset(),
-        told.reason(),
-        told.detail(),
+        range.reason(),
+        range.detail(),
         receivedUnixNanos,
         beforeUnixNanos);
   }

@@ -78,7 +78,7 @@ final class ShippedVerifier {
       present.add(object);
       verifyObject(object, file, intact);
     }
-    nameHoles(new ShippedObjects(present));
+    reportGaps(new ShippedObjects(present));
     return intact.asRanges().stream()
         .mapToLong(range -> range.upperEndpoint() - range.lowerEndpoint())
         .sum();
@@ -102,7 +102,7 @@ final class ShippedVerifier {
     }
   }
 
-  private void nameHoles(ShippedObjects log) {
+  private void reportGaps(ShippedObjects log) {
     long end = -1;
     for (Range<Long> range : log.offsets().asRanges()) {
       if (end >= 0) {

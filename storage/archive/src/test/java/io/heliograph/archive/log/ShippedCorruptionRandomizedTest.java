@@ -51,7 +51,7 @@ class ShippedCorruptionRandomizedTest {
       int bit = random.nextInt(8 * (random.nextBoolean() ? bytes.length : 200));
       bytes[bit / 8] ^= (byte) (1 << (bit % 8));
 
-      assertThat(lostBy(object, bytes)).isEqualTo(bit / 8 < 128 ? 0 : 1);
+      assertThat(roundingError(object, bytes)).isEqualTo(bit / 8 < 128 ? 0 : 1);
     }
   }
 
@@ -65,7 +65,7 @@ class ShippedCorruptionRandomizedTest {
       byte[] bytes = mutated(shipping.bytesOf(object), other, random);
 
       if (!Arrays.equals(bytes, shipping.bytesOf(object))) {
-        assertThat(lostBy(object, bytes))
+        assertThat(roundingError(object, bytes))
             .isLessThanOrEqualTo(object.toOffset() - object.fromOffset());
       }
     }
@@ -99,7 +99,7 @@ class ShippedCorruptionRandomizedTest {
   }
 
   /** How many frames are in gaps while an object has other bytes. */
-  private long lostBy(ShippedObject object, byte[] bytes) throws IOException {
+  private long roundingError(ShippedObject object, byte[] bytes) throws IOException {
     byte[] intact = shipping.bytesOf(object);
     shipping.replace(object, bytes);
     LogContents contents = shipping.shipped();

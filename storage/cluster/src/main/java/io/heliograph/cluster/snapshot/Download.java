@@ -29,7 +29,7 @@ final class Download {
   private final int chunkBytes;
   private final LongSupplier nanoTime;
   private final long startNanos;
-  private long toldNanos;
+  private long loggedNanos;
   private long doneBytes;
 
   Download(Peer peer, SnapshotList list, int chunkBytes, LongSupplier nanoTime) {
@@ -38,7 +38,7 @@ final class Download {
     this.chunkBytes = chunkBytes;
     this.nanoTime = nanoTime;
     this.startNanos = nanoTime.getAsLong();
-    this.toldNanos = startNanos;
+    this.loggedNanos = startNanos;
   }
 
   /** Writes the wanted files into an empty directory and fsyncs them. */
@@ -74,8 +74,8 @@ final class Download {
 
   private void logProgress(int file) {
     long now = nanoTime.getAsLong();
-    if (now - toldNanos >= PROGRESS_INTERVAL.toNanos()) {
-      toldNanos = now;
+    if (now - loggedNanos >= PROGRESS_INTERVAL.toNanos()) {
+      loggedNanos = now;
       long totalBytes = list.lengthBytes();
       double bytesPerSecond = doneBytes * 1e9 / (now - startNanos);
       LOG.info(

@@ -54,14 +54,14 @@ final class Peer {
     String path = "/%s/files/%s?offset=%s&length=%s".formatted(list.id(), file, offset, length);
     String chunk = list.files().get(file).name() + " at offset " + offset;
     for (int attempt = 1; ; attempt++) {
-      boolean isGone = false;
+      boolean isNotFound = false;
       try {
-        HttpResponse<byte[]> answer =
+        HttpResponse<byte[]> response =
             send(request(path), SnapshotProtocol.CHUNK_BYTES_MAX, options.chunkTimeout());
-        isGone = answer.statusCode() == NOT_FOUND;
-        return checked(answer, length);
+        isNotFound = response.statusCode() == NOT_FOUND;
+        return checked(response, length);
       } catch (IOException e) {
-        if (isGone || attempt == options.attempts()) {
+        if (isNotFound || attempt == options.attempts()) {
           throw new IOException(chunk + ": " + e.getMessage(), e);
         }
         LOG.warn("retrying snapshot chunk: peer={} {}: {}", base, chunk, e.getMessage());
@@ -70,8 +70,8 @@ final class Peer {
     }
   }
 
-  private static byte[] checked(HttpResponse<byte[]> answer, int length) throws IOException {
-    byte[] chunk = body(answer);
+  private static byte[] checked(HttpResponse<byte[]> response, int length) throws IOException {
+    byte[] chunk = body(response);
     if (chunk.length != length) {
       throw new IOException(
           "the peer sent the wrong number of bytes: "
@@ -80,14 +80,15 @@ final class Peer {
               + length
               + ")");
     }
-    String told = answer.headers().firstValue(SnapshotProtocol.CHECKSUM_HEADER).orElse("none");
+    String declared =
+        response.headers().firstValue(SnapshotProtocol.CHECKSUM_HEADER).orElse("none");
     String found = SnapshotProtocol.checksum(chunk);
-    if (!found.equals(told)) {
+    if (!found.equals(declared)) {
       throw new IOException(
           "snapshot chunk has the wrong checksum: "
               + found
               + " (expected: "
-              + printable(told)
+              + printable(declared)
               + ")");
     }
     return chunk;
@@ -120,27 +121,27 @@ final class Peer {
   private HttpResponse<byte[]> send(HttpRequest.Builder request, int bytesMax, Duration timeout)
       throws IOException, InterruptedException {
     credentials.authorization().ifPresent(value -> request.setHeader("Authorization", value));
-    CompletableFuture<HttpResponse<byte[]>> answer =
+    CompletableFuture<HttpResponse<byte[]>> response =
         client.sendAsync(
             request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), bytesMax));
     try {
-      return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       throw new IOException("no complete response within " + HumanUnits.duration(timeout), e);
     } catch (ExecutionException e) {
       throw new IOException(
           "no response: " + printable(Objects.requireNonNullElse(e.getCause(), e).toString()), e);
     } finally {
-      answer.cancel(true);
+      response.cancel(true);
     }
   }
 
-  private static byte[] body(HttpResponse<byte[]> answer) throws IOException {
-    if (answer.statusCode() != OK) {
+  private static byte[] body(HttpResponse<byte[]> response) throws IOException {
+    if (response.statusCode() != OK) {
       throw new IOException(
-          "HTTP " + answer.statusCode() + ": " + printable(new String(answer.body(), UTF_8)));
+          "HTTP " + response.statusCode() + ": " + printable(new String(response.body(), UTF_8)));
     }
-    return answer.body();
+    return response.body();
   }
 
   /** Sanitizes a string from another server for logging. */

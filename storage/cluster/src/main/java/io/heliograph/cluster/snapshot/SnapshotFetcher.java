@@ -184,9 +184,9 @@ public final class SnapshotFetcher {
           throw new InterruptedException("fetching from " + address);
         }
         // The message of a file system's error may be no more than a path.
-        String answer = e instanceof FileSystemException ? e.toString() : e.getMessage();
-        LOG.warn("cannot fetch a snapshot, skipping peer {}: {}", address, answer);
-        answers.add(address + ": " + answer);
+        String result = e instanceof FileSystemException ? e.toString() : e.getMessage();
+        LOG.warn("cannot fetch a snapshot, skipping peer {}: {}", address, result);
+        answers.add(address + ": " + result);
         staging.discard();
       }
     }

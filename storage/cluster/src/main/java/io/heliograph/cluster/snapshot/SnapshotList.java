@@ -91,13 +91,13 @@ public record SnapshotList(
   }
 
   private static void checkName(String name) {
-    boolean isSound =
+    boolean isValid =
         name.length() <= NAME_BYTES_MAX
             && Splitter.on('/')
                 .splitToStream(name)
                 .allMatch(part ->
                     NAME_PART.matcher(part).matches() && !part.equals(".") && !part.equals(".."));
-    if (!isSound) {
+    if (!isValid) {
       throw new IllegalArgumentException(
           "invalid file name: '"
               + Peer.printable(name)

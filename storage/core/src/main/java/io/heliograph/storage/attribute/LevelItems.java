@@ -103,11 +103,11 @@ public final class LevelItems {
 
   /** The owners of the first rows; an absent row gets the last owner, whose weight is 0. */
   public int[] owners(int rowCount, IntPredicate isPresent) {
-    int nobody = weights.length - 1;
+    int noOwner = weights.length - 1;
     int[] owners = new int[rowCount];
     for (int row = 0; row < rowCount; row++) {
       int owner = parents.length == 0 ? row : parents[row];
-      owners[row] = isPresent.test(row) ? owner : nobody;
+      owners[row] = isPresent.test(row) ? owner : noOwner;
     }
     return owners;
   }

@@ -54,7 +54,7 @@ public final class LowPriorityThreads implements ThreadFactory {
   @Override
   public Thread newThread(Runnable task) {
     return threads.newThread(() -> {
-      giveWay(Yield.TO_ORDINARY);
+      lowerPriority(Yield.TO_ORDINARY);
       try {
         task.run();
       } catch (SpentThreadException e) {
@@ -63,7 +63,7 @@ public final class LowPriorityThreads implements ThreadFactory {
     });
   }
 
-  private static void giveWay(Yield next) {
+  private static void lowerPriority(Yield next) {
     CURRENT.set(next);
     SystemPriority.lower(next.niceness);
   }
@@ -71,7 +71,7 @@ public final class LowPriorityThreads implements ThreadFactory {
   /** Drops to the lowest priority; call during long work. No effect on other factories' threads. */
   public static void yieldToAll() {
     if (CURRENT.get() == Yield.TO_ORDINARY) {
-      giveWay(Yield.TO_ALL);
+      lowerPriority(Yield.TO_ALL);
     }
   }
 

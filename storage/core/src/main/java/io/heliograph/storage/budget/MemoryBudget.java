@@ -43,7 +43,7 @@ public final class MemoryBudget {
       return false;
     }
     if (whole != null && !whole.tryReserve(tag, bytes)) {
-      giveBack(tag, bytes);
+      releaseTagged(tag, bytes);
       return false;
     }
     return true;
@@ -81,13 +81,13 @@ public final class MemoryBudget {
   }
 
   public void release(String tag, long bytes) {
-    giveBack(tag, bytes);
+    releaseTagged(tag, bytes);
     if (whole != null) {
       whole.release(tag, bytes);
     }
   }
 
-  private void giveBack(String tag, long bytes) {
+  private void releaseTagged(String tag, long bytes) {
     used.addAndGet(-bytes);
     long left = tag(tag).addAndGet(-bytes);
     assert left >= 0 : "released more than reserved: " + tag;

@@ -165,12 +165,12 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     }
   }
 
-  private SearchBudgetExceededException exceeded(String what, Object limit) {
-    return new SearchBudgetExceededException(note(what, limit));
+  private SearchBudgetExceededException exceeded(String subject, Object limit) {
+    return new SearchBudgetExceededException(note(subject, limit));
   }
 
-  private String note(String what, Object limit) {
-    String message = "search " + what + " limit exceeded (" + limit + "); narrow the query";
+  private String note(String subject, Object limit) {
+    String message = "search " + subject + " limit exceeded (" + limit + "); narrow the query";
     exceeded = message;
     return message;
   }

@@ -76,7 +76,7 @@ public final class TenantBuckets {
    * Limits each tenant to this server's share of its rate.
    *
    * @param own the last result of {@link #takeDemand}
-   * @param ofOthers that of each other server
+   * @param ofOthers the demand of each other server
    */
   public void share(Map<String, Long> own, List<Map<String, Long>> ofOthers) {
     otherServers = ofOthers.size();

@@ -124,11 +124,11 @@ public final class BitPacking {
    * loads. Numbers near the end of the array cannot, and are read with {@link #at}.
    */
   public static int inWholeWords(byte[] bytes, int start, int count, int width) {
-    int room = bytes.length - Long.BYTES + 1 - start;
-    if (width > ONE_WORD_WIDTH || room <= 0) {
+    int available = bytes.length - Long.BYTES + 1 - start;
+    if (width > ONE_WORD_WIDTH || available <= 0) {
       return 0;
     }
-    int whole = room >= sizeBytes(count, width) ? count : Byte.SIZE * room / width;
+    int whole = available >= sizeBytes(count, width) ? count : Byte.SIZE * available / width;
     return whole & -FOUR;
   }
 

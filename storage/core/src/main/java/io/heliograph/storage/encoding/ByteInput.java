@@ -139,11 +139,11 @@ public final class ByteInput {
     return size("count", remaining());
   }
 
-  /** Reads a varint that must be from 0 to {@code most}. */
-  public int size(String what, int most) {
+  /** Reads a varint that must be from 0 to {@code max}. */
+  public int size(String subject, int max) {
     long value = varint();
-    if (value < 0 || value > most) {
-      throw new CorruptBytesException(what + ": " + value + " (expected: 0 to " + most + ")");
+    if (value < 0 || value > max) {
+      throw new CorruptBytesException(subject + ": " + value + " (expected: 0 to " + max + ")");
     }
     return (int) value;
   }

@@ -6,9 +6,9 @@ public final class CorruptBytesException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param what the actual and expected values: {@code what: value (expected: ...)}
+   * @param detail the actual and expected values: {@code what: value (expected: ...)}
    */
-  public CorruptBytesException(String what) {
-    super(what);
+  public CorruptBytesException(String detail) {
+    super(detail);
   }
 }

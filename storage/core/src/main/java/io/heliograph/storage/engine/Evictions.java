@@ -51,11 +51,11 @@ final class Evictions {
     try {
       return eviction.outcome().get(isClosed ? 0 : TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      return !waiting.remove(eviction) && isDoneAfterAll(eviction);
+      return !waiting.remove(eviction) && awaitSuccess(eviction);
     } catch (InterruptedException e) {
       if (!waiting.remove(eviction)) {
         // The caller must not delete the stub while it is being renamed.
-        var _ = isDoneAfterAll(eviction);
+        var _ = awaitSuccess(eviction);
       }
       throw e;
     } catch (ExecutionException e) {
@@ -63,7 +63,7 @@ final class Evictions {
     }
   }
 
-  private static boolean isDoneAfterAll(Eviction eviction) {
+  private static boolean awaitSuccess(Eviction eviction) {
     return eviction.outcome().exceptionally(failure -> false).join();
   }
 

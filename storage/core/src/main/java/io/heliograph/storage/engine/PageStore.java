@@ -97,7 +97,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   private long decidedNanos;
   private boolean wasDiskFull;
-  private boolean isSealingToBeRetried;
+  private boolean needsSealingRetry;
 
   /** Stripes that stay visible to readers until a rollback has replaced them. */
   private final Set<Stripe<R>> abandoned = new LinkedHashSet<>();
@@ -178,7 +178,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     before.forEach(stripes::remove);
     abandoned.forEach(Stripe::endViews);
     abandoned.clear();
-    isSealingToBeRetried = false;
+    needsSealingRetry = false;
   }
 
   private void adopt(StripeKey key, StoreDirectory.FoundStripe found) {
@@ -317,7 +317,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   public void publish(Consumer<LogEnds> then) {
     LogEnds ends = position.applied();
     Queue<Map.Entry<String, WrittenTimes>> written = new ConcurrentLinkedQueue<>();
-    lanes.eachThen(
+    lanes.submitToAll(
         lane -> {
           for (Stripe<R> stripe : lane.stripes()) {
             stripe.publishIfStale();
@@ -443,8 +443,8 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
    * Whether sealing failed on a full disk that now has space again. A {@link #rollBack} then
    * retries the sealing. Consumer thread.
    */
-  public boolean isSealingToBeRetried() {
-    return isSealingToBeRetried;
+  public boolean needsSealingRetry() {
+    return needsSealingRetry;
   }
 
   private void watchSealing() {
@@ -452,7 +452,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
       wasDiskFull = true;
     } else if (wasDiskFull) {
       wasDiskFull = false;
-      isSealingToBeRetried =
+      needsSealingRetry =
           stripes.values().stream().anyMatch(stripe -> stripe.sealingFailure().isPresent());
     }
   }
@@ -515,10 +515,10 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
    * Declares a backlog: results of all tenants are incomplete until the frames below {@code end}
    * are visible. Call before the first frame.
    *
-   * @param why a human-readable reason
+   * @param reason a human-readable reason
    */
-  public void behind(int logPartition, long end, String why) {
-    views.behind(logPartition, end, why);
+  public void behind(int logPartition, long end, String reason) {
+    views.behind(logPartition, end, reason);
     changes().reset();
   }
 

@@ -79,7 +79,7 @@ final class StoreLanes<R extends StripeRows> {
    * @param then run by the last lane to finish the step; these callbacks never overlap and run in
    *     order
    */
-  void eachThen(Consumer<LaneStripes<R>> step, Runnable then) {
+  void submitToAll(Consumer<LaneStripes<R>> step, Runnable then) {
     lane(0);
     AtomicInteger left = new AtomicInteger(lanes.size());
     each(lane -> {

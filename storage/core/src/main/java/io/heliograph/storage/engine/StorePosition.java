@@ -25,10 +25,10 @@ final class StorePosition {
    * position. They are cheap to replay, and an idle server, whose log gets only time frames, rarely
    * writes to disk.
    */
-  private static final long UNTOLD_FRAMES = 64;
+  private static final long UNRECORDED_FRAMES_MAX = 64;
 
   /** The time after which the position is recorded regardless, because the frames may be large. */
-  private static final Duration UNTOLD_TIME = Duration.ofMinutes(10);
+  private static final Duration UNRECORDED_TIME_MAX = Duration.ofMinutes(10);
 
   private final StoreSetup setup;
   private final ConsumerState notes;
@@ -106,8 +106,8 @@ final class StorePosition {
 
   /** Whether the manifest should be written: after a stripe commit, and periodically otherwise. */
   boolean isDue(Instant now) {
-    boolean isFar = applied().frames() - committed.frames() >= UNTOLD_FRAMES;
-    Duration interval = isFar ? setup.config().checkpointInterval() : UNTOLD_TIME;
+    boolean isFar = applied().frames() - committed.frames() >= UNRECORDED_FRAMES_MAX;
+    Duration interval = isFar ? setup.config().checkpointInterval() : UNRECORDED_TIME_MAX;
     return isStale || Intervals.isOver(written, interval, now);
   }
 

@@ -33,9 +33,9 @@ final class StoreViews<R extends StripeRows> {
    * A backlog of frames to replay or to apply for the first time.
    *
    * @param end the offset after the last frame
-   * @param why the reason why results are incomplete until then
+   * @param reason the reason why results are incomplete until then
    */
-  private record Awaited(long end, String why) {}
+  private record Awaited(long end, String reason) {}
 
   private final ConcurrentNavigableMap<StripeKey, Stripe<R>> stripes;
   private final StorePosition position;
@@ -79,8 +79,8 @@ final class StoreViews<R extends StripeRows> {
   }
 
   /** See {@link PageStore#behind}. */
-  void behind(int logPartition, long end, String why) {
-    awaited.put(logPartition, new Awaited(end, why));
+  void behind(int logPartition, long end, String reason) {
+    awaited.put(logPartition, new Awaited(end, reason));
   }
 
   LogEnds visible() {
@@ -157,8 +157,8 @@ final class StoreViews<R extends StripeRows> {
     List<String> missing = new ArrayList<>(manifestCorruption);
     LogEnds seen = visible;
     awaited.forEach((partition, frames) -> {
-      if (seen.end(partition) < frames.end() && !missing.contains(frames.why())) {
-        missing.add(frames.why());
+      if (seen.end(partition) < frames.end() && !missing.contains(frames.reason())) {
+        missing.add(frames.reason());
       }
     });
     for (QuarantinedPartition partition : corrupt) {

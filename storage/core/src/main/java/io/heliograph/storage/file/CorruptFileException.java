@@ -13,10 +13,10 @@ public final class CorruptFileException extends StorageException {
   /**
    * @param path the corrupt file
    * @param offset the byte offset at which the corruption was detected
-   * @param what the actual and expected values, in the form {@code what: value (expected: ...)}
+   * @param detail the actual and expected values, in the form {@code what: value (expected: ...)}
    */
-  public CorruptFileException(Path path, long offset, String what) {
-    super("corrupt file " + path + " at offset " + offset + ": " + what);
+  public CorruptFileException(Path path, long offset, String detail) {
+    super("corrupt file " + path + " at offset " + offset + ": " + detail);
     this.path = path.toString();
     this.offset = offset;
   }

@@ -37,7 +37,8 @@ final class CompositeMatcher {
   /** Tests an encoded KeyValueList. */
   boolean map(byte[] data, int offset, int length) {
     return test.other()
-        || (test.looksIntoTexts() && anyText(map.wrapValues(message.wrap(data, offset, length))));
+        || (test.searchesNestedStrings()
+            && anyText(map.wrapValues(message.wrap(data, offset, length))));
   }
 
   private boolean anyText(AttributesView entries) {
@@ -75,7 +76,7 @@ final class CompositeMatcher {
       case INT -> test.integer(element.intValue());
       case DOUBLE -> test.real(element.doubleValue());
       case BOOL -> test.bool(element.boolValue());
-      case KVLIST -> test.looksIntoTexts() && anyText(element.kvlist());
+      case KVLIST -> test.searchesNestedStrings() && anyText(element.kvlist());
       case EMPTY, ARRAY, STRING_INDEX -> false;
     };
   }

@@ -79,7 +79,7 @@ public record ErrorWords(List<Field> fields) {
     }
 
     @Override
-    public boolean looksIntoTexts() {
+    public boolean searchesNestedStrings() {
       return true;
     }
 

@@ -199,7 +199,9 @@ public final class PageFilter {
     RowSet rows = RowSet.none(page.rowCount());
     Field field = leaf.field();
     for (Values values :
-        leaf.test().looksIntoTexts() ? page.resolveForTextSearch(field) : page.resolve(field)) {
+        leaf.test().searchesNestedStrings()
+            ? page.resolveForTextSearch(field)
+            : page.resolve(field)) {
       RowSet wanted = values.rows().valuesOf(among, values.count());
       RowSet matching = matching(values, leaf.test(), wanted, budget);
       if (!matching.isEmpty()) {
@@ -242,7 +244,7 @@ public final class PageFilter {
       }
       case KVLIST -> {
         CompositeMatcher texts = new CompositeMatcher(test);
-        yield test.looksIntoTexts()
+        yield test.searchesNestedStrings()
             ? column.in(
                 TextScan.entriesWithAny(test.required(), column, texts::map, budget), wanted)
             : constant(values.count(), test.other());

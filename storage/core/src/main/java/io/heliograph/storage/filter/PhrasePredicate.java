@@ -29,7 +29,7 @@ final class PhrasePredicate implements ValuePredicate, Tokenizer.TokenSink {
   }
 
   @Override
-  public boolean looksIntoTexts() {
+  public boolean searchesNestedStrings() {
     return true;
   }
 

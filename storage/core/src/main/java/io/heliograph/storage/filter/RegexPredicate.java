@@ -46,7 +46,7 @@ final class RegexPredicate implements ValuePredicate {
   }
 
   @Override
-  public boolean looksIntoTexts() {
+  public boolean searchesNestedStrings() {
     return true;
   }
 

@@ -34,7 +34,7 @@ final class TextPredicates {
 
   private record SubstringPredicate(ByteSearch wanted) implements ValuePredicate {
     @Override
-    public boolean looksIntoTexts() {
+    public boolean searchesNestedStrings() {
       return true;
     }
 

@@ -48,7 +48,7 @@ public interface ValuePredicate {
    * Whether this is a text search, which also applies to the strings inside a map. Comparisons
    * apply only to whole values.
    */
-  default boolean looksIntoTexts() {
+  default boolean searchesNestedStrings() {
     return false;
   }
 

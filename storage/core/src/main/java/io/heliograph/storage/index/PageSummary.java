@@ -40,7 +40,7 @@ public record PageSummary(
       case Candidates.All ignored -> true;
       case Candidates.None ignored -> false;
       case Candidates.Term term -> hasTerm.test(term);
-      case Candidates.Range range -> ranges.stream().allMatch(own -> canMeet(own, range));
+      case Candidates.Range range -> ranges.stream().allMatch(own -> canOverlap(own, range));
       case Candidates.WithoutRange(String name) ->
           ranges.stream().noneMatch(own -> own.name().equals(name));
       case Candidates.AllOf all -> all.parts().stream().allMatch(part -> canMatch(part, hasTerm));
@@ -48,7 +48,7 @@ public record PageSummary(
     };
   }
 
-  private static boolean canMeet(PageRange own, Candidates.Range range) {
+  private static boolean canOverlap(PageRange own, Candidates.Range range) {
     return !own.name().equals(range.name())
         || (own.min() <= range.max() && own.max() >= range.min());
   }

@@ -26,7 +26,7 @@ final class BytesCodec {
       BytesColumn column, int width, boolean keepEntries, SectionWriter out) {
     // Without repeated values, entry and value numbers are equal in both encodings.
     boolean repeats = column.hasDictionary() && column.entryCount() < column.count();
-    if (repeats && (keepEntries || dictionaryPays(column))) {
+    if (repeats && (keepEntries || isDictionarySmaller(column))) {
       writeLengths(column, width, out);
       out.sectionInParts(column.data(), 0, dataLength(column));
       writeEntries(column, out);
@@ -37,7 +37,7 @@ final class BytesCodec {
   }
 
   /** Whether the bytes saved by not repeating entries are more than the references cost. */
-  private static boolean dictionaryPays(BytesColumn column) {
+  private static boolean isDictionarySmaller(BytesColumn column) {
     long repeated = -dataLength(column);
     for (int i = 0; i < column.count(); i++) {
       repeated += column.length(column.entryOf(i));

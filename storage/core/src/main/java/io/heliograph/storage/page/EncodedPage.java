@@ -297,9 +297,9 @@ public final class EncodedPage implements PageReader {
     }
   }
 
-  private static void checkFixed(String what, int found, int expected) {
+  private static void checkFixed(String subject, int found, int expected) {
     if (found != expected) {
-      throw new CorruptBytesException(what + ": " + found + " (expected: " + expected + ")");
+      throw new CorruptBytesException(subject + ": " + found + " (expected: " + expected + ")");
     }
   }
 }

@@ -18,7 +18,7 @@ public final class LongColumn {
   static final LongColumn EMPTY = new LongColumn(new long[0], 0);
 
   /** The column is unpacked after one in this many values has been read individually. */
-  private static final int SOME = 16;
+  private static final int UNPACK_DIVISOR = 16;
 
   private final int count;
   private StoredIntegers stored;
@@ -64,7 +64,7 @@ public final class LongColumn {
   }
 
   private long read(int index) {
-    if (reads++ >= count / SOME && values == null) {
+    if (reads++ >= count / UNPACK_DIVISOR && values == null) {
       values = stored.unpack();
       stored = new StoredIntegers.Unpacked(values, count);
     }

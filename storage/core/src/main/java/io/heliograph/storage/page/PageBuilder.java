@@ -68,10 +68,10 @@ public final class PageBuilder implements AutoCloseable {
   }
 
   private <C extends ColumnBuilder> C column(
-      ColumnKey key, Class<C> type, Function<ColumnKey, C> maker) {
+      ColumnKey key, Class<C> type, Function<ColumnKey, C> factory) {
     ColumnBuilder column = columns.get(key);
     if (column == null) {
-      column = maker.apply(key);
+      column = factory.apply(key);
       columns.put(key, column);
     }
     return type.cast(column);

@@ -30,7 +30,7 @@ public sealed interface OpenedPartition {
   record Corrupt(Path directory, String reason) implements OpenedPartition {}
 
   /** A partition without committed rows. It was deleted, and its rows are replayed from the log. */
-  record Unborn() implements OpenedPartition {}
+  record Uncommitted() implements OpenedPartition {}
 
   /**
    * Opens the directory of a partition in any condition.
@@ -41,7 +41,7 @@ public sealed interface OpenedPartition {
   static OpenedPartition open(Path directory, PartitionId id, RemotePartitions remote) {
     try {
       try {
-        return openSound(directory, id, remote);
+        return openIntact(directory, id, remote);
       } catch (CorruptFileException e) {
         return new Corrupt(PartitionFiles.setAside(directory), String.valueOf(e.getMessage()));
       } catch (IndexFormatTooOldException | IndexFormatTooNewException e) {
@@ -57,7 +57,7 @@ public sealed interface OpenedPartition {
     }
   }
 
-  private static OpenedPartition openSound(Path directory, PartitionId id, RemotePartitions remote)
+  private static OpenedPartition openIntact(Path directory, PartitionId id, RemotePartitions remote)
       throws IOException {
     if (!Stubs.isStub(directory)) {
       PartitionFiles.deleteTemporary(directory);
@@ -65,21 +65,22 @@ public sealed interface OpenedPartition {
     if (SealedPartition.isSealed(directory)) {
       return new Sealed(SealedPartition.open(directory, true, remote));
     }
-    if (!PageIndexReader.hasCommit(directory.resolve(LivePartition.INDEX)) && isUnborn(directory)) {
+    if (!PageIndexReader.hasCommit(directory.resolve(LivePartition.INDEX))
+        && isNeverWritten(directory)) {
       PartitionFiles.drop(directory);
-      return new Unborn();
+      return new Uncommitted();
     }
     LivePartition live = LivePartition.recover(directory, id);
     if (live.state().frames().isEmpty()) {
       live.close();
       PartitionFiles.drop(directory);
-      return new Unborn();
+      return new Uncommitted();
     }
     return new Live(live);
   }
 
   /** Whether no page was ever written, so that nothing can have been lost. */
-  static boolean isUnborn(Path directory) throws IOException {
+  static boolean isNeverWritten(Path directory) throws IOException {
     Path pages = directory.resolve(PageFileLayout.FILE_NAME);
     return !Files.exists(pages) || Files.size(pages) <= PageFileLayout.FILE_HEADER_LENGTH;
   }

@@ -12,7 +12,7 @@ public interface PageSink {
   /**
    * Writes and indexes a page. Neither {@code page} nor {@code terms} is retained.
    *
-   * @param page what {@link io.heliograph.storage.page.PageBuilder#encode()} returned
+   * @param page the result of {@link io.heliograph.storage.page.PageBuilder#encode()}
    * @param tally the tally of the page's rows, or {@link RowCounts#NONE}
    */
   void page(ByteBuffer page, PageTerms terms, PageSummary summary, RowCounts tally);

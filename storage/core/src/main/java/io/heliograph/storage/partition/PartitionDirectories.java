@@ -21,7 +21,7 @@ public final class PartitionDirectories {
   }
 
   /** Completes the partition replacements and deletions that a shutdown or crash interrupted. */
-  public static void tidy(Path tenantDirectory) throws IOException {
+  public static void recover(Path tenantDirectory) throws IOException {
     for (Path child : children(tenantDirectory)) {
       if (child.getFileName().toString().endsWith(PartitionFiles.REWRITTEN_SUFFIX)) {
         PartitionFiles.finishReplacing(child);
@@ -41,7 +41,7 @@ public final class PartitionDirectories {
   }
 
   /** Whether a directory is a quarantined partition. */
-  public static boolean isSetAside(Path directory) {
+  public static boolean isQuarantined(Path directory) {
     return directory.getFileName().toString().endsWith(PartitionFiles.CORRUPT_SUFFIX);
   }
 }

@@ -43,11 +43,11 @@ public final class PartitionVerifier {
    */
   public static List<String> verify(Path directory) {
     PartitionVerifier verifier = new PartitionVerifier(directory);
-    boolean ignored = verifier.isSound(directory, verifier::verify);
+    boolean ignored = verifier.isIntact(directory, verifier::verify);
     return List.copyOf(verifier.corruption);
   }
 
-  private boolean isSound(Path path, Check check) {
+  private boolean isIntact(Path path, Check check) {
     try {
       check.run();
       return true;
@@ -69,10 +69,10 @@ public final class PartitionVerifier {
       verifySealed(id, SealedPartition.readManifest(directory));
     } else if (PageIndexReader.hasCommit(index)) {
       PartitionState state = readState();
-      if (isSound(index, () -> verifyIndex(state))) {
+      if (isIntact(index, () -> verifyIndex(state))) {
         verifyPages(id, state, false);
       }
-    } else if (!OpenedPartition.isUnborn(directory)) {
+    } else if (!OpenedPartition.isNeverWritten(directory)) {
       throw new CorruptFileException(index, 0, "the index has no commit");
     }
   }
@@ -85,7 +85,7 @@ public final class PartitionVerifier {
           "manifest belongs to another partition: " + manifest.id() + " (expected: " + id + ")");
     }
     if (manifest.remote().isPresent()) {
-      boolean ignored = isSound(Stubs.summary(directory), () -> verifyStub(manifest));
+      boolean ignored = isIntact(Stubs.summary(directory), () -> verifyStub(manifest));
     } else {
       verifyLocal(id, manifest);
     }
@@ -101,22 +101,22 @@ public final class PartitionVerifier {
   }
 
   private void verifyLocal(PartitionId id, PartitionManifest manifest) {
-    boolean isIndexSound = true;
+    boolean isIndexIntact = true;
     for (PartitionManifest.FileEntry file : manifest.files()) {
       if (!file.name().equals(PageFileLayout.FILE_NAME)) {
-        isIndexSound &= isSound(directory.resolve(file.name()), () -> verifyFile(file));
+        isIndexIntact &= isIntact(directory.resolve(file.name()), () -> verifyFile(file));
       }
     }
     // Check the pages first: unlike the whole-file checksum, they locate the corruption.
     Path pages = directory.resolve(PageFileLayout.FILE_NAME);
-    boolean arePagesSound = isSound(pages, () -> verifyPages(id, manifest.state(), true));
+    boolean arePagesIntact = isIntact(pages, () -> verifyPages(id, manifest.state(), true));
     for (PartitionManifest.FileEntry file : manifest.files()) {
-      if (arePagesSound && file.name().equals(PageFileLayout.FILE_NAME)) {
-        arePagesSound = isSound(pages, () -> verifyFile(file));
+      if (arePagesIntact && file.name().equals(PageFileLayout.FILE_NAME)) {
+        arePagesIntact = isIntact(pages, () -> verifyFile(file));
       }
     }
-    if (isIndexSound && arePagesSound) {
-      boolean ignored = isSound(index, () -> verifyIndex(manifest.state()));
+    if (isIndexIntact && arePagesIntact) {
+      boolean ignored = isIntact(index, () -> verifyIndex(manifest.state()));
     }
   }
 

@@ -19,7 +19,7 @@ public final class PartitionVersions {
   private PartitionVersions() {}
 
   /** Reads a file, and throws if its version is unknown or it is corrupt. */
-  private interface Look {
+  private interface VersionCheck {
     void run() throws IOException;
   }
 
@@ -39,7 +39,7 @@ public final class PartitionVersions {
     check(index, () -> PartitionState.ofUserData(index, PageIndexReader.lastCommit(index)));
   }
 
-  private static void check(Path index, Look look) {
+  private static void check(Path index, VersionCheck look) {
     try {
       look.run();
     } catch (IndexFormatTooOldException | IndexFormatTooNewException e) {

@@ -17,7 +17,7 @@ final class HashTermsEnum extends BaseTermsEnum {
   /** Positioned after the postings of the current term. */
   private final PostingList.Seeker cursor;
 
-  private boolean hasSought;
+  private boolean hasSeeked;
 
   private int[] pages = new int[16];
   private int pageCount;
@@ -28,12 +28,12 @@ final class HashTermsEnum extends BaseTermsEnum {
 
   private void seek(int hash) throws IOException {
     cursor.seek(hash);
-    hasSought = true;
+    hasSeeked = true;
   }
 
   @Override
   public @Nullable BytesRef next() throws IOException {
-    if (!hasSought) {
+    if (!hasSeeked) {
       seek(0);
     }
     long first = cursor.current();

@@ -10,8 +10,8 @@ public final class RemoteReadException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  public RemoteReadException(RemoteObject object, String why, @Nullable Throwable cause) {
-    super("object " + object.key() + " can't be read: " + why, cause);
+  public RemoteReadException(RemoteObject object, String reason, @Nullable Throwable cause) {
+    super("object " + object.key() + " can't be read: " + reason, cause);
   }
 
   /** Wraps this exception in the type that file readers throw. */

@@ -29,7 +29,7 @@ final class EvictedPartitions {
   private static final int AHEAD_MAX = 32;
 
   /** The number of summaries checked between timeout checks. */
-  private static final int SIFTED_AT_ONCE = 64;
+  private static final int FILTER_BATCH_SIZE = 64;
 
   /**
    * An index lookup in one partition.
@@ -54,9 +54,9 @@ final class EvictedPartitions {
   private final PageSelector choice;
   private final SearchBudget budget;
   private final MissingParts missing;
-  private final Queue<PartitionReader> unsifted = new ArrayDeque<>();
+  private final Queue<PartitionReader> unfiltered = new ArrayDeque<>();
   private final Queue<PartitionReader> waiting;
-  private final Queue<LookUp> begun = new ArrayDeque<>();
+  private final Queue<LookUp> inFlight = new ArrayDeque<>();
   private long minTime = Long.MAX_VALUE;
   private long maxTime = Long.MIN_VALUE;
   private int passedBy;
@@ -76,35 +76,35 @@ final class EvictedPartitions {
 
   /** Adds a partition. Call before the scan begins. */
   void add(PartitionReader partition) {
-    unsifted.add(partition);
+    unfiltered.add(partition);
     minTime = Math.min(minTime, partition.state().minTimeUnixNanos());
     maxTime = Math.max(maxTime, partition.state().maxTimeUnixNanos());
   }
 
   boolean isEmpty() {
-    return unsifted.isEmpty() && waiting.isEmpty() && begun.isEmpty();
+    return unfiltered.isEmpty() && waiting.isEmpty() && inFlight.isEmpty();
   }
 
   /** For an oldest-first scan, the lower time bound of the remaining rows. Some must remain. */
   long minTime() {
-    return unsifted.isEmpty() ? first().state().minTimeUnixNanos() : minTime;
+    return unfiltered.isEmpty() ? first().state().minTimeUnixNanos() : minTime;
   }
 
   /** For a newest-first scan, the upper time bound of the remaining rows. */
   long maxTime() {
-    return unsifted.isEmpty() ? first().state().maxTimeUnixNanos() : maxTime;
+    return unfiltered.isEmpty() ? first().state().maxTimeUnixNanos() : maxTime;
   }
 
   private PartitionReader first() {
-    return begun.isEmpty() ? waiting.element() : begun.element().partition();
+    return inFlight.isEmpty() ? waiting.element() : inFlight.element().partition();
   }
 
   /** Whether {@link #next} would return a partition whose pages are available without waiting. */
-  boolean isNextAtHand() {
-    return unsifted.isEmpty()
-        && (begun.isEmpty()
+  boolean isNextAvailable() {
+    return unfiltered.isEmpty()
+        && (inFlight.isEmpty()
             ? !waiting.isEmpty() && !choice.isLookUp()
-            : begun.element().pages().isDone());
+            : inFlight.element().pages().isDone());
   }
 
   /**
@@ -114,26 +114,26 @@ final class EvictedPartitions {
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the search timed out
    */
   Optional<LookUp> next() {
-    if (!unsifted.isEmpty()) {
+    if (!unfiltered.isEmpty()) {
       sift();
       return Optional.empty();
     }
-    LookUp next = begun.isEmpty() ? lookUp(waiting.remove()) : begun.remove();
+    LookUp next = inFlight.isEmpty() ? lookUp(waiting.remove()) : inFlight.remove();
     taken++;
     // A rare term usually needs all its partitions, and a common term only the first.
     int ahead = passedBy > waiting.size() ? AHEAD_MAX : Math.min(taken - 1, AHEAD_MAX);
-    while (choice.isLookUp() && begun.size() < ahead && !waiting.isEmpty()) {
+    while (choice.isLookUp() && inFlight.size() < ahead && !waiting.isEmpty()) {
       begin(lookUp(waiting.remove()));
     }
     return Optional.of(next);
   }
 
   private void sift() {
-    while (!unsifted.isEmpty()) {
-      if (unsifted.size() % SIFTED_AT_ONCE == 0) {
+    while (!unfiltered.isEmpty()) {
+      if (unfiltered.size() % FILTER_BATCH_SIZE == 0) {
         budget.checkTime();
       }
-      PartitionReader partition = unsifted.remove();
+      PartitionReader partition = unfiltered.remove();
       if (canChoose(partition)) {
         waiting.add(partition);
       } else {
@@ -157,8 +157,8 @@ final class EvictedPartitions {
   }
 
   private void begin(LookUp lookUp) {
-    begun.add(lookUp);
-    ReadAhead.beside(
+    inFlight.add(lookUp);
+    ReadAhead.inBackground(
         lookUp.partition(),
         () -> {
           lookUp.pages().run();

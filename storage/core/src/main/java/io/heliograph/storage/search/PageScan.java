@@ -275,7 +275,7 @@ public final class PageScan {
     if (page instanceof EvictedPage remote) {
       remote.given();
       // Open the next partition early, so that the network is not idle between partitions.
-      if (readAhead.wantsMore() && evicted.isNextAtHand()) {
+      if (readAhead.wantsMore() && evicted.isNextAvailable()) {
         openEvicted();
       }
     }

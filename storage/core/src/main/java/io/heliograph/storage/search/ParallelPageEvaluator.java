@@ -26,24 +26,24 @@ import java.util.stream.IntStream;
  */
 public final class ParallelPageEvaluator<T> {
 
-  private record Begun<T>(ScannedPage page, FutureTask<Optional<T>> result) {}
+  private record InFlight<T>(ScannedPage page, FutureTask<Optional<T>> result) {}
 
   private final PageScan scan;
   private final Function<ScannedPage, Optional<T>> evaluation;
-  private final int most;
-  private final Deque<Begun<T>> begun = new ArrayDeque<>();
+  private final int max;
+  private final Deque<InFlight<T>> inFlight = new ArrayDeque<>();
   private int pagesAtOnce = 1;
   private long rowsDone;
   private volatile boolean isOver;
 
   /**
    * @param evaluation returns empty for an irrelevant page; called concurrently
-   * @param most the maximum number of concurrent pages; with 1 the searching thread evaluates them
+   * @param max the maximum number of concurrent pages; with 1 the searching thread evaluates them
    */
-  ParallelPageEvaluator(PageScan scan, Function<ScannedPage, Optional<T>> evaluation, int most) {
+  ParallelPageEvaluator(PageScan scan, Function<ScannedPage, Optional<T>> evaluation, int max) {
     this.scan = scan;
     this.evaluation = evaluation;
-    this.most = most;
+    this.max = max;
   }
 
   /** The result of the next page that has one, without a time bound. */
@@ -59,9 +59,9 @@ public final class ParallelPageEvaluator<T> {
    */
   public Optional<T> next(long boundUnixNanos) {
     begin(boundUnixNanos);
-    while (!begun.isEmpty() && scan.isWithin(begun.element().page(), boundUnixNanos)) {
-      rowsDone += begun.element().page().summary().rowCount();
-      Optional<T> result = result(begun.remove().result());
+    while (!inFlight.isEmpty() && scan.isWithin(inFlight.element().page(), boundUnixNanos)) {
+      rowsDone += inFlight.element().page().summary().rowCount();
+      Optional<T> result = result(inFlight.remove().result());
       if (result.isPresent()) {
         return result;
       }
@@ -71,7 +71,7 @@ public final class ParallelPageEvaluator<T> {
   }
 
   /** Consumes page results from several scans until it has enough from each. */
-  public interface Taker<T> {
+  public interface ResultConsumer<T> {
 
     /** Whether another page is needed from the scan with this index. */
     boolean wantsMore(int scan);
@@ -90,14 +90,15 @@ public final class ParallelPageEvaluator<T> {
    *
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
    */
-  public static <T> void takeInTurn(List<ParallelPageEvaluator<T>> scans, Taker<T> taker) {
+  public static <T> void readRoundRobin(
+      List<ParallelPageEvaluator<T>> scans, ResultConsumer<T> consumer) {
     Queue<Integer> open = new ArrayDeque<>(IntStream.range(0, scans.size()).boxed().toList());
     while (!open.isEmpty()) {
       int scan = open.remove();
       ParallelPageEvaluator<T> pages = scans.get(scan);
-      Optional<T> result = taker.wantsMore(scan) ? pages.next() : Optional.empty();
+      Optional<T> result = consumer.wantsMore(scan) ? pages.next() : Optional.empty();
       if (result.isPresent()) {
-        taker.take(scan, result.get(), pages.share());
+        consumer.take(scan, result.get(), pages.share());
         open.add(scan);
       }
     }
@@ -109,18 +110,18 @@ public final class ParallelPageEvaluator<T> {
 
   private void begin(long boundUnixNanos) {
     boolean hasMore = true;
-    while (hasMore && begun.size() < pagesAtOnce) {
+    while (hasMore && inFlight.size() < pagesAtOnce) {
       Optional<ScannedPage> next = scan.next(boundUnixNanos);
       next.ifPresent(this::begin);
       hasMore = next.isPresent();
     }
-    pagesAtOnce = Math.min(2 * pagesAtOnce, most);
+    pagesAtOnce = Math.min(2 * pagesAtOnce, max);
   }
 
   private void begin(ScannedPage page) {
     FutureTask<Optional<T>> task =
         new FutureTask<>(() -> isOver ? Optional.empty() : evaluation.apply(page));
-    begun.add(new Begun<>(page, task));
+    inFlight.add(new InFlight<>(page, task));
     if (pagesAtOnce > 1) {
       scan.fork(task);
     }
@@ -145,7 +146,7 @@ public final class ParallelPageEvaluator<T> {
   /** Waits until no other thread is reading a page, and discards the results. */
   void end() {
     isOver = true;
-    for (Begun<T> page : begun) {
+    for (InFlight<T> page : inFlight) {
       page.result().run();
       try {
         var _ = Uninterruptibles.getUninterruptibly(page.result());

@@ -25,7 +25,7 @@ final class ReadAhead {
 
     private final PartitionReader partition;
     private final PageAddress address;
-    private boolean isBegun;
+    private boolean isStarted;
     private boolean isGiven;
 
     Page(PartitionReader partition, PageAddress address) {
@@ -65,7 +65,7 @@ final class ReadAhead {
   void given(Page page) {
     synchronized (lock) {
       page.isGiven = true;
-      if (page.isBegun) {
+      if (page.isStarted) {
         aheadBytes -= page.address.length();
         aheadPages--;
       }
@@ -98,17 +98,17 @@ final class ReadAhead {
 
   private void begin(Page page) {
     if (!page.isGiven) {
-      page.isBegun = true;
+      page.isStarted = true;
       aheadBytes += page.address.length();
       aheadPages++;
-      beside(page.partition, () -> fetch(page.partition, page.address));
+      inBackground(page.partition, () -> fetch(page.partition, page.address));
     }
   }
 
   /**
    * Reads a partition on a virtual thread, which holds its own reference as no caller awaits it.
    */
-  static void beside(PartitionReader partition, Runnable reading) {
+  static void inBackground(PartitionReader partition, Runnable reading) {
     partition.retain();
     Thread.ofVirtual()
         .name("read-ahead")

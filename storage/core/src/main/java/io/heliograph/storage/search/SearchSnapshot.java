@@ -140,18 +140,18 @@ public final class SearchSnapshot implements AutoCloseable {
    * #missing} reports that.
    *
    * @param evictedBytesMax the total size up to which such partitions are scanned
-   * @param what the start of the warning if they are skipped, such as {@code ranked without the
-   *     spans}
+   * @param operation the start of the warning if they are skipped, such as {@code ranked without
+   *     the spans}
    */
   public PageScan scanAround(
-      TimeRange range, long evictedBytesMax, String what, SearchBudget budget) {
+      TimeRange range, long evictedBytesMax, String operation, SearchBudget budget) {
     PageSelector around = new PagesAround(range);
     List<PartitionReader> far = partitions();
     far.removeIf(partition -> !partition.isEvicted() || around.canChoose(partition));
     if (far.stream().mapToLong(PartitionReader::sizeBytes).sum() <= evictedBytesMax) {
       return scan(Candidates.ALL, TimeRange.ALL, ScanOrder.OLDEST_FIRST, budget);
     }
-    missing.addAll(List.of(what + " of evicted partitions outside the time range"));
+    missing.addAll(List.of(operation + " of evicted partitions outside the time range"));
     return scan(around, TimeRange.ALL, ScanOrder.OLDEST_FIRST, budget);
   }
 

@@ -102,11 +102,11 @@ public final class PageUsageReader {
         page -> counting.accept(tally(page, page.open())));
   }
 
-  private void sample(int most) {
+  private void sample(int max) {
     PageScan all = snapshot.scan(weighed, range, ScanOrder.SCATTERED, budget);
     List<ScannedPage> chosen = new ArrayList<>();
     int evicted = 0;
-    for (var next = all.next(); next.isPresent() && chosen.size() < most; next = all.next()) {
+    for (var next = all.next(); next.isPresent() && chosen.size() < max; next = all.next()) {
       if (!next.get().isEvicted() || evicted++ < SAMPLED_EVICTED_PAGES) {
         chosen.add(next.get());
       }

@@ -57,7 +57,7 @@ class GuardedRetentionTest {
 
   /** Leaves an open partition of tenant a, and returns its size. */
   private long writeOpenPartition() {
-    try (TextStore store = open(Retention.FOR_EVER)) {
+    try (TextStore store = open(Retention.UNLIMITED)) {
       fill(store, "a", 0);
       return store.store.holdings("a").sizeBytes();
     }
@@ -155,10 +155,10 @@ class GuardedRetentionTest {
       store.pass(clock.unixNanos());
       leaveFree(0);
       settle(store);
-      assertThat(store.store.isSealingToBeRetried()).isFalse();
+      assertThat(store.store.needsSealingRetry()).isFalse();
       leaveFree(1 << 30);
       settle(store);
-      assertThat(store.store.isSealingToBeRetried()).isTrue();
+      assertThat(store.store.needsSealingRetry()).isTrue();
       store.store.rollBack();
       settle(store);
       assertThat(store.store.sealedStore().sealed()).hasSize(1);

@@ -32,7 +32,7 @@ class PartitionsOfLogTest {
           1 << 16,
           Duration.ofMinutes(30),
           60 * TextStore.PAYLOAD_LENGTH,
-          Retention.FOR_EVER,
+          Retention.UNLIMITED,
           TENANTS.length);
 
   private record Sent(String tenant, long receivedUnixNanos) {}

@@ -62,7 +62,7 @@ final class TextStore implements AutoCloseable {
           1 << 16,
           Duration.ofHours(1),
           1 << 20,
-          Retention.FOR_EVER,
+          Retention.UNLIMITED,
           3);
 
   TextStore(Path directory, InstantSource clock) {

@@ -109,7 +109,7 @@ class LivePartitionTest {
   void partition_without_a_commit_is_deleted() throws IOException {
     Files.createDirectories(directory.resolve("index"));
     Files.write(directory.resolve("pages"), new byte[10]);
-    assertThat(reopen()).isInstanceOf(OpenedPartition.Unborn.class);
+    assertThat(reopen()).isInstanceOf(OpenedPartition.Uncommitted.class);
     assertThat(directory).doesNotExist();
   }
 

@@ -83,7 +83,7 @@ class SealedPartitionTest {
         DiskFault.CRASH);
     assertThatThrownBy(() -> PartitionFiles.drop(directory)).isInstanceOf(IOException.class);
     FaultFileSystem killed = files.processKill();
-    PartitionDirectories.tidy(killed.path(parent.toString()));
+    PartitionDirectories.recover(killed.path(parent.toString()));
     SplittableRandom random = Seeds.random("SealedPartitionTest");
     for (int loss = 0; loss < 200; loss++) {
       Path left = killed.powerLoss(random.nextLong()).path(directory.toString());

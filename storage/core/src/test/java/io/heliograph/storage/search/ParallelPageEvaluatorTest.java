@@ -113,7 +113,7 @@ class ParallelPageEvaluatorTest {
   }
 
   /** Takes what came of pages, and three of the first scan are enough. */
-  private static final class ThreeOfTheFirst implements ParallelPageEvaluator.Taker<Long> {
+  private static final class ThreeOfTheFirst implements ParallelPageEvaluator.ResultConsumer<Long> {
     final List<Integer> scans = new ArrayList<>();
     final List<Double> sharesOfFirst = new ArrayList<>();
 
@@ -134,7 +134,7 @@ class ParallelPageEvaluatorTest {
   @Test
   void scans_are_read_in_turn_until_there_is_enough_of_each() {
     ThreeOfTheFirst taker = new ThreeOfTheFirst();
-    ParallelPageEvaluator.takeInTurn(
+    ParallelPageEvaluator.readRoundRobin(
         List.of(
             evaluate(ScanOrder.SCATTERED, Optional::of),
             evaluate(ScanOrder.SCATTERED, Optional::of)),

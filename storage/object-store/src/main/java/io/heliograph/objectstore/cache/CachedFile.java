@@ -35,11 +35,11 @@ record CachedFile(BlockCache cache, RemoteObject object, Path path) implements R
     try {
       cache.read(object, new Range(position, position + length), target, targetOffset);
     } catch (IOException e) {
-      String why =
+      String reason =
           e instanceof NoSuchFileException
               ? "it is not in the object store"
               : Objects.requireNonNullElse(e.getMessage(), e.toString());
-      throw new RemoteReadException(object, why, e).at(path, position);
+      throw new RemoteReadException(object, reason, e).at(path, position);
     }
   }
 

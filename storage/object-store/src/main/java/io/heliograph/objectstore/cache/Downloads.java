@@ -33,8 +33,8 @@ final class Downloads implements AutoCloseable {
   private final Extents extents;
   private final Ticker ticker;
   private final FailureCache outages;
-  private final Semaphore turnsNow = new Semaphore(REQUESTS_MAX, true);
-  private final Semaphore turnsAhead = new Semaphore(REQUESTS_MAX, true);
+  private final Semaphore demandSlots = new Semaphore(REQUESTS_MAX, true);
+  private final Semaphore prefetchSlots = new Semaphore(REQUESTS_MAX, true);
   private final AtomicLong bytesAhead = new AtomicLong();
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("cache-fetch-", 0).factory());
@@ -47,14 +47,14 @@ final class Downloads implements AutoCloseable {
   }
 
   void fetchNow(Wanted wanted) {
-    start(wanted, turnsNow);
+    start(wanted, demandSlots);
   }
 
   void fetchAhead(Wanted wanted) {
     int size = wanted.extent().range().sizeBytes();
     bytesAhead.addAndGet(size);
     var _ = wanted.bytes().whenComplete((_, _) -> bytesAhead.addAndGet(-size));
-    start(wanted, turnsAhead);
+    start(wanted, prefetchSlots);
   }
 
   /** The read-ahead bytes that are in flight or queued. */
@@ -68,23 +68,23 @@ final class Downloads implements AutoCloseable {
     var _ = MoreExecutors.shutdownAndAwaitTermination(threads, CLOSE_TIMEOUT);
   }
 
-  private void start(Wanted wanted, Semaphore turns) {
+  private void start(Wanted wanted, Semaphore slots) {
     try {
-      threads.execute(() -> fetch(wanted, turns));
+      threads.execute(() -> fetch(wanted, slots));
     } catch (RejectedExecutionException _) {
       fail(wanted, closed());
     }
   }
 
-  private void fetch(Wanted wanted, Semaphore turns) {
+  private void fetch(Wanted wanted, Semaphore slots) {
     try {
-      turns.acquire();
+      slots.acquire();
       try {
         byte[] bytes = download(wanted.extent());
         extents.keep(wanted.extent(), bytes);
         wanted.bytes().complete(bytes);
       } finally {
-        turns.release();
+        slots.release();
       }
     } catch (InterruptedException _) {
       fail(wanted, closed());

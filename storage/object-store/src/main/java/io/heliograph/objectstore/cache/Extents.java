@@ -109,11 +109,11 @@ final class Extents {
 
   private boolean reserve(Extent extent, List<Extent> dropped) {
     synchronized (lock) {
-      long room = diskBytesMax - reservedBytes - extent.range().sizeBytes();
-      if (room < 0 || !isListed(extent)) {
+      long available = diskBytesMax - reservedBytes - extent.range().sizeBytes();
+      if (available < 0 || !isListed(extent)) {
         return false;
       }
-      shrink(disk, room, dropped);
+      shrink(disk, available, dropped);
       reservedBytes += extent.range().sizeBytes();
       return true;
     }
@@ -162,9 +162,9 @@ final class Extents {
   }
 
   @GuardedBy("lock")
-  private void shrink(LruList shelf, long sizeBytes, List<Extent> dropped) {
-    while (shelf.sizeBytes() > Math.max(0, sizeBytes)) {
-      dropped.add(shelf.oldest());
+  private void shrink(LruList lru, long sizeBytes, List<Extent> dropped) {
+    while (lru.sizeBytes() > Math.max(0, sizeBytes)) {
+      dropped.add(lru.oldest());
       unlist(dropped.getLast());
     }
   }

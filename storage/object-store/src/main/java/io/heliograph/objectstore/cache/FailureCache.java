@@ -74,8 +74,9 @@ final class FailureCache {
       if (failedInARow.size() < FAILED_OBJECTS_MAX) {
         failedInARow.add(key);
       }
-      boolean isAway = taken.compareTo(SLOW) >= 0 || failedInARow.size() == FAILED_OBJECTS_MAX;
-      if (isAway && (ofAll == null || ofAll.isOver(outage.untilNanos()))) {
+      boolean isUnavailable =
+          taken.compareTo(SLOW) >= 0 || failedInARow.size() == FAILED_OBJECTS_MAX;
+      if (isUnavailable && (ofAll == null || ofAll.isOver(outage.untilNanos()))) {
         ofAll = outage;
       }
     }

@@ -40,7 +40,7 @@ final class Scan {
   private static final int GAP_BYTES_MAX = 2 << 20;
 
   private static final int WINDOW_BYTES_PER_SQUARED_BLOCK = 32 << 10;
-  private static final int WINDOW_PER_WAY = 8;
+  private static final int WINDOW_PER_DISTANCE = 8;
   private static final int TOUCHED_BLOCKS_MAX = 32;
 
   /** More than the blocks of a page, or of a lookup in an index. */
@@ -125,9 +125,10 @@ final class Scan {
 
   private long windowBytes() {
     long blocks = touchedBlocks.size();
-    long way = Math.max(first.start() - low, high - first.end());
-    long earned = Math.min(blocks * blocks * WINDOW_BYTES_PER_SQUARED_BLOCK, way * WINDOW_PER_WAY);
-    return Math.clamp(earned, WINDOW_BYTES_MIN, WINDOW_BYTES_MAX);
+    long distance = Math.max(first.start() - low, high - first.end());
+    long windowBytes =
+        Math.min(blocks * blocks * WINDOW_BYTES_PER_SQUARED_BLOCK, distance * WINDOW_PER_DISTANCE);
+    return Math.clamp(windowBytes, WINDOW_BYTES_MIN, WINDOW_BYTES_MAX);
   }
 
   private void touch(Range read) {

@@ -87,7 +87,7 @@ final class MultipartUpload {
     boolean isInterrupted = Thread.interrupted();
     try {
       // After an interrupt the thread must return soon.
-      (isInterrupted ? requests.hurried() : requests)
+      (isInterrupted ? requests.withShortTimeout() : requests)
           .run(
               "abort the write of",
               key,

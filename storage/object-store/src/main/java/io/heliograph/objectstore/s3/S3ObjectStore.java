@@ -120,12 +120,12 @@ public final class S3ObjectStore implements ObjectStore {
   @Override
   public Optional<byte[]> get(String key) throws IOException {
     String fullKey = full(key);
-    var answer = requests.run("read", key, 0, () -> ask(fullKey, null));
-    if (answer.isEmpty()) {
+    var result = requests.run("read", key, 0, () -> sendGet(fullKey, null));
+    if (result.isEmpty()) {
       return Optional.empty();
     }
-    Long length = answer.get().response().contentLength();
-    try (InputStream body = new ResponseBody(answer.get(), requests, key)) {
+    Long length = result.get().response().contentLength();
+    try (InputStream body = new ResponseBody(result.get(), requests, key)) {
       byte[] bytes =
           (length == null ? body : new ExactStream(body, key, length, _ -> {})).readAllBytes();
       counter.countReadBytes(bytes.length);
@@ -145,7 +145,7 @@ public final class S3ObjectStore implements ObjectStore {
     }
     String range = "bytes=" + offset + "-" + (offset + length - 1);
     var body =
-        requests.run("read", key, 0, () -> ask(fullKey, range)).orElseThrow(() -> missing(key));
+        requests.run("read", key, 0, () -> sendGet(fullKey, range)).orElseThrow(() -> missing(key));
     String sent = body.response().contentRange();
     if (sent == null ? offset != 0 : !sent.startsWith("bytes " + offset + "-")) {
       body.close();
@@ -158,7 +158,7 @@ public final class S3ObjectStore implements ObjectStore {
         (int) Math.min(length, BUFFER_BYTES));
   }
 
-  private Optional<ResponseInputStream<GetObjectResponse>> ask(
+  private Optional<ResponseInputStream<GetObjectResponse>> sendGet(
       String fullKey, @Nullable String range) {
     try {
       return Optional.of(
@@ -175,7 +175,7 @@ public final class S3ObjectStore implements ObjectStore {
    * Uses GET, because HEAD's 404 has no body to distinguish a missing key from a missing bucket.
    */
   private boolean exists(String fullKey) throws IOException {
-    try (InputStream firstByte = ask(fullKey, "bytes=0-0").orElse(null)) {
+    try (InputStream firstByte = sendGet(fullKey, "bytes=0-0").orElse(null)) {
       return firstByte != null;
     } catch (S3Exception e) {
       if (e.statusCode() == RANGE_NOT_SATISFIABLE) {

@@ -38,7 +38,7 @@ final class S3Requests {
   /** How long to wait for an interrupted thread to end. One in a DNS lookup takes longer. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
-  private static final Duration HURRIED = Duration.ofSeconds(2);
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
   private static final int NOT_IMPLEMENTED = 501;
 
   /** 409 means that a conditional write conflicted with another one in progress. */
@@ -81,13 +81,13 @@ final class S3Requests {
   }
 
   /** Returns a copy with a short timeout. */
-  S3Requests hurried() {
+  S3Requests withShortTimeout() {
     return new S3Requests(
-        url, new S3Limits(limits.partBytes(), limits.pageKeys(), HURRIED), credentials);
+        url, new S3Limits(limits.partBytes(), limits.pageKeys(), SHORT_TIMEOUT), credentials);
   }
 
-  static String codeOf(AwsServiceException answer) {
-    AwsErrorDetails details = answer.awsErrorDetails();
+  static String codeOf(AwsServiceException result) {
+    AwsErrorDetails details = result.awsErrorDetails();
     return details == null ? "" : requireNonNullElse(details.errorCode(), "");
   }
 
@@ -96,20 +96,20 @@ final class S3Requests {
     Uninterruptibles.joinUninterruptibly(thread, GRACE);
   }
 
-  private IOException translated(String what, Throwable failure) {
-    if (failure instanceof AwsServiceException answer) {
+  private IOException translated(String operation, Throwable failure) {
+    if (failure instanceof AwsServiceException result) {
       // Do not attach the cause: its message would be logged with secrets unmasked.
-      String message = what + withoutSecrets(textOf(answer));
-      if (TRANSIENT_STATUSES.contains(answer.statusCode())) {
+      String message = operation + withoutSecrets(textOf(result));
+      if (TRANSIENT_STATUSES.contains(result.statusCode())) {
         return new TransientStoreException(message, null);
       }
-      return answer.statusCode() == NOT_IMPLEMENTED
+      return result.statusCode() == NOT_IMPLEMENTED
           ? new NotImplementedException(message)
           : new IOException(message);
     } else if (!(failure instanceof SdkException || failure instanceof UncheckedIOException)) {
       Throwables.throwIfUnchecked(failure);
     }
-    String message = what + requireNonNullElse(failure.getMessage(), failure.toString());
+    String message = operation + requireNonNullElse(failure.getMessage(), failure.toString());
     return isNetworkFailure(failure)
         ? new TransientStoreException(message, failure)
         : new IOException(message, failure);
@@ -121,10 +121,10 @@ final class S3Requests {
     return root instanceof IOException && !(root instanceof SSLException);
   }
 
-  private static String textOf(AwsServiceException answer) {
-    AwsErrorDetails details = answer.awsErrorDetails();
+  private static String textOf(AwsServiceException result) {
+    AwsErrorDetails details = result.awsErrorDetails();
     String message = details == null ? null : details.errorMessage();
-    return ("HTTP " + answer.statusCode() + " " + codeOf(answer)).strip()
+    return ("HTTP " + result.statusCode() + " " + codeOf(result)).strip()
         + (message == null ? "" : ": " + message);
   }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 final class S3ConnectionsTest {
 
   /** Longer than a test may take. */
-  private static final Duration PATIENT = Duration.ofHours(1);
+  private static final Duration LONG_TIMEOUTS = Duration.ofHours(1);
 
   private static final int READERS = 16;
 
@@ -67,7 +67,7 @@ final class S3ConnectionsTest {
   @Test
   void read_ofABodyThatHangs_endsWhenItsPlatformThreadIsInterrupted() throws Exception {
     try (ScriptedServer server = ScriptedServer.start();
-        ObjectStore store = open(config(server), PATIENT)) {
+        ObjectStore store = open(config(server), LONG_TIMEOUTS)) {
       server.follow(exchange -> {
         exchange.sendResponseHeaders(200, 10);
         exchange.getResponseBody().flush();
@@ -90,7 +90,7 @@ final class S3ConnectionsTest {
   @Test
   void reads_sixteenAtOnce_keepTheirConnections() throws Exception {
     try (ScriptedServer server = ScriptedServer.start();
-        ObjectStore store = open(config(server), PATIENT);
+        ObjectStore store = open(config(server), LONG_TIMEOUTS);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Phaser allAsked = new Phaser(READERS);
       server.follow(exchange -> {
@@ -122,9 +122,9 @@ final class S3ConnectionsTest {
     TestCa authority = TestCa.create("own");
     try (ScriptedServer right = ScriptedServer.start(authority.context(authority.server()));
         ScriptedServer wrong = ScriptedServer.start(authority.context(authority.server("other")));
-        ObjectStore trusting = open(trusting(right, authority), PATIENT);
-        ObjectStore misnamed = open(trusting(wrong, authority), PATIENT);
-        ObjectStore stranger = open(trusting(right, TestCa.create("another")), PATIENT)) {
+        ObjectStore trusting = open(trusting(right, authority), LONG_TIMEOUTS);
+        ObjectStore misnamed = open(trusting(wrong, authority), LONG_TIMEOUTS);
+        ObjectStore stranger = open(trusting(right, TestCa.create("another")), LONG_TIMEOUTS)) {
       assertThat(trusting.create("1", new byte[1])).isTrue();
       assertThat(trusting.create("2", new byte[1])).isTrue();
       assertThatIOException().isThrownBy(() -> misnamed.create("3", new byte[1]));

@@ -38,7 +38,7 @@ sealed interface LoneStore {
   List<String> rows(String tenant);
 
   private static PageStoreConfig forEver(PageStoreConfig pages) {
-    return pages.keeping(Retention.FOR_EVER, pages.maxTenants());
+    return pages.keeping(Retention.UNLIMITED, pages.maxTenants());
   }
 
   private static SearchBudget budget() {

@@ -373,7 +373,7 @@ class SnapshotUnderIngestTest {
   }
 
   private static ConsumerAgents agents(Storage storage, IngestLog log) {
-    return ConsumerAgents.startWithoutGivingBack(
+    return ConsumerAgents.startWithoutRetries(
         log, storage.consumers(), setAside(storage.root(), log, "test"), System::nanoTime);
   }
 

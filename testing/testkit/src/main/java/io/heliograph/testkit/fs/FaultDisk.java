@@ -114,18 +114,18 @@ final class FaultDisk {
    */
   @Nullable DiskFault begin(FileOperation.Kind kind, FaultPath path) throws IOException {
     FileOperation operation;
-    Consumer<FileOperation> told;
+    Consumer<FileOperation> currentObserver;
     boolean happens;
     lock.lock();
     try {
       operation = new FileOperation(kind, kind.isChange() ? changes++ : reads++, path.toString());
-      told = observer;
+      currentObserver = observer;
       happens = !crashed;
     } finally {
       lock.unlock();
     }
     if (happens) {
-      told.accept(operation);
+      currentObserver.accept(operation);
     }
     lock.lock();
     try {

@@ -108,7 +108,7 @@ final class FaultFileSystemProvider extends FileSystemProvider {
     boolean append = options.contains(StandardOpenOption.APPEND);
     boolean write = append || options.contains(StandardOpenOption.WRITE);
     if (write) {
-      createIfAsked(file, options);
+      createIfRequested(file, options);
     }
     Inode inode = locked(() -> disk.require(file));
     FaultFileChannel channel =
@@ -124,7 +124,8 @@ final class FaultFileSystemProvider extends FileSystemProvider {
     return channel;
   }
 
-  private void createIfAsked(FaultPath file, Set<? extends OpenOption> options) throws IOException {
+  private void createIfRequested(FaultPath file, Set<? extends OpenOption> options)
+      throws IOException {
     boolean exists = locked(() -> disk.find(file) != null);
     if (exists) {
       if (options.contains(StandardOpenOption.CREATE_NEW)) {

@@ -46,11 +46,11 @@ public final class CommandForms {
   /** Adds a form for each accepted number of arguments, and for each value of an enum parameter. */
   private void addArguments(String command, List<PositionalParamSpec> parameters) {
     int least = parameters.stream().mapToInt(parameter -> parameter.arity().min()).sum();
-    int most =
+    int max =
         parameters.stream()
             .mapToInt(parameter -> Math.min(ARGUMENTS_MAX, parameter.arity().max()))
             .sum();
-    for (int count = least; count <= most; count++) {
+    for (int count = least; count <= max; count++) {
       forms.put(command + " ARGUMENT".repeat(count), "");
     }
     for (PositionalParamSpec parameter : parameters) {

@@ -22,21 +22,21 @@ public final class RecentPayloads {
   private final @Nullable Payload[] payloads = new @Nullable Payload[SLOTS];
 
   private final long[] offsets = new long[SLOTS];
-  private final int[] takersLeft = new int[SLOTS];
+  private final int[] readersLeft = new int[SLOTS];
   private long bytes;
 
   /**
    * Caches a frame's payload, unless it is null or the cache is full.
    *
-   * @param takers the number of readers that will read it
+   * @param readers the number of readers that will read it
    */
-  public synchronized void add(long offset, @Nullable Payload payload, int takers) {
+  public synchronized void add(long offset, @Nullable Payload payload, int readers) {
     int slot = (int) offset & SLOTS - 1;
     remove(slot);
-    if (payload != null && takers > 0 && bytes + payload.length() <= BYTES_MAX) {
+    if (payload != null && readers > 0 && bytes + payload.length() <= BYTES_MAX) {
       payloads[slot] = payload;
       offsets[slot] = offset;
-      takersLeft[slot] = takers;
+      readersLeft[slot] = readers;
       bytes += payload.length();
     }
   }
@@ -47,7 +47,7 @@ public final class RecentPayloads {
     if (offsets[slot] != offset) {
       return null;
     }
-    return --takersLeft[slot] > 0 ? payloads[slot] : remove(slot);
+    return --readersLeft[slot] > 0 ? payloads[slot] : remove(slot);
   }
 
   private @Nullable Payload remove(int slot) {

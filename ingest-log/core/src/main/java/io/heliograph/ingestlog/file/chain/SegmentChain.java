@@ -42,7 +42,7 @@ public final class SegmentChain {
    */
   private final ReentrantLock deletion = new ReentrantLock();
 
-  private final ArrayDeque<Segment> condemned = new ArrayDeque<>();
+  private final ArrayDeque<Segment> pendingDeletion = new ArrayDeque<>();
 
   private final SpareFiles spares;
 
@@ -167,13 +167,14 @@ public final class SegmentChain {
   private void markForDeletion(List<Segment> dropped) {
     deletion.lock();
     try {
-      condemned.addAll(dropped);
-      while (!condemned.isEmpty()) {
-        remove(condemned.getFirst());
-        condemned.removeFirst();
+      pendingDeletion.addAll(dropped);
+      while (!pendingDeletion.isEmpty()) {
+        remove(pendingDeletion.getFirst());
+        pendingDeletion.removeFirst();
       }
     } catch (IOException e) {
-      LOG.warn("cannot delete ingest log segment {}; will retry", condemned.getFirst().path(), e);
+      LOG.warn(
+          "cannot delete ingest log segment {}; will retry", pendingDeletion.getFirst().path(), e);
     } finally {
       deletion.unlock();
     }

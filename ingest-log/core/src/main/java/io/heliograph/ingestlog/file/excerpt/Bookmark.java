@@ -10,7 +10,7 @@ import io.heliograph.ingestlog.file.segment.SegmentLayout;
 public final class Bookmark {
 
   /** No segment has this sequence. */
-  private static final long NOWHERE = 0;
+  private static final long NO_SEGMENT = 0;
 
   private final long offset;
   private final long sequence;
@@ -24,7 +24,7 @@ public final class Bookmark {
 
   /** Returns a bookmark for an offset whose file position is unknown. */
   public static Bookmark at(long offset) {
-    return new Bookmark(offset, NOWHERE, 0);
+    return new Bookmark(offset, NO_SEGMENT, 0);
   }
 
   public long offset() {

@@ -55,9 +55,9 @@ public record JaegerServices(Channel channel) {
         GrpcResponseStream.start(
             channel,
             observer,
-            (calls, answer) ->
+            (calls, result) ->
                 work.accept(
                     new JaegerCall(
-                        dialect, new StoredTraces(calls), new Fields(request), empty, answer))));
+                        dialect, new StoredTraces(calls), new Fields(request), empty, result))));
   }
 }

@@ -51,7 +51,7 @@ public final class JaegerJson {
             return text(
                 errors, GrpcErrors.httpStatus(failure), description == null ? "" : description);
           },
-          (calls, answer) -> path.answer(new StoredTraces(calls), parameters, answer.json()));
+          (calls, result) -> path.answer(new StoredTraces(calls), parameters, result.json()));
     };
   }
 

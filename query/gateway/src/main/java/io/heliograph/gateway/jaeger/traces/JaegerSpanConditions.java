@@ -61,34 +61,34 @@ final class JaegerSpanConditions {
    * Matches spans that have the attribute at any level (span, resource, scope, event or link), or
    * the field that Jaeger shows under this key. {@code error} means the span status.
    *
-   * @param asked a string also matches the number or boolean that it spells, and vice versa
+   * @param requested a string also matches the number or boolean that it spells, and vice versa
    */
-  static Filter attribute(String key, AnyValue asked) {
-    String text = AttributeText.of(asked);
+  static Filter attribute(String key, AnyValue requested) {
+    String text = AttributeText.of(requested);
     if (key.equals("error") && TRUTH.matcher(text).matches()) {
       Filter failed = field("status", "error");
       return Boolean.parseBoolean(text) ? failed : SpanFilters.not(failed);
     }
-    List<Filter> ways = new ArrayList<>();
-    for (AnyValue value : alike(asked, text)) {
-      ways.add(SpanFilters.anywhere(key, COMPARISON_EQUAL, value));
+    List<Filter> alternatives = new ArrayList<>();
+    for (AnyValue value : equivalentValues(requested, text)) {
+      alternatives.add(SpanFilters.anywhere(key, COMPARISON_EQUAL, value));
       if (key.length() > RESOURCE_PREFIX.length() && key.startsWith(RESOURCE_PREFIX)) {
         String ofResource = key.substring(RESOURCE_PREFIX.length());
-        ways.add(
+        alternatives.add(
             SpanFilters.attribute(ofResource, ATTRIBUTE_LEVEL_RESOURCE, COMPARISON_EQUAL, value));
       }
     }
-    shown(key, text).ifPresent(ways::add);
-    return SpanFilters.anyOf(ways);
+    shown(key, text).ifPresent(alternatives::add);
+    return SpanFilters.anyOf(alternatives);
   }
 
   /** The comparable values that have the same string form. */
-  private static Set<AnyValue> alike(AnyValue asked, String text) {
+  private static Set<AnyValue> equivalentValues(AnyValue requested, String text) {
     Set<AnyValue> values = new LinkedHashSet<>();
     values.add(SpanFilters.text(text));
-    switch (asked.getValueCase()) {
+    switch (requested.getValueCase()) {
       case STRING_VALUE -> scalar(text).ifPresent(values::add);
-      case BOOL_VALUE, INT_VALUE, DOUBLE_VALUE, BYTES_VALUE -> values.add(asked);
+      case BOOL_VALUE, INT_VALUE, DOUBLE_VALUE, BYTES_VALUE -> values.add(requested);
       case ARRAY_VALUE, KVLIST_VALUE, STRING_VALUE_STRINDEX, VALUE_NOT_SET -> {}
     }
     return values;

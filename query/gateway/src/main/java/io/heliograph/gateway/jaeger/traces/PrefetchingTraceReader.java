@@ -26,7 +26,7 @@ public final class PrefetchingTraceReader extends AbstractIterator<TraceChunks> 
 
   private final ApiCalls calls;
   private final Iterator<String> traceIds;
-  private final Queue<Iterator<GetTraceResponse>> begun = new ArrayDeque<>();
+  private final Queue<Iterator<GetTraceResponse>> inFlight = new ArrayDeque<>();
 
   private boolean isAnyRead;
   private @Nullable StatusRuntimeException unreadable;
@@ -42,8 +42,8 @@ public final class PrefetchingTraceReader extends AbstractIterator<TraceChunks> 
   @Override
   protected @Nullable TraceChunks computeNext() {
     begin();
-    while (!begun.isEmpty()) {
-      Optional<TraceChunks> trace = readable(begun.remove());
+    while (!inFlight.isEmpty()) {
+      Optional<TraceChunks> trace = readable(inFlight.remove());
       begin();
       if (trace.isPresent()) {
         isAnyRead = true;
@@ -62,9 +62,9 @@ public final class PrefetchingTraceReader extends AbstractIterator<TraceChunks> 
   }
 
   private void begin() {
-    while (begun.size() < AHEAD && traceIds.hasNext()) {
+    while (inFlight.size() < AHEAD && traceIds.hasNext()) {
       GetTraceRequest request = GetTraceRequest.newBuilder().setTraceId(traceIds.next()).build();
-      begun.add(calls.stream(TraceServiceGrpc.getGetTraceMethod(), request));
+      inFlight.add(calls.stream(TraceServiceGrpc.getGetTraceMethod(), request));
     }
   }
 

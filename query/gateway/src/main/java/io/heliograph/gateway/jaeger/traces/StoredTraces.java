@@ -32,8 +32,8 @@ import java.util.Map;
  */
 public final class StoredTraces {
 
-  private static final int TRACES_A_CALL = 1_000;
-  private static final int TRACES_A_MESSAGE = 100;
+  private static final int TRACES_PER_CALL = 1_000;
+  private static final int TRACES_PER_MESSAGE = 100;
   private static final int MAX_OPERATIONS = 1_000;
   private static final int MAX_PAIRS = 10_000;
 
@@ -53,7 +53,7 @@ public final class StoredTraces {
 
     /** The traces in lists that fit into a message, none of them empty. */
     public List<List<TraceSummary>> batches() {
-      return Lists.partition(traces, TRACES_A_MESSAGE);
+      return Lists.partition(traces, TRACES_PER_MESSAGE);
     }
   }
 
@@ -111,7 +111,7 @@ public final class StoredTraces {
         SearchTracesRequest.newBuilder()
             .setRange(query.range())
             .setFilter(query.filter())
-            .setLimit(Math.min(query.depth(), TRACES_A_CALL));
+            .setLimit(Math.min(query.depth(), TRACES_PER_CALL));
     List<TraceSummary> traces = new ArrayList<>();
     SearchTracesResponse page;
     do {

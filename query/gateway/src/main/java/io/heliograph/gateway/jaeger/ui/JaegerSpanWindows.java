@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 record JaegerSpanWindows(long startUnixNanos, long stepNanos, int length, int count) {
 
-  private static final int STEPS_A_CALL = 1_500;
+  private static final int STEPS_PER_CALL = 1_500;
 
   double seconds() {
     return length * stepNanos / 1e9;
@@ -46,8 +46,8 @@ record JaegerSpanWindows(long startUnixNanos, long stepNanos, int length, int co
       boolean byOperation) {
     Map<String, List<SpanWindow.Step>> steps = new TreeMap<>();
     int end = count - 1 + length;
-    for (int from = 0; from < end; from += STEPS_A_CALL) {
-      int to = Math.min(end, from + STEPS_A_CALL);
+    for (int from = 0; from < end; from += STEPS_PER_CALL) {
+      int to = Math.min(end, from + STEPS_PER_CALL);
       traces.metrics(service, Nanoseconds.range(startOf(from), startOf(to)), stepNanos).stream()
           .filter(isWanted)
           .forEach(operation ->

@@ -51,10 +51,10 @@ final class TransformPath implements HttpService {
         request
             .aggregate()
             .thenApplyAsync(
-                body -> answer(body.content()), task -> THREADS.newThread(task).start()));
+                body -> toResponse(body.content()), task -> THREADS.newThread(task).start()));
   }
 
-  private HttpResponse answer(HttpData body) {
+  private HttpResponse toResponse(HttpData body) {
     turn.acquireUninterruptibly();
     try {
       TracesData.Builder read = TracesData.newBuilder();

@@ -76,11 +76,11 @@ final class ColumnCounter implements ComparedPageFields.Sink {
             (value, counts) -> found.add(new ValueCount(value, counts)))
         .countOwners(codes, owners, weights);
     missed = rare.missed();
-    boolean areFew =
+    boolean keepsAll =
         found.size() <= RareEntries.FEW
             && found.stream().mapToInt(one -> one.value().bytes().length()).sum() <= FEW_BYTES;
     for (ValueCount one : found) {
-      if (areFew || Frequency.isKept(one.counts(), all)) {
+      if (keepsAll || Frequency.isKept(one.counts(), all)) {
         values.add(one);
       } else {
         missed = PackedCounts.greatest(missed, one.counts());

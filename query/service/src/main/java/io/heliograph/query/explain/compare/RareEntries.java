@@ -26,7 +26,7 @@ final class RareEntries {
   private final long[] sums;
 
   private final long all;
-  private final boolean areFew;
+  private final boolean keepsAll;
   private long missed;
 
   /**
@@ -47,11 +47,11 @@ final class RareEntries {
     for (int value = 0; buckets.length > 0 && value < owners.length; value++) {
       sums[buckets[codes.code(value)]] += weights[owners[value]];
     }
-    areFew = Arrays.stream(sums).filter(sum -> sum != 0).count() <= FEW;
+    keepsAll = Arrays.stream(sums).filter(sum -> sum != 0).count() <= FEW;
   }
 
   boolean contains(int entry) {
-    if (areFew || Frequency.isKept(sums[buckets[entry]], all)) {
+    if (keepsAll || Frequency.isKept(sums[buckets[entry]], all)) {
       return false;
     }
     missed = PackedCounts.greatest(missed, sums[buckets[entry]]);

@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 public final class LineFilters {
 
   private static final Field SERVICE = Field.intrinsic("service");
-  public static final Filter UNTEXTUAL = Filter.exists(Field.intrinsic("untextual_body"));
+  public static final Filter NON_STRING = Filter.exists(Field.intrinsic("untextual_body"));
 
   /** Types whose values can be looked up from their string form. */
   private static final Set<ValueType> SIMPLE =
@@ -159,10 +159,10 @@ public final class LineFilters {
       return Filter.ALL;
     }
     List<Filter> either = new ArrayList<>();
-    for (Stage.Sought sought : filter.sought()) {
+    for (Stage.Operand sought : filter.sought()) {
       either.add(LineFilterTranslation.of(filter.match(), sought).orElse(Filter.ALL));
     }
-    either.add(UNTEXTUAL);
+    either.add(NON_STRING);
     return any(either);
   }
 
@@ -259,14 +259,15 @@ public final class LineFilters {
   }
 
   private boolean checkTallies() {
-    AttributeKey usual = new AttributeKey("service.name", Level.RESOURCE, Set.of(ValueType.STRING));
+    AttributeKey standard =
+        new AttributeKey("service.name", Level.RESOURCE, Set.of(ValueType.STRING));
     return keys.get()
         .filter(known -> !known.hasRepeatedService())
         .filter(known ->
             known.keys().stream()
                 .filter(key -> key.level() == Level.RESOURCE)
                 .filter(key -> AttributeNaming.label(key.key()).equals(RecordLabels.SERVICE))
-                .allMatch(usual::equals))
+                .allMatch(standard::equals))
         .isPresent();
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 public final class MixedCounters {
 
   /** Above this many runs, start times count as unreliable unless runs average two samples. */
-  private static final int BEGINS_SURE = 8;
+  private static final int RELIABLE_RUNS_MAX = 8;
 
   /** Identifies the samples of a counter from one restart to the next. */
   private record Run(int sender, long start) {}
@@ -46,7 +46,7 @@ public final class MixedCounters {
     for (int sample : sorted) {
       ends.put(run(times, sample), times.time(sample));
     }
-    if (ends.size() > BEGINS_SURE && 2 * ends.size() > sorted.length) {
+    if (ends.size() > RELIABLE_RUNS_MAX && 2 * ends.size() > sorted.length) {
       return List.of();
     }
     List<Counter> counters = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class MixedCounters {
       int next = sorted[i];
       boolean isOther =
           times.sender(next) != times.sender(before)
-              || haveDifferentBegins(times.start(before), times.start(next));
+              || haveDifferentStarts(times.start(before), times.start(next));
       if (isOther
           && values.applyAsDouble(next) < values.applyAsDouble(before)
           && times.start(next) < times.time(before)) {
@@ -83,7 +83,7 @@ public final class MixedCounters {
   }
 
   /** Whether two start times are known and not the same. */
-  public static boolean haveDifferentBegins(long first, long second) {
+  public static boolean haveDifferentStarts(long first, long second) {
     return first != 0 && second != 0 && first != second;
   }
 

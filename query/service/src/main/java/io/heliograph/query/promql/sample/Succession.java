@@ -28,14 +28,14 @@ public final class Succession {
    *
    * @param sender the exporter's index
    */
-  private record Reign(int sender, long from) {}
+  private record OwnershipPeriod(int sender, long from) {}
 
-  private final List<Reign> reigns = new ArrayList<>();
+  private final List<OwnershipPeriod> periods = new ArrayList<>();
   private final long[] first;
   private final long[] last;
   private final long[] greatestGap;
   private int changes;
-  private boolean isAnyAtOnce;
+  private boolean hasSimultaneousSamples;
   private int senders;
 
   private Succession(int count) {
@@ -47,7 +47,7 @@ public final class Succession {
   }
 
   /**
-   * @param times of the samples of each exporter, in order
+   * @param times the timestamps of the samples of each exporter, in order
    */
   public static Succession of(List<long[]> times) {
     int size = times.stream().mapToInt(one -> one.length).sum();
@@ -66,7 +66,7 @@ public final class Succession {
     for (int sample : StableOrder.byTime(all, size)) {
       if (previous >= 0 && senders[sample] != senders[previous]) {
         succession.changes++;
-        succession.isAnyAtOnce |= all[sample] == all[previous];
+        succession.hasSimultaneousSamples |= all[sample] == all[previous];
       }
       previous = sample;
       succession.next(senders[sample], all[sample]);
@@ -102,12 +102,12 @@ public final class Succession {
 
   /** The newest exporter owns the series from its first sample until it stops. */
   private void next(int sender, long time) {
-    int owner = reigns.isEmpty() ? sender : reigns.getLast().sender;
+    int owner = periods.isEmpty() ? sender : periods.getLast().sender;
     boolean isNewer =
         first[sender] > first[owner] || (first[sender] == first[owner] && sender > owner);
     boolean isOver = last[owner] < time && time - last[owner] > awaited(owner, sender);
-    if (reigns.isEmpty() || (sender != owner && (isNewer || isOver))) {
-      reigns.add(new Reign(sender, time));
+    if (periods.isEmpty() || (sender != owner && (isNewer || isOver))) {
+      periods.add(new OwnershipPeriod(sender, time));
     }
   }
 
@@ -129,11 +129,12 @@ public final class Succession {
    */
   public boolean isSideBySide(boolean areOneProcess) {
     int returns = changes - (senders - 1);
-    return isAnyAtOnce || (areOneProcess ? returns > 1 : returns > 0 || mayAnyGoOn());
+    return hasSimultaneousSamples
+        || (areOneProcess ? returns > 1 : returns > 0 || maySeveralBeActive());
   }
 
   /** Whether more than one exporter may still be active at the end. */
-  private boolean mayAnyGoOn() {
+  private boolean maySeveralBeActive() {
     long newest = Arrays.stream(last).max().orElse(0);
     int going = 0;
     for (int sender = 0; sender < last.length; sender++) {
@@ -145,19 +146,19 @@ public final class Succession {
 
   /** Whether an exporter owns the series at a time. */
   public boolean has(int sender, long time) {
-    int reign = reigns.size() - 1;
-    while (reign >= 0 && reigns.get(reign).from > time) {
-      reign--;
+    int period = periods.size() - 1;
+    while (period >= 0 && periods.get(period).from > time) {
+      period--;
     }
-    return reign >= 0 && reigns.get(reign).sender == sender;
+    return period >= 0 && periods.get(period).sender == sender;
   }
 
   /** The times at which other exporters took over the series from this one. */
   public long[] ends(int sender) {
     List<Long> ends = new ArrayList<>();
-    for (int reign = 1; reign < reigns.size(); reign++) {
-      if (reigns.get(reign - 1).sender == sender) {
-        ends.add(reigns.get(reign).from);
+    for (int period = 1; period < periods.size(); period++) {
+      if (periods.get(period - 1).sender == sender) {
+        ends.add(periods.get(period).from);
       }
     }
     return ends.stream().mapToLong(Long::longValue).toArray();

@@ -129,7 +129,7 @@ final class CriticalPath {
     time = end(later);
     for (int row = endedLast(); row != NONE; row = endedLast()) {
       while (row != NONE) {
-        row = goBackIn(row);
+        row = walkBackwards(row);
       }
     }
   }
@@ -143,7 +143,7 @@ final class CriticalPath {
   }
 
   /** Walks backwards in a span, and returns the row in which the path continues. */
-  private int goBackIn(int row) {
+  private int walkBackwards(int row) {
     goTo(end(row), later);
     int child = nextChild(row);
     if (child != NONE) {

@@ -26,10 +26,10 @@ final class MergedCallTree {
   static final int SPAN_BYTES = Integer.BYTES + 2 * Long.BYTES;
 
   /** The caller of roots. */
-  private static final int NOBODY = -1;
+  private static final int NO_CALLER = -1;
 
   /** A call that is dropped because of the limit. */
-  private static final int LEFT_OUT = -2;
+  private static final int DROPPED = -2;
 
   private record Key(int caller, Bytes service, Bytes name, int kind) {}
 
@@ -75,8 +75,8 @@ final class MergedCallTree {
     for (int row = 0; row < callOf.length; row++) {
       int node = tree.node(row);
       int parent = tree.parent(node);
-      int caller = parent < 0 ? NOBODY : callOf[parent];
-      callOf[node] = tree.isPlaceholder(node) ? NOBODY : number(trace, node, caller);
+      int caller = parent < 0 ? NO_CALLER : callOf[parent];
+      callOf[node] = tree.isPlaceholder(node) ? NO_CALLER : number(trace, node, caller);
       if (callOf[node] >= 0) {
         Call call = calls.get(callOf[node]);
         CallTreeSums sums = isCompared ? call.trace() : call.others();
@@ -91,8 +91,8 @@ final class MergedCallTree {
   }
 
   private int number(StoredTree trace, int span, int caller) {
-    if (caller == LEFT_OUT) {
-      return LEFT_OUT;
+    if (caller == DROPPED) {
+      return DROPPED;
     }
     TraceTree tree = trace.tree();
     Key key =
@@ -107,9 +107,9 @@ final class MergedCallTree {
     }
     if (calls.size() == CALLS_MAX) {
       isCut = true;
-      return LEFT_OUT;
+      return DROPPED;
     }
-    int depth = caller == NOBODY ? 0 : calls.get(caller).depth() + 1;
+    int depth = caller == NO_CALLER ? 0 : calls.get(caller).depth() + 1;
     numbers.put(key, calls.size());
     calls.add(new Call(key, depth, new CallTreeSums(), new CallTreeSums()));
     return calls.size() - 1;
@@ -122,7 +122,7 @@ final class MergedCallTree {
     Deque<Integer> next = new ArrayDeque<>();
     for (int call : byOffset()) {
       int caller = calls.get(call).key().caller();
-      (caller == NOBODY ? next : below.get(caller)).addLast(call);
+      (caller == NO_CALLER ? next : below.get(caller)).addLast(call);
     }
     List<ComparedCall> ordered = new ArrayList<>();
     while (!next.isEmpty()) {

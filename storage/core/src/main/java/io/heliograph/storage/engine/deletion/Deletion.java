@@ -166,8 +166,9 @@ public final class Deletion {
 
   private Step leave(DeletionPart.Unread left) {
     unread.add(left.partition());
-    String why = left.reason().getMessage() + "; the deletion will be retried until it completes";
-    outcome.completeExceptionally(new StorageUnavailableException(why, left.reason()));
+    String detail =
+        left.reason().getMessage() + "; the deletion will be retried until it completes";
+    outcome.completeExceptionally(new StorageUnavailableException(detail, left.reason()));
     return Step.UNREAD;
   }
 

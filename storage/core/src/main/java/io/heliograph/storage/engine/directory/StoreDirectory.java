@@ -106,13 +106,13 @@ public final class StoreDirectory {
       DurableFiles.createDirectories(directory);
       // The manifest may not have been fsynced. Make it durable before relying on it.
       DurableFiles.forceDirectory(directory);
-      boolean isManifestSound = found.openManifest(directory);
+      boolean isManifestIntact = found.openManifest(directory);
       List<Path> tenants =
           PartitionDirectories.children(directory).stream().filter(Files::isDirectory).toList();
       for (Path tenant : tenants) {
         found.look(tenant);
       }
-      if (!isManifestSound) {
+      if (!isManifestIntact) {
         StoreManifest.setAside(directory);
       }
       for (Path tenant : tenants) {
@@ -180,12 +180,12 @@ public final class StoreDirectory {
     String tenant = TenantDirectory.tenant(tenantDirectory);
     for (Lane lane : Lane.in(tenantDirectory)) {
       Path directory = lane.directory(tenantDirectory);
-      PartitionDirectories.tidy(directory);
+      PartitionDirectories.recover(directory);
       for (Path child : PartitionDirectories.children(directory)) {
         Optional<PartitionId> id = PartitionId.ofDirectoryName(child.getFileName().toString());
         if (id.isPresent()) {
           openPartition(new StripeKey(tenant, id.get().logPartition(), lane), child, id.get());
-        } else if (PartitionDirectories.isSetAside(child)) {
+        } else if (PartitionDirectories.isQuarantined(child)) {
           corrupt.add(new QuarantinedPartition(tenant, child, "quarantined at an earlier startup"));
         }
       }
@@ -205,7 +205,7 @@ public final class StoreDirectory {
     switch (OpenedPartition.open(directory, id, remote)) {
       case OpenedPartition.Sealed sealed -> stripe(key).add(sealed.partition());
       case OpenedPartition.Live live -> stripe(key).add(live.partition());
-      case OpenedPartition.Unborn unborn -> {}
+      case OpenedPartition.Uncommitted uncommitted -> {}
       case OpenedPartition.Corrupt aside -> {
         LOG.error(
             "corrupt partition quarantined: directory={} reason={}",

@@ -63,7 +63,7 @@ public final class StoreVerifier {
       if (PartitionId.ofDirectoryName(name).isPresent()) {
         partitions++;
         PartitionVerifier.verify(child).forEach(corruption);
-      } else if (PartitionDirectories.isSetAside(child)) {
+      } else if (PartitionDirectories.isQuarantined(child)) {
         corruption.accept("corrupt partition quarantined: " + child);
       } else if (floor >= 0) {
         verifyFloor(lane, floor);

@@ -131,7 +131,7 @@ public final class ExpiredPartitions {
   private void dropInAllLanes(Candidate candidate, DropReason reason) {
     if (drop(candidate, reason)) {
       byMiddle.forEach((stripe, partitions) -> {
-        if (isBeside(stripe, candidate.stripe())) {
+        if (isSiblingLane(stripe, candidate.stripe())) {
           dropUpTo(partitions, candidate.lastReceived(), reason);
         }
       });
@@ -139,7 +139,7 @@ public final class ExpiredPartitions {
   }
 
   /** Whether the stripes are different lanes for the same frames. */
-  private static boolean isBeside(Stripe<?> stripe, Stripe<?> other) {
+  private static boolean isSiblingLane(Stripe<?> stripe, Stripe<?> other) {
     return stripe.tenant().equals(other.tenant())
         && stripe.lane().count() == other.lane().count()
         && stripe.lane().index() != other.lane().index();

@@ -102,9 +102,10 @@ public final class UnsealedPartitions {
       }
     }
     oldest.sort(Comparator.comparingLong(page -> page.address.summary().maxLogOffset()));
-    long roomBytes = (long) (share * (double) bytesOf(oldest.stream().map(Page::address).toList()));
-    while (!oldest.isEmpty() && oldest.getLast().address.length() <= roomBytes) {
-      roomBytes -= oldest.removeLast().address.length();
+    long availableBytes =
+        (long) (share * (double) bytesOf(oldest.stream().map(Page::address).toList()));
+    while (!oldest.isEmpty() && oldest.getLast().address.length() <= availableBytes) {
+      availableBytes -= oldest.removeLast().address.length();
     }
     oldest.stream()
         .collect(groupingBy(Page::open, LinkedHashMap::new, mapping(Page::address, toList())))

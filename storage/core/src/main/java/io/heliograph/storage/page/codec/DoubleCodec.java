@@ -17,7 +17,7 @@ public final class DoubleCodec {
   private static final int DICTIONARY = 2;
 
   /** The average number of values per entry that makes a dictionary worthwhile. */
-  private static final int REPEATS_PAY = 4;
+  private static final int VALUES_PER_ENTRY_MIN = 4;
 
   private DoubleCodec() {}
 
@@ -29,7 +29,7 @@ public final class DoubleCodec {
     }
     long[] distinct = Arrays.copyOf(bits, count);
     int distinctCount = sortDistinct(distinct);
-    if (distinctCount * REPEATS_PAY <= count) {
+    if (distinctCount * VALUES_PER_ENTRY_MIN <= count) {
       writeDictionary(bits, count, distinct, distinctCount, out);
       return new ColumnEncoding(DICTIONARY, distinctCount, 0, 0);
     }

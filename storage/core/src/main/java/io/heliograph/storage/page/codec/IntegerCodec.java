@@ -39,7 +39,7 @@ final class IntegerCodec {
   static final int BLOCK = 256;
 
   /** A run costs two numbers, so runs are used only if their average length exceeds this. */
-  private static final int RUNS_PAY = 3;
+  private static final int RUN_LENGTH_THRESHOLD = 3;
 
   private long[] scaled = new long[BLOCK];
   private long[] deltas = new long[BLOCK];
@@ -66,7 +66,7 @@ final class IntegerCodec {
     if (min == max) {
       out.u8(CONSTANT);
       out.zigzag(min);
-    } else if (runsAllowed && runs < count / RUNS_PAY) {
+    } else if (runsAllowed && runs < count / RUN_LENGTH_THRESHOLD) {
       encodeRuns(values, count, runs, out);
     } else {
       encodeBlocks(values, count, min, max, out);

@@ -97,12 +97,12 @@ public final class PageFileLayout {
     return header.putInt(checksum(header, header.position())).flip();
   }
 
-  private static ByteBuffer checkSealed(ByteBuffer header, int length, int magic, String what) {
+  private static ByteBuffer checkSealed(ByteBuffer header, int length, int magic, String subject) {
     ByteBuffer in = header.order(ByteOrder.LITTLE_ENDIAN);
-    checkArgument(in.limit() == length, "%s: truncated (expected: %s bytes)", what, length);
-    checkArgument(in.getInt(0) == magic, "wrong magic of the %s: %s", what, in.getInt(0));
+    checkArgument(in.limit() == length, "%s: truncated (expected: %s bytes)", subject, length);
+    checkArgument(in.getInt(0) == magic, "wrong magic of the %s: %s", subject, in.getInt(0));
     int crc = in.getInt(length - 4);
-    checkArgument(crc == checksum(in, length - 4), "wrong crc32c of the %s: %s", what, crc);
+    checkArgument(crc == checksum(in, length - 4), "wrong crc32c of the %s: %s", subject, crc);
     return in;
   }
 

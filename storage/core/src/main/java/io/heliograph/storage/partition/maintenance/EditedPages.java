@@ -66,10 +66,10 @@ public final class EditedPages implements Closeable {
 
   private static EditedPages write(PartitionReader reader, PageEdits edits) {
     Path directory = reader.directory();
-    Path beside = directory.resolveSibling(directory.getFileName() + SUFFIX);
+    Path sibling = directory.resolveSibling(directory.getFileName() + SUFFIX);
     try {
-      FileLinks.deleteTree(beside);
-      LivePartition written = LivePartition.createAt(beside, reader.id());
+      FileLinks.deleteTree(sibling);
+      LivePartition written = LivePartition.createAt(sibling, reader.id());
       try {
         edits.write(written);
         written.commit(reader.state().endOffset(), reader.state().frames(), false);
@@ -79,7 +79,7 @@ public final class EditedPages implements Closeable {
         throw e;
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + beside, e);
+      throw new StorageUnavailableException("cannot write: " + sibling, e);
     }
   }
 
