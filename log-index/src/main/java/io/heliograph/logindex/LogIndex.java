@@ -206,7 +206,7 @@ public final class LogIndex implements AutoCloseable {
   /**
    * Returns the records of a neighbourhood, in time order.
    *
-   * @param subject only gaps of the ingest log in this range are reported
+   * @param subject the time range for which gaps in the ingest log are reported
    */
   public FoundRecords neighbours(
       String tenant, Neighbourhood around, TimeRange subject, SearchBudget budget) {

@@ -8,6 +8,6 @@ import io.heliograph.storage.search.TimeRange;
  *
  * @param range the range of order times
  * @param filter selects the candidate pages; {@link LogFields} lists the fields
- * @param order by order time, then by ID
+ * @param order the sort direction; records are sorted by order time, then by ID
  */
 public record LogScan(TimeRange range, Filter filter, LogSearch.Order order) {}

@@ -14,9 +14,9 @@ import io.heliograph.storage.search.TimeRange;
  *
  * @param range the range of order times
  * @param filter selects the records; {@link LogFields} lists the fields
- * @param order by order time, then by ID
+ * @param order the sort direction; records are sorted by order time, then by ID
  * @param limit maximum number of records, 1 to {@value #LIMIT_MAX}
- * @param cursor from the previous result of the same search; empty for the first page
+ * @param cursor the cursor from the previous result of the same search; empty for the first page
  */
 public record LogSearch(TimeRange range, Filter filter, Order order, int limit, String cursor) {
 

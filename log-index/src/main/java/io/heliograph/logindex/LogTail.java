@@ -33,7 +33,7 @@ public final class LogTail {
   /**
    * The records that arrived since the last call.
    *
-   * @param batch in order of arrival within each log partition
+   * @param batch the records, in order of arrival within each log partition
    * @param dropped number of matching records dropped because they exceeded the tail's capacity
    * @param warnings why an unknown number of records was skipped; usually empty
    */
@@ -125,7 +125,8 @@ public final class LogTail {
   /**
    * Waits up to {@code timeout} for matching records. Returns an empty batch if none arrive.
    *
-   * @param budget for this call; once it is exceeded, the next call needs a new one
+   * @param budget the search budget for this call; once it is exceeded, the next call needs a new
+   *     one
    * @throws io.heliograph.storage.file.StorageUnavailableException if the backlog includes evicted
    *     records that cannot be read; the position is unchanged
    */

@@ -26,7 +26,7 @@ final class ReferenceFilter {
   /**
    * A value that exists but can't be compared itself.
    *
-   * @param elements of an array, which can
+   * @param elements the elements of an array, which can be compared
    */
   private record Other(List<Object> elements, List<String> innerTexts) {}
 

@@ -49,7 +49,7 @@ class EvictionCrashTest {
   }
 
   /**
-   * @param points of the one block that there is in the end
+   * @param points the expected number of points in the single block that remains at the end
    */
   private void atEachOperation(
       Consumer<EvictedDay> before, Consumer<EvictedDay> step, long points) {

@@ -22,7 +22,7 @@ class MetricStoreContractTest extends LogConsumerContractTest {
   static final List<String> TENANTS = List.of("one", "two", "three");
 
   /**
-   * @param maxSeries of a tenant, and of each of its metrics
+   * @param maxSeries the series limit of a tenant, and of each of its metrics
    */
   private static MetricStoreConfig config(int maxSeries) {
     return new MetricStoreConfig(

@@ -59,7 +59,7 @@ final class RandomMetrics {
   }
 
   /**
-   * @param now around which times lie
+   * @param now the time around which timestamps are generated
    * @param spreadNanos how far before
    */
   MetricsData next(long now, long spreadNanos) {

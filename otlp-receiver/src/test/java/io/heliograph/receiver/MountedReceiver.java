@@ -24,7 +24,7 @@ final class MountedReceiver implements AutoCloseable {
   private final String path;
 
   /**
-   * @param path that requests are sent to
+   * @param path the path that requests are sent to
    */
   MountedReceiver(String path) {
     this(path, OpenReceiver.open());

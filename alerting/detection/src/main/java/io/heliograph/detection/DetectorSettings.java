@@ -42,7 +42,7 @@ public record DetectorSettings(
   /**
    * Parses overrides of the standard settings.
    *
-   * @param text such as {@code alone=5,together=3.8,steps=1}, or {@code standard}
+   * @param text the overrides, such as {@code alone=5,together=3.8,steps=1}, or {@code standard}
    * @throws IllegalArgumentException with the invalid value and the expected format
    */
   public static DetectorSettings parse(String text) {

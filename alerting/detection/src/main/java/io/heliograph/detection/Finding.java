@@ -7,7 +7,8 @@ import java.util.Comparator;
  *
  * @param deviations the size of the anomaly, in standard deviations
  * @param seen the current value; after the anomaly has ended, the value over its whole duration
- * @param baselineLow with {@code baselineHigh}, the 95% baseline range for this number of calls
+ * @param baselineLow the lower bound of the 95% baseline range for this number of calls; {@code
+ *     baselineHigh} is the upper bound
  * @param calls the number of calls behind {@code seen}
  * @param startUnixSeconds the estimated start of the anomaly
  * @param endUnixSeconds the estimated end of the anomaly; 0 while it lasts

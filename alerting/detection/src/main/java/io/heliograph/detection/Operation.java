@@ -10,8 +10,8 @@ import java.util.Map;
  * The unit that is modelled: the spans of one service with the same name and kind, or another
  * {@linkplain Role part} of a service.
  *
- * @param kind as in the span metrics, such as {@code SPAN_KIND_SERVER}; empty if unknown; or the
- *     {@linkplain Role#kind kind} of another role
+ * @param kind the span kind as in the span metrics, such as {@code SPAN_KIND_SERVER}; empty if
+ *     unknown; or the {@linkplain Role#kind kind} of another role
  */
 public record Operation(String service, String name, String kind) implements Comparable<Operation> {
 

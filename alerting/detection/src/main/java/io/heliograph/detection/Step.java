@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param unixSeconds when it begins, a multiple of {@link #SECONDS}
  * @param counts one entry per operation
- * @param calls which service called which
+ * @param calls the calls between services
  * @param deploys service versions that were seen for the first time
  * @param usages the resources that were measured
  * @param isIncomplete whether the store may have lost data of this step, so that low counts prove
@@ -28,7 +28,7 @@ public record Step(
   /**
    * The spans of an operation that ended in a step.
    *
-   * @param spans for an error pattern, its occurrences
+   * @param spans the number of spans or, for an error pattern, its occurrences
    * @param sumLogMillis sum of the natural logarithms of their durations in milliseconds
    * @param durations may cover only some of the spans, or none
    */

@@ -8,8 +8,8 @@ import java.util.Map;
  * A group's evaluation times. They are stable across restarts, and offset within the interval so
  * that groups do not all run at once.
  *
- * @param interval between evaluations, in milliseconds
- * @param offset from the multiples of the interval, in milliseconds
+ * @param interval the time between evaluations, in milliseconds
+ * @param offset the offset from the multiples of the interval, in milliseconds
  */
 record Schedule(long interval, long offset) {
 

@@ -53,7 +53,8 @@ public final class HostileApi {
   private HostileApi() {}
 
   /**
-   * @param variant which field a choice has: a stream has all, other answers only this
+   * @param variant selects the field to set in each oneof; a stream sends all variants, other
+   *     responses only this one
    */
   public static void answer(FakeApi api, int variant) {
     for (ServiceDescriptor service : SERVICES) {

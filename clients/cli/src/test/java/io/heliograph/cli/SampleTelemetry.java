@@ -41,7 +41,7 @@ public final class SampleTelemetry {
   }
 
   /**
-   * @param id from 1
+   * @param id the span's number, counting from 1
    * @param parent 0 for none
    * @param start milliseconds from the trace's
    */
@@ -91,7 +91,7 @@ public final class SampleTelemetry {
   }
 
   /**
-   * @param number of records, the first being the latest
+   * @param number the number of records; the first record is the newest
    */
   public static LogBatch logs(int number) {
     LogBatch.Builder batch =

@@ -47,7 +47,8 @@ public final class GuardedApi implements ServerInterceptor, AutoCloseable {
   }
 
   /**
-   * @param clientAuthority if there is one, clients must show a certificate of it
+   * @param clientAuthority the optional CA certificate; if given, clients must present a
+   *     certificate that it issued
    */
   public static GuardedApi tls(FakeApi api, TestCertificate.PemFiles own, Path... clientAuthority)
       throws IOException {

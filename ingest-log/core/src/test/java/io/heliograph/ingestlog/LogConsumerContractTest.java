@@ -54,7 +54,7 @@ public abstract class LogConsumerContractTest {
    * it do all that it ever does: cut, commit, seal, merge. What it does in the background it does
    * at once, on the calling thread.
    *
-   * @param directory on a file system that crashes; empty at first
+   * @param directory a directory on a file system that simulates crashes; initially empty
    * @param clock passes some seconds a frame
    */
   protected abstract OpenStore open(Path directory, VirtualClock clock);

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * The entries read from a log up to its end.
  *
  * @param ids numbers of the frames by offset
- * @param gaps in the order they were met
+ * @param gaps the gaps, in the order they were read
  */
 public record LogContents(NavigableMap<Long, Long> ids, List<LogEntry.Gap> gaps) {
 

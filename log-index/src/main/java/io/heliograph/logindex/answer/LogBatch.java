@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Log records and the resources and scopes that they share.
  *
- * @param entries in the requested order
+ * @param entries the records, in the requested order
  * @param resources distinct, referred to by number
  * @param scopes distinct, referred to by number
  */

@@ -3,7 +3,7 @@ package io.heliograph.logindex.answer;
 /**
  * A record and its neighbours from the same resource.
  *
- * @param batch in order of time
+ * @param batch the records, in time order
  * @param position index of the requested record in the batch
  * @param statistics completeness and cost
  */

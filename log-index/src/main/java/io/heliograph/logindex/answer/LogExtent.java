@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The time that the candidate pages of a query cover.
  *
- * @param times within the query's range; empty if there is no candidate page
+ * @param times the covered time within the query's range; empty if there is no candidate page
  * @param statistics completeness and cost
  */
 public record LogExtent(Optional<TimeRange> times, ResultStatistics statistics) {

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * Matching records by resource.
  *
- * @param streams by descending number of records
+ * @param streams the streams, sorted by descending number of records
  * @param statistics completeness and cost
  */
 public record LogStreams(List<LogStream> streams, ResultStatistics statistics) {

@@ -31,7 +31,7 @@ public record ResultStatistics(boolean complete, List<String> warnings, SearchSt
   /**
    * Combines the statistics of a result's parts. Equal warnings appear once.
    *
-   * @param cost of all parts
+   * @param cost the total cost of all parts
    */
   public static ResultStatistics merge(Stream<ResultStatistics> parts, SearchStatistics cost) {
     List<ResultStatistics> all = parts.toList();

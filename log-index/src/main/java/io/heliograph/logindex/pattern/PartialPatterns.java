@@ -54,7 +54,7 @@ public record PartialPatterns(
   /**
    * Merges the templates into patterns, and finds an example of each chosen pattern.
    *
-   * @param buckets that the records were counted in
+   * @param buckets the time buckets that the records were counted in
    * @param choice selects and orders the patterns to return, given all, the most frequent first
    * @param records looks up records by key
    */

@@ -5,6 +5,6 @@ import io.heliograph.storage.page.Bytes;
 /**
  * A template and the records that have it. Confined to one thread.
  *
- * @param text with {@link TextRuns#WILDCARD} where it varies
+ * @param text the template text, with {@link TextRuns#WILDCARD} where it varies
  */
 record PatternTemplate(Bytes text, TemplateCounts tally) {}

@@ -19,7 +19,7 @@ record RecordSampler(int part) {
   /**
    * Returns the sampling that keeps about the wanted number of records.
    *
-   * @param wanted at least 1
+   * @param wanted the wanted number of records, at least 1
    */
   static RecordSampler of(long records, long wanted) {
     return new RecordSampler(Math.clamp(records / wanted, 1, Integer.MAX_VALUE));

@@ -27,7 +27,7 @@ public final class RecordPageCopy {
   /**
    * Copies records.
    *
-   * @param kept at least one row
+   * @param kept the rows to copy; must not be empty
    * @param sink receives the new page
    */
   public static void write(RecordPage page, RowSet kept, PageSink sink) {

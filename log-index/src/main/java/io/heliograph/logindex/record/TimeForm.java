@@ -33,8 +33,8 @@ final class TimeForm {
   /**
    * The time that records are ordered by.
    *
-   * @param time as sent, unsigned; 0 if none
-   * @param observed as sent, unsigned; 0 if none
+   * @param time the record's timestamp as sent, unsigned; 0 if none
+   * @param observed the observed timestamp as sent, unsigned; 0 if none
    */
   static long orderTime(long time, long observed, long received) {
     return clamp(time != 0 ? time : observed != 0 ? observed : received);

@@ -12,7 +12,7 @@ public final class SampleWeight {
   private final double factor;
 
   /**
-   * @param sample not empty
+   * @param sample the sampled pages; must not be empty
    */
   SampleWeight(List<PageSummary> all, List<PageSummary> sample) {
     this.all = all;
@@ -91,7 +91,7 @@ public final class SampleWeight {
     /**
      * Distributes an estimated total over the buckets.
      *
-     * @param counts by bucket, in the sample; not all 0
+     * @param counts the sample's count for each bucket; at least one must be nonzero
      */
     public long[] distribute(long total, long[] counts) {
       double[] shape = new double[counts.length];

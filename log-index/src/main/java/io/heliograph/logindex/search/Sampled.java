@@ -16,7 +16,7 @@ public record Sampled<A>(A counts, long sampledRecords) {
   /**
    * The sampled records of a sum of counts; 0 if all of them are exact.
    *
-   * @param sampledRecords of a part; 0 if it is exact
+   * @param sampledRecords returns the number of sampled records of a part; 0 if the part is exact
    * @param records the matching records of a part
    */
   public static <P> long recordsOf(

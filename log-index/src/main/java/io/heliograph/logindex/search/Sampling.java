@@ -5,8 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 /**
  * Bounds the work of an aggregation whose counts may be estimates. Immutable.
  *
- * @param records about as many matching records below warning level are read; a query whose
- *     candidate pages have at most four times as many rows is exact
+ * @param records the approximate number of matching records below warning level to read; a query
+ *     whose candidate pages have at most four times as many rows is exact
  */
 public record Sampling(long records) {
 

@@ -18,7 +18,7 @@ public sealed interface Criterion {
   /**
    * A bare word with wildcards: each star matches any text.
    *
-   * @param text with the stars
+   * @param text the pattern, including the stars
    */
   record Glob(String text, TextRange span) implements Criterion {}
 

@@ -213,7 +213,7 @@ public final class BlockReader {
   /**
    * Loads the exemplar index from the file without caching it.
    *
-   * @param withTraces see {@link ExemplarIndex}
+   * @param withTraces whether to load trace IDs and exemplar timestamps; see {@link ExemplarIndex}
    */
   ExemplarIndex loadExemplarIndex(boolean withTraces) {
     ExemplarIndex loaded =

@@ -109,7 +109,7 @@ public final class BlockWriter implements AutoCloseable {
    *
    * @param number the series number in its generation; ignored for a sealed block
    * @param ordinals the ordinals of its parts, by kind
-   * @param points at least one, in time order
+   * @param points the points in time order; must not be empty
    */
   public void add(int number, int[] ordinals, SeriesPoints points) {
     try {

@@ -23,7 +23,7 @@ public final class ChunkBatchWriter {
   /**
    * Encodes the points of a series, followed by their exemplars if they have any.
    *
-   * @param points at least one
+   * @param points the points; must not be empty
    * @param resource any number that is equal for the series of one resource
    */
   public byte[] chunk(SeriesPoints points, int resource) {

@@ -38,7 +38,7 @@ final class ChunkEncoder {
   /**
    * Appends a chunk.
    *
-   * @param points at least one, in time order
+   * @param points the points in time order; must not be empty
    * @return the shared time column that equals the points' timestamps, or {@link #NO_COLUMN}
    */
   int encode(SeriesPoints points, int resource, ByteOutput out) {

@@ -42,7 +42,7 @@ public final class Definitions {
   }
 
   /**
-   * @param ordinals by kind; the array is not copied
+   * @param ordinals the ordinals of the series' parts, indexed by kind; the array is not copied
    */
   public void addSeries(int[] ordinals) {
     series.add(ordinals);

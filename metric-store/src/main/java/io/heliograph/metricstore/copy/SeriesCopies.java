@@ -25,8 +25,8 @@ public final class SeriesCopies implements SeriesIndex {
   /**
    * One copy of a series.
    *
-   * @param ordinals of its parts, by kind
-   * @param timeColumns of its batch
+   * @param ordinals the ordinals of the series' parts, indexed by kind
+   * @param timeColumns the time columns of the copy's batch
    */
   // Read in place and never compared.
   @SuppressWarnings("ArrayRecordComponent")

@@ -9,7 +9,7 @@ import java.util.List;
  * modified.
  *
  * @param parts the parts of the series' identities, of all kinds
- * @param timeColumns see {@link ChunkBatchWriter#timeColumns}
+ * @param timeColumns the encoded time columns; see {@link ChunkBatchWriter#timeColumns}
  */
 public record SeriesCopyBatch(List<byte[]> parts, List<byte[]> timeColumns, List<Entry> series) {
 

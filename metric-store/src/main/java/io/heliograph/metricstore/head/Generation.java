@@ -363,8 +363,8 @@ public final class Generation implements SeriesIndex {
    * Resets the time ranges of series after a deletion. Points in memory are always included.
    *
    * @param series the series that lost points
-   * @param leastTimes by series, the oldest timestamp in the increments
-   * @param greatestTimes by series, the newest timestamp in the increments
+   * @param leastTimes the oldest timestamp in the increments, indexed by series
+   * @param greatestTimes the newest timestamp in the increments, indexed by series
    * @param inMemory supplies all buffers that have points; called under the lock
    */
   public void retime(

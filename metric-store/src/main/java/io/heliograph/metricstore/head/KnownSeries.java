@@ -13,7 +13,7 @@ public final class KnownSeries {
   private final int[][] ordinals;
 
   /**
-   * @param ordinals by kind, then by series
+   * @param ordinals the part ordinals, indexed by kind, then by series
    */
   KnownSeries(PointShape[] shapes, int[][] ordinals) {
     this.shapes = shapes;

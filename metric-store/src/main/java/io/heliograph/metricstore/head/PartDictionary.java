@@ -76,7 +76,7 @@ public final class PartDictionary {
   /**
    * Returns the ordinal of the part that has these canonical bytes or this alias, or -1.
    *
-   * @param hash see {@link ByteKeys#hash}
+   * @param hash the hash of the bytes; see {@link ByteKeys#hash}
    */
   int find(int hash, byte[] array, int offset, int length) {
     for (int slot = ordinals.first(hash); ordinals.isTaken(slot); slot = ordinals.next(slot)) {

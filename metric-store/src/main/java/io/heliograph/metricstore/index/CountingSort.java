@@ -10,7 +10,7 @@ public final class CountingSort {
   /**
    * Returns the numbers sorted by key.
    *
-   * @param key from 0 to {@code keyCount}, exclusive
+   * @param key returns a number's sort key, from 0 to {@code keyCount}, exclusive
    */
   public static int[] sort(int[] numbers, IntUnaryOperator key, int keyCount) {
     int[] places = new int[keyCount + 1];

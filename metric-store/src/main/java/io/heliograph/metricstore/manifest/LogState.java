@@ -11,8 +11,8 @@ import java.util.TreeMap;
 /**
  * The store's position in the log, and the state derived from the log up to there. Immutable.
  *
- * @param positions by log partition, the offset of the first frame that was not applied
- * @param tenants by tenant, the log's time at the start of the window of its last frame
+ * @param positions for each log partition, the offset of the first frame that was not applied
+ * @param tenants for each tenant, the log's time at the start of the window of its last frame
  * @param log the recorded state of the log; must not be modified
  * @param spans the open steps of span metrics; see {@link
  *     io.heliograph.metricstore.span.SpanSteps#encode}

@@ -31,9 +31,9 @@ public record Manifest(
   /**
    * The next numbers to assign.
    *
-   * @param file for a block file
-   * @param sequence for a batch of points or a deletion
-   * @param generation for a generation
+   * @param file the next number for a block file
+   * @param sequence the next number for a batch of points or a deletion
+   * @param generation the next number for a generation
    */
   public record Numbers(long file, long sequence, long generation) {}
 

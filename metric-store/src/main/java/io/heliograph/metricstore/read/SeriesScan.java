@@ -83,7 +83,7 @@ public final class SeriesScan implements AutoCloseable {
    * Selects the matching series that may have points in the range. They are sorted by metric,
    * resource, scope and attributes, which is the fastest order to read them in.
    *
-   * @param filter as in {@link SeriesQuery}
+   * @param filter the series filter, as in {@link SeriesQuery}
    * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public List<SelectedSeries> select(Filter filter) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * The sealed blocks of one day, and the policy for merging them. Immutable.
  *
- * @param blocks by sequence, oldest first
+ * @param blocks the blocks, sorted by sequence, oldest first
  */
 record DayBlocks(TenantDay day, List<OpenBlock> blocks) {
 

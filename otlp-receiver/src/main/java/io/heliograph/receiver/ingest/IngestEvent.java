@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param receivedUnixNanos when the request was received
  * @param peer the client's address
- * @param protocol as in {@link IngestRequest}
+ * @param protocol the protocol name, as in {@link IngestRequest}
  * @param signal empty if the request did not specify one
  * @param tenant the request's tenant
  * @param sizeBytes the size of the OTLP protobuf; 0 if it could not be read

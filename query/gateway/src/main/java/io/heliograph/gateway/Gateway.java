@@ -64,7 +64,7 @@ public final class Gateway {
   private final InstantSource clock;
 
   /**
-   * @param channel to the gRPC API, preferably in process
+   * @param channel the channel to the gRPC API, preferably in process
    * @param clock provides the current time for default ranges
    */
   public Gateway(Channel channel, InstantSource clock) {
@@ -76,7 +76,7 @@ public final class Gateway {
    * Adds all routes to a server.
    *
    * @param readiness reports whether queries see all acknowledged data
-   * @param basePath of external-url, without a trailing slash; empty for none
+   * @param basePath the path of external-url, without a trailing slash; empty for none
    */
   public void install(
       ServerBuilder builder, RuleEngine rules, HttpService readiness, String basePath) {

@@ -24,7 +24,7 @@ public final class GatewayFixture extends QueryFixture {
   }
 
   /**
-   * @param requestTimeout of the port, for requests that set none themselves
+   * @param requestTimeout the port's timeout for requests that do not set their own
    */
   public GatewayFixture(Path directory, Duration requestTimeout) {
     super(

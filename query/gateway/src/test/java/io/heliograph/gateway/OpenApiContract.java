@@ -37,7 +37,7 @@ final class OpenApiContract {
   /**
    * A path with a method.
    *
-   * @param members of its description
+   * @param members the members of the operation's OpenAPI description
    */
   record Operation(String path, String method, Map<?, ?> members) {
 
@@ -50,7 +50,7 @@ final class OpenApiContract {
   /**
    * A parameter of an operation, in its address or its form.
    *
-   * @param examples of its values
+   * @param examples the example values
    */
   record Parameter(String name, boolean isRequired, List<String> examples) {}
 

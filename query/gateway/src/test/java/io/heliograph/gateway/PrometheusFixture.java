@@ -178,7 +178,7 @@ final class PrometheusFixture implements AutoCloseable {
   }
 
   /**
-   * @param path below the API's root, with its parameters
+   * @param path the path below the API's root, with its parameters
    */
   HttpResponse<String> get(String path) throws Exception {
     return queries.send(HttpRequest.newBuilder(uri(path)));

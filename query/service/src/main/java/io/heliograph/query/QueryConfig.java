@@ -8,8 +8,8 @@ import java.time.Duration;
 /**
  * Query limits.
  *
- * @param limits per query; a query that exceeds its time, byte or row limit returns a partial
- *     result
+ * @param limits the limits per query; a query that exceeds its time, byte or row limit returns a
+ *     partial result
  * @param maxMemoryBytes memory limit for all queries together
  * @param timeout how long a query may wait before it starts
  * @param slowThreshold the duration from which a query is recorded as slow

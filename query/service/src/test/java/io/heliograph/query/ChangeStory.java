@@ -153,8 +153,8 @@ final class ChangeStory {
   /**
    * Sends a gauge.
    *
-   * @param value of the points from {@code from} up to {@code to}; after {@link #POINTS} of them it
-   *     happens
+   * @param value returns the value of each point from {@code from} up to {@code to}; the change
+   *     happens after {@link #POINTS} points
    */
   ChangeStory gauge(Resource resource, String name, int from, int to, IntToDoubleFunction value) {
     Gauge.Builder gauge = Gauge.newBuilder();
@@ -213,7 +213,7 @@ final class ChangeStory {
   /**
    * Sends a histogram of ten calls a point.
    *
-   * @param seconds that each of a point's calls takes
+   * @param seconds returns the duration in seconds of each call of a point
    */
   ChangeStory histogram(Resource resource, String name, IntToDoubleFunction seconds) {
     Histogram.Builder histogram =

@@ -91,7 +91,7 @@ public class QueryFixture implements AutoCloseable {
   }
 
   /**
-   * @param requestTimeout of the port, for requests that set none themselves
+   * @param requestTimeout the port's timeout for requests that do not set their own
    * @param paths adds to the port what is served beside gRPC, as a client of the given channel
    */
   public QueryFixture(
@@ -107,9 +107,9 @@ public class QueryFixture implements AutoCloseable {
   /**
    * What may differ between servers.
    *
-   * @param timeout of strong reads
-   * @param metrics if present, the metric store also does its background work on the caller's
-   *     thread
+   * @param timeout the timeout of strong reads
+   * @param metrics the metric store's configuration; if present, the metric store also does its
+   *     background work on the caller's thread
    */
   record Setup(
       TraceStoreConfig traces,

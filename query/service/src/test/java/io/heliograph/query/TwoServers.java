@@ -27,7 +27,7 @@ final class TwoServers implements AutoCloseable {
   private final Queue<Consumer<QueryFixture>> held = new ArrayDeque<>();
 
   /**
-   * @param timeout with which the second server waits for frames
+   * @param timeout how long the second server waits for frames
    */
   TwoServers(Path directory, Duration timeout) throws IOException {
     ahead = new QueryFixture(Files.createDirectory(directory.resolve("ahead")));

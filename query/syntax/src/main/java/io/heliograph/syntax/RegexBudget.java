@@ -30,7 +30,7 @@ public final class RegexBudget {
   /**
    * The only way in which queries and templates reach RE2/J's compiler, which has no limit itself.
    *
-   * @param flags of {@link Pattern}
+   * @param flags the flags of {@link Pattern}
    * @throws IllegalArgumentException if the expression is too large
    * @throws com.google.re2j.PatternSyntaxException if it is malformed
    */

@@ -17,7 +17,7 @@ final class Regexes {
   static final Regexes SHARED = new Regexes();
 
   /**
-   * @param cost as {@link RegexSize#cost} counts it
+   * @param cost the cost, as computed by {@link RegexSize#cost}
    */
   record Compiled(Pattern pattern, long cost) {}
 

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * An authenticated caller and its permissions.
  *
  * @param principal the name used in documents and the audit log; empty without authentication
- * @param credentialId of the token or session; not secret
+ * @param credentialId the ID of the token or session; not secret
  * @param end when the credential expires; empty if it never does
  */
 public record Identity(

@@ -13,7 +13,7 @@ public interface Sessions {
    * login in the audit log.
    *
    * @param principal 1 to 200 characters, none of them a control character
-   * @param grants not empty
+   * @param grants the session's permissions; must not be empty
    * @param request the request whose response will set the cookie
    * @return the cookie to set
    * @throws StatusRuntimeException UNAVAILABLE if the session can't be stored now
@@ -25,7 +25,7 @@ public interface Sessions {
    * Records a failed login in the audit log.
    *
    * @param principal empty if it is not known
-   * @param reason without any secret
+   * @param reason the reason for the failure; must not contain a secret
    */
   void reject(String principal, String reason, ServiceRequestContext request);
 }

@@ -58,7 +58,7 @@ public final class TrustedProxies {
   /**
    * The nearest hop that is not a trusted proxy. Entries further left may be forged by the client.
    *
-   * @param peer of the connection
+   * @param peer the remote address of the connection
    * @param forwardedFor all lines of the header, in order
    */
   public String clientOf(InetAddress peer, Iterable<String> forwardedFor) {

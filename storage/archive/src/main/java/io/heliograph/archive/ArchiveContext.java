@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * The dependencies that all parts of a server's archive share.
  *
  * @param writer the ID of this process
- * @param clock for the ages of data and snapshots
+ * @param clock the clock for the ages of data and snapshots
  * @param nanoTime monotonic clock for timeouts and intervals
  */
 record ArchiveContext(

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * How much of a server's data is in the archive. Immutable.
  *
- * @param units by tenant, then by store
+ * @param units the unit counts, keyed by tenant, then by store
  * @param newestSnapshot when this timeline's newest snapshot was taken
  * @param objects the number of objects of all servers in the last listing
  * @param sizeBytes the total size of these objects

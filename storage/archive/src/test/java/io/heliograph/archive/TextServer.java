@@ -51,7 +51,7 @@ final class TextServer implements ArchivedServer, AutoCloseable {
   private @Nullable Archiver archiver;
 
   /**
-   * @param store which its archive uses
+   * @param store the object store that the server's archive uses
    * @param sound the same without faults, which its queries use
    */
   TextServer(Path root, ObjectStore store, ObjectStore sound, VirtualClock clock)

@@ -59,7 +59,7 @@ final class TextUnits implements SealedStore {
   private final ObjectStore store;
 
   /**
-   * @param store from which evicted rows are read
+   * @param store the object store from which evicted rows are read
    */
   TextUnits(Path root, String server, ObjectStore store) throws IOException {
     this.directory = Files.createDirectories(root.resolve(STORE));

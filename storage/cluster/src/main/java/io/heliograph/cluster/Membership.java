@@ -81,7 +81,8 @@ public final class Membership implements Lease, AutoCloseable {
    * Starts appending heartbeats.
    *
    * @param name must be unique in the cluster
-   * @param address where other servers reach the query port, as {@code http://HOST:PORT}
+   * @param address the address where other servers reach the query port, as {@code
+   *     http://HOST:PORT}
    * @param sharding called for each heartbeat
    */
   public void start(String name, String address, Supplier<ShardingReport> sharding) {

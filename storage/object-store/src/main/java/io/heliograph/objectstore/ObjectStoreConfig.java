@@ -14,7 +14,8 @@ import javax.net.ssl.SSLContext;
  * @param url {@code s3://bucket/prefix}, {@code file:/path} or a path
  * @param endpoint the address of a server other than AWS, which is then accessed with path-style
  *     requests
- * @param region if empty, {@code us-east-1} with an endpoint, and otherwise the AWS SDK's default
+ * @param region the region; if empty, {@code us-east-1} with an endpoint, and otherwise the AWS
+ *     SDK's default
  * @param credentials called for each request, from any thread; if empty, the AWS SDK's default
  *     chain: environment, web identity, profile, role
  * @param tls consulted for each new connection; if empty, Java's default

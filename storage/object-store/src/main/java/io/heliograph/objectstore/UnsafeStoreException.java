@@ -6,7 +6,7 @@ public final class UnsafeStoreException extends Exception {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param finding in the form {@code what: value (expected: ...)}
+   * @param finding the failed check, in the form {@code what: value (expected: ...)}
    */
   public UnsafeStoreException(String url, String finding) {
     super(

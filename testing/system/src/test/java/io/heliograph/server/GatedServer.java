@@ -76,7 +76,7 @@ final class GatedServer implements AutoCloseable {
   /**
    * A request for a token.
    *
-   * @param tenants none for all
+   * @param tenants the tenants that the token may access; empty for all tenants
    */
   static String tokenRequest(String name, List<String> rights, String... tenants) {
     return JSON.valueToTree(

@@ -57,7 +57,7 @@ final class ServerProcess implements AutoCloseable {
   /**
    * Starts the process and does not wait for it.
    *
-   * @param options of the JVM; they win over those of {@link QuickJava}
+   * @param options the JVM options; they override those of {@link QuickJava}
    */
   void start(String... options) throws IOException {
     List<String> command = new ArrayList<>(java.command(Heliograph.class, arguments()));

@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 record ShownConfiguration(String text) {
 
   /**
-   * @param file of ui/src/home/commands
+   * @param file the name of a file in ui/src/home/commands
    */
   static ShownConfiguration of(String file, int port) throws IOException, InterruptedException {
     Process shown =

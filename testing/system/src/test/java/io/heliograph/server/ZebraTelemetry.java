@@ -15,7 +15,7 @@ final class ZebraTelemetry {
   private final long timeSeconds;
 
   /**
-   * @param time of everything
+   * @param time the timestamp of all telemetry
    */
   ZebraTelemetry(Instant time) {
     this.timeSeconds = time.getEpochSecond();

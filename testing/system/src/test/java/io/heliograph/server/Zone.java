@@ -33,7 +33,7 @@ final class Zone implements AutoCloseable {
   private final Map<String, Process> running = new HashMap<>();
 
   /**
-   * @param number from 1; also the ID of its broker
+   * @param number the zone's number, counting from 1; also the ID of its broker
    * @param namespaces what their names begin with
    * @param directory has the files {@code broker-command} and {@code server-command}, a word a line
    */

@@ -40,7 +40,7 @@ final class ZoneReport {
   /**
    * One fault.
    *
-   * @param roles of the processes that it hit
+   * @param roles the roles of the processes that the fault affected
    */
   record Row(String fault, List<String> roles, Map<Moment, Duration> moments) {
 

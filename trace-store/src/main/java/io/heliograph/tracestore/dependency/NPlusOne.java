@@ -41,7 +41,7 @@ public record NPlusOne(
   /**
    * Finds the patterns, sorted by descending total duration.
    *
-   * @param parts of all pages and shards
+   * @param parts the partial results of all pages and shards
    * @param scale multiplies the counts and sums
    * @param lookup finds spans in all shards
    */

@@ -23,7 +23,7 @@ public record QueueDelay(List<OfConsumer> consumers, boolean isSampled) {
   /**
    * The delays of one consumer, as durations.
    *
-   * @param steps by the start of the consumer's span
+   * @param steps the steps, assigned by the start of the consumer's span
    */
   public record OfConsumer(String service, Red total, List<OperationSeries.Step> steps) {}
 

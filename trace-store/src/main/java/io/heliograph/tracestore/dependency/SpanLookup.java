@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
  * Finds many spans by ID in one shard. Unlike a read of their traces, it decodes only a few
  * columns. Immutable.
  *
- * @param spans in time order if possible, because each batch opens the pages that it needs
+ * @param spans the spans to find, in time order if possible, because each batch opens the pages
+ *     that it needs
  * @param range pages outside it are skipped
  */
 public record SpanLookup(List<SpanRef> spans, TimeRange range)

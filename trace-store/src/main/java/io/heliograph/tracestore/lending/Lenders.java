@@ -66,7 +66,8 @@ public interface Lenders {
   /**
    * Fetches the next extents from each shard that can have spans of the borrower's traces.
    *
-   * @param fromOffset by shard number: the log offset below which its extents are already known
+   * @param fromOffset returns, for a shard number, the log offset below which that shard's extents
+   *     are already known
    * @param rowsMax the maximum number of spans that the lenders may have to read to catch up
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if catching up costs more
    */

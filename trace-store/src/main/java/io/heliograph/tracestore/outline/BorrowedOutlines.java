@@ -31,7 +31,8 @@ final class BorrowedOutlines {
   /**
    * Fetches the outlines of the spans that the lenders received since the last call.
    *
-   * @param rowsMax see {@link Lenders#extents}
+   * @param rowsMax the maximum number of spans that the lenders may read; see {@link
+   *     Lenders#extents}
    * @param join must join the outlines of a response with all others, even if it throws
    */
   void catchUp(Lenders lenders, long rowsMax, Consumer<List<PageOutline>> join) {

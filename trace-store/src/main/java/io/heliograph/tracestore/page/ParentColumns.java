@@ -48,7 +48,7 @@ final class ParentColumns {
   /**
    * Adds a span of the current trace.
    *
-   * @param parentId as sent: either empty or a full span ID
+   * @param parentId the parent span ID as sent: either empty or a full span ID
    */
   void add(long spanId, Slice parentId) {
     if (size == spanIds.length) {

@@ -35,7 +35,7 @@ public final class SpanPageCopy {
   /**
    * Builds a new page from the kept spans of a page, preserving the order of traces.
    *
-   * @param kept at least one row
+   * @param kept the rows to copy; must not be empty
    * @param sink receives the new page
    */
   public static void write(SpanPage page, RowSet kept, PageSink sink) {

@@ -15,7 +15,7 @@ import java.util.Set;
  * The spans that other shards have of a batch of traces. Immutable.
  *
  * @param traceIds all traces that were requested
- * @param pages by the number of their lender
+ * @param pages the pages, ordered by the number of their lender
  * @param hasGaps whether the ingest log of a lender has a gap
  */
 record BorrowedTraces(Set<TraceId> traceIds, List<BorrowedPage> pages, boolean hasGaps) {

@@ -24,7 +24,7 @@ public record ReadOutcome(List<String> warnings, SearchStatistics statistics) {
   /**
    * Combines the outcomes of the parts of a read.
    *
-   * @param budget of the whole read; its statistics include those of the parts
+   * @param budget the search budget of the whole read; its statistics include those of the parts
    */
   public static ReadOutcome merge(Stream<ReadOutcome> parts, SearchBudget budget) {
     return new ReadOutcome(

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The sums of some pages of one partition. Immutable.
  *
- * @param keys by the numbers that cells use
+ * @param keys the keys, indexed by the numbers that cells use
  * @param hours the top level of slices, oldest first
  */
 record Rollup(Coverage coverage, List<RedKey> keys, List<TimeSlice> hours) {

@@ -25,7 +25,8 @@ final class RollupPlan {
   /**
    * Reads all needed cells, so that a corrupt file is noticed before anything is counted.
    *
-   * @param endOffset see {@link Coverage#endIn}
+   * @param endOffset the offset below which the rollup covers the partition; see {@link
+   *     Coverage#endIn}
    */
   RollupPlan(Rollup rollup, long endOffset, RedTable table, Steps steps) {
     this.keys = rollup.keys();

@@ -24,7 +24,7 @@ public final class SpanDeletion implements PageEdit {
   private final TimeRange range;
 
   /**
-   * @param range in which the spans start
+   * @param range the time range in which the spans start
    * @throws IllegalArgumentException if the filter is malformed
    */
   public SpanDeletion(Filter filter, TimeRange range) {

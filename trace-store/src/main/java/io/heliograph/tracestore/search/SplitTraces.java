@@ -22,7 +22,8 @@ final class SplitTraces {
   private final Map<TraceId, Long> roots = new ConcurrentHashMap<>();
 
   /**
-   * @param isOwnSpansOnly see {@link #isOwnSpansOnly()}
+   * @param isOwnSpansOnly how a trace with spans in several shards is counted; see {@link
+   *     #isOwnSpansOnly()}
    */
   SplitTraces(SpanScan.Extent extent, boolean isOwnSpansOnly) {
     this.isOwnSpansOnly = isOwnSpansOnly;

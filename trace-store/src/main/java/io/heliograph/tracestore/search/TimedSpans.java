@@ -29,7 +29,7 @@ final class TimedSpans implements SpanParents.Spans {
   /**
    * Adds a span.
    *
-   * @param end not before the start
+   * @param end the end time; must not be before the start
    * @param service a number that identifies the service
    */
   void add(long spanId, long parentSpanId, long start, long end, int kind, int service) {

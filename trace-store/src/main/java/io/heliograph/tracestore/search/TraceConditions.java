@@ -8,7 +8,7 @@ package io.heliograph.tracestore.search;
  * @param spanCount stored spans
  * @param errorCount spans with status error
  * @param serviceCount services with a span in the trace
- * @param durationNanos from the first start to the last end
+ * @param durationNanos the allowed duration, from the first start to the last end
  */
 public record TraceConditions(
     NumberRange selfTimeNanos,

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param conditions apply to the whole trace
  * @param matcher an additional filter on whole traces
  * @param limit maximum number of traces, 1 to {@value #LIMIT_MAX}
- * @param cursor from the previous result of the same search; empty for the first page
+ * @param cursor the cursor from the previous result of the same search; empty for the first page
  */
 public record TraceSearch(
     TimeRange range,

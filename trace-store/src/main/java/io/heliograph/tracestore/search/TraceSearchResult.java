@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * A page of found traces.
  *
- * @param traces in the requested order
- * @param nextCursor for the next page; empty if there is none
+ * @param traces the traces, in the requested order
+ * @param nextCursor the cursor for the next page; empty if there is none
  * @param pinned the frames that were visible to the search
  */
 public record TraceSearchResult(

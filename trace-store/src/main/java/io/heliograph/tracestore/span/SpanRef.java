@@ -5,7 +5,7 @@ import java.util.Comparator;
 /**
  * Identifies a span. Immutable.
  *
- * @param spanId in the numeric form of {@link SpanId}
+ * @param spanId the span ID, in the numeric form of {@link SpanId}
  */
 public record SpanRef(TraceId traceId, long spanId) implements Comparable<SpanRef> {
 

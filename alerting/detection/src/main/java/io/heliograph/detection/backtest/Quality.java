@@ -46,7 +46,7 @@ public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTr
   /**
    * Injected faults and the detection delays of those that were found.
    *
-   * @param delaysSeconds from each fault's start to the alert, in order
+   * @param delaysSeconds the delays from each fault's start to the alert, in order
    * @param rootCauses the number of faults whose incident names their service as the origin
    */
   public record Found(int faults, List<Long> delaysSeconds, int rootCauses) {
@@ -77,7 +77,8 @@ public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTr
   /**
    * The results for a group of equally busy services.
    *
-   * @param falseAlerts that no fault explains; real problems of that time are among them
+   * @param falseAlerts the number of alerts that no injected fault explains, including alerts for
+   *     real problems during that time
    * @param serviceWeeks the number of services times the number of weeks evaluated
    */
   public record ServiceGroup(Found found, int falseAlerts, double serviceWeeks) {

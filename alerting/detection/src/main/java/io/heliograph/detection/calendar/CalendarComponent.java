@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 /**
  * A component of an iCalendar file (RFC 5545), such as an event.
  *
- * @param name in upper case
- * @param line where it begins
+ * @param name the component name, in upper case
+ * @param line the line number where the component begins
  */
 record CalendarComponent(
     String name, int line, List<Property> properties, List<CalendarComponent> children) {
@@ -34,7 +34,7 @@ record CalendarComponent(
   /**
    * A content line.
    *
-   * @param name in upper case
+   * @param name the property name, in upper case
    * @param zone the value of the parameter TZID; empty if there is none
    */
   record Property(String name, String zone, String value, int line) {

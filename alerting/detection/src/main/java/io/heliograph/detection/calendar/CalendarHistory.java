@@ -7,7 +7,8 @@ import java.util.Map;
  * A tenant's calendars over time. Each applies from a given step, so a replay scores old steps with
  * the calendar of their time.
  *
- * @param byStart by the Unix seconds from which each applies; before the first, days are in UTC
+ * @param byStart the calendars, keyed by the Unix second from which each applies; before the first,
+ *     days are in UTC
  */
 public record CalendarHistory(ImmutableSortedMap<Long, BusinessCalendar> byStart) {
 

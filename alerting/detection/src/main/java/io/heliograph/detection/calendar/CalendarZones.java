@@ -49,7 +49,7 @@ final class CalendarZones {
   }
 
   /**
-   * @param line where the time is, for an error
+   * @param line the line number of the time, for error messages
    */
   LocalDateTime local(CalendarTime time, int line) {
     if (time.isDate() || time.zone().isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.Locale;
  *
  * @param fromMinute the start, in minutes after local midnight
  * @param untilMinute the exclusive end; at most {@link #DAY_MINUTES}
- * @param name such as "Thanksgiving"; may be empty
+ * @param name the name of the holiday or short day, such as "Thanksgiving"; may be empty
  */
 public record Closure(LocalDate date, int fromMinute, int untilMinute, String name)
     implements Comparable<Closure> {

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * The holidays and short days in an iCalendar file. Reading one never uses the network.
  *
- * @param warnings about events that were skipped or had to be interpreted, one sentence each
+ * @param warnings the warnings about events that were skipped or had to be interpreted, one
+ *     sentence each
  */
 public record ICalendarFile(BusinessCalendar calendar, List<String> warnings) {
 

@@ -3,7 +3,7 @@ package io.heliograph.detection.calendar;
 /**
  * A step's place in a tenant's calendar.
  *
- * @param secondOfDay on the local clock
+ * @param secondOfDay the time of day in seconds, on the local clock
  * @param isSpecialDay whether the day has a closure, so that it must not change seasonal baselines
  * @param isClosed whether a closure covers the step, so that no traffic is expected
  * @param isAfterClockChange whether daylight saving time began or ended in the last two weeks

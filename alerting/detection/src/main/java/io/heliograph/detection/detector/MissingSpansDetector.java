@@ -74,7 +74,7 @@ final class MissingSpansDetector {
   /**
    * Processes a step that has been counted, but not yet trained on.
    *
-   * @param spans of all operations, including those in training
+   * @param spans the number of spans of all operations, including those in training
    */
   AlertState.Change step(long unixSeconds, long spans, List<Load> services) {
     boolean isSilent = isSilent(services);

@@ -52,7 +52,7 @@ final class SlidingQuantiles {
   /**
    * Returns a quantile; 0 if the window is empty.
    *
-   * @param part from 0 to 1
+   * @param part the quantile to return, from 0 to 1
    */
   double quantile(double part) {
     return count == 0 ? 0 : sorted[(int) Math.min(count - 1, part * count)];

@@ -48,7 +48,7 @@ final class WeekPattern {
   }
 
   /**
-   * @param offset of a value from the daily median
+   * @param offset a value's offset from the daily median
    * @param most the cap on the difference from the slot's current offset
    */
   void learn(long unixSeconds, double offset, double most) {

@@ -58,7 +58,7 @@ final class DurationLevel {
   }
 
   /**
-   * @param variance of the logarithm of a single duration
+   * @param variance the variance of the logarithm of a single duration
    */
   Window window(int i, double variance) {
     return new Window(
@@ -94,7 +94,7 @@ final class DurationLevel {
   /**
    * @param calls the observed calls; a sampled call counts once
    * @param offset how far the step's mean log duration is above the level
-   * @param variance of the logarithm of a single duration
+   * @param variance the variance of the logarithm of a single duration
    * @param leastGain speeds up the level of a new model
    */
   void step(double calls, double offset, double variance, double leastGain, double stepDeviations) {

@@ -37,8 +37,9 @@ final class DurationModel extends WindowedModel {
   /**
    * The expectation for one step, in log units.
    *
-   * @param offset of the mean from its level, such as the seasonal one
-   * @param toleratedFall with {@code toleratedRise}, a further difference that is ignored
+   * @param offset the expected offset of the mean from its level, such as the seasonal offset
+   * @param toleratedFall an additional decrease that is ignored; {@code toleratedRise} is the same
+   *     for an increase
    * @param smallestRise the minimum change
    */
   record Outlook(double offset, double toleratedFall, double toleratedRise, double smallestRise) {

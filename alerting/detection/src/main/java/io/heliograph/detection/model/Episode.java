@@ -31,7 +31,7 @@ final class Episode {
   /**
    * Adds a step, and returns whether a significant episode has just ended.
    *
-   * @param deviations of this step alone, positive in the anomalous direction
+   * @param deviations the deviations of this step alone, positive in the anomalous direction
    */
   boolean step(long unixSeconds, double deviations, Observation step) {
     sum = Math.min(MOST, sum + Math.clamp(deviations, -STEP, STEP) - SLACK);

@@ -65,7 +65,7 @@ public final class Expectation {
 
   /**
    * @param fromUnixSeconds when the chart begins
-   * @param stepSeconds of the chart, a multiple of {@link Step#SECONDS}
+   * @param stepSeconds the step length of the chart, a multiple of {@link Step#SECONDS}
    */
   public Expectation(
       DetectorSettings settings, CalendarHistory calendars, long fromUnixSeconds, int stepSeconds) {

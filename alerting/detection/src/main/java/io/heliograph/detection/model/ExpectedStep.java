@@ -7,7 +7,8 @@ package io.heliograph.detection.model;
 public record ExpectedStep(long unixSeconds, Value traffic, Value errors, Value duration) {
 
   /**
-   * @param low with {@code high}, the range that contains 95% of the values
+   * @param low the lower bound of the range that contains 95% of the values; {@code high} is the
+   *     upper bound
    * @param score the peak anomaly score; 1 is enough for an alert on its own
    */
   public record Value(double seen, double low, double high, double score) {}

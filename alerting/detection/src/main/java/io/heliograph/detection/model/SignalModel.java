@@ -46,7 +46,7 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
   /**
    * Records a step before the baseline is trained on it.
    *
-   * @param stepDeviations of this step alone, positive in the anomalous direction
+   * @param stepDeviations the deviations of this step alone, positive in the anomalous direction
    */
   final void observe(long unixSeconds, Observation step, double stepDeviations) {
     lastStep = step;

@@ -41,7 +41,7 @@ final class Channel implements AutoCloseable {
   /**
    * Creates a channel without connecting yet.
    *
-   * @param timeout of one request
+   * @param timeout the timeout of one request
    */
   static Channel open(Destination destination, Duration timeout, Optional<SSLContext> tls) {
     Function<ReceiverAddress, HttpEndpoint> http =

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Timeout, retry and queue settings for delivering messages.
  *
- * @param timeout of one request
+ * @param timeout the timeout of one request
  * @param firstPause the backoff before the first retry; it doubles for each of the next three
  * @param attempts the maximum number of requests per message
  * @param queueLength the maximum number of queued messages per receiver

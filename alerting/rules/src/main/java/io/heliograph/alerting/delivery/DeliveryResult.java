@@ -20,7 +20,8 @@ import javax.net.ssl.SSLException;
  * The outcome of sending a message.
  *
  * @param isRetryable together with {@code isTaken}: some recipients still need a retry
- * @param text for users and logs; it has no secret, and no text that the receiver sent
+ * @param text a description for users and logs; it contains no secret and no text that the receiver
+ *     sent
  * @param retryAfter the delay that the receiver requested before a retry
  */
 record DeliveryResult(boolean isTaken, boolean isRetryable, String text, Duration retryAfter) {

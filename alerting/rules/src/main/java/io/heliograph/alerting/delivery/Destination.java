@@ -23,7 +23,7 @@ public sealed interface Destination {
   /**
    * Groups and routes alerts itself, and forgets an alert unless it is repeated.
    *
-   * @param address with or without the API's path
+   * @param address the Alertmanager URL, with or without the API's path
    */
   record Alertmanager(ReceiverAddress address) implements Destination {
 

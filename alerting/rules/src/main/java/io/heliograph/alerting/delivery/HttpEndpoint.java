@@ -40,7 +40,7 @@ final class HttpEndpoint implements AutoCloseable {
   private final HttpClient client;
 
   /**
-   * @param address with a user and a password, if the endpoint requires them
+   * @param address the URL, with a user and a password, if the endpoint requires them
    * @param path appended after secrets are expanded, unless it is there; empty to use the address
    *     exactly as it is
    */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An alerting rule as the user wrote it, not yet validated. Immutable.
  *
- * @param expression in any language, with its condition
+ * @param expression the query in any supported language, with its condition
  * @param holdDuration how long there must be a result before an alert fires
  */
 public record RuleDraft(

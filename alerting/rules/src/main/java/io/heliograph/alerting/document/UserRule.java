@@ -22,7 +22,7 @@ public record UserRule(RuleGroup group, boolean isPaused, String problem) {
   /**
    * A rule's location and evaluation interval.
    *
-   * @param document such as {@code alert-rule/errors}, unique
+   * @param document the unique name of the rule's document, such as {@code alert-rule/errors}
    * @param folder may be empty
    */
   public record Place(String document, String folder, Duration interval) {

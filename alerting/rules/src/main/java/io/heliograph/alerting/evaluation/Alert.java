@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * </pre>
  *
  * @param labels identify the alert, and include {@code alertname}
- * @param annotations of the last result
- * @param value of the last result; 0 if that is a histogram
+ * @param annotations the annotations of the last result
+ * @param value the value of the last result; 0 if that is a histogram
  * @param activeAt when the alert became active
  */
 public record Alert(
@@ -105,7 +105,8 @@ public record Alert(
    * Fires the alert once it has been active for the hold duration. A firing alert becomes pending
    * again if the rule's hold duration was increased beyond that time.
    *
-   * @param keptSince as in {@link Phase.Firing}
+   * @param keptSince the time since which the alert has been kept firing without a result, as in
+   *     {@link Phase.Firing}
    */
   Alert held(OptionalLong keptSince, long now, Duration holdDuration) {
     if (activeAt - now > CLOCK_SKEW.toMillis()) {

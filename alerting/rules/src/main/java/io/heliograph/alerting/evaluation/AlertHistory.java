@@ -52,7 +52,7 @@ final class AlertHistory {
    * Returns the activation times of the alerts that another server wrote as active in its last
    * evaluation, by labels.
    *
-   * @param interval between two evaluations
+   * @param interval the time between two evaluations
    */
   Map<Labels, Long> activeNow(Rule.Alerting rule, long now, Duration interval) {
     return read(

@@ -21,7 +21,8 @@ final class HeldAlerts {
   /**
    * The state of one active alert.
    *
-   * @param initialWarnings under which it became active: these gaps did not hide its result
+   * @param initialWarnings the warnings present when the alert became active; these gaps did not
+   *     hide its result
    * @param seenAt the last evaluation in which it had a result
    */
   private record Known(Set<String> initialWarnings, long seenAt) {}

@@ -59,7 +59,7 @@ final class RuleInput {
   /**
    * The results of the rule's query.
    *
-   * @param alerts of the rule before this evaluation
+   * @param alerts the alerts of the rule before this evaluation
    */
   List<VectorSample> query(InstantQueries queries, long unixMillis, List<Alert> alerts) {
     QueryResult result = run(queries, unixMillis);
@@ -95,7 +95,7 @@ final class RuleInput {
   /**
    * The alerts of the last query, plus the alerts that stay active because the data was incomplete.
    *
-   * @param alerts of the rule before this evaluation
+   * @param alerts the alerts of the rule before this evaluation
    */
   List<Alert> withHeld(List<Alert> results, List<Alert> alerts, Duration holdDuration, long now) {
     return held.addTo(results, warnings, active(alerts), holdDuration, now);

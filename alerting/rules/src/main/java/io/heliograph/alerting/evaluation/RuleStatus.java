@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The status of a rule. Immutable.
  *
- * @param error of the last evaluation; empty if there was none
+ * @param error the error of the last evaluation; empty if there was none
  * @param alerts all known alerts, including resolved ones; empty for a recording rule
  */
 public record RuleStatus(Rule rule, Run lastRun, String error, List<Alert> alerts) {

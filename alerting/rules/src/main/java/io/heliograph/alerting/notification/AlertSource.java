@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param groupKey the group key of messages about this subject alone
  * @param name the alert name
  * @param unixMillis when it was evaluated
- * @param interval between evaluations; zero for an incident
+ * @param interval the time between evaluations; zero for an incident
  * @param alerts firing and recently resolved alerts, by fingerprint
  * @param pending fingerprints of the pending alerts
  */

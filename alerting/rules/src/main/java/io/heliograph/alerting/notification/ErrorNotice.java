@@ -11,8 +11,8 @@ import java.util.TreeMap;
  * The built-in alert of a new or regressed error group.
  *
  * @param labels describe the exception and its source; empty values are omitted
- * @param startsAt in unix milliseconds
- * @param resolvedAt in unix milliseconds; 0 while it fires
+ * @param startsAt the start time in unix milliseconds
+ * @param resolvedAt the resolution time in unix milliseconds; 0 while it fires
  */
 public record ErrorNotice(
     String groupId,

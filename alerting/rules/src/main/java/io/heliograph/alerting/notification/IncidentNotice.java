@@ -14,8 +14,8 @@ import java.util.TreeMap;
  * @param id its page is {@code /incidents/ID}
  * @param summary a sentence: what, how much, since when
  * @param symptoms the affected services and signals; receivers are notified again when it changes
- * @param openedAt in unix milliseconds
- * @param closedAt in unix milliseconds; 0 while it is open
+ * @param openedAt the time it was opened, in unix milliseconds
+ * @param closedAt the time it was closed, in unix milliseconds; 0 while it is open
  */
 public record IncidentNotice(
     String id,

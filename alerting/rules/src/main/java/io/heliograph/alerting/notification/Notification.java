@@ -14,7 +14,8 @@ import java.util.TreeMap;
  * Immutable.
  *
  * @param envelope the message without alerts
- * @param alerts by the notification log that they update, then by fingerprint
+ * @param alerts the receipt entries, keyed by the notification log that they update, then by alert
+ *     fingerprint
  */
 record Notification(
     Tenant tenant,

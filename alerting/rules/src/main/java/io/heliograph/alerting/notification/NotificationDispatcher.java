@@ -33,7 +33,7 @@ final class NotificationDispatcher {
    * A receiver with its outbox.
    *
    * @param owner the name of its document; empty for a receiver from the settings
-   * @param routes as in {@link NotificationPolicy}
+   * @param routes returns an alert's route, as in {@link NotificationPolicy}
    */
   record Receiver(
       String owner, Outbox<Notification> outbox, Function<Labels, Optional<Route>> routes) {}

@@ -10,8 +10,8 @@ import java.util.TreeMap;
  * A built-in alert about the cluster itself.
  *
  * @param subject the name of the server, or the number of the shard
- * @param startsAt in unix milliseconds
- * @param resolvedAt in unix milliseconds; 0 during the outage
+ * @param startsAt the start time in unix milliseconds
+ * @param resolvedAt the resolution time in unix milliseconds; 0 during the outage
  */
 public record OutageNotice(Kind kind, String subject, long startsAt, long resolvedAt) {
 

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 /**
  * A weekly period, in a given time zone, in which a route sends no notifications. Immutable.
  *
- * @param days on which it begins
- * @param end on the next day unless it is after the start
+ * @param days the weekdays on which the period begins
+ * @param end the end time; it is on the next day unless it is later than the start time
  */
 public record QuietHours(ZoneId zone, Set<DayOfWeek> days, LocalTime start, LocalTime end) {
 
@@ -27,9 +27,10 @@ public record QuietHours(ZoneId zone, Set<DayOfWeek> days, LocalTime start, Loca
   /**
    * Parses the user's input.
    *
-   * @param zone such as {@code Europe/Berlin}
-   * @param days such as {@code monday}; none for all
-   * @param start such as {@code 22:00}; empty for midnight, which also applies to the end
+   * @param zone the time zone, such as {@code Europe/Berlin}
+   * @param days the weekdays, such as {@code monday}; empty for every day
+   * @param start the start time, such as {@code 22:00}; empty for midnight, which also applies to
+   *     the end
    * @throws IllegalArgumentException that names the invalid field
    */
   public static QuietHours of(String zone, List<String> days, String start, String end) {

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A period in which notifications for matching alerts are suppressed. Immutable.
  *
- * @param name of its document
+ * @param name the name of the silence's document
  * @param startUnixMillis when it begins
  * @param endUnixMillis when it is over
  */

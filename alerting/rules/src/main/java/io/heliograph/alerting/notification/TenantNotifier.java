@@ -105,7 +105,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   /**
    * Replaces the user-created receivers. New receivers are notified of all firing alerts.
    *
-   * @param drafts by the name of the document
+   * @param drafts the receivers, keyed by document name
    */
   public synchronized void use(Map<String, ReceiverDraft> drafts) {
     Map<String, Outbox<Notification>> earlier = new HashMap<>(outboxes);

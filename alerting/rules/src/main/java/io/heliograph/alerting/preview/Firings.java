@@ -11,7 +11,7 @@ public final class Firings {
   private final long holdMillis;
 
   /**
-   * @param stepMillis from one evaluation to the next
+   * @param stepMillis the time from one evaluation to the next
    * @param holdDuration how long there must be a result before an alert fires
    */
   public Firings(long stepMillis, Duration holdDuration) {

@@ -35,8 +35,8 @@ public final class InstantQueries {
   /**
    * Evaluates an expression, and also returns the warnings about incomplete data.
    *
-   * @param labels that all series get from their resource or scope, as if a {@code by} clause named
-   *     them
+   * @param labels the labels that all series get from their resource or scope, as if a {@code by}
+   *     clause named them
    */
   public QueryResult query(PromqlExpression expression, long unixMillis, Set<String> labels) {
     try (SeriesAccess.Reading reading = access.begin()) {

@@ -15,7 +15,7 @@ public interface SeriesAccess {
   /**
    * Prepares an expression that the PromQL engine alone cannot evaluate, for one rule.
    *
-   * @param interval of the rule
+   * @param interval the evaluation interval of the rule
    * @throws RuntimeException if the expression is invalid
    */
   default StoreQuery open(StoreExpression expression, Duration interval) {

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * An object of a Kubernetes manifest, such as the Prometheus operator's {@code PrometheusRule}.
  *
- * @param name with its namespace, if it has one: {@code monitoring/node}
+ * @param name the object's name, prefixed with its namespace if it has one: {@code monitoring/node}
  */
 record KubernetesObject(String kind, String name, YamlMapping fields) {
 

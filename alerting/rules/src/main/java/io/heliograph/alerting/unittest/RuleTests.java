@@ -28,7 +28,7 @@ public final class RuleTests {
   /**
    * The result of a test file.
    *
-   * @param warnings about skipped input
+   * @param warnings the warnings about skipped input
    * @param errors multi-line messages; empty if all tests passed
    */
   public record Result(List<String> warnings, List<String> errors) {

@@ -22,7 +22,7 @@ import java.util.OptionalDouble;
  * A file of unit tests.
  *
  * @param ruleFiles patterns, relative to the file
- * @param interval from one evaluation of the rules to the next
+ * @param interval the time between rule evaluations
  * @param order names of rule groups in evaluation order; unlisted groups rank with the first
  * @param isFuzzy whether numbers may differ in their last bit
  */

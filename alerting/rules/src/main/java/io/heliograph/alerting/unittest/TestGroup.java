@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  * Input series and the results that the rules are expected to produce.
  *
  * @param name shown in messages
- * @param start of the series, in unix milliseconds
- * @param interval between samples
+ * @param start the start time of the series, in unix milliseconds
+ * @param interval the time between samples
  * @param external the external labels and URL for templates
  */
 record TestGroup(

@@ -42,7 +42,7 @@ final class TestRun {
   private final List<String> errors = new ArrayList<>();
 
   /**
-   * @param interval from one evaluation to the next
+   * @param interval the time between evaluations
    * @param isFuzzy whether numbers may differ in their last bit
    */
   TestRun(TestGroup group, List<RuleGroup> rules, Duration interval, boolean isFuzzy) {
@@ -88,7 +88,7 @@ final class TestRun {
   }
 
   /**
-   * @param time since the start, in milliseconds
+   * @param time the time since the start, in milliseconds
    */
   private void evaluate(long time) {
     long now = group.start() + time;

@@ -101,7 +101,7 @@ public final class ServerDetection implements AutoCloseable {
   /**
    * Starts scoring.
    *
-   * @param directory for the state files; created if missing
+   * @param directory the directory for the state files; created if missing
    */
   public static ServerDetection start(Path directory, Dependencies dependencies) {
     ServerDetection started = open(directory, dependencies);

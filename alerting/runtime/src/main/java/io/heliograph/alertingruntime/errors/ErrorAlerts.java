@@ -64,7 +64,7 @@ public final class ErrorAlerts implements AutoCloseable {
    *
    * @param documents writes through the leader's log
    * @param isLeader whether this server holds the lease and has current documents
-   * @param limits of the check of one tenant
+   * @param limits the limits for checking one tenant
    */
   public static ErrorAlerts start(
       Shards shards,

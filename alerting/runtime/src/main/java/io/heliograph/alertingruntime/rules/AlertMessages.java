@@ -35,7 +35,7 @@ final class AlertMessages {
   /**
    * Converts a document's rule. An invalid rule is returned with its problem.
    *
-   * @param document such as {@code alert-rule/errors}
+   * @param document the document name, such as {@code alert-rule/errors}
    */
   static UserRule rule(String document, AlertRule rule) {
     UserRule.Place preset = new UserRule.Place(document, rule.getFolder(), PRESET_INTERVAL);

@@ -27,7 +27,7 @@ final class BindingDocuments {
    * The binding of a secret's current value.
    *
    * @param targets empty if none is stored for this value
-   * @param baseVersion of the binding's document, for a compare-and-set
+   * @param baseVersion the version of the binding's document, for a compare-and-set
    */
   record Binding(DocumentVersion secret, Set<String> targets, long baseVersion) {}
 

@@ -25,7 +25,7 @@ final class RuleMetrics {
   }
 
   /**
-   * @param services by tenant
+   * @param services the rules of each tenant, keyed by tenant
    * @param notifier supplies the delivery statistics
    */
   static void register(

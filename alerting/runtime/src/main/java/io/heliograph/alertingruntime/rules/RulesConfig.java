@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * @param files paths and glob patterns of rule files, by tenant
  * @param interval the default evaluation interval of a rule group
- * @param limits of one rule query; all rules share its memory limit
+ * @param limits the limits of one rule query; all rules share its memory limit
  */
 public record RulesConfig(
     Map<String, List<String>> files,

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * The fields of a receiver that name secrets or decide where they are sent. Immutable.
  *
- * @param url with references to secrets
+ * @param url the URL, with its references to secrets not expanded
  * @param credentials the other fields that may have references
  * @param tokenEndpoint the URL and the scope of OAuth token requests; empty without OAuth
  */
@@ -83,7 +83,7 @@ record SecretUse(String url, List<String> credentials, String tokenEndpoint) {
    * Identifies where the secrets go; empty if the expanded URL is invalid. It covers the expanded
    * origin, because the value of one secret can redirect the others.
    *
-   * @param values of secrets by name
+   * @param values returns the value of a secret, given its name
    */
   Optional<String> target(UnaryOperator<String> values) {
     return origin(expand(url, values))

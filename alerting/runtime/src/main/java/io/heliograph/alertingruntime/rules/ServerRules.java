@@ -80,10 +80,10 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   /**
    * The dependencies of rules. They must stay open until the rules are closed.
    *
-   * @param watermark of the stores
+   * @param watermark the data watermark of the stores
    * @param areDocumentsReady whether the document store has applied all changes from before startup
    * @param servers records the firing alerts
-   * @param causes by tenant
+   * @param causes returns a tenant's root cause lookup
    */
   public record Dependencies(
       IngestLog log,

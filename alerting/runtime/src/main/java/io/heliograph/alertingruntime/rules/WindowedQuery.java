@@ -55,7 +55,7 @@ final class WindowedQuery {
   private Optional<LogEnds> seenFrames = Optional.empty();
 
   /**
-   * @param interval of the rule
+   * @param interval the evaluation interval of the rule
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the query is invalid
    */
   WindowedQuery(AlertQueries queries, StoreExpression expression, Duration interval) {

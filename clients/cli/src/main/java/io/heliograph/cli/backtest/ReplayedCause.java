@@ -11,7 +11,7 @@ import java.util.Locale;
  * An incident of a replay with its root cause.
  *
  * @param suspects the most likely first; empty if all services are silent
- * @param evidence for the first suspect
+ * @param evidence the evidence for the first suspect
  */
 record ReplayedCause(Incident incident, Source source, List<String> suspects, String evidence) {
 

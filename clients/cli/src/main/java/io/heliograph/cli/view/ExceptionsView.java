@@ -29,7 +29,7 @@ public final class ExceptionsView {
 
   /**
    * @param heading the type and the message
-   * @param stackTrace as it was sent; may be empty
+   * @param stackTrace the stack trace as it was sent; may be empty
    */
   private record Recorded(String heading, String stackTrace) {}
 

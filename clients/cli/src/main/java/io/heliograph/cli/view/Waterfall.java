@@ -35,7 +35,7 @@ public final class Waterfall {
   private final long durationNanos;
 
   /**
-   * @param rows at least one span
+   * @param rows the rows of the span tree; must not be empty
    * @param path the critical path; empty if unknown
    */
   public Waterfall(List<SpanTree.Row> rows, List<PathSegment> path) {

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A frame that is ready to be written, except that it has no offset yet.
  *
- * @param requestId as in the ingest frame
+ * @param requestId the request ID, as in the ingest frame
  * @param stored array with the bytes to write
  * @param storedOffset index of the first byte
  * @param storedLength number of bytes
  * @param payloadLength length of the uncompressed payload
- * @param payloadCrc see {@link FrameLayout#payloadCrc}
+ * @param payloadCrc the payload's checksum; see {@link FrameLayout#payloadCrc}
  * @param uncompressed the original payload; null if it is stored uncompressed or is not available
  * @param listener receives the result
  */

@@ -11,7 +11,7 @@ import java.util.List;
  * The ETags in a header, which are quoted document versions. Immutable.
  *
  * @param header the header name
- * @param tags without quotes; {@code *} for any
+ * @param tags the tags without quotes; {@code *} for any
  */
 record EntityTags(String header, List<String> tags) {
 

@@ -21,7 +21,7 @@ public final class JaegerApi {
   private final InstantSource clock;
 
   /**
-   * @param channel to the gRPC API, preferably in process
+   * @param channel the channel to the gRPC API, preferably in process
    * @param clock provides the current time for default ranges
    */
   public JaegerApi(Channel channel, InstantSource clock) {

@@ -27,7 +27,7 @@ final class StreamPaths {
   /**
    * The streams that have lines.
    *
-   * @param selector in LogQL; empty for all
+   * @param selector the stream selector in LogQL; empty for all
    */
   static ListLogStreamsResponse streams(ApiCalls calls, String selector, TimeRange range) {
     return calls.unary(

@@ -31,7 +31,7 @@ final class Volumes {
   }
 
   /**
-   * @param bytes by time
+   * @param bytes the number of bytes, keyed by time
    */
   private record Volume(Map<String, String> labels, Map<Long, Long> bytes) {
     long total() {

@@ -94,7 +94,7 @@ final class PrometheusCalls {
   }
 
   /**
-   * @param options with a deadline if the client set one
+   * @param options the call options, with a deadline if the client set one
    * @param response makes the HTTP response of a message
    */
   <ReqT extends Message, RespT extends Message> HttpResponse unary(

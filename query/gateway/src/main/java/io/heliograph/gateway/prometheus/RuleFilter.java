@@ -23,7 +23,7 @@ import java.util.Locale;
  * @param names rule names; empty for any
  * @param groups group names; empty for any
  * @param files group files; empty for any
- * @param matchers if not empty, at least one must match a rule's labels
+ * @param matchers the label matchers; if not empty, at least one must match a rule's labels
  */
 record RuleFilter(
     String type,
@@ -36,14 +36,14 @@ record RuleFilter(
    * The pagination parameters.
    *
    * @param limit the maximum number of groups; 0 for unlimited
-   * @param token of the page's first group; empty for the first page
+   * @param token the token of the page's first group; empty for the first page
    */
   record Page(int limit, String token) {}
 
   /**
    * The groups of a page, with their matching rules.
    *
-   * @param nextToken of the next page; empty if there is none
+   * @param nextToken the token of the next page; empty if there is none
    */
   record Selection(List<GroupStatus> groups, String nextToken) {}
 

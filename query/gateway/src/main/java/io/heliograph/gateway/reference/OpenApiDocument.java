@@ -13,7 +13,7 @@ final class OpenApiDocument {
   private OpenApiDocument() {}
 
   /**
-   * @param basePath of external-url, without a trailing slash; empty for none
+   * @param basePath the path of external-url, without a trailing slash; empty for none
    */
   static String write(ApiDefinition api, String basePath) {
     ObjectNode document = JsonNodeFactory.instance.objectNode().put("openapi", "3.1.0");

@@ -45,7 +45,7 @@ final class ProtoComments {
   private final Map<Position, Location> locations = new HashMap<>();
 
   /**
-   * @param files with their source code info
+   * @param files the proto files, with their source code info
    */
   ProtoComments(Collection<FileDescriptor> files) {
     for (FileDescriptor file : files) {

@@ -56,7 +56,7 @@ final class ReferencePage {
   }
 
   /**
-   * @param basePath of external-url, without a trailing slash; empty for none
+   * @param basePath the path of external-url, without a trailing slash; empty for none
    */
   static String write(ApiDefinition api, String basePath) {
     ReferencePage page = new ReferencePage(api.comments(), basePath);

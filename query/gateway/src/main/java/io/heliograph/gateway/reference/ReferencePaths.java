@@ -29,7 +29,7 @@ public final class ReferencePaths {
    * Adds the routes to a server. Nothing is read or generated until a route is requested.
    *
    * @param services the services that are exposed as JSON, in the order of the documentation
-   * @param basePath of external-url, without a trailing slash; empty for none
+   * @param basePath the path of external-url, without a trailing slash; empty for none
    */
   public static void install(
       ServerBuilder builder, List<ServiceDescriptor> services, String basePath) {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * A field or computed value that a TraceQL query names and the response includes. Immutable.
  *
- * @param text as written in the query
+ * @param text the expression as written in the query
  * @param expression the parsed form; empty if the text is not valid TraceQL
  */
 record QueryField(String text, Optional<FieldExpr> expression) {

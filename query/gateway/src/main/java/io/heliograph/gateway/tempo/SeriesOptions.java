@@ -52,7 +52,7 @@ record SeriesOptions(String function, Optional<Integer> exemplarHint) {
   /**
    * The maximum number of exemplars over all series.
    *
-   * @param requested by the request parameter; 0 if unset
+   * @param requested the number given in the request parameter; 0 if unset
    */
   int exemplars(int requested) {
     boolean isGiven = requested > 0 && requested < EXEMPLARS_MAX;

@@ -52,7 +52,7 @@ public final class TempoPaths {
   private final InstantSource clock;
 
   /**
-   * @param channel to the gRPC API, preferably in process
+   * @param channel the channel to the gRPC API, preferably in process
    * @param clock provides the current time for default ranges
    */
   public TempoPaths(Channel channel, InstantSource clock) {

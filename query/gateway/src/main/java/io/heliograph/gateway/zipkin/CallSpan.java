@@ -8,7 +8,7 @@ import io.heliograph.wire.zipkin.ZipkinKind;
  * @param parentId empty if the span has no parent
  * @param isShared whether the span shares its ID with the client span that caused it
  * @param kind NONE if the span is not marked as a call
- * @param service that recorded the span
+ * @param service the service that recorded the span
  * @param remoteService the other side of the call
  */
 record CallSpan(

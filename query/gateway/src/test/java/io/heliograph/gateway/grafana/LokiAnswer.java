@@ -11,7 +11,8 @@ import java.util.Objects;
 /**
  * An answer of Loki's API as Grafana reads it. Immutable.
  *
- * @param members of the object that has the result, or of the whole answer if that has no envelope
+ * @param members the members of the object that contains the result, or of the whole response if it
+ *     has no envelope
  */
 record LokiAnswer(Map<?, ?> members) implements CapturedRequest.Answer {
 

@@ -12,7 +12,7 @@ import java.util.Objects;
 /**
  * An answer of Prometheus's API as Grafana reads it. Immutable.
  *
- * @param data of the envelope: a result, or a list of names, of series or of metrics
+ * @param data the data member of the envelope: a result, or a list of names, series or metrics
  */
 record PrometheusAnswer(Object data) implements CapturedRequest.Answer {
 

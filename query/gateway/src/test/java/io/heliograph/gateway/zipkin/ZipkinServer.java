@@ -65,7 +65,7 @@ final class ZipkinServer extends QueryFixture {
   /**
    * Sends a request.
    *
-   * @param path below {@code /zipkin}, with its parameters
+   * @param path the path below {@code /zipkin}, with its parameters
    */
   HttpResponse<String> send(String path, HttpRequest.Builder request) throws IOException {
     try {

@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * One worker's partial results of all pipelines that share a scan.
  *
- * @param pipelines in the same order for all workers
+ * @param pipelines the partial results, in the same order for all workers
  */
 record ScanPartial(List<PipelinePartial> pipelines) implements LineAccumulator<ScanPartial> {
 

@@ -35,7 +35,7 @@ public final class LabelColumn {
   /**
    * Creates a column whose values may be stored as numbers.
    *
-   * @param numbers see {@link #number}
+   * @param numbers returns the numeric value for a code; see {@link #number}
    */
   public LabelColumn(
       int codeCount,

@@ -123,7 +123,7 @@ final class ColumnFilters {
   }
 
   /**
-   * @param results by code; the untested ones are filled in
+   * @param results the cached test result for each code; untested entries are filled in
    */
   private static RowSet passing(
       LabelColumn column, ValueMatcher test, RowSet among, byte[] results) {

@@ -55,7 +55,8 @@ public record LineSearch(
   /**
    * Merges the results of several stores. Requires a query without {@code distinct}.
    *
-   * @param results of {@link #run}; of lines with the same time, an earlier store's count as older
+   * @param results the results of {@link #run}; among lines with the same time, those of an earlier
+   *     store count as older
    */
   public List<LogqlEntry> merge(List<List<LogqlEntry>> results) {
     Comparator<LogqlEntry> byTime = Comparator.comparingLong(LogqlEntry::unixNanos);

@@ -38,7 +38,7 @@ public final class PagePipeline {
   /**
    * The result of the stages for all lines with the same labels.
    *
-   * @param series for each range aggregation; empty if the lines are dropped
+   * @param series the series labels for each range aggregation; empty if the lines are dropped
    * @param value the unwrapped value
    */
   public record Outcome(List<Labels> series, double value) {

@@ -55,7 +55,7 @@ public sealed interface Stage {
   /**
    * Keeps lines that match any operand or, if negated, none.
    *
-   * @param sought at least one
+   * @param sought the operands to search for; must not be empty
    */
   record LineFilter(LineMatch match, List<Operand> sought, SourceRange place) implements Stage {
     public LineFilter {

@@ -35,7 +35,7 @@ public final class MemoryLogs implements LogSource {
   /**
    * Adds a line.
    *
-   * @param labels of its stream, such as <code>{app="a"}</code>
+   * @param labels the labels of the line's stream, such as <code>{app="a"}</code>
    */
   public MemoryLogs with(long unixSeconds, String labels, String text) {
     lines.add(

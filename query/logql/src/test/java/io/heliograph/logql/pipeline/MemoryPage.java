@@ -32,7 +32,7 @@ final class MemoryPage implements LinePage {
   private final int[] indexes;
 
   /**
-   * @param indexes of the page's lines in {@code all}, ascending
+   * @param indexes the indexes of the page's lines in {@code all}, ascending
    */
   MemoryPage(List<LogLine> all, int[] indexes) {
     this.lines = IntStream.of(indexes).mapToObj(all::get).toList();

@@ -31,9 +31,9 @@ public sealed interface AccumulatorState {
    *
    * @param lost the rounding errors of {@code sums}
    * @param counts the numbers of floats
-   * @param histograms by step
+   * @param histograms the histogram sums, keyed by step
    * @param rejected the steps at which histograms with incompatible schemas were added
-   * @param metricName of the first series with histograms, for warnings
+   * @param metricName the metric name of the first series with histograms, for warnings
    */
   record Sums(
       double[] sums,

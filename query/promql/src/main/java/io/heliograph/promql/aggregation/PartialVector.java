@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 /**
  * The result of an expression over the series of one shard.
  *
- * @param groups of an aggregation that reduces series to one
- * @param series of any other expression
+ * @param groups the groups of an aggregation that reduces series to one
+ * @param series the result series of any other expression
  */
 public record PartialVector(List<PartialGroup> groups, List<SeriesValues> series) {
 

@@ -26,7 +26,7 @@ final class HistogramSeriesGroup {
   private @Nullable StepValues histograms;
 
   /**
-   * @param labels without the bucket label
+   * @param labels the series labels, without the bucket label
    */
   HistogramSeriesGroup(Labels labels) {
     this.labels = labels;

@@ -19,7 +19,8 @@ import io.heliograph.promql.syntax.Parser;
  *
  * @param query the text of the whole query
  * @param node the position of the subexpression in the syntax tree, in preorder
- * @param steps of the subexpression; in a subquery they differ from the query's
+ * @param steps the evaluation steps of the subexpression; in a subquery they differ from the
+ *     query's
  * @param isAdditive whether the result is also right if the delta samples of a series are split
  *     into shares on several shards
  */

@@ -100,7 +100,7 @@ public final class AnnotationReporter {
   }
 
   /**
-   * @param operation such as addition
+   * @param operation the operation's name, such as addition
    */
   public void reconciledBounds(String operation) {
     inform("mismatched custom buckets were reconciled during " + operation);
@@ -109,7 +109,7 @@ public final class AnnotationReporter {
   /**
    * Notes conflicting counter resets and reconciled bounds in a sum.
    *
-   * @param operation such as addition
+   * @param operation the operation's name, such as addition
    */
   public void summed(HistogramSum sum, String operation) {
     if (sum.hasConflictingResets()) {

@@ -10,10 +10,10 @@ import java.util.List;
 /**
  * The samples of a series over all ranges of a query, without staleness markers.
  *
- * @param losesName as in {@link SeriesValues}
- * @param summaries as in {@link StoredSeries}
- * @param areDeltas as in {@link StoredSeries}
- * @param counters as in {@link StoredSeries}
+ * @param losesName whether the metric name is to be dropped, as in {@link SeriesValues}
+ * @param summaries the summaries that replace the floats, as in {@link StoredSeries}
+ * @param areDeltas whether the samples have delta temporality, as in {@link StoredSeries}
+ * @param counters the individual counters of an interleaved series, as in {@link StoredSeries}
  */
 public record RangeSeries(
     Labels labels,

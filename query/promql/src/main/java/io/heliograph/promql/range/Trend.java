@@ -7,7 +7,7 @@ import io.heliograph.syntax.GoNumbers;
 /**
  * The least-squares regression line of the floats in a range.
  *
- * @param slope in units per second
+ * @param slope the slope in units per second
  * @param value the line's value at a chosen time
  */
 record Trend(double slope, double value) {

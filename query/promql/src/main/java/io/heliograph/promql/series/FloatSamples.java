@@ -36,7 +36,7 @@ public final class FloatSamples {
    * Wraps samples that all have the same start time.
    *
    * @param values may be longer than {@code times}
-   * @param startTime in Unix milliseconds; 0 if unknown
+   * @param startTime the start time in Unix milliseconds; 0 if unknown
    */
   public FloatSamples(long[] times, double[] values, long startTime) {
     this.times = times;

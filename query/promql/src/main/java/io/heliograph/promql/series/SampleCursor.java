@@ -42,7 +42,7 @@ public final class SampleCursor {
   /**
    * Finds the first timestamp after {@code time}, faster if it is near an expected index.
    *
-   * @param expected from 0 to the number of timestamps
+   * @param expected the expected index, from 0 to the number of timestamps
    */
   static int firstAfter(long[] times, long time, int expected) {
     int index = expected;

@@ -88,8 +88,8 @@ public final class AlertQueries {
    * Evaluates a TraceQL metrics query. Each value covers the spans that ended in the window before
    * its step.
    *
-   * @param seen from an earlier query; spans that arrived since then, too late for their own
-   *     window, count in the first step
+   * @param seen the log end offsets that an earlier query saw; spans that arrived since then, too
+   *     late for their own window, count in the first step
    */
   public SpanSeries traceql(
       Call call,

@@ -103,7 +103,8 @@ public record QueryShape(long windowMillis, Kind kind) {
   /**
    * The shape of a TraceQL metrics query.
    *
-   * @param interval of the rule; the window is at least as long, so that it misses no span
+   * @param interval the evaluation interval of the rule; the window is at least as long, so that it
+   *     misses no span
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if it has a syntax error
    */
   public static QueryShape ofTraceql(String text, Duration interval) {

@@ -26,7 +26,7 @@ final class CachedResults {
   /**
    * A complete result.
    *
-   * @param versions of the tenant's data, taken before the data was read
+   * @param versions the versions of the tenant's data, taken before the data was read
    */
   record Entry(StepTimes grid, DataVersions versions, Object result, long sizeBytes) {}
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 final class LogqlSteps implements SteppedQuery<LogqlSteps.Result> {
 
   /**
-   * @param warnings of the log index
+   * @param warnings the warnings from the log index
    */
   record Result(QueryResponse response, List<String> warnings) {
 

@@ -32,7 +32,7 @@ final class PromqlShape {
   /**
    * The times at which a subexpression is evaluated, in Unix milliseconds.
    *
-   * @param slack by how much subqueries can move a time when they align their steps
+   * @param slack the maximum amount by which subqueries can move a time when they align their steps
    */
   private record Times(long first, long last, long slack) {}
 

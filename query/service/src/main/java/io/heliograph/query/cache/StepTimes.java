@@ -5,7 +5,7 @@ import io.heliograph.promql.evaluation.EvaluationSteps;
 /**
  * The evenly spaced times of a result.
  *
- * @param count at least 1
+ * @param count the number of steps, at least 1
  */
 record StepTimes(long firstUnixNanos, long intervalNanos, int count) {
 

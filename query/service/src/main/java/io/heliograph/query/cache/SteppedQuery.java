@@ -69,7 +69,8 @@ interface SteppedQuery<R> {
   /**
    * Joins complete results.
    *
-   * @param pieces in time order; together they have each step of the request once
+   * @param pieces the partial results in time order; together they contain each step of the request
+   *     once
    * @return empty if only an evaluation of all steps gives the right result
    */
   Optional<R> join(List<Piece<R>> pieces);

@@ -9,7 +9,7 @@ import java.util.Optional;
  * A long time window as aligned buckets and two remainders. The buckets stay the same while the
  * window moves, so only the remainders have to be evaluated each time.
  *
- * @param ends of the buckets; each excludes its start and includes its end
+ * @param ends the end times of the buckets; each bucket excludes its start and includes its end
  */
 record WindowBuckets(long startUnixNanos, StepTimes ends, long endUnixNanos) {
 

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 /**
  * Creates a budget for each query. Thread-safe.
  *
- * @param limits per query; a query that exceeds its time, byte or row limit returns a partial
- *     result
+ * @param limits the limits per query; a query that exceeds its time, byte or row limit returns a
+ *     partial result
  * @param memory shared by all queries
  * @param threads run parts of a query in parallel with the calling thread
  */

@@ -55,7 +55,7 @@ public final class CallRunner implements AutoCloseable {
   public record Timeouts(Duration stores, Duration turn) {}
 
   /**
-   * @param budgets for calls that take a query slot
+   * @param budgets creates the budgets for calls that take a query slot
    * @param listener notified when such a call ends
    * @param rates rate-limits and counts such calls
    */

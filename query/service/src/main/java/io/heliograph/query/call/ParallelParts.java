@@ -26,7 +26,7 @@ public final class ParallelParts implements AutoCloseable {
    * The result of a part.
    *
    * @param isComplete whether all relevant data was searched
-   * @param warnings for users, one sentence each
+   * @param warnings the warnings for users, one sentence each
    */
   public record Found<T>(T value, boolean isComplete, List<String> warnings) {
 

@@ -15,7 +15,8 @@ public final class QueryRateLimiter {
   /**
    * Query rate limits.
    *
-   * @param perSecond by tenant; {@code *} applies to each tenant that is not listed
+   * @param perSecond the allowed queries per second, keyed by tenant; {@code *} applies to each
+   *     tenant that is not listed
    * @param burst how long a tenant can accumulate unused quota
    */
   public record Limits(Map<String, Integer> perSecond, Duration burst) {

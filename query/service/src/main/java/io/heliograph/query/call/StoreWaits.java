@@ -25,7 +25,7 @@ public final class StoreWaits {
   /**
    * Waits until the frames that a cursor pins are searchable.
    *
-   * @param cursor from the request; empty for none
+   * @param cursor the cursor from the request; empty for none
    */
   public Precondition ofCursor(String cursor) {
     return ofCursor(cursor, text -> Cursor.decode(text).pinned());

@@ -24,7 +24,7 @@ final class FoundTraces {
   /**
    * Summaries of the given traces that have spans, in the order of the IDs.
    *
-   * @param traceIds at most {@value TraceSearch#LIMIT_MAX}
+   * @param traceIds the trace IDs, at most {@value TraceSearch#LIMIT_MAX}
    */
   static Found<List<TraceSummary>> byId(Traces store, Call call, List<TraceId> traceIds) {
     if (traceIds.isEmpty()) {

@@ -29,7 +29,7 @@ public interface Detection {
   /**
    * Stores a user's feedback on an incident and adjusts detection to it.
    *
-   * @param label without a verdict, removes an earlier label
+   * @param label the feedback; a label without a verdict removes an earlier label
    * @return empty if there is no such incident
    * @throws io.grpc.StatusRuntimeException UNAVAILABLE if the label cannot be stored now
    */

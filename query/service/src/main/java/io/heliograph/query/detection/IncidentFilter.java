@@ -9,7 +9,7 @@ import java.util.Comparator;
 /**
  * The filter of a request for incidents.
  *
- * @param startUnixNanos of the range in which they were open; 0 for unbounded
+ * @param startUnixNanos the start of the range in which the incidents were open; 0 for unbounded
  * @param endUnixNanos exclusive; 0 for unbounded
  * @param service empty for any
  * @param isOpen whether to match only incidents that are open now

@@ -46,7 +46,7 @@ public final class MessageDocuments<T extends Message> {
   private record Read<T>(long version, @Nullable T message) {}
 
   /**
-   * @param prototype of the messages: the value of a document that doesn't exist yet
+   * @param prototype the default message, which is the value of a document that doesn't exist yet
    */
   public MessageDocuments(
       String kind, T prototype, DocumentStore documents, DocumentChanges changes) {

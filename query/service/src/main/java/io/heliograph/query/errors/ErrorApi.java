@@ -48,7 +48,7 @@ public final class ErrorApi implements BindableService {
 
   /**
    * @param deploys returns a tenant's deploys in any order
-   * @param updates for the reads of updates, which take no query slot
+   * @param updates creates the budgets for the reads of updates, which take no query slot
    */
   public ErrorApi(
       Shards shards,

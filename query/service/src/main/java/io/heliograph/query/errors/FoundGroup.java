@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * An error group in the result of a query. Immutable.
  *
- * @param history in the requested sources
+ * @param history the group's history in the requested sources
  * @param count the weighted number of occurrences
  */
 record FoundGroup(

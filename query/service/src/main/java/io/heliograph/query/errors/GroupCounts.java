@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * The occurrences of all groups in a time range, and the history of these groups. Immutable.
  *
- * @param occurrences by group ID, in the requested sources
- * @param histories by group ID, in all sources
+ * @param occurrences the occurrences in the requested sources, keyed by group ID
+ * @param histories the histories in all sources, keyed by group ID
  * @param warnings one sentence for each reason that data is missing
  */
 record GroupCounts(

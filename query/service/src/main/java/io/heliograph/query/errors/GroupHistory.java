@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * The sources and times in which one group was seen. Immutable.
  *
- * @param sightings never empty; a source may have several
+ * @param sightings the sightings, never empty; a source may have several
  */
 record GroupHistory(List<Sighting> sightings) {
 

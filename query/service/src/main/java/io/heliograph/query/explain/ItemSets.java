@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The two sets that are compared. Thread-safe.
  *
- * @param baseline if absent, all other items in the selection's range
+ * @param baseline the set to compare with; if absent, all other items in the selection's range
  */
 record ItemSets<P extends ItemPage>(ItemSet<P> selection, Optional<ItemSet<P>> baseline) {
 

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * The sets of a request, validated and with the same meaning on every shard. Errors name the field
  * by its path, such as {@code spans.baseline.range}.
  *
- * @param baseline if absent, all other items in the selection's range
+ * @param baseline the set to compare with; if absent, all other items in the selection's range
  */
 record RequestedSets(Definition selection, Optional<Definition> baseline) {
 

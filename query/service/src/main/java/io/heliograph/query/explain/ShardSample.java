@@ -31,9 +31,9 @@ record ShardSample<P extends ItemPage>(ItemSets<P> sets, ItemSource<P> source)
   record Wanted(List<ComparedValue> values) {}
 
   /**
-   * @param counts of the wanted values, in their order
+   * @param counts the counts of the wanted values, in their order
    * @param isWhole whether the sample was read to its end
-   * @param warnings of both passes
+   * @param warnings the warnings of both passes
    */
   record Recount(List<Long> counts, boolean isWhole, List<String> warnings) {}
 

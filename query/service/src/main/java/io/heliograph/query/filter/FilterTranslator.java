@@ -42,7 +42,7 @@ public final class FilterTranslator {
   /**
    * Translates {@code filter}. An empty filter matches everything.
    *
-   * @param path of the filter in the request, for errors
+   * @param path the path of the filter in the request, for error messages
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the filter is invalid for this kind
    *     of item
    */

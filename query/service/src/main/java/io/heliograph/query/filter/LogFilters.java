@@ -36,7 +36,7 @@ public final class LogFilters {
   /**
    * Builds the filter from a nested message of the request.
    *
-   * @param path of that message, for errors, with a trailing dot
+   * @param path the path of that message with a trailing dot, for error messages
    */
   public static Filter of(
       io.heliograph.api.v1.Filter filter, String query, Predicate<String> isKey, String path) {

@@ -18,7 +18,7 @@ public final class LogContexts {
   /**
    * Returns the record and its neighbours.
    *
-   * @param id from the request
+   * @param id the record ID from the request
    * @param before the requested number of earlier records, as {@code after} is for later ones; 0
    *     for the default
    * @throws io.grpc.StatusRuntimeException NOT_FOUND if there is no such record

@@ -51,7 +51,7 @@ public final class ExactLineFilter {
 
   /**
    * @param call must fail if a shard is missing
-   * @param range of the records that the filter is for
+   * @param range the time range of the records to filter
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if there is no exact filter,
    *     UNAVAILABLE if not all records could be checked
    */

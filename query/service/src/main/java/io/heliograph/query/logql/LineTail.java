@@ -75,7 +75,7 @@ public final class LineTail implements AutoCloseable {
   /**
    * Waits for new lines. The response may be empty.
    *
-   * @param budget for this call
+   * @param budget the search budget for this call
    */
   public TailLogLinesResponse next(Duration timeout, SearchBudget budget)
       throws InterruptedException {

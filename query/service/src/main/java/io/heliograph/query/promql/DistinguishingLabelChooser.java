@@ -40,7 +40,8 @@ final class DistinguishingLabelChooser {
   private final Set<Set<Object>> settled = new HashSet<>();
 
   /**
-   * @param areOneProcess as in {@link Succession#isSideBySide}
+   * @param areOneProcess whether the series report the same instance, as in {@link
+   *     Succession#isSideBySide}
    */
   DistinguishingLabelChooser(SeriesScan.Reader reader, SampleRange range, boolean areOneProcess) {
     this.reader = reader;
@@ -51,7 +52,7 @@ final class DistinguishingLabelChooser {
   /**
    * Returns the chosen label names.
    *
-   * @param groups of series whose labels are otherwise equal
+   * @param groups the groups of series whose labels are otherwise equal
    */
   List<String> of(List<List<Member>> groups) {
     groups.forEach(members -> byChosen(members).forEach(this::distinguish));

@@ -43,7 +43,7 @@ record DistinguishingLabels(Map<Owner, List<String>> names) {
   /**
    * Finds colliding series: those of the same metric and target within one group.
    *
-   * @param groups of series with the same labels, ignoring the metric name
+   * @param groups the groups of series with the same labels, ignoring the metric name
    */
   static Map<Owner, List<List<Member>>> collisions(Collection<List<Member>> groups) {
     Map<Owner, List<List<Member>>> collisions = new LinkedHashMap<>();

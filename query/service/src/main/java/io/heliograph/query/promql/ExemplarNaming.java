@@ -39,7 +39,7 @@ record ExemplarNaming(List<List<LabelMatcher>> selectors, TimeRange range) {
       long firstPointUnixNanos) {}
 
   /**
-   * @param distinguishing by selector
+   * @param distinguishing the distinguishing labels of each selector
    * @param own the bucket bounds of the histograms that have recent points
    * @param assumed for the other histograms, the bounds of their metrics
    */

@@ -34,7 +34,8 @@ final class ListedParts {
    *
    * @param boundaryLabel the label in which the parts of a series differ
    * @param isNamed whether the attribute names came from Prometheus
-   * @param names of the metric, if some of its series have distinguishing labels
+   * @param names the metric's names if some of its series have distinguishing labels; otherwise
+   *     empty
    */
   private record Kind(String boundaryLabel, boolean isNamed, Map<String, String> names) {}
 

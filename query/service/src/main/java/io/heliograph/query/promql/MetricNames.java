@@ -57,7 +57,7 @@ public final class MetricNames {
   /**
    * Returns the Prometheus name, without histogram suffixes.
    *
-   * @param unit as sent, such as By or m/s
+   * @param unit the unit as sent, such as By or m/s
    * @param isCounter whether the metric is a monotonic sum
    * @param isGauge whether the metric is a gauge; false for a non-monotonic sum
    */

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * OTLP series with the same Prometheus labels, ignoring the metric name. Usually one series.
  *
- * @param labels without the metric name and without labels that only the query requests
+ * @param labels the labels, without the metric name and without labels that only the query requests
  * @param numberLabels all labels if the group is a single gauge or sum series; otherwise empty
  */
 record SeriesGroup(Labels labels, List<Member> members, Labels numberLabels) {

@@ -27,8 +27,9 @@ import java.util.function.Supplier;
 public final class ShardedSeries implements ShardedSource {
 
   /**
-   * @param labels see {@link #withLabels}
-   * @param naming see {@link RangeDecisions}
+   * @param labels the labels that all series get from their resource or scope; see {@link
+   *     #withLabels}
+   * @param naming the distinguishing labels of each selector; see {@link RangeDecisions}
    */
   record Request(
       QueryFragment fragment,

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /**
  * A message of a stream that copies series to another shard.
  *
- * @param statistics only in the last message
+ * @param statistics the read statistics; present only in the last message
  */
 public record LentSeries(Optional<SeriesCopyBatch> batch, Optional<ReadStatistics> statistics) {
 

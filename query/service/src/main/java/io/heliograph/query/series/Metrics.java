@@ -204,7 +204,7 @@ public final class Metrics {
    * Scans series in ten-second steps, with the shares of span metrics added in the order of the
    * shards.
    *
-   * @param steps from the start of the first step to the end of the last
+   * @param steps the time range from the start of the first step to the end of the last
    * @param needsClosedSteps whether to fail if a shard has not yet closed all these steps
    * @param reader may select only series that match the filter
    * @return the starts of the steps in which some shard may have lost data, in Unix nanoseconds

@@ -36,7 +36,7 @@ public final class SpanStepEnds {
   /**
    * The progress of one shard.
    *
-   * @param ends for the tenants whose spans it has
+   * @param ends the end of the span metric steps for each tenant whose spans the shard has
    */
   record Progress(Map<String, Long> ends, long logUnixNanos) {
 

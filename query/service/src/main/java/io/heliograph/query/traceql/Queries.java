@@ -21,7 +21,7 @@ public final class Queries {
   /**
    * Parses a span query.
    *
-   * @param path of the query in the request, for errors
+   * @param path the path of the query in the request, for error messages
    */
   static Query.Spans spans(String text, String path) {
     return switch (parse(text, path)) {
@@ -44,7 +44,7 @@ public final class Queries {
   /**
    * Parses a query of either kind.
    *
-   * @param path of the query in the request, for errors
+   * @param path the path of the query in the request, for error messages
    */
   public static Query parse(String text, String path) {
     return ApiErrors.parsed(path, () -> Parser.parse(text));

@@ -19,7 +19,7 @@ public final class SpanConditions {
   /**
    * Parses a query.
    *
-   * @param path of the query in the request, for errors
+   * @param path the path of the query in the request, for error messages
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the query is invalid or needs other
    *     spans of the trace
    */

@@ -59,8 +59,8 @@ public final class SpanWindows {
    * Evaluates a query.
    *
    * @param windows made by {@link MetricSteps#windows}
-   * @param late by shard number: the spans that count in the first window although they ended
-   *     before it
+   * @param late returns, for a shard number, the spans that count in the first window although they
+   *     ended before it
    */
   public Result evaluate(
       Call call, String text, MetricSteps windows, IntFunction<EndedSpanScan.Late> late) {

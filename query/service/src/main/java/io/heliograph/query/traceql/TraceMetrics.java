@@ -80,7 +80,7 @@ public final class TraceMetrics {
   /**
    * Evaluates a parsed query.
    *
-   * @param range only spans that start in it count
+   * @param range the time range in which a span must start to be counted
    */
   public Found evaluate(
       Call call, Query.Metrics metrics, MetricSteps steps, TimeRange range, int exemplars) {

@@ -10,9 +10,10 @@ public interface TenantAccounts {
   /**
    * A tenant's ingest counts since startup.
    *
-   * @param bytes of acknowledged requests
+   * @param bytes the total size of acknowledged requests
    * @param limitedRequests requests rejected by the tenant's rate limits
-   * @param bytesPerSecond over about the last minute, as is {@code itemsPerSecond}
+   * @param bytesPerSecond the byte rate over about the last minute; {@code itemsPerSecond} covers
+   *     the same period
    */
   record Received(
       long bytes, long items, long limitedRequests, double bytesPerSecond, double itemsPerSecond) {}

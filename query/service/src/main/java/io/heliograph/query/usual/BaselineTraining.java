@@ -51,7 +51,7 @@ public final class BaselineTraining {
    * Returns the baseline range at each time, trained on the values before it.
    *
    * @param history values at the times of {@link #history}
-   * @param unixMillis in ascending order
+   * @param unixMillis the times, in ascending order
    */
   public static List<Optional<BaselineRange>> of(ValueSeries history, long[] unixMillis) {
     GaugeModel model = new GaugeModel(STEP_SECONDS);

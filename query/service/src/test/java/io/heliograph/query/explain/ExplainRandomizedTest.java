@@ -47,7 +47,7 @@ class ExplainRandomizedTest {
   /**
    * One of the two sets, as a request has it and as a test.
    *
-   * @param query in the language of spans or of log records
+   * @param query the query, in the span or log query language
    */
   private record Choice(
       TimeRange range, Filter filter, String query, Predicate<SentItem> predicate) {

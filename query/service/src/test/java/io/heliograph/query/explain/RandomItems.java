@@ -35,7 +35,7 @@ final class RandomItems {
   private long made;
 
   /**
-   * @param spanNanos of the time in which items happen
+   * @param spanNanos the length of the period in which items occur
    */
   RandomItems(SplittableRandom random, long startUnixNanos, int spanNanos) {
     this.random = random;

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 /**
  * A span or a log record that was sent, as what it has of each field.
  *
- * @param fields by level and key, such as {@code ITEM/http.route}; those that are no attributes
- *     have no level
+ * @param fields the values, keyed by level and key, such as {@code ITEM/http.route}; fields that
+ *     are not attributes have no level
  */
 record SentItem(long unixNanos, Map<String, List<AnyValue>> fields) {
 

@@ -6,7 +6,7 @@ import java.util.List;
  * The spansets found in a trace. Immutable.
  *
  * @param trace the trace's number in the table
- * @param spansets at least one, in the order of their first spans
+ * @param spansets the spansets, in the order of their first spans; never empty
  */
 public record TraceMatch(int trace, List<Spanset> spansets) {
   public TraceMatch {

@@ -205,7 +205,7 @@ final class ExemplarSampler {
     }
 
     /**
-     * @param bounds by group, the greatest hash to consider; lowered as better spans are found
+     * @param bounds the greatest hash to consider for each group; lowered as better spans are found
      */
     void offerBest(long[] bounds) {
       int[] best = new int[bounds.length];

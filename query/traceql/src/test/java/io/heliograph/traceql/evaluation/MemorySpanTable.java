@@ -82,7 +82,7 @@ final class MemorySpanTable implements SpanColumnTable {
   }
 
   /**
-   * @param attributes by the code of the level
+   * @param attributes the attribute builders, indexed by level code
    */
   private static void add(
       ReferenceSpan span, PageBuilder builder, List<AttributeColumnsBuilder> attributes) {

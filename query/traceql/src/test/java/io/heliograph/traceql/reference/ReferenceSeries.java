@@ -19,8 +19,8 @@ import java.util.function.Predicate;
  * Makes series of the spans of traces. Quantiles are exact: the least value that is not below the
  * wanted share of all.
  *
- * @param startUnixNanos of the first step
- * @param isInRange which spans count
+ * @param startUnixNanos the start time of the first step
+ * @param isInRange selects the spans to count
  */
 public record ReferenceSeries(
     List<ReferenceTrace> traces,
@@ -122,7 +122,7 @@ public record ReferenceSeries(
   }
 
   /**
-   * @param values of one step, the least one first
+   * @param values the values of one step, in ascending order
    */
   private Map<Map<String, FieldValue>, Double> values(
       MetricExpr.OverTime function, Map<String, FieldValue> labels, List<Double> values) {

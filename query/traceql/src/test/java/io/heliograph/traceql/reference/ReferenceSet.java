@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * Spans that were found together.
  *
- * @param spans by start
+ * @param spans the spans, sorted by start time
  * @param labels what they have in common, and what was compared
  */
 public record ReferenceSet(List<ReferenceSpan> spans, Map<String, FieldValue> labels) {

@@ -6,7 +6,7 @@ package io.heliograph.access.audit;
  * @param principal empty if the caller is unknown
  * @param credentialId empty if there is none
  * @param tenant empty if the event concerns no tenant
- * @param action such as {@code AdminService/DeleteSpans} or {@code login}
+ * @param action the action's name, such as {@code AdminService/DeleteSpans} or {@code login}
  * @param request the request's content; may be empty
  * @param outcome {@code ok}, {@code begun}, or a status with its reason
  * @param peer the client's address

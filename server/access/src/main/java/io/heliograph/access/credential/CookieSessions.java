@@ -36,7 +36,7 @@ public final class CookieSessions implements Sessions {
    * How browsers reach the server.
    *
    * @param isBehindTls whether users reach the server over TLS, even if a proxy terminates it
-   * @param basePath of the server's pages, without a trailing slash; empty for none
+   * @param basePath the base path of the server's pages, without a trailing slash; empty for none
    */
   public record Site(boolean isBehindTls, String basePath, TrustedProxies proxies) {}
 

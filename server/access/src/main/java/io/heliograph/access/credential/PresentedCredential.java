@@ -46,7 +46,7 @@ public record PresentedCredential(Credential.Kind kind, String secret) {
   /**
    * The credentials of an HTTP request, in order of precedence.
    *
-   * @param pattern of the request's route
+   * @param pattern the path pattern of the request's route
    */
   public static List<PresentedCredential> of(RequestHeaders headers, String pattern) {
     return pattern.equals(CookieSessions.TOKEN_PATH)

@@ -173,7 +173,8 @@ public final class AccessRequirements {
   }
 
   /**
-   * @param name of a registered method, such as {@code heliograph.v1.TraceService/GetTrace}
+   * @param name the full name of a registered method, such as {@code
+   *     heliograph.v1.TraceService/GetTrace}
    */
   static AccessRequirement ofMethod(String name) {
     return CALLED.computeIfAbsent(

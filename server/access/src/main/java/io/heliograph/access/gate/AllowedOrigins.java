@@ -21,7 +21,7 @@ public final class AllowedOrigins {
   private final Set<String> senders;
 
   /**
-   * @param externalUrl of the server's own pages, if it is configured
+   * @param externalUrl the URL of the server's own pages, if it is configured
    * @param senders origins whose pages may send telemetry; {@code *} for any
    */
   public AllowedOrigins(Optional<URI> externalUrl, Collection<String> senders) {

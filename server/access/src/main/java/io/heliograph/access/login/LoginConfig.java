@@ -9,9 +9,10 @@ import java.util.List;
  * The OpenID Connect login configuration. Immutable.
  *
  * @param issuer the provider's issuer URL
- * @param externalUrl where browsers reach this server, without a trailing slash
+ * @param externalUrl the URL where browsers reach this server, without a trailing slash
  * @param nameClaim a claim name or a dot-separated path; the same applies to groupsClaim
- * @param timeout of one request to the provider, from connecting to the last byte of the response
+ * @param timeout the timeout of one request to the provider, from connecting to the last byte of
+ *     the response
  */
 public record LoginConfig(
     URI issuer,

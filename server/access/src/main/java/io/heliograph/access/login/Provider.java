@@ -63,7 +63,7 @@ final class Provider {
   /**
    * Exchanges an authorization code for the user's claims.
    *
-   * @param issuer of the code, if the provider has named it (RFC 9207)
+   * @param issuer the issuer of the code, if the provider has named it (RFC 9207)
    */
   Claims identify(String code, @Nullable String issuer, Attempt attempt)
       throws LoginException, InterruptedException {

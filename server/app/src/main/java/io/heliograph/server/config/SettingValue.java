@@ -6,7 +6,7 @@ import java.util.List;
  * A setting as it was given, before it is checked. Immutable.
  *
  * @param entries the value as a list
- * @param origin for error messages
+ * @param origin where the value was set, for error messages
  */
 record SettingValue(String text, List<String> entries, String origin) {
 

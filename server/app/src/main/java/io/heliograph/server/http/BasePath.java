@@ -22,7 +22,7 @@ final class BasePath {
   private volatile boolean isAmbiguous;
 
   /**
-   * @param path without a trailing slash; empty for none
+   * @param path the base path without a trailing slash; empty for none
    */
   BasePath(String path) {
     this.path = path;

@@ -41,7 +41,7 @@ public final class QueryPort implements AutoCloseable {
   /**
    * Listens on {@code address}.
    *
-   * @param basePath of external-url, without a trailing slash; empty for none
+   * @param basePath the path of external-url, without a trailing slash; empty for none
    * @param api adds the services of the API
    * @param metrics the server's own, in Prometheus's text format
    * @param ui folder with the built UI; empty when there is none

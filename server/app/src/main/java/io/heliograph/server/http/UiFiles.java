@@ -35,7 +35,7 @@ final class UiFiles {
   private UiFiles() {}
 
   /**
-   * @param folder with the built UI; empty when there is none
+   * @param folder the directory that contains the built UI; empty if there is none
    */
   static void install(ServerBuilder builder, Optional<Path> folder, BasePath base) {
     if (folder.isEmpty() || !Files.isRegularFile(folder.get().resolve(INDEX))) {

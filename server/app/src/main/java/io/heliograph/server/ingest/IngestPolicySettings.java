@@ -29,7 +29,7 @@ public final class IngestPolicySettings {
 
   /**
    * @param root the data directory
-   * @param meter for the redaction counter
+   * @param meter the meter for the redaction counter
    * @param shared receives the token buckets of each rate limit, to share them with other servers
    */
   public static IngestPolicy read(

@@ -29,9 +29,10 @@ import java.util.function.Supplier;
  * The settings of the Kafka topic and of this cluster member. Immutable.
  *
  * @param name empty if none is set
- * @param address of the query port; its port is 0 if the system chooses one
+ * @param address the address of the query port; its port is 0 if the system chooses one
  * @param mustFetch whether an empty server must obtain all existing data before it starts
- * @param credentials for fetching a snapshot; read only when one is fetched
+ * @param credentials supplies the credentials for fetching a snapshot; read only when one is
+ *     fetched
  */
 record ClusterSettings(
     KafkaLogConfig kafka,

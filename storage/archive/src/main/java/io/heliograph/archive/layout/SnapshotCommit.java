@@ -22,7 +22,7 @@ import java.util.UUID;
  * A snapshot of all stores of a server. Immutable.
  *
  * @param writer the server that took it
- * @param takenUnixNanos no frame in it was received later
+ * @param takenUnixNanos the time of the snapshot; no frame in it was received later
  * @param endOffset all frames in it have lower offsets
  * @param list its files. Those in {@code units} are restored as stubs; the bytes of the others are
  *     in {@code data}, in list order

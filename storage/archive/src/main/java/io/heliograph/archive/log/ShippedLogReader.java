@@ -40,7 +40,7 @@ final class ShippedLogReader implements LogReader {
   private long receivedUnixNanos;
 
   /**
-   * @param startOffset where the log begins
+   * @param startOffset the offset at which the log begins
    */
   ShippedLogReader(
       LogDownloads downloads,

@@ -34,7 +34,8 @@ public final class GroupNumbers {
   /**
    * Splits the groups by another column.
    *
-   * @param codeByRow from 0 to below {@code codeCount} at the selected rows; others are not read
+   * @param codeByRow the code of each row, at least 0 and less than {@code codeCount} for the
+   *     selected rows; other rows are not read
    * @return this
    */
   public GroupNumbers split(int[] codeByRow, int codeCount) {

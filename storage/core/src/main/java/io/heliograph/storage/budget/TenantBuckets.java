@@ -43,7 +43,7 @@ public final class TenantBuckets {
 
   /**
    * @param rates tokens per second, by tenant or {@link #OTHERS}
-   * @param nanoClock as {@link System#nanoTime}
+   * @param nanoClock a monotonic clock, such as {@link System#nanoTime}
    */
   public TenantBuckets(
       Map<String, ? extends Number> rates, Duration burst, LongSupplier nanoClock) {

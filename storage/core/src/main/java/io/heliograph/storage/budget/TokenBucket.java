@@ -43,7 +43,7 @@ public final class TokenBucket {
 
   /**
    * @param burst how long unused tokens accumulate; the capacity is at least one token
-   * @param nanoClock as {@link System#nanoTime}
+   * @param nanoClock a monotonic clock, such as {@link System#nanoTime}
    */
   public TokenBucket(long tokensPerSecond, Duration burst, LongSupplier nanoClock) {
     checkArgument(tokensPerSecond > 0, "invalid rate: %s (expected: positive)", tokensPerSecond);

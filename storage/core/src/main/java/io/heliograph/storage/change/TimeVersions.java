@@ -23,7 +23,7 @@ final class TimeVersions {
   private final RangeMap<Long, Long> versions = TreeRangeMap.create();
 
   /**
-   * @param version at least that of every earlier call
+   * @param version the version; must be at least that of every earlier call
    */
   void put(long firstUnixNanos, long lastUnixNanos, long version) {
     versions.put(Range.closed(firstUnixNanos, lastUnixNanos), version);

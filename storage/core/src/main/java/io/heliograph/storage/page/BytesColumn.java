@@ -34,7 +34,8 @@ public final class BytesColumn {
   private final int count;
 
   /**
-   * @param offsets where each entry begins in {@code data}, and the end; unused if width > 0
+   * @param offsets the start of each entry in {@code data}, followed by the end of the last; unused
+   *     if the width is positive
    * @param width length of every entry, or 0 if lengths differ
    * @param entries the entry of each value, or null if entry and value are the same
    */

@@ -42,7 +42,7 @@ public final class ColumnCache {
   private static final int FIRST_READS_MAX = 250_000;
 
   /**
-   * @param offset of a page's directory or of a column in the file
+   * @param offset the offset of a page's directory or of a column in the file
    */
   record Key(ReadableFile file, long offset) {}
 
@@ -148,7 +148,7 @@ public final class ColumnCache {
   /**
    * Removes the entries that are idle or whose file is closed. One thread calls it periodically.
    *
-   * @param elapsed since the previous call
+   * @param elapsed the time since the previous call
    */
   public void expire(Duration elapsed) {
     long now = nowNanos + elapsed.toNanos();

@@ -47,7 +47,7 @@ final class PageDirectory {
   private final int end;
 
   /**
-   * @param offset of the first column in the page
+   * @param offset the offset of the first column in the page
    * @throws CorruptBytesException if the content does not hold that many valid entries
    */
   PageDirectory(ByteInput content, int rowCount, int columnCount, int offset) {

@@ -12,7 +12,7 @@ final class PagesEnum extends PostingsEnum {
   private int at = -1;
 
   /**
-   * @param pages in ascending order
+   * @param pages the page numbers, in ascending order
    */
   PagesEnum(int[] pages) {
     this.pages = pages;

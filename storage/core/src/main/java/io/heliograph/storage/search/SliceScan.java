@@ -12,9 +12,9 @@ import java.util.function.IntToLongFunction;
  * A scan of several short time ranges. It touches no partition between them, and visits a page once
  * even if it overlaps several, as pages of backfilled data do.
  *
- * @param slices not empty, in ascending order
- * @param bounds for the index of a slice, the time after which no more of its rows are needed; may
- *     decrease during the scan
+ * @param slices the time ranges in ascending order; must not be empty
+ * @param bounds returns, for the index of a slice, the time after which no more of its rows are
+ *     needed; may decrease during the scan
  */
 public record SliceScan(List<TimeRange> slices, IntToLongFunction bounds) {
 

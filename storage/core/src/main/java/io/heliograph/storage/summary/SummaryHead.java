@@ -23,11 +23,11 @@ import java.util.Optional;
  *   tail       u32 length of the head, u32 its crc32c
  * </pre>
  *
- * @param places of the sections, in their order
- * @param indexBytes where the files of the index end in the data, and the page file begins
+ * @param places the locations of the sections, in their order
+ * @param indexBytes the offset in the data at which the index files end and the page file begins
  * @param termBits the number of bits of a term's hash that select its bucket
  * @param identifierBits the same for identifiers
- * @param identifierField see {@link Identifiers#field}
+ * @param identifierField the name of the identifier field; see {@link Identifiers#field}
  * @param whole the bounds of all pages, with a meaningless row count; empty if there are no pages
  */
 record SummaryHead(

@@ -30,7 +30,7 @@ public final class MemoryObjects implements RemoteObjects {
   private volatile BooleanSupplier isAway = () -> false;
 
   /**
-   * @param scratch for summaries
+   * @param scratch a temporary directory for summaries
    */
   public MemoryObjects(Path scratch) {
     this.scratch = scratch;
@@ -50,7 +50,7 @@ public final class MemoryObjects implements RemoteObjects {
   /**
    * Evicts a unit on another thread.
    *
-   * @param work of the consumer's thread, which this one is
+   * @param work the consumer's work, which runs on the calling thread
    */
   public static boolean evict(SealedStore store, SealedUnit unit, Upload copy, Runnable work)
       throws IOException {

@@ -34,7 +34,8 @@ public final class Versitygw implements AutoCloseable {
   /**
    * Starts it, or prints {@code skipped} if it is not on the PATH.
    *
-   * @param directory for its objects and its log; the file system needs extended attributes
+   * @param directory the directory for its objects and its log; the file system needs extended
+   *     attributes
    */
   @SuppressWarnings("SystemOut") // whoever reads the output of the tests must see what did not run
   public static Optional<Versitygw> start(Path directory) throws IOException {

@@ -50,7 +50,7 @@ public final class Endpoint implements AutoCloseable {
   private ResponseTrees trees = new ResponseTrees(this::recordOf);
 
   /**
-   * @param name for failure messages
+   * @param name the name to use for failure messages
    */
   public Endpoint(String name, int otlpGrpcPort, int queryPort) {
     this.name = name;

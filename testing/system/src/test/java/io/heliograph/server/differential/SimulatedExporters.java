@@ -35,7 +35,8 @@ final class SimulatedExporters {
   private final List<Message> unacknowledged = new ArrayList<>();
 
   /**
-   * @param maps by the time at which they were written, from before the simulation
+   * @param maps the shard maps, keyed by the time at which they were written, beginning before the
+   *     simulation
    */
   SimulatedExporters(
       SplittableRandom random,

@@ -39,7 +39,7 @@ final class KillHistory {
   private boolean areDeletionsDone;
 
   /**
-   * @param directory for the data and what processes say when they fail
+   * @param directory the directory for the data and for the error output of the processes
    * @param observer is told what the storage did when it was killed
    */
   KillHistory(QuickJava java, Path directory, long seed, Consumer<Set<KillStage>> observer) {

@@ -54,7 +54,7 @@ public final class StoredSteps {
    *
    * @param which filters the span metrics
    * @param resources filters the metrics of limited resources
-   * @param budget not closed by this method
+   * @param budget the search budget; not closed by this method
    * @throws io.heliograph.storage.file.CapacityExceededException if the steps exceed the memory
    *     budget
    * @throws io.grpc.StatusRuntimeException UNAVAILABLE if a shard is missing or has not closed all

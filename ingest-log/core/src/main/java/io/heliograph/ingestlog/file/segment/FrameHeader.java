@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offset the frame's offset; for a mark, the offset that the next frame will have
  * @param durableOffset every frame below this offset was known to be durable when this was written
- * @param receivedUnixNanos as in the ingest frame
+ * @param receivedUnixNanos the receive time, as in the ingest frame
  * @param payloadCrc checksum of the stored bytes and their padding
  * @param storedLength length of the stored bytes
  * @param payloadLength length of the uncompressed payload
- * @param formatVersion as in the ingest frame
- * @param kind as in the ingest frame; null for a mark
- * @param tenant as in the ingest frame; empty for a mark
- * @param requestId as in the ingest frame
+ * @param formatVersion the version of the payload's encoding, as in the ingest frame
+ * @param kind the frame kind, as in the ingest frame; null for a mark
+ * @param tenant the tenant, as in the ingest frame; empty for a mark
+ * @param requestId the request ID, as in the ingest frame
  * @param isCompressed whether the stored bytes are a Zstandard frame
  */
 public record FrameHeader(

@@ -42,7 +42,7 @@ record Fields(Message message) {
   /**
    * Builds a message.
    *
-   * @param values by field name: a map for a message, a list for a repeated field
+   * @param values the values, keyed by field name: a map for a message, a list for a repeated field
    */
   static Message build(Message.Builder message, Map<?, ?> values) {
     values.forEach((name, value) -> {

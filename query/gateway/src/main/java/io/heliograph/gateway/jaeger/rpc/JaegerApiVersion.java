@@ -54,7 +54,7 @@ enum JaegerApiVersion {
   /**
    * The range between two timestamp fields.
    *
-   * @param name of the message, for the error if the API requires both fields
+   * @param name the name of the message, used in the error if the API requires both fields
    */
   TimeRange range(Fields message, String name, String start, String end) {
     if (this == API_V3 && !(message.has(start) && message.has(end))) {

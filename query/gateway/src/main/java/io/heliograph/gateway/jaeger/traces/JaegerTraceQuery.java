@@ -18,9 +18,10 @@ import java.util.Set;
  *
  * @param service empty for any
  * @param operation the span name; empty for any
- * @param attributes by key, see {@link JaegerSpanConditions#attribute}
- * @param range in which the span starts
- * @param durationNanos of the span; a maximum of 0 means unbounded
+ * @param attributes the required attribute values by key; see {@link
+ *     JaegerSpanConditions#attribute}
+ * @param range the time range in which the span starts
+ * @param durationNanos the duration range of the span; a maximum of 0 means unbounded
  * @param depth the maximum number of traces, newest first
  */
 public record JaegerTraceQuery(

@@ -38,7 +38,7 @@ public final class StoredTraces {
   private static final int MAX_PAIRS = 10_000;
 
   /**
-   * @param spanKind in lower case; empty if it is unspecified
+   * @param spanKind the span kind in lower case; empty if it is unspecified
    */
   public record Operation(String name, String spanKind) {}
 
@@ -83,7 +83,7 @@ public final class StoredTraces {
 
   /**
    * @param service empty for all services
-   * @param spanKind in lower case; empty for any
+   * @param spanKind the span kind in lower case; empty for any
    */
   public List<Operation> operations(String service, String spanKind) {
     ListOperationsResponse found =
@@ -153,7 +153,7 @@ public final class StoredTraces {
   /**
    * How many spans of a service's operations started in each step, and how long they took.
    *
-   * @param range at most 1,500 steps
+   * @param range the time range, covering at most 1,500 steps
    */
   public List<OperationMetrics> metrics(String service, TimeRange range, long stepNanos) {
     GetOperationMetricsResponse found =

@@ -13,9 +13,9 @@ import java.util.function.Predicate;
 /**
  * Windows of time that begin one step apart, and last some steps each. Immutable.
  *
- * @param startUnixNanos of the first window
- * @param length of a window in steps
- * @param count of windows
+ * @param startUnixNanos the start time of the first window
+ * @param length the length of a window in steps
+ * @param count the number of windows
  */
 record JaegerSpanWindows(long startUnixNanos, long stepNanos, int length, int count) {
 

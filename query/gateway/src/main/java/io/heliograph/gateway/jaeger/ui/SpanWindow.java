@@ -16,7 +16,7 @@ final class SpanWindow {
   /**
    * Spans that started in a step.
    *
-   * @param number of the step
+   * @param number the index of the step
    */
   record Step(int number, SpanMetrics metrics) {}
 

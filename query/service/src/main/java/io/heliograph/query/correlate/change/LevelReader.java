@@ -25,7 +25,7 @@ final class LevelReader implements AutoCloseable {
   private final TimeParts parts;
 
   /**
-   * @param parts of the scan's range
+   * @param parts the parts of the scan's range
    */
   LevelReader(SeriesScan.Reader reader, TimeParts parts) {
     this.reader = reader;

@@ -3,7 +3,7 @@ package io.heliograph.query.correlate.change;
 /**
  * The level of a series over a time range.
  *
- * @param mean over the whole range
+ * @param mean the mean over the whole range
  * @param deviation standard deviation of the means of the range's parts; NaN if fewer than two have
  *     a mean
  * @param chance standard deviation of a counter's mean from Poisson noise alone; 0 for other types

@@ -47,7 +47,7 @@ final class OnsetSearch {
    *
    * @param now its metrics in the range
    * @param well its metrics while healthy
-   * @param between from a healthy time to a degraded time
+   * @param between the range to search, from a healthy time to a degraded time
    */
   OptionalLong find(Operation operation, Red now, Red well, TimeRange between) {
     double half = Math.sqrt(badness(now, well));

@@ -10,7 +10,7 @@ import java.util.IdentityHashMap;
 /**
  * The identity of a series across the instances of its service. Immutable.
  *
- * @param metric in the store's encoding, as is {@code attributes}
+ * @param metric the metric in the store's encoding, as is {@code attributes}
  * @param service the service name with its namespace
  */
 record SeriesKind(OtlpBytes metric, OtlpBytes attributes, String service) {

@@ -11,8 +11,9 @@ import java.util.stream.IntStream;
 /**
  * The part of a stack trace that does not depend on its messages. Immutable.
  *
- * @param frames see {@link Fingerprint#frames}
- * @param isThrowSite see {@link Fingerprint#isThrowSite}
+ * @param frames the innermost application frames; see {@link Fingerprint#frames}
+ * @param isThrowSite whether the frames show where the exception was thrown; see {@link
+ *     Fingerprint#isThrowSite}
  * @param isPanic whether the trace is that of a Go panic
  * @param headingLine the index of the line with the root cause's heading, or {@link #NO_LINE}
  */

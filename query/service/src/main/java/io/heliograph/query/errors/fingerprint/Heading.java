@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 /**
  * An exception's type and the first line of its message. Immutable.
  *
- * @param type with dots between nested classes, and without the numbers of anonymous ones
+ * @param type the exception type, with dots between nested classes and without the numbers of
+ *     anonymous classes
  */
 record Heading(String type, String message) {
 

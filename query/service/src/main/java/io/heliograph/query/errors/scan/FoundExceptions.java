@@ -7,7 +7,7 @@ import java.util.Map;
  * The result of a scan. Immutable.
  *
  * @param sightings one per source. They cover the scanned range and may extend beyond it
- * @param samples by group ID; empty unless the scan was asked for them
+ * @param samples the samples, keyed by group ID; empty unless the scan requested them
  * @param warnings one sentence for each reason that data is missing
  */
 public record FoundExceptions(

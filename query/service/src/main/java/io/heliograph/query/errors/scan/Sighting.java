@@ -5,8 +5,8 @@ import java.util.Comparator;
 /**
  * The first and the last recording of a group in one source. Immutable.
  *
- * @param message of the last recording
- * @param wrapperType of the last recording
+ * @param message the message of the last recording
+ * @param wrapperType the type of the wrapper exception in the last recording
  */
 public record Sighting(
     GroupSource source,

@@ -107,7 +107,8 @@ enum SpanExceptions implements ExceptionStore<SpanRows> {
     }
 
     /**
-     * @param offsetNanos from the span's start; limited to the span's duration
+     * @param offsetNanos the exception's offset from the span's start; limited to the span's
+     *     duration
      */
     void add(ExceptionColumns columns, int row, int span, long offsetNanos) {
       GroupedException exception = columns.at(row);

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * How differently a field's values are distributed in the two sets. Immutable.
  *
- * @param difference as computed by {@link Divergence}
+ * @param difference the difference between the distributions, as computed by {@link Divergence}
  * @param items the number of items that have the field
  * @param values ordered by the difference of their proportions, descending
  */

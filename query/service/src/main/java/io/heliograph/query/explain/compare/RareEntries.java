@@ -30,9 +30,9 @@ final class RareEntries {
   private long missed;
 
   /**
-   * @param codes of byte strings
-   * @param owners by value
-   * @param weights by owner
+   * @param codes the value codes of byte strings
+   * @param owners the index of each value's owner
+   * @param weights the weight of each owner
    * @param all items of the page
    */
   RareEntries(ValueCodes codes, int[] owners, long[] weights, long all) {

@@ -44,7 +44,7 @@ enum DetectedLevel {
   }
 
   /**
-   * @param severityNumber as sent or detected; 0 if there is none
+   * @param severityNumber the severity number as sent or detected; 0 if there is none
    */
   static String of(long severityNumber, String severityText) {
     int index = index(severityNumber);

@@ -115,7 +115,7 @@ final class LabelColumnBuilder {
    * Sets the rows that have an attribute that maps to the label. If there are several, the last
    * non-empty value wins.
    *
-   * @param attributes with as many rows as this column
+   * @param attributes the attribute columns, with as many rows as this column
    */
   void addAttributes(AttributeColumns attributes, String label, Predicate<Bytes> isSource) {
     List<Bytes> keys = new ArrayList<>();

@@ -21,7 +21,7 @@ import java.util.stream.DoubleStream;
 /**
  * One of the Prometheus series derived from an OTLP series.
  *
- * @param suffix of the metric name
+ * @param suffix the suffix of the metric name
  * @param label le or quantile; empty if the part has neither
  */
 public record SeriesPart(String suffix, String label, String labelValue, Values values) {
@@ -58,7 +58,7 @@ public record SeriesPart(String suffix, String label, String labelValue, Values 
   }
 
   /**
-   * @param suffixes of the parts that are wanted
+   * @param suffixes the suffixes of the parts to return
    */
   public static List<SeriesPart> of(Metric metric, SeriesPoints points, Set<String> suffixes) {
     List<SeriesPart> parts = new ArrayList<>();

@@ -77,7 +77,7 @@ public final class Succession {
   /**
    * Returns the distinct sample times within a range, sorted.
    *
-   * @param times in Unix nanoseconds, as stored
+   * @param times the sample times in Unix nanoseconds, as stored
    */
   public static long[] millis(Collection<long[]> times, SampleRange range) {
     return times.stream()

@@ -30,8 +30,8 @@ public final class BurnRules {
   /**
    * Returns the rules by severity. The value of an alert is the burn rate in its long window.
    *
-   * @param name of the SLO's document
-   * @param tenant for the link to the SLO's page
+   * @param name the name of the SLO's document
+   * @param tenant the tenant, for the link to the SLO's page
    */
   public static Map<String, AlertRule> of(Objective objective, String name, String tenant) {
     Slo slo = objective.slo();

@@ -53,7 +53,7 @@ public final class EventExpression {
   /**
    * Parses an expression.
    *
-   * @param field for error messages
+   * @param field the field name, for error messages
    * @throws IllegalArgumentException if it is not a valid instant vector
    */
   public static EventExpression parse(String field, String text) {

@@ -32,8 +32,8 @@ final class SpanRanking {
   /**
    * A span with its operation.
    *
-   * @param node in the trace's tree
-   * @param red of the operation; empty if it has no span in the range
+   * @param node the span's node in the trace's tree
+   * @param red the operation's RED metrics; empty if it has no span in the range
    */
   record Ranked(int node, Operation operation, double shareBelow, long nanos, Optional<Red> red) {
 

@@ -99,7 +99,7 @@ public final class LendingCalls {
   /**
    * Waits until a shard has made its pinned frames searchable.
    *
-   * @param pinned by shard; empty for no wait
+   * @param pinned the pinned log end offsets by shard; empty for no wait
    */
   public static Precondition reached(LocalShard shard, Optional<LogEnds> pinned) {
     return ownFrames(shard, pinned)

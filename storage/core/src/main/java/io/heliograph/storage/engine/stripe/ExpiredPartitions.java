@@ -55,8 +55,8 @@ public final class ExpiredPartitions {
    * partitions for the same period, so that no period is left with only some of its rows. Open
    * partitions count towards the sizes.
    *
-   * @param cutoffs by tenant, the receive time up to which partitions exceed its size limit in all
-   *     shards together
+   * @param cutoffs for each tenant, the receive time up to which partitions exceed its size limit
+   *     in all shards together
    * @return whether any partition was dropped
    */
   public static boolean drop(

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The description of a sealed partition: the content of {@code manifest.json}. It is written last,
  * so its presence means that the partition is complete. Immutable.
  *
- * @param signal such as {@code traces}
+ * @param signal the signal name, such as {@code traces}
  * @param tenant the owner of the rows
  * @param id log partition and start offset
  * @param state end offset, counts and times
