@@ -105,7 +105,7 @@ public final class SnapshotStore implements LogConsumer, OpenStore {
       DurableFiles.createDirectories(directory);
       DurableFiles.writeAtomically(file, ByteBuffer.wrap(out.toByteArray()));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + file, e);
+      throw new StorageUnavailableException("cannot write snapshot: " + file, e);
     }
     checkpointed = passed;
   }
@@ -130,7 +130,7 @@ public final class SnapshotStore implements LogConsumer, OpenStore {
         counts.put(in.varint(), in.size());
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot read: " + file, e);
+      throw new StorageUnavailableException("cannot read snapshot: " + file, e);
     }
   }
 

@@ -73,7 +73,7 @@ public final class BlockReader {
         throw e;
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot open: " + path, e);
+      throw new StorageUnavailableException("cannot open metric block: " + path, e);
     }
   }
 
@@ -311,7 +311,7 @@ public final class BlockReader {
     try {
       Files.deleteIfExists(path);
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete: " + path, e);
+      throw new StorageUnavailableException("cannot delete metric block: " + path, e);
     }
   }
 }

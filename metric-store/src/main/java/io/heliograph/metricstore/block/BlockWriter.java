@@ -85,7 +85,7 @@ public final class BlockWriter implements AutoCloseable {
       writer.putHeader();
       return writer;
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + target, e);
+      throw new StorageUnavailableException("cannot write metric block: " + target, e);
     }
   }
 
@@ -134,7 +134,7 @@ public final class BlockWriter implements AutoCloseable {
         exemplars.add(row, points, file, level);
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + target, e);
+      throw new StorageUnavailableException("cannot write metric block: " + target, e);
     }
   }
 
@@ -227,7 +227,7 @@ public final class BlockWriter implements AutoCloseable {
       publish();
       return summary();
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + target, e);
+      throw new StorageUnavailableException("cannot write metric block: " + target, e);
     }
   }
 
@@ -366,7 +366,7 @@ public final class BlockWriter implements AutoCloseable {
       file.close();
       Files.deleteIfExists(temporary);
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete: " + temporary, e);
+      throw new StorageUnavailableException("cannot delete temporary metric block: " + temporary, e);
     }
   }
 }

@@ -49,7 +49,7 @@ public final class ManifestFile {
       byte[] bytes = Files.readAllBytes(path);
       return Decoding.at(path, 0, () -> decode(bytes));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot read: " + path, e);
+      throw new StorageUnavailableException("cannot read metric store manifest: " + path, e);
     }
   }
 
@@ -73,7 +73,7 @@ public final class ManifestFile {
       Files.deleteIfExists(path.resolveSibling(NAME + DurableFiles.TEMPORARY_SUFFIX));
       DurableFiles.writeAtomically(path, ByteBuffer.wrap(out.array(), 0, out.length()));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + path, e);
+      throw new StorageUnavailableException("cannot write metric store manifest: " + path, e);
     }
   }
 

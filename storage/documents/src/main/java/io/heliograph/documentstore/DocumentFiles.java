@@ -77,7 +77,7 @@ final class DocumentFiles {
       }
       return opened;
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot open: " + directory, e);
+      throw new StorageUnavailableException("cannot open document store: " + directory, e);
     }
   }
 
@@ -246,7 +246,7 @@ final class DocumentFiles {
       DurableFiles.writeAtomically(path, FileLayout.encode(catalogue, versions));
       uncertainFile = null;
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + path, e);
+      throw new StorageUnavailableException("cannot write document store file: " + path, e);
     }
   }
 

@@ -82,7 +82,7 @@ final class FileLayout {
       require(path, start, "catalogue checksum", found, checksum);
       return catalogue;
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot read: " + path, e);
+      throw new StorageUnavailableException("cannot read document store file: " + path, e);
     }
   }
 

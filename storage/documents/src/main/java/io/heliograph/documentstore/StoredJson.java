@@ -54,7 +54,7 @@ sealed interface StoredJson {
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
         return FileLayout.read(file, channel, offset, length);
       } catch (IOException e) {
-        throw new StorageUnavailableException("cannot read: " + file, e);
+        throw new StorageUnavailableException("cannot read document from file: " + file, e);
       }
     }
 

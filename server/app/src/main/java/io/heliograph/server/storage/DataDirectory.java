@@ -130,7 +130,7 @@ public final class DataDirectory implements AutoCloseable {
         DurableFiles.forceDirectory(root);
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete: " + part, e);
+      throw new StorageUnavailableException("cannot delete part of the data directory: " + part, e);
     }
   }
 

@@ -99,7 +99,7 @@ public final class DataSnapshots {
     try (Stream<Path> all = Files.walk(directory.toRealPath())) {
       return all.anyMatch(path -> !Files.isDirectory(path));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot read: " + directory, e);
+      throw new StorageUnavailableException("cannot list files in directory: " + directory, e);
     }
   }
 

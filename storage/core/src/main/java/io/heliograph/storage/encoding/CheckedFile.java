@@ -39,7 +39,7 @@ public record CheckedFile(String magic, int version) {
       DurableFiles.createDirectories(requireNonNull(file.toAbsolutePath().getParent()));
       DurableFiles.writeAtomically(file, ByteBuffer.wrap(encode(content)));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + file, e);
+      throw new StorageUnavailableException("cannot write file: " + file, e);
     }
   }
 
@@ -65,7 +65,7 @@ public record CheckedFile(String magic, int version) {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot read: " + file, e);
+      throw new StorageUnavailableException("cannot read file: " + file, e);
     }
   }
 

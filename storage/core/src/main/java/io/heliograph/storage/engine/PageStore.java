@@ -582,7 +582,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
       }
     }
     if (failure.getSuppressed().length > 0) {
-      throw new StorageUnavailableException("cannot close: " + setup.directory(), failure);
+      throw new StorageUnavailableException("cannot close store: " + setup.directory(), failure);
     }
   }
 }

@@ -75,7 +75,7 @@ final class ChannelFile implements ReadableFile {
         }
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot read: " + path, e);
+      throw new StorageUnavailableException("cannot read data file: " + path, e);
     }
   }
 
@@ -99,7 +99,7 @@ final class ChannelFile implements ReadableFile {
       try {
         channel.close();
       } catch (IOException e) {
-        throw new StorageUnavailableException("cannot close: " + path, e);
+        throw new StorageUnavailableException("cannot close data file: " + path, e);
       }
     }
   }

@@ -46,7 +46,7 @@ public final class Stubs {
         }
         PartitionFiles.rename(directory, rewritten);
       } catch (IOException e) {
-        throw new StorageUnavailableException("cannot write: " + rewritten, e);
+        throw new StorageUnavailableException("cannot move the stub of an evicted partition into place: " + rewritten, e);
       }
     }
 

@@ -153,7 +153,7 @@ public final class Excerpts {
     try (InputStream stored = SegmentStream.open(chain, segment, start, cursor.position())) {
       new CheckedInputStream(stored, crc).transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot read: " + segment.path(), e);
+      throw new StorageUnavailableException("cannot read ingest log segment: " + segment.path(), e);
     }
     return (int) crc.getValue() == cursor.frame().payloadCrc();
   }

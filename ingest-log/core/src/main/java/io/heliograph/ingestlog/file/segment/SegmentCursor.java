@@ -233,7 +233,7 @@ public final class SegmentCursor implements AutoCloseable {
       } catch (IOException e) {
         bufferLength = 0;
         close();
-        throw new StorageUnavailableException("cannot read: " + path, e);
+        throw new StorageUnavailableException("cannot read ingest log segment: " + path, e);
       }
     }
     return bufferLength < length ? -1 : (int) (at - bufferStart);
@@ -270,7 +270,7 @@ public final class SegmentCursor implements AutoCloseable {
     try {
       return channel().size();
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot read: " + path, e);
+      throw new StorageUnavailableException("cannot read ingest log segment: " + path, e);
     }
   }
 

@@ -122,7 +122,7 @@ public final class StoreDirectory {
         found.manifest = new StoreManifest(LogEnds.NONE, found.lanesOfStripes(), new byte[0]);
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot open: " + directory, e);
+      throw new StorageUnavailableException("cannot open store directory: " + directory, e);
     }
     return found;
   }

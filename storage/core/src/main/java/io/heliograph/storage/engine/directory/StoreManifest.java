@@ -73,7 +73,7 @@ public record StoreManifest(LogEnds ends, LaneCount lanes, byte[] notes) {
     try {
       DurableFiles.writeAtomically(file, ByteBuffer.wrap(out.array(), 0, out.length()));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + file, e);
+      throw new StorageUnavailableException("cannot write store manifest: " + file, e);
     }
   }
 

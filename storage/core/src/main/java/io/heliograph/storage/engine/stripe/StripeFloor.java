@@ -33,7 +33,7 @@ public final class StripeFloor {
     try {
       DurableFiles.writeAtomically(file, out);
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write: " + file, e);
+      throw new StorageUnavailableException("cannot write retention offset file: " + file, e);
     }
   }
 

@@ -104,7 +104,7 @@ public final class FetchedPartition implements AutoCloseable {
     try {
       FileLinks.deleteTree(directory);
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete: " + directory, e);
+      throw new StorageUnavailableException("cannot delete local copy of an archived partition: " + directory, e);
     }
   }
 }

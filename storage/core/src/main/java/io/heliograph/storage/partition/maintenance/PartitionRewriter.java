@@ -97,7 +97,7 @@ public final class PartitionRewriter {
         PartitionSealer.seal(partition, signal, tenant, nowUnixNanos).close();
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot rewrite: " + place, e);
+      throw new StorageUnavailableException("cannot rewrite partition: " + place, e);
     }
   }
 
@@ -109,7 +109,7 @@ public final class PartitionRewriter {
         PartitionFiles.drop(rewritten);
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete: " + rewritten, e);
+      throw new StorageUnavailableException("cannot delete unused rewrite of a partition: " + rewritten, e);
     }
   }
 }
