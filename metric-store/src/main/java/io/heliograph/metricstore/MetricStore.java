@@ -111,7 +111,8 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
   /**
    * Opens a store whose sealed blocks may be evicted. Opening makes no object store request.
    *
-   * @param remote read by queries and compaction, never to apply a frame or write a checkpoint
+   * @param remote the remote objects, which are read by queries and compaction, never to apply a
+   *     frame or write a checkpoint
    */
   public static MetricStore open(
       MetricStoreConfig config,

@@ -10,7 +10,7 @@ public interface SeriesVisitor {
   /**
    * Receives one series with at least one point, in time order.
    *
-   * @param points remain valid after the call
+   * @param points the points, which remain valid after the call
    * @return whether to continue
    */
   boolean series(Series series, SeriesPoints points);

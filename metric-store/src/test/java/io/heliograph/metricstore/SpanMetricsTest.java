@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What the store makes of spans that come by its log. */
+/** Tests the metrics that the store derives from the spans in its log. */
 class SpanMetricsTest {
 
   private static final String TENANT = "tenant";

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * The threads that both ports share. Thread-safe.
  *
- * @param acceptors accept gRPC connections
- * @param loops read and write connections
- * @param workers decompress and validate
+ * @param acceptors the threads that accept gRPC connections
+ * @param loops the event loops that read and write connections
+ * @param workers the threads that decompress and validate requests
  * @param timer fires deadlines
  */
 record ReceiverThreads(

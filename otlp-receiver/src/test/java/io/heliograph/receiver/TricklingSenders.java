@@ -27,7 +27,8 @@ final class TricklingSenders implements AutoCloseable {
   /**
    * Connects {@code count} senders.
    *
-   * @param openings what they send first, in turn; one that is empty stays silent
+   * @param openings the first bytes that the senders send, assigned round-robin; a sender with an
+   *     empty one sends nothing
    */
   static TricklingSenders connect(int port, int count, List<byte[]> openings) throws IOException {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);

@@ -148,7 +148,10 @@ class TraceSearchBudgetTest {
     assertThat(query.shown).containsAll(cut.traces().stream().map(TraceSummary::traceId).toList());
   }
 
-  /** Whatever is left undone, nothing wrong is said, nor that it is all. */
+  /**
+   * A search that runs out of budget returns only correct traces, and does not claim to be
+   * complete.
+   */
   @Test
   void search_withAnyTime_answersWithTracesThatThereAre() {
     TraceSearch search = search(TraceOrder.NEWEST, new EverySecond());

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The alerts of services that call each other.
  *
- * @param id stable when the same steps are replayed
+ * @param id the incident ID, which is stable when the same steps are replayed
  * @param openedUnixSeconds when the incident was detected
  * @param closedUnixSeconds 0 while any alert is open
  * @param alerts the services' alerts, the root service's first; at least one

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The metrics, by their OTLP names, that give the use of a limited resource.
  *
- * @param limit empty if {@code used} is already a fraction of the limit
+ * @param limit the resource limit; empty if {@code used} is already a fraction of the limit
  * @param attributes the values that a point's attributes must have; those of both metrics are added
  */
 public record ResourceLimit(

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
  * their names, use the candidate's settings. The assignment does not affect training.
  *
  * @param present the active settings, used by all services outside the canary half
- * @param candidate equal to the active settings if there is no canary
+ * @param candidate the canary's settings; equal to the active settings if there is no canary
  */
 public record ServiceSettings(DetectorSettings present, DetectorSettings candidate) {
 

@@ -30,7 +30,7 @@ public record Step(
    *
    * @param spans the number of spans or, for an error pattern, its occurrences
    * @param sumLogMillis sum of the natural logarithms of their durations in milliseconds
-   * @param durations may cover only some of the spans, or none
+   * @param durations the duration histogram, which may cover only some of the spans, or none
    */
   public record Counts(
       Operation operation, long spans, long errors, double sumLogMillis, DurationCounts durations) {

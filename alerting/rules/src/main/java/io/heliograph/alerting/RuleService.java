@@ -56,7 +56,7 @@ public final class RuleService implements AutoCloseable {
 
   private volatile List<UserRule> made = List.of();
 
-  /** By file and name. */
+  /** The group agents, keyed by file and name. */
   private volatile Map<String, GroupAgent> agents = Map.of();
 
   private volatile String problem = "";

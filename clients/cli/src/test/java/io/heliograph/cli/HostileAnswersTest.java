@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever telemetry says, no command lets it drive the terminal. */
+/** Telemetry content cannot make any command send control sequences to the terminal. */
 @Timeout(120)
 class HostileAnswersTest {
 

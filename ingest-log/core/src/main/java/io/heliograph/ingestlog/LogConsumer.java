@@ -105,8 +105,8 @@ public interface LogConsumer {
    * takes longer. The consumer flushes idle data and checkpoints here. Exceptions are handled as in
    * {@link #apply}.
    *
-   * @param appliedOffset every frame below it has been applied or is of another signal; a consumer
-   *     with no buffered data may use it as its checkpointed offset
+   * @param appliedOffset the offset below which every frame has been applied or belongs to another
+   *     signal; a consumer with no buffered data may use it as its checkpointed offset
    */
   default void tick(int partition, long appliedOffset) {}
 
@@ -115,7 +115,8 @@ public interface LogConsumer {
    * consumer decides when frames become visible. A consumer whose frames are visible immediately
    * can ignore this call. Exceptions are handled as in {@link #apply}.
    *
-   * @param appliedOffset every frame below it has been applied or is of another signal
+   * @param appliedOffset the offset below which every frame has been applied or belongs to another
+   *     signal
    */
   default void publish(int partition, long appliedOffset) {}
 
@@ -124,7 +125,8 @@ public interface LogConsumer {
    * waiting. May be called repeatedly until {@link #checkpointedOffset} has advanced. Exceptions
    * are handled as in {@link #apply}.
    *
-   * @param appliedOffset every frame below it has been applied or is of another signal
+   * @param appliedOffset the offset below which every frame has been applied or belongs to another
+   *     signal
    */
   default void checkpoint(int partition, long appliedOffset) {}
 

@@ -21,7 +21,7 @@ final class MissingFrames {
   /** The end time of a gap that no frame follows yet. */
   private static final long OPEN = Long.MAX_VALUE;
 
-  /** In the order in which they were found. */
+  /** The gaps, in the order in which they were found. */
   private volatile List<Gap> gaps = List.of();
 
   List<Gap> gaps() {

@@ -11,7 +11,7 @@ import java.util.Comparator;
  */
 public record LogStream(SharedMessage resource, long records, long bodyBytes) {
 
-  /** By descending number of records, then by resource. */
+  /** Orders by descending number of records, then by resource. */
   public static final Comparator<LogStream> ORDER =
       Comparator.comparingLong(LogStream::records)
           .reversed()

@@ -7,7 +7,7 @@ import io.heliograph.logindex.answer.SharedMessage;
 /**
  * The records of one resource around a sort key.
  *
- * @param key need not be the key of a stored record
+ * @param key the sort key, which need not be the key of a stored record
  * @param before maximum number of earlier records, 0 to 1,000
  * @param after maximum number of later records, 0 to 1,000
  */

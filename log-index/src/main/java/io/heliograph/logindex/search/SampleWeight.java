@@ -59,7 +59,7 @@ public final class SampleWeight {
     /** A bucket with less than this fraction of its expected sample uses a neighbor's instead. */
     private static final double SHARE_MIN = 0.25;
 
-    /** By bucket: the nearest one that the sample covers. */
+    /** For each bucket, the nearest bucket that the sample covers. */
     private final int[] sources;
 
     private final double[] factors;

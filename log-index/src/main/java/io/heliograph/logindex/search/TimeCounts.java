@@ -20,7 +20,7 @@ public final class TimeCounts implements Accumulator<MatchedPage, TimeCounts> {
 
   private final TimeBuckets buckets;
 
-  /** By bucket, then by range of severity. */
+  /** The counts, indexed by bucket, then by severity range. */
   private final long[] counts;
 
   private TimeCounts(TimeBuckets buckets) {

@@ -33,8 +33,8 @@ public final class FrameApplier {
   /**
    * The conditions for accepting a point.
    *
-   * @param leastTime earlier points are too old
-   * @param greatestTime later points are too new
+   * @param leastTime the earliest accepted timestamp; earlier points are too old
+   * @param greatestTime the latest accepted timestamp; later points are too new
    */
   public record Bounds(long leastTime, long greatestTime, SeriesLimits limits) {}
 

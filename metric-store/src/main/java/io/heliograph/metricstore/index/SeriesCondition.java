@@ -82,7 +82,7 @@ sealed interface SeriesCondition {
 
     private static final int SEVERAL = -1;
 
-    /** By kind; null is the empty set. */
+    /** The sets by kind; null is the empty set. */
     private final @Nullable RowSet[] sets = new @Nullable RowSet[PartKind.COUNT];
 
     /** Adds a set of parts. Must not be called once the condition is shared. */

@@ -17,7 +17,7 @@ import java.util.List;
  */
 public final class SelectedSeries {
 
-  /** By metric, resource, scope and attributes. */
+  /** Orders by metric, resource, scope and attributes. */
   public static final Comparator<SelectedSeries> ORDER =
       Comparator.comparing(SelectedSeries::parts, SeriesParts.ORDER);
 

@@ -19,7 +19,7 @@ public record Metric(
     boolean monotonic,
     OtlpBytes metadata) {
 
-  /** By name, then by the other components. */
+  /** Orders by name, then by the other components. */
   public static final Comparator<Metric> ORDER =
       Comparator.comparing(Metric::name)
           .thenComparing(Metric::unit)

@@ -23,7 +23,7 @@ import java.util.Comparator;
 @SuppressWarnings("ArrayRecordComponent")
 public record SeriesParts(byte[] metric, byte[] resource, byte[] scope, byte[] attributes) {
 
-  /** By metric, resource, scope and attributes. */
+  /** Orders by metric, resource, scope and attributes. */
   public static final Comparator<SeriesParts> ORDER =
       Comparator.<SeriesParts, byte[]>comparing(parts -> parts.metric, Arrays::compareUnsigned)
           .thenComparing(parts -> parts.resource, Arrays::compareUnsigned)

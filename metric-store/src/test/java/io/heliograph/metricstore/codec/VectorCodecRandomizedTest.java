@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Whatever 64 bits go in, the same come out. */
+/** Any 64-bit values survive encoding and decoding unchanged. */
 class VectorCodecRandomizedTest {
 
   private static final long STALE_NAN = 0x7ff0000000000002L;

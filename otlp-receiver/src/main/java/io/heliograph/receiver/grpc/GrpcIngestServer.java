@@ -68,9 +68,10 @@ public final class GrpcIngestServer implements AutoCloseable {
   /**
    * Listens on {@code address}.
    *
-   * @param acceptors accept connections
-   * @param loops read and write them
-   * @param workers decompress, and do work that is too slow for an event loop
+   * @param acceptors the threads that accept connections
+   * @param loops the event loops that read and write connections
+   * @param workers the threads that decompress requests and do other work that is too slow for an
+   *     event loop
    * @param timer fires deadlines
    * @throws IOException when the address cannot be bound
    */

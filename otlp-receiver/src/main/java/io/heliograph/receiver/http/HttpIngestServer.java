@@ -42,7 +42,7 @@ public final class HttpIngestServer implements AutoCloseable {
   /**
    * Listens on {@code address}.
    *
-   * @param loops read and write connections
+   * @param loops the event loops that read and write connections
    * @param allowedOrigins the CORS origins; {@code *} for any, empty for none
    * @param drainTimeout how long shutdown waits for requests in flight
    * @throws java.util.concurrent.CompletionException when the address cannot be bound

@@ -38,7 +38,7 @@ public final class IngestExchange {
   private final long startNanos = System.nanoTime();
 
   /**
-   * @param workers run the steps of the export and validation
+   * @param workers the threads that run the steps of the export and validation
    */
   public IngestExchange(
       ServiceRequestContext context,

@@ -32,7 +32,7 @@ public final class OtlpGrpcService implements HttpService {
   private final Executor workers;
 
   /**
-   * @param workers run decompression and validation
+   * @param workers the threads that run decompression and validation
    */
   public OtlpGrpcService(Signal signal, Ingestion ingestion, Executor workers) {
     this.signal = signal;

@@ -29,7 +29,7 @@ public final class OtlpHttpService implements HttpService {
   private final Executor workers;
 
   /**
-   * @param workers run decompression, JSON decoding and validation
+   * @param workers the threads that run decompression, JSON decoding and validation
    */
   public OtlpHttpService(Signal signal, Ingestion ingestion, Executor workers) {
     this.signal = signal;

@@ -45,7 +45,7 @@ public final class AdmissionQueue {
   /**
    * Starts a request immediately if there is room, and otherwise queues it.
    *
-   * @param begin must not block; runs on the calling thread or the timer's
+   * @param begin a callback that must not block; runs on the calling thread or the timer's
    */
   public void enter(Runnable begin, ScheduledExecutorService timer) {
     if (waiting.isEmpty() && hasCapacity.getAsBoolean()) {

@@ -21,7 +21,7 @@ public final class PushService implements HttpService {
   private final Executor workers;
 
   /**
-   * @param workers run decompression, translation and validation
+   * @param workers the threads that run decompression, translation and validation
    */
   public PushService(PushProtocol protocol, Ingestion ingestion, Executor workers) {
     this.protocol = protocol;

@@ -38,7 +38,7 @@ public final class RandomRequests {
   private int next;
 
   /**
-   * @param textLengthMax each text is shorter; most are much shorter
+   * @param textLengthMax the exclusive limit on string length; most strings are much shorter
    */
   public RandomRequests(RandomGenerator random, int textLengthMax) {
     this.random = random;

@@ -66,7 +66,7 @@ final class LineTranslationTest {
                     + "['1700000000000000005','a',{'user':'7'}],['1700000001000000000','b']]}]}"));
   }
 
-  /** Whatever is wrong with a label, its lines are not lost. */
+  /** An invalid label does not cause its lines to be lost. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

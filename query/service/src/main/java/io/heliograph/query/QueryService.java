@@ -156,7 +156,8 @@ public final class QueryService implements AutoCloseable {
   /**
    * Authentication and authorization.
    *
-   * @param gates intercept each call first, and may set its tenant and principal
+   * @param gates the interceptors that intercept each call first, and may set its tenant and
+   *     principal
    * @param services access management services, served alongside the others
    */
   public record Access(List<ServerInterceptor> gates, List<BindableService> services) {

@@ -6,7 +6,7 @@ package io.heliograph.templates;
  */
 public final class BoundedStringBuilder {
 
-  /** In UTF-16 code units. */
+  /** The maximum length, in UTF-16 code units. */
   static final int LENGTH_MAX = 1 << 20;
 
   /** The initial capacity, about the length of a typical line. */

@@ -29,7 +29,7 @@ public final class GuardedClock {
    *
    * @param own this machine's wall clock
    * @param wall the same, or the majority's clock if that differs
-   * @param reference equal to {@code wall} unless they disagree
+   * @param reference the reference time, equal to {@code wall} unless they disagree
    */
   public record Reading(long own, long wall, long reference) {
 

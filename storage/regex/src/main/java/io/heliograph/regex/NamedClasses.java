@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** The sets of code points that have a name in RE2's syntax. */
 final class NamedClasses {
 
-  /** By letter: {@code \d}, {@code \s}, {@code \w}. */
+  /** The Perl classes by letter: {@code \d}, {@code \s}, {@code \w}. */
   private static final Map<Character, CodePoints> PERL =
       Map.of('d', of("09"), 's', of("\t\n\f\r  "), 'w', of("09AZ__az"));
 
-  /** As in {@code [[:alpha:]]}. */
+  /** The POSIX classes, as in {@code [[:alpha:]]}. */
   private static final Map<String, CodePoints> POSIX =
       Map.ofEntries(
           entry("alnum", of("09AZaz")),

@@ -58,7 +58,7 @@ class TenantsIT {
   private static final String OTHER = "other";
   private static final String THIRD = "third";
 
-  /** What the owner alone has asked for. */
+  /** A string that only the owner has used in a query. */
   private static final String SECRET = "stripes";
 
   /** Differs from server to server and from one call to the next. */
@@ -219,7 +219,7 @@ class TenantsIT {
     return paths;
   }
 
-  /** Whoever adds a method or a path writes a question for it in {@code tenant-questions.txt}. */
+  /** Every method and path must have a request in {@code tenant-questions.txt}. */
   @Test
   void everything_that_can_be_asked_has_a_question() throws IOException {
     List<String> subjects = TenantQuestions.all().stream().map(Question::subject).toList();

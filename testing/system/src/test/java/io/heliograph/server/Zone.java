@@ -34,7 +34,7 @@ final class Zone implements AutoCloseable {
 
   /**
    * @param number the zone's number, counting from 1; also the ID of its broker
-   * @param namespaces what their names begin with
+   * @param namespaces the prefix of the namespace names
    * @param directory has the files {@code broker-command} and {@code server-command}, a word a line
    */
   Zone(int number, String namespaces, Path directory) {

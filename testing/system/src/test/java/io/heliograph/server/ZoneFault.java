@@ -12,7 +12,7 @@ enum ZoneFault {
   PAUSE_HOLDER(Kind.PAUSE, true, false),
   EMPTY_SERVER(Kind.EMPTY, false, false);
 
-  /** What happens. */
+  /** The kind of fault. */
   enum Kind {
     CUT("cut off"),
     KILL_BROKER("broker killed"),

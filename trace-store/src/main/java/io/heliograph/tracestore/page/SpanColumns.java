@@ -80,10 +80,10 @@ final class SpanColumns {
   /** Optional. */
   static final ColumnKey LINK_COUNT = ColumnKey.intrinsic("link.count");
 
-  /** As sent, of any length. */
+  /** The link's trace ID as sent, of any length. */
   static final ColumnKey LINK_TRACE = ColumnKey.intrinsic("link.trace");
 
-  /** As sent, of any length. */
+  /** The link's span ID as sent, of any length. */
   static final ColumnKey LINK_SPAN = ColumnKey.intrinsic("link.span");
 
   /** Optional. */

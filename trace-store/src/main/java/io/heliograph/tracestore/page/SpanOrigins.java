@@ -49,7 +49,7 @@ final class SpanOrigins {
    * Adds the resource and scope of the next span.
    *
    * @param resource encoded as an {@link OriginEntry}; must not change until the page is cleared
-   * @param scope likewise
+   * @param scope the scope, with the same encoding and constraints as the resource
    */
   void add(byte[] resource, byte[] scope) {
     int resourceRow = resourceRows.computeIfAbsent(resource, this::addResource);

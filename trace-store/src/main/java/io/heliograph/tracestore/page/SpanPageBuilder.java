@@ -86,7 +86,7 @@ public final class SpanPageBuilder implements AutoCloseable {
    *
    * @param resource encoded as an {@link OriginEntry}; must not change until the page is cleared.
    *     Reusing the same array for a resource is fastest
-   * @param scope likewise
+   * @param scope the scope, with the same encoding and constraints as the resource
    * @param logOffset offset of the frame that contained the span
    */
   public void add(SpanView span, byte[] resource, byte[] scope, long logOffset) {

@@ -59,7 +59,7 @@ final class TraceFragments {
     return found;
   }
 
-  /** From the first start to the last end of the spans. */
+  /** The time range from the first start to the last end of the spans. */
   private TimeRange extent() {
     long first = Long.MAX_VALUE;
     long last = Long.MIN_VALUE;

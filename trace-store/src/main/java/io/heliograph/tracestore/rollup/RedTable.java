@@ -7,9 +7,9 @@ import io.heliograph.tracestore.red.RedSink;
 
 /** The two aggregations of spans. */
 public enum RedTable {
-  /** By {@link RedKey.Spans}. */
+  /** Spans, grouped by {@link RedKey.Spans}. */
   SPANS,
-  /** By {@link RedKey.Calls}. */
+  /** Calls, grouped by {@link RedKey.Calls}. */
   CALLS;
 
   Cells of(TimeSlice slice) {

@@ -66,7 +66,7 @@ final class RollupBuilder {
   private final Rollup base;
   private final RollupKeys keys;
 
-  /** By the number of the interval of the smallest width. */
+  /** The sums, keyed by the number of the interval of the smallest width. */
   private final Map<Long, Sums> slots = new HashMap<>();
 
   private final RedSink sink = new Sink();

@@ -67,7 +67,7 @@ final class RollupPlan {
   /**
    * The spans of a partition that the query must scan.
    *
-   * @param endOffset all spans of the pages from this offset on
+   * @param endOffset the offset from which all spans of the pages must be scanned
    * @param cuts the spans of earlier pages that start in these ranges
    */
   record Rest(long endOffset, List<TimeRange> cuts) {

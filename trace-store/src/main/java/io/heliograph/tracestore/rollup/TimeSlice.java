@@ -52,7 +52,7 @@ record TimeSlice(
   /**
    * Drops the parts that are large compared with their spans, which queries then scan instead.
    *
-   * @param keptSince slices that were updated at or after this offset keep their parts
+   * @param keptSince the offset at or after which a slice must have been updated to keep its parts
    */
   TimeSlice prune(long keptSince) {
     long partBytes = parts.stream().mapToLong(TimeSlice::ownBytes).sum();

@@ -2,8 +2,8 @@ package io.heliograph.tracestore.search;
 
 /** The sort order of found traces. Ties are broken by trace ID. */
 public enum TraceOrder {
-  /** By the trace's start, latest first. */
+  /** Orders by the trace's start, latest first. */
   NEWEST,
-  /** By the trace's duration, longest first. */
+  /** Orders by the trace's duration, longest first. */
   DURATION
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  *     duration, service, trace_id, short_trace_id, span_id, parent_span_id, event_name, scope_name,
  *     scope_version. Kind and status take a name ({@code server}, {@code error}) or an OTLP number,
  *     IDs take a hexadecimal string or bytes, and durations take integer nanoseconds
- * @param conditions apply to the whole trace
+ * @param conditions the conditions that apply to the whole trace
  * @param matcher an additional filter on whole traces
  * @param limit maximum number of traces, 1 to {@value #LIMIT_MAX}
  * @param cursor the cursor from the previous result of the same search; empty for the first page

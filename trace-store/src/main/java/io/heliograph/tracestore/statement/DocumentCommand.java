@@ -36,7 +36,8 @@ final class DocumentCommand {
   }
 
   /**
-   * @param collection is put in front unless the command names it; empty if it is unknown
+   * @param collection the collection name to prepend unless the command already names it; empty if
+   *     it is unknown
    */
   static String normalize(String text, String collection) {
     DocumentCommand command = new DocumentCommand(text);

@@ -269,7 +269,7 @@ class TraceSkeletonTest {
     }
   }
 
-  /** Whatever the parents are, every span has one row, below its parent wherever there is one. */
+  /** For any parent IDs, every span has one row, below its parent if it has one. */
   @Test
   void rows_ofRandomGraphs_haveEverySpanOnce() {
     SplittableRandom random = Seeds.random("TraceSkeletonTest");

@@ -57,12 +57,12 @@ public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTr
       delaysSeconds = delaysSeconds.stream().sorted().toList();
     }
 
-    /** From 0 to 1; NaN without faults. */
+    /** The fraction of faults that were found, from 0 to 1; NaN without faults. */
     public double recall() {
       return (double) delaysSeconds.size() / faults;
     }
 
-    /** In seconds; -1 if none was found. */
+    /** The median detection delay in seconds; -1 if none was found. */
     public long medianDelay() {
       return delaysSeconds.isEmpty() ? -1 : delaysSeconds.get((delaysSeconds.size() - 1) / 2);
     }

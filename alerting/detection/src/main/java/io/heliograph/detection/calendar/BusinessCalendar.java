@@ -64,7 +64,7 @@ public final class BusinessCalendar {
     return zone;
   }
 
-  /** In time order, without duplicates. */
+  /** The closures in time order, without duplicates. */
   public List<Closure> closures() {
     return closures;
   }

@@ -25,7 +25,7 @@ final class CalendarZones {
   private final LocalDate last;
   private final Map<String, CalendarComponent> definitions = new HashMap<>();
 
-  /** By zone: the offsets, by the local time from which they apply. */
+  /** For each zone, its UTC offsets, keyed by the local time from which they apply. */
   private final Map<String, NavigableMap<LocalDateTime, ZoneOffset>> offsets = new HashMap<>();
 
   /**

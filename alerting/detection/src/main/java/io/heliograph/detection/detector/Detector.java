@@ -82,7 +82,8 @@ public final class Detector {
   /**
    * Scores a step, then trains on it.
    *
-   * @param step must be later than the previous step; the steps in between are scored as empty
+   * @param step the step to score, which must be later than the previous step; the steps in between
+   *     are scored as empty
    * @return the incidents that opened, gained a finding, recovered, relapsed or closed in these
    *     steps; {@link #incidents} has the current values of all
    */

@@ -67,7 +67,7 @@ final class MissingSpansDetector {
   /**
    * A service's calls in one step, of its trained operations whose time of day has a baseline.
    *
-   * @param baselineCalls 0 during a closure
+   * @param baselineCalls the baseline number of calls; 0 during a closure
    */
   record Load(String service, double baselineCalls, long countedCalls) {}
 

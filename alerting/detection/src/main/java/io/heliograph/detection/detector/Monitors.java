@@ -24,7 +24,7 @@ final class Monitors {
 
   private static final long DAY_SECONDS = 86_400;
 
-  /** In the order in which they were first seen. */
+  /** The monitors, in the order in which they were first seen. */
   private final Map<Operation, Monitor> monitors = new LinkedHashMap<>();
 
   Collection<Monitor> all() {

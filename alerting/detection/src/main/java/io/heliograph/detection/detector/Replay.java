@@ -38,7 +38,7 @@ public final class Replay {
   }
 
   /**
-   * @param detector may already be trained
+   * @param detector the detector, which may already be trained
    */
   public Replay(Detector detector, long judgedUnixSeconds) {
     this.detector = detector;

@@ -46,7 +46,7 @@ final class ClimbModel extends SignalModel {
   private double harmlessPeak;
   private long harmlessUnixSeconds;
 
-  /** Of the latest climb: its first and its latest value, and the time left until the limit. */
+  /** The first and latest value of the latest climb, and the time left until the limit. */
   private double from;
 
   private double to;

@@ -5,7 +5,7 @@ import io.heliograph.detection.DetectionSignal;
 /** Scores whether calls take longer than in the last hours, or than in the last minutes. */
 final class DurationModel extends WindowedModel {
 
-  /** In log units: the default minimum change of about 10%, whatever the duration. */
+  /** The default minimum change in log units: about 10%, whatever the duration. */
   static final double SMALLEST_RISE = 0.10;
 
   /** The minimum effective number of calls in a window. */

@@ -39,7 +39,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
   private final double[] calls = new double[Decay.SCALES];
   private final double[] expected = new double[Decay.SCALES];
 
-  /** By time scale: the sampling variance. */
+  /** The sampling variance for each time scale. */
   private final double[] chance = new double[Decay.SCALES];
 
   private final Overdispersion[] drift = Overdispersion.of(Decay.SCALES, 0.1);

@@ -8,7 +8,7 @@ import java.util.List;
  * The instances of a service in one step, with which each of them is compared.
  *
  * @param logMillis the median of their mean log durations
- * @param calls 0 if there are too few instances to compare
+ * @param calls the number of calls; 0 if there are too few instances to compare
  */
 public record Peers(double logMillis, long calls, long failed) {
 

@@ -40,7 +40,7 @@ final class TrafficModel extends WindowedModel {
   private final double[] all = new double[Decay.SCALES];
   private final double[] expected = new double[Decay.SCALES];
 
-  /** By time scale: the sampling variance. */
+  /** The sampling variance for each time scale. */
   private final double[] chance = new double[Decay.SCALES];
 
   private final Overdispersion[] drift = Overdispersion.of(Decay.SCALES, 0.01);

@@ -19,7 +19,8 @@ import javax.net.ssl.SSLException;
 /**
  * The outcome of sending a message.
  *
- * @param isRetryable together with {@code isTaken}: some recipients still need a retry
+ * @param isRetryable whether delivery should be retried; if {@code isTaken} is also true, only for
+ *     some recipients
  * @param text a description for users and logs; it contains no secret and no text that the receiver
  *     sent
  * @param retryAfter the delay that the receiver requested before a retry

@@ -4,9 +4,9 @@ package io.heliograph.alerting.delivery;
  * Delivery counts for one receiver: of alerts for an Alertmanager, of messages otherwise.
  *
  * @param receiver its address, without parts that may be secret
- * @param sent accepted by the receiver since startup
- * @param dropped failed permanently, or evicted from a full queue
- * @param waiting currently queued
+ * @param sent the number of messages accepted by the receiver since startup
+ * @param dropped the number of messages that failed permanently or were evicted from a full queue
+ * @param waiting the number of messages currently queued
  */
 public record DeliveryStatistics(String receiver, long sent, long dropped, int waiting) {
 

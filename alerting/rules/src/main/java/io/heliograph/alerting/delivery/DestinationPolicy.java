@@ -10,7 +10,7 @@ import java.util.List;
 /** The hosts that the operator lets tenants' receivers connect to. Immutable. */
 public final class DestinationPolicy {
 
-  /** For the operator's own receivers. */
+  /** The policy for the operator's own receivers. */
   public static final DestinationPolicy ANY = of(List.of(), List.of());
 
   private static final String ALLOWED = "alerts.allowed-destinations";
@@ -34,7 +34,7 @@ public final class DestinationPolicy {
   /**
    * A policy from the two settings.
    *
-   * @param allowed empty to allow every host that is not denied
+   * @param allowed the allowed hosts; empty to allow every host that is not denied
    * @throws IllegalArgumentException that names the setting with an invalid entry
    */
   public static DestinationPolicy of(List<String> allowed, List<String> denied) {

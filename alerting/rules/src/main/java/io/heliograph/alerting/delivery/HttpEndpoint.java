@@ -41,8 +41,8 @@ final class HttpEndpoint implements AutoCloseable {
 
   /**
    * @param address the URL, with a user and a password, if the endpoint requires them
-   * @param path appended after secrets are expanded, unless it is there; empty to use the address
-   *     exactly as it is
+   * @param path the path to append after secrets are expanded, unless the address already has it;
+   *     empty to use the address unchanged
    */
   HttpEndpoint(ReceiverAddress address, String path, Duration timeout, Optional<SSLContext> tls) {
     this.address = address;

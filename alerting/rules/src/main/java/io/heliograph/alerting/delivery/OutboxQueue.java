@@ -32,7 +32,7 @@ final class OutboxQueue<P extends PendingNotification<P>> {
   private final Consumer<P> dropped;
   private final Deque<P> fresh = new ArrayDeque<>();
 
-  /** By key, in retry order. */
+  /** The waiting notifications by key, in retry order. */
   private final SequencedMap<String, Waiting<P>> backlog = new LinkedHashMap<>();
 
   /** The number of fresh messages added since the last dequeue. */

@@ -61,7 +61,7 @@ final class SmtpSender {
   private final Optional<SSLContext> tls;
   private final Optional<AccessTokens> tokens;
 
-  /** By group. A newer message of a group goes to all recipients again. */
+  /** The deferred messages by group. A newer message of a group goes to all recipients again. */
   private final Cache<String, Deferred> deferred =
       CacheBuilder.newBuilder()
           .maximumSize(DeliveryPolicy.DEFAULT.queueLength())

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  *                   └──no result──► forgotten     └──a result, or not long ago──┘ (keeps firing)
  * </pre>
  *
- * @param labels identify the alert, and include {@code alertname}
+ * @param labels the labels that identify the alert, including {@code alertname}
  * @param annotations the annotations of the last result
  * @param value the value of the last result; 0 if that is a histogram
  * @param activeAt when the alert became active

@@ -9,7 +9,7 @@ import java.time.Duration;
 @FunctionalInterface
 public interface DataWatermark {
 
-  /** For sources whose data is visible immediately. */
+  /** The watermark for sources whose data is visible immediately. */
   DataWatermark IMMEDIATE = () -> timeout -> true;
 
   /** Returns a mark that covers all data received so far. */

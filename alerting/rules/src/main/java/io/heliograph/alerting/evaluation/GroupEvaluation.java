@@ -104,7 +104,7 @@ public final class GroupEvaluation {
   /**
    * Evaluates all rules in order.
    *
-   * @param unixMillis later than the previous evaluation
+   * @param unixMillis the evaluation time, which must be later than the previous evaluation
    */
   public void evaluate(long unixMillis) {
     Instant start = ports.clock().instant();

@@ -32,7 +32,7 @@ final class HeldAlerts {
   /**
    * Adds the alerts that are held to the results of an evaluation.
    *
-   * @param active pending and firing before this evaluation
+   * @param active the alerts that were pending and firing before this evaluation
    * @param holdDuration the rule's {@code for}: a pending alert does not fire without a result
    */
   List<Alert> addTo(

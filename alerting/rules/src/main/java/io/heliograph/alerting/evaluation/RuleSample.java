@@ -7,7 +7,7 @@ import io.heliograph.promql.series.Staleness;
 /**
  * A sample that a rule produces.
  *
- * @param labels including the metric name
+ * @param labels the labels, including the metric name
  */
 public record RuleSample(Labels labels, long unixMillis, VectorSample.Value value) {
 

@@ -19,7 +19,7 @@ public record RuleStatus(Rule rule, Run lastRun, String error, List<Alert> alert
   /**
    * The start and duration of an evaluation.
    *
-   * @param startUnixMillis -1 if there has been none
+   * @param startUnixMillis the start time of the last evaluation; -1 if there has been none
    */
   public record Run(long startUnixMillis, double seconds) {
 

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * The built-in alert of a new or regressed error group.
  *
- * @param labels describe the exception and its source; empty values are omitted
+ * @param labels the labels that describe the exception and its source; empty values are omitted
  * @param startsAt the start time in unix milliseconds
  * @param resolvedAt the resolution time in unix milliseconds; 0 while it fires
  */

@@ -2,7 +2,10 @@ package io.heliograph.alerting.notification;
 
 import java.util.Optional;
 
-/** For alerts that each server sends by itself, without the lease and the log. Immutable. */
+/**
+ * The receipts for alerts that each server sends by itself, without the lease and the log.
+ * Immutable.
+ */
 final class NoReceipts implements Receipts {
 
   @Override

@@ -43,7 +43,7 @@ final class NotificationDispatcher {
 
   private final Object lock = new Object();
 
-  /** By key. This field and all below are guarded by the lock. */
+  /** The alert sources by key. This field and all below are guarded by the lock. */
   private final Map<String, AlertSource> subjects = new TreeMap<>();
 
   /** The latest evaluations of subjects whose alerts are kept firing because data is missing. */

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLContext;
  * The receivers for all tenants' alerts, and the settings that all messages share.
  *
  * @param destinations the receivers from the settings
- * @param externalLabels added to alerts that have no label of the same name
+ * @param externalLabels the labels that are added to alerts that have no label of the same name
  * @param externalUrl the URL at which users reach this server
  * @param tls the TLS context; empty for the JVM's default trust store
  */

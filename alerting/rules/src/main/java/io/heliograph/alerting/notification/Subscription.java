@@ -28,7 +28,7 @@ final class Subscription {
   private final Outbox<Notification> outbox;
   private final Notification.Tenant tenant;
 
-  /** By subject. */
+  /** The notification logs by subject. */
   private final Map<String, NotificationLog> known = new HashMap<>();
 
   /** Subjects with alerts that may become due between evaluations. */

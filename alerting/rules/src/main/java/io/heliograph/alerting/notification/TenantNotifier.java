@@ -33,7 +33,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   private final BiFunction<RuleAlerts, Alert, Alert> links;
   private final NotificationDispatcher dispatcher;
 
-  /** For this server's own alert, which needs no lease. */
+  /** The dispatcher for this server's own alert, which needs no lease. */
   private final NotificationDispatcher local;
 
   /** By ID: open incidents that no caller passes to {@linkplain #tell tell} until they change. */
@@ -43,7 +43,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   private volatile CauseLookup causes = CauseLookup.NONE;
 
-  /** By the name of the document. */
+  /** The outboxes, keyed by document name. */
   private volatile Map<String, Outbox<Notification>> outboxes = Map.of();
 
   /**

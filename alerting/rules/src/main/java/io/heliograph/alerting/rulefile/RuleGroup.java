@@ -8,9 +8,9 @@ import java.util.List;
  * Rules that are evaluated in order, all with the same evaluation time.
  *
  * @param file the file that contains the group
- * @param name unique in the file
+ * @param name the group name, unique in the file
  * @param interval the time between evaluations; must be positive
- * @param queryOffset subtracted from the evaluation time to get the query time
+ * @param queryOffset the duration that is subtracted from the evaluation time to get the query time
  * @param limit the maximum number of series or alerts per rule; 0 for no limit
  */
 public record RuleGroup(

@@ -18,7 +18,7 @@ public final class AlertPhases {
   /**
    * The times in which the alert fires.
    *
-   * @param results evaluations that give one
+   * @param results the evaluations that return a result
    * @param count number of evaluations, {@code step} apart
    */
   public static List<Firing> firings(long[] results, long step, int count, Duration hold) {

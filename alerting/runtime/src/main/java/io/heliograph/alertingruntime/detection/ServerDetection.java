@@ -70,7 +70,7 @@ public final class ServerDetection implements AutoCloseable {
    *
    * @param changes writes the document changes that users make
    * @param areDocumentsReady whether the document store has applied all changes from before startup
-   * @param incidents written as {@code sharing} specifies
+   * @param incidents the incident documents, which are written as {@code sharing} specifies
    */
   public record Dependencies(
       Metrics metrics,

@@ -39,7 +39,7 @@ public final class CauseUpdates {
   /**
    * Stores the true cause according to a user.
    *
-   * @param service empty removes the label
+   * @param service the service to record as the cause; empty to remove the label
    */
   public static GetIncidentResponse labelled(
       GetIncidentResponse known, String service, String principal, Instant now) {

@@ -26,7 +26,7 @@ final class BindingDocuments {
   /**
    * The binding of a secret's current value.
    *
-   * @param targets empty if none is stored for this value
+   * @param targets the targets that the secret is bound to; empty if none is stored for this value
    * @param baseVersion the version of the binding's document, for a compare-and-set
    */
   record Binding(DocumentVersion secret, Set<String> targets, long baseVersion) {}

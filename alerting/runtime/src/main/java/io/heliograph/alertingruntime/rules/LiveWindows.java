@@ -36,7 +36,7 @@ final class LiveWindows {
   /**
    * The values that are alerts.
    *
-   * @param warnings empty; gets the reasons why data may be missing
+   * @param warnings an empty collection that receives the reasons why data may be missing
    */
   List<ValueSeries> alerts(Call call, long unixMillis, Collection<String> warnings) {
     long elapsed = evaluatedAt == 0 ? 0 : unixMillis - evaluatedAt;

@@ -18,7 +18,7 @@ final class OutageReceipts implements Receipts {
   private final Lease lease;
   private final LogOutage outage;
 
-  /** By name. Guarded by this. */
+  /** The receipts that are not yet stored, by name. Guarded by this. */
   private final Map<String, Unstored> unstored = new HashMap<>();
 
   OutageReceipts(Receipts stored, Lease lease, LogOutage outage) {

@@ -83,8 +83,8 @@ final class WindowedQuery {
   /**
    * The values that are alerts, at the times of their evaluations.
    *
-   * @param evaluations each covers the {@link EvaluationSteps#interval} before it, even if there is
-   *     only one
+   * @param evaluations the evaluation times; each covers the {@link EvaluationSteps#interval}
+   *     before it, even if there is only one
    * @param warnings gets the reasons why data may be missing
    */
   List<ValueSeries> alerts(Call call, EvaluationSteps evaluations, Collection<String> warnings) {

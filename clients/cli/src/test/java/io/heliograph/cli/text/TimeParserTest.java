@@ -29,7 +29,7 @@ class TimeParserTest {
     assertThat(TimeParser.time(text, NOW)).isEqualTo(TimeParser.unixNanos(time));
   }
 
-  /** What this client prints can be given back to it. */
+  /** The client accepts the times that it prints. */
   @Test
   void time_that_was_printed_is_understood() {
     assertThat(TimeParser.time(Formats.time(1_700_000_000_000_000_009L), NOW))

@@ -46,7 +46,7 @@ public final class RecordedTelemetry implements TelemetryDestination {
     return logRecords.getFinishedLogRecordItems();
   }
 
-  /** What the instruments of every service hold now. */
+  /** The current metrics of all services. */
   public List<MetricData> collectMetrics() {
     return readers.stream().flatMap(reader -> reader.collectAllMetrics().stream()).toList();
   }

@@ -60,7 +60,7 @@ class FaultTest {
         .isLessThan(acknowledged.size() / 20);
   }
 
-  /** What a version of the ledger did with executions. */
+  /** The spans that one version of the ledger recorded for executions. */
   private record Postings(List<SpanData> spans) {
     int count() {
       return spans.size();

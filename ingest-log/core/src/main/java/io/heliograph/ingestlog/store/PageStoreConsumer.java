@@ -67,7 +67,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
     /**
      * Divides a frame among the lanes.
      *
-     * @param frame readable until the lanes have added their rows
+     * @param frame the frame, which stays readable until the lanes have added their rows
      * @param lanes the number of lanes
      * @param reader reads the frame's items, on any thread
      * @return at least one part, and at most one per lane

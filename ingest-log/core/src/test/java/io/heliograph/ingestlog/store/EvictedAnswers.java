@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 public final class EvictedAnswers {
 
   /**
-   * @param content is equal for equal answers
+   * @param content a value that is equal for equal responses
    * @param warnings why it is incomplete
    */
   public record Answer(Object content, List<String> warnings) {}

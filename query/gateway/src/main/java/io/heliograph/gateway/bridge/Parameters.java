@@ -66,7 +66,7 @@ public final class Parameters {
     return ApiErrors.invalid(name, "'" + text + "' (expected: a whole number)");
   }
 
-  /** From {@code start} to {@code end}. */
+  /** The time range from {@code start} to {@code end}. */
   public TimeRange range() {
     return TimeRange.newBuilder()
         .setStartUnixNano(number("start"))

@@ -146,7 +146,7 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
     throw ApiErrors.invalid(name, "'" + text + "' (expected: seconds, or a duration such as 5m)");
   }
 
-  /** From {@code start} to {@code end}; by default the last hour. */
+  /** The time range from {@code start} to {@code end}; by default the last hour. */
   TimeRange range() {
     return range(HOUR);
   }

@@ -23,7 +23,7 @@ final class PatternPaths {
   private static final int BUCKETS_MAX = 200;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-  /** By severity range. */
+  /** The level names by severity range. */
   private static final List<String> LEVELS =
       List.of("unknown", "trace", "debug", "info", "warn", "error", "fatal");
 

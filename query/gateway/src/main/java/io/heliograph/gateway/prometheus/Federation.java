@@ -62,7 +62,7 @@ final class Federation {
   private Federation() {}
 
   /**
-   * @param newest each with one sample
+   * @param newest the series, each with one sample
    * @param accepted the scraper's formats, the best first
    */
   static HttpResponse answer(List<QueriedSeries> newest, List<MediaType> accepted) {

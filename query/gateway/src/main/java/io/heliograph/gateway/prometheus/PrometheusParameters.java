@@ -110,7 +110,7 @@ record PrometheusParameters(QueryParams given) {
             () -> ApiErrors.invalid(name, "cannot parse \"" + text + "\" to a valid duration"));
   }
 
-  /** From {@code start} to {@code end}, both included. */
+  /** The time range from {@code start} to {@code end}, both included. */
   TimeRange range() {
     long start = Math.max(0, time("start").orElse(0L));
     TimeRange.Builder range = TimeRange.newBuilder().setStartUnixNano(start);

@@ -36,7 +36,7 @@ final class PlainTags {
   /**
    * The TraceQL query for traces that have all tags, on any of their spans.
    *
-   * @param tags each with a substring of the value to match
+   * @param tags the tags, each with a substring of the value to match
    */
   static String query(Map<String, String> tags) {
     return tags.isEmpty()

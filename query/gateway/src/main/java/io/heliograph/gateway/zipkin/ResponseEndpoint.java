@@ -9,7 +9,7 @@ import java.util.Locale;
  */
 record ResponseEndpoint(String spelledName, String ipv4, String ipv6, int port) {
 
-  /** As Zipkin has it: in lower case. */
+  /** The service name in lower case, as in Zipkin. */
   String serviceName() {
     return spelledName.toLowerCase(Locale.ROOT);
   }

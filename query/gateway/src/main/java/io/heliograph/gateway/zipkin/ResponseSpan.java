@@ -195,7 +195,7 @@ final class ResponseSpan {
         Comparator.comparingLong(Annotation::timestamp).thenComparing(Annotation::value);
   }
 
-  /** In time order. */
+  /** The annotations in time order. */
   List<Annotation> annotations() {
     return span.getEventsList().stream()
         .map(event -> new Annotation(event.getTimeUnixNano() / NANOS_PER_MICRO, text(event)))

@@ -35,7 +35,7 @@ record CapturedRequest(String name, Map<?, ?> request, Map<?, ?> expected) {
   @FunctionalInterface
   interface Reader {
     /**
-     * @param decoder what the file calls the reader
+     * @param decoder the name of the decoder in the file
      */
     Answer read(String decoder, HttpResponse<byte[]> response) throws IOException;
   }
@@ -46,7 +46,7 @@ record CapturedRequest(String name, Map<?, ?> request, Map<?, ?> expected) {
     /**
      * Fails if something does not hold, or is not known.
      *
-     * @param argument what follows the colon; empty if there is none
+     * @param argument the text after the colon; empty if there is none
      */
     void require(String predicate, String argument);
   }
@@ -78,7 +78,7 @@ record CapturedRequest(String name, Map<?, ?> request, Map<?, ?> expected) {
    * Makes the request and checks the answer.
    *
    * @param root the path that Grafana has for the data source's address
-   * @param places what stands for names such as {@code START_UNIX}
+   * @param places the values of placeholders such as {@code START_UNIX}
    */
   void check(GatewayFixture gateway, String root, Map<String, String> places, Reader reader)
       throws Exception {

@@ -29,7 +29,7 @@ class PrometheusRequestsTest {
   private static final long END = START + 600;
   private static final int STEP = 15;
 
-  /** What each service is asked in. */
+  /** The query language of each service. */
   private static final Map<String, String> LANGUAGES =
       Map.of(
           "cerberus-api", "promql",

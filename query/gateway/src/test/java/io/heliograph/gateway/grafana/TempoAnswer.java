@@ -25,7 +25,7 @@ import java.util.Map;
  * An answer of Tempo's API as Grafana reads it: as a message of Tempo, which refuses what it does
  * not know. Immutable.
  *
- * @param members those of an answer in JSON; some of Grafana's parts read them as they are
+ * @param members the members of a JSON response; some Grafana components read them unchanged
  */
 record TempoAnswer(Message message, Map<?, ?> members) implements CapturedRequest.Answer {
 

@@ -28,7 +28,7 @@ public final class RegexGroups {
   private @Nullable TextPredicate mayMatch;
 
   /**
-   * @param budget is charged for the compiled expression
+   * @param budget the budget that is charged for the compiled expression
    * @throws IllegalArgumentException if the expression is malformed or too large
    */
   public RegexGroups(String expression, SearchBudget budget) {

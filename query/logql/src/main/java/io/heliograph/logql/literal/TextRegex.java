@@ -67,7 +67,7 @@ public final class TextRegex {
   /**
    * Compiles an expression that a search retains.
    *
-   * @param budget is charged for the compiled expression
+   * @param budget the budget that is charged for the compiled expression
    */
   public static Pattern pattern(String expression, SearchBudget budget) {
     reserve(expression, budget);
@@ -101,7 +101,7 @@ public final class TextRegex {
   /**
    * Creates a predicate for use by one thread.
    *
-   * @param budget is charged for the compiled expression and the automaton
+   * @param budget the budget that is charged for the compiled expression and the automaton
    */
   public TextPredicate test(SearchBudget budget) {
     reserve(pattern.pattern(), budget);

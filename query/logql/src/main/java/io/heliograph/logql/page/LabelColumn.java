@@ -22,7 +22,7 @@ public final class LabelColumn {
   private final IntToDoubleFunction numbers;
 
   /**
-   * @param codeCount greater than all codes
+   * @param codeCount the number of codes, which is greater than all codes
    * @param isComplete true only if every row has the label
    * @param codes decodes the code of each row; called at most once
    * @param texts decodes the value of a code other than {@link #MISSING}

@@ -20,7 +20,7 @@ final class Actions {
 
   /**
    * @param wanted labels that the query needs; all if empty
-   * @param budget is charged for the stage's state
+   * @param budget the budget that is charged for the stage's state
    */
   static Action of(Stage stage, Optional<Set<String>> wanted, SearchBudget budget) {
     return switch (stage) {

@@ -38,7 +38,7 @@ final class LabelGroups<T> {
   private final Function<StoredLabels, T> compute;
   private final Reservation memory;
 
-  /** By the stream's value and the metadata value of each name. */
+  /** The cache, keyed by the stream's value and the metadata value of each name. */
   private final Map<List<String>, T> cache = new HashMap<>();
 
   private long cacheBytes;

@@ -48,7 +48,7 @@ public final class PagePipeline {
   /**
    * Rows with their groups.
    *
-   * @param rows ascending
+   * @param rows the row numbers, ascending
    * @param groups the group of each element of {@code rows}, less than {@code groupCount}
    * @param values the unwrapped value by index in {@code rows}
    */

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /**
  * Evaluates expressions at one time, from all lines.
  *
- * @param passed what pipelines made of the lines, to be used at other times again
+ * @param passed the cached pipeline results for the lines, reused for other evaluation times
  */
 record PlainMetrics(
     List<PlainLine> lines, long unixNanos, Map<LogQuery, List<PlainPipeline.Result>> passed) {

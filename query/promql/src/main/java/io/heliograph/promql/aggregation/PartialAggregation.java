@@ -23,11 +23,11 @@ final class PartialAggregation implements SeriesSink {
   private final Supplier<Mergeable> accumulators;
   private final Runnable reserveGroup;
 
-  /** In the order of their first series. */
+  /** The groups, in the order of their first series. */
   private final Map<Labels, Reduction<Mergeable>> groups = new LinkedHashMap<>();
 
   /**
-   * @param accumulators thread-safe
+   * @param accumulators supplies the accumulators; must be thread-safe
    * @param reserveGroup reserves the memory of one more group
    */
   PartialAggregation(

@@ -86,7 +86,7 @@ final class RangeSelection {
    * Applies an operator to each series.
    *
    * @param summaries the summaries that may replace samples; not called for a subquery
-   * @param operators thread-safe
+   * @param operators supplies the operators; must be thread-safe
    */
   void evaluate(
       Supplier<Optional<Summaries>> summaries,

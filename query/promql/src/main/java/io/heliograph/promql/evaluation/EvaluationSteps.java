@@ -16,7 +16,7 @@ public record EvaluationSteps(long start, long interval, int count) {
     return new EvaluationSteps(unixMillis, 1, 1);
   }
 
-  /** From {@code start} to {@code end}, both included. */
+  /** The steps from {@code start} to {@code end}, both included. */
   public static EvaluationSteps between(long start, long end, long interval) {
     return new EvaluationSteps(start, interval, Math.toIntExact((end - start) / interval + 1));
   }

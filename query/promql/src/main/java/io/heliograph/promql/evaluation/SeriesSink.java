@@ -43,7 +43,7 @@ public interface SeriesSink extends Consumer<SeriesValues> {
   /**
    * A sink whose series pass through a stateful operator. Each batch gets its own instance.
    *
-   * @param operators thread-safe
+   * @param operators supplies the operators; must be thread-safe
    */
   default SeriesSink throughEach(Supplier<SeriesOperator<SeriesValues>> operators) {
     SeriesSink results = this;

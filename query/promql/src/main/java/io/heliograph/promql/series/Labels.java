@@ -179,7 +179,7 @@ public final class Labels implements Comparable<Labels> {
     return hash;
   }
 
-  /** As Prometheus writes them: {@code {__name__="up", job="api"}}. */
+  /** Formats the labels as Prometheus does: {@code {__name__="up", job="api"}}. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder("{");

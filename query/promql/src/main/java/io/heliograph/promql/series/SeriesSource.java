@@ -26,8 +26,8 @@ public interface SeriesSource {
    * threads. It merges them in order, on the calling thread.
    *
    * @param steps values that a batch may keep for each series; at least 1
-   * @param batches thread-safe. The samples of a series are valid only while it is being added: see
-   *     {@link StoredSeries#copy}
+   * @param batches supplies the batches; must be thread-safe. The samples of a series are valid
+   *     only while it is being added: see {@link StoredSeries#copy}
    */
   default void evaluate(
       List<LabelMatcher> matchers,

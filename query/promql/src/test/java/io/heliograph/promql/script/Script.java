@@ -35,7 +35,7 @@ final class Script {
     /**
      * A query with what is expected of it.
      *
-     * @param kind what is behind {@code eval}, such as {@code _fail}
+     * @param kind the suffix after {@code eval}, such as {@code _fail}
      * @param place file and line
      */
     record Evaluate(

@@ -18,7 +18,7 @@ public final class CachedLogHistogram {
 
   private static final int BUCKET_BYTES = 250;
 
-  /** Per character of a filter's text. */
+  /** The estimated bytes per character of a filter's text. */
   private static final int FILTER_BYTES = 4;
 
   private final ResultCache cache;

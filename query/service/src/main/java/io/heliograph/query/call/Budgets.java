@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * @param limits the limits per query; a query that exceeds its time, byte or row limit returns a
  *     partial result
  * @param memory shared by all queries
- * @param threads run parts of a query in parallel with the calling thread
+ * @param threads the threads that run parts of a query in parallel with the calling thread
  */
 public record Budgets(
     SearchBudget.Limits limits, MemoryBudget memory, LongSupplier nanoTime, Executor threads) {

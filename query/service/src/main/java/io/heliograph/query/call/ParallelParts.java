@@ -44,7 +44,8 @@ public final class ParallelParts implements AutoCloseable {
   private final List<Part<?>> parts = new ArrayList<>();
 
   /**
-   * @param threads run the parts; a part that has not started when needed runs on the call's thread
+   * @param threads the threads that run the parts; a part that has not started when needed runs on
+   *     the call's thread
    */
   public ParallelParts(Executor threads) {
     this.threads = threads;

@@ -6,7 +6,7 @@ import java.time.Duration;
 @FunctionalInterface
 public interface Precondition {
 
-  /** For a call that reads the data currently available. */
+  /** The precondition for a call that reads the data currently available. */
   Precondition NONE = (tenant, watermark, timeout) -> {};
 
   /**

@@ -65,7 +65,7 @@ final class QuerySlots {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition idle = lock.newCondition();
 
-  /** In the order in which tenants get slots. */
+  /** The tenants, in the order in which tenants get slots. */
   private final Map<String, Tenant> tenants = new LinkedHashMap<>();
 
   private int running;

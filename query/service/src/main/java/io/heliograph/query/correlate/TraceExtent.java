@@ -98,7 +98,7 @@ final class TraceExtent {
     return Participant.of(resources);
   }
 
-  /** From {@code aroundNanos} before the first to after the last time seen. */
+  /** The time range from {@code aroundNanos} before the first to after the last time seen. */
   TimeRange window(long aroundNanos) {
     if (startUnixNanos > endUnixNanos) {
       return TimeRange.getDefaultInstance();

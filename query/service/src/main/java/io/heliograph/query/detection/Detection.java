@@ -48,7 +48,7 @@ public interface Detection {
   /**
    * Stores the true root cause of an incident.
    *
-   * @param service empty removes an earlier label
+   * @param service the service to record as the cause; empty to remove an earlier label
    * @return the incident; empty if there is no such incident
    * @throws io.grpc.StatusRuntimeException UNAVAILABLE if the label cannot be stored now
    */

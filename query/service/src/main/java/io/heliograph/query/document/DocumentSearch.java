@@ -14,7 +14,7 @@ import java.util.Locale;
  */
 record DocumentSearch(String kind, String owner, List<String> words) {
 
-  /** By folder and title, ignoring case, then by key. */
+  /** Orders by folder and title, ignoring case, then by key. */
   static final Comparator<DocumentVersion> ORDER =
       Comparator.comparing(DocumentVersion::folder, String.CASE_INSENSITIVE_ORDER)
           .thenComparing(DocumentVersion::title, String.CASE_INSENSITIVE_ORDER)

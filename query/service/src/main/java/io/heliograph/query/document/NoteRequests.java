@@ -13,7 +13,7 @@ final class NoteRequests {
   /** The title length that the document store keeps in memory. */
   private static final int SERVICE_LENGTH_MAX = 200;
 
-  /** In 1973. A smaller value is a time in seconds, milliseconds or microseconds. */
+  /** A time in 1973. A smaller value is a time in seconds, milliseconds or microseconds. */
   private static final long UNIX_NANOS_MIN = 100_000_000_000_000_000L;
 
   private NoteRequests() {}

@@ -55,7 +55,7 @@ final class HostEntry {
     return lastSeenUnixMillis;
   }
 
-  /** In order of precedence. */
+  /** The targets, in order of precedence. */
   List<Target> targets() {
     return targets;
   }

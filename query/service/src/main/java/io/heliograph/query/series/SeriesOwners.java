@@ -43,12 +43,18 @@ public record SeriesOwners(Periods points, Gathered gathered) {
         : new SeriesOwners(points.between(range.startUnixNanos(), range.lastUnixNanos()), gathered);
   }
 
-  /** For a query that reads no span metrics, or that adds or unites their shares itself. */
+  /**
+   * Returns the owners for a query that reads no span metrics, or that adds or unites their shares
+   * itself.
+   */
   public SeriesOwners withoutShares() {
     return gathered == Gathered.SHARES ? new SeriesOwners(points, Gathered.NOTHING) : this;
   }
 
-  /** For a query that needs shares added, but can read each period of a target separately. */
+  /**
+   * Returns the owners for a query that needs shares added, but can read each period of a target
+   * separately.
+   */
   public SeriesOwners withoutMoves() {
     return new SeriesOwners(STORING.points, gathered);
   }

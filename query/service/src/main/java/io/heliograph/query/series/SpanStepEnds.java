@@ -104,7 +104,10 @@ public final class SpanStepEnds {
                 tenant -> all.stream().mapToLong(shard -> shard.end(tenant)).min().orElseThrow()));
   }
 
-  /** In Unix nanoseconds; 0 if there is none. With several shards, as of the last refresh. */
+  /**
+   * The end of the tenant's span metric steps in Unix nanoseconds; 0 if there is none. With several
+   * shards, as of the last refresh.
+   */
   public long endUnixNanos(String tenant) {
     return shards.isSingle()
         ? shards.local().metrics().spanStepsEnd(tenant)

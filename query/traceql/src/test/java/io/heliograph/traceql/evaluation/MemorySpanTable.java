@@ -32,7 +32,7 @@ final class MemorySpanTable implements SpanColumnTable {
   /**
    * A row of the table.
    *
-   * @param isVisible false for what is only there because its page has it
+   * @param isVisible false for a span that is included only because it is on the same page
    */
   record Row(ReferenceSpan span, boolean isVisible) {}
 

@@ -10,7 +10,7 @@ import java.util.Map;
  * Spans that were found together.
  *
  * @param spans the spans, sorted by start time
- * @param labels what they have in common, and what was compared
+ * @param labels the values that the spans have in common, and the values that were compared
  */
 public record ReferenceSet(List<ReferenceSpan> spans, Map<String, FieldValue> labels) {
 

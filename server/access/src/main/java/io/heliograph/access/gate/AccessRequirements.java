@@ -103,7 +103,10 @@ public final class AccessRequirements {
               "CreateToken ListTokens RevokeToken")
           .build();
 
-  /** By name prefix. The query services call the native API, which authorizes them again. */
+  /**
+   * The requirements by name prefix. The query services call the native API, which authorizes them
+   * again.
+   */
   private static final Map<String, AccessRequirement> OTHER_SERVICES =
       Map.of(
           "opentelemetry.proto.collector.", AccessRequirement.INGEST,
@@ -113,7 +116,7 @@ public final class AccessRequirements {
           "grpc.health.", AccessRequirement.NOTHING,
           "grpc.reflection.", AccessRequirement.KNOWN);
 
-  /** By route pattern, for all HTTP methods. */
+  /** The requirements by route pattern, for all HTTP methods. */
   private static final Map<String, AccessRequirement> ROUTES =
       ImmutableMap.<String, AccessRequirement>builder()
           .put("/*", AccessRequirement.NOTHING)
@@ -150,7 +153,8 @@ public final class AccessRequirements {
   private static final String LOKI_DELETE = "/loki/loki/api/v1/delete";
 
   /**
-   * By pattern prefix. Each native API route makes one gRPC call, which has its own requirement.
+   * The requirements by pattern prefix. Each native API route makes one gRPC call, which has its
+   * own requirement.
    */
   private static final Map<String, AccessRequirement> OTHER_ROUTES =
       Map.of(

@@ -57,7 +57,7 @@ public final class AllowedOrigins {
         || external.filter(origin::equals).isPresent();
   }
 
-  /** As browsers write it: in lower case, and without the scheme's default port. */
+  /** Formats an origin as browsers do: in lower case, and without the scheme's default port. */
   private static String origin(String scheme, String authority) {
     String origin = Ascii.toLowerCase(scheme + "://" + authority);
     String port = scheme.equals("https") ? ":443" : ":80";

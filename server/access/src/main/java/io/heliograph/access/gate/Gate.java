@@ -70,12 +70,12 @@ public final class Gate {
     this.audit = audit;
   }
 
-  /** For all routes of an HTTP server. */
+  /** The decorator for all routes of an HTTP server. */
   public DecoratingHttpServiceFunction http() {
     return new HttpGate(this, audit);
   }
 
-  /** For all methods of a gRPC server. */
+  /** The interceptor for all methods of a gRPC server. */
   public ServerInterceptor grpc() {
     return new GrpcGate(this, audit);
   }

@@ -38,7 +38,7 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
 
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveSource.class);
 
-  /** By the name of the store's directory. */
+  /** The unit formats, keyed by the name of the store's directory. */
   public static final Map<String, UnitFormat> FORMATS =
       Map.of(
           DataSnapshots.TRACES, PartitionFormat.INSTANCE,

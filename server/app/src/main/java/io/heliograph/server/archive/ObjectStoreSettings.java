@@ -18,7 +18,10 @@ import java.util.Optional;
 /** Opens the object store from the settings. */
 public final class ObjectStoreSettings {
 
-  /** For the requests of a first start: the store may be starting too, or throttling. */
+  /**
+   * The retry policy for the requests of a first start: the store may be starting too, or
+   * throttling.
+   */
   static final Retries AT_START = Retries.within(Duration.ofSeconds(60));
 
   private ObjectStoreSettings() {}

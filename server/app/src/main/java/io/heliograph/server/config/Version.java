@@ -11,7 +11,7 @@ import java.util.HexFormat;
 /** The version of this build. */
 public final class Version {
 
-  /** From the jar's manifest; "development" where there is no jar. */
+  /** The version from the jar's manifest; "development" where there is no jar. */
   public static final String TEXT = read();
 
   private Version() {}

@@ -58,7 +58,7 @@ final class ClockWatch {
   /**
    * Resumes from the stores' time if there was no file, as after an upgrade or a restore.
    *
-   * @param unixNanos 0 if the stores are new
+   * @param unixNanos the stores' time; 0 if the stores are new
    */
   void resumeIfUnknown(long unixNanos) {
     if (!isSaved && unixNanos > 0 && unixNanos < clock.read().wall()) {

@@ -69,7 +69,7 @@ public final class Storage implements AutoCloseable {
    *
    * @param clock wall time
    * @param nanoTime monotonic time
-   * @param random must not be guessable by clients
+   * @param random a source of random numbers, which must not be guessable by clients
    * @param lanes the threads that index spans and log records, seal their partitions and delete
    *     rows
    * @param compaction writes and merges metric blocks, concurrently if it has two threads

@@ -46,7 +46,7 @@ public final class JoinedContent implements Content {
     }
   }
 
-  /** By start offset. Of parts with the same start, all but the last are empty. */
+  /** The parts by start offset. Of parts with the same start, all but the last are empty. */
   private final NavigableMap<Long, Part> parts = new TreeMap<>();
 
   private final long sizeBytes;

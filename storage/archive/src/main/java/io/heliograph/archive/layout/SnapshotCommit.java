@@ -23,7 +23,7 @@ import java.util.UUID;
  *
  * @param writer the server that took it
  * @param takenUnixNanos the time of the snapshot; no frame in it was received later
- * @param endOffset all frames in it have lower offsets
+ * @param endOffset the exclusive end offset of the frames in the snapshot
  * @param list its files. Those in {@code units} are restored as stubs; the bytes of the others are
  *     in {@code data}, in list order
  * @param units the archived units, by their names in the list

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * @param fromOffset the first offset; the object has every frame in its range
  * @param toOffset the end offset, exclusive
- * @param settledOffset every frame below this offset was shipped or lost when the object was
+ * @param settledOffset the offset below which every frame was shipped or lost when the object was
  *     written
  * @param earliestUnixNanos the earliest receive time of its frames
  * @param latestUnixNanos the latest receive time of its frames

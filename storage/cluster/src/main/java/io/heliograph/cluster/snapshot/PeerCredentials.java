@@ -13,7 +13,7 @@ import javax.net.ssl.SSLContext;
 public record PeerCredentials(
     Optional<SSLContext> tls, Optional<String> authorization, boolean needsTls) {
 
-  /** For servers without TLS or authentication settings. */
+  /** The credentials for servers without TLS or authentication settings. */
   public static final PeerCredentials NONE =
       new PeerCredentials(Optional.empty(), Optional.empty(), false);
 

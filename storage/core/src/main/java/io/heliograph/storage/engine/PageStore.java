@@ -122,7 +122,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
    *
    * @param signal written to manifests, such as {@code traces}
    * @param rows creates the rows of a new stripe
-   * @param notes is restored to its last committed state
+   * @param notes the consumer's state, which is restored to its last committed value
    */
   public static <R extends StripeRows> PageStore<R> open(
       String signal,

@@ -11,10 +11,10 @@ public final class OriginColumns {
   /** Per row of the page: the row of its scope. */
   public static final ColumnKey SCOPE = ColumnKey.intrinsic("scope");
 
-  /** Per scope. */
+  /** Per scope: name. */
   public static final ColumnKey SCOPE_NAME = ColumnKey.intrinsic("scope.name");
 
-  /** Per scope. */
+  /** Per scope: version. */
   public static final ColumnKey SCOPE_VERSION = ColumnKey.intrinsic("scope.version");
 
   /** Rows of the resources that were not sent, which is not the same as an empty one. */

@@ -10,7 +10,7 @@ import java.nio.file.Path;
  */
 public interface RemoteObjects {
 
-  /** For a server without an object store: every read failswith an explanation. */
+  /** For a server without an object store: every read fails with an explanation. */
   RemoteObjects NONE = (object, stub) -> new UnreachableFile(object, stub);
 
   /**

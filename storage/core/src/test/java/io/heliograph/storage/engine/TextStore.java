@@ -74,7 +74,7 @@ final class TextStore implements AutoCloseable {
   }
 
   /**
-   * @param threads null: the test's own
+   * @param threads the threads to use; null to run on the test's thread
    */
   TextStore(
       Path directory, PageStoreConfig config, InstantSource clock, @Nullable LaneThreads threads) {

@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * Request sizes and timeouts. Immutable.
  *
- * @param partBytes larger objects use multipart upload, with one part on the heap per writer; S3
- *     requires at least 5 MiB
+ * @param partBytes the part size; larger objects use multipart upload, with one part on the heap
+ *     per writer; S3 requires at least 5 MiB
  * @param pageKeys the keys per page of a listing; S3 returns at most 1,000
  * @param timeout the timeout of a request including its retries, excluding transfer time
  */

@@ -29,7 +29,7 @@ final class KillAim {
   /**
    * Takes one more look.
    *
-   * @param stages what the process does now
+   * @param stages the stages that the process is currently in
    * @return whether it is time
    */
   boolean isReached(Set<KillStage> stages) {

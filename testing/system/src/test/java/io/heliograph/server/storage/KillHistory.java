@@ -40,7 +40,7 @@ final class KillHistory {
 
   /**
    * @param directory the directory for the data and for the error output of the processes
-   * @param observer is told what the storage did when it was killed
+   * @param observer receives the stages that the storage was in when it was killed
    */
   KillHistory(QuickJava java, Path directory, long seed, Consumer<Set<KillStage>> observer) {
     this.java = java;

@@ -88,7 +88,7 @@ final class NumberedDocuments {
   /**
    * What a store has, by number.
    *
-   * @param warnings is told why a document is not among them
+   * @param warnings receives the reasons why a document is missing
    */
   static Map<Long, String> read(DocumentStore store, String tenant, List<String> warnings) {
     Map<Long, String> found = new TreeMap<>();

@@ -68,7 +68,7 @@ final class PowerLossHistory {
   private int powerLosses;
 
   /**
-   * @param observer is told every operation on the disk
+   * @param observer receives every disk operation
    */
   PowerLossHistory(long seed, Consumer<FileOperation> observer) {
     this.random = new SplittableRandom(seed);

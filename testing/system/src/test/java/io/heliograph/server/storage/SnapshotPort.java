@@ -29,7 +29,7 @@ record SnapshotPort(Snapshots snapshots, QueryPort port) implements AutoCloseabl
   /**
    * Listens.
    *
-   * @param network what happens to requests and answers on their way
+   * @param network simulates network faults for requests and responses
    */
   static SnapshotPort open(Snapshots snapshots, DecoratingHttpServiceFunction network)
       throws IOException {

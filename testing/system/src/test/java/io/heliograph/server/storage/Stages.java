@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** Counts the storage stages reached, to verify a crash test's coverage. Thread-safe. */
 final class Stages {
 
-  /** What is seen on the disk. */
+  /** A stage that can be observed on the disk. */
   private enum Stage {
     LOG_SEGMENT_DROPPED,
     PARTITION_DROPPED,

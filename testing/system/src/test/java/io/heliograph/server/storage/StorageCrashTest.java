@@ -62,7 +62,7 @@ class StorageCrashTest {
     }
   }
 
-  /** Whoever repeats a failure must meet it again. */
+  /** The same seed must reproduce a failure. */
   @Test
   void seed_decides_every_operation_on_the_disk() {
     long seed = Seeds.random("StorageCrashTest").nextLong();

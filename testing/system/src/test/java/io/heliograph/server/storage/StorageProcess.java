@@ -29,7 +29,7 @@ final class StorageProcess implements AutoCloseable {
   /**
    * Starts a process and does not wait for it.
    *
-   * @param errors file for what it says when it fails
+   * @param errors the file for the process's error output
    */
   static StorageProcess start(List<String> command, Path errors) throws IOException {
     return new StorageProcess(

@@ -53,7 +53,7 @@ final class StorageSender {
   /**
    * Appends groups of requests with pauses, in which the stores do what is due by time.
    *
-   * @param inspection is made after each group
+   * @param inspection the inspection to run after each group
    */
   void run(Runnable inspection) {
     long end = firstRequest + StorageLife.REQUESTS;

@@ -8,7 +8,7 @@ import io.heliograph.detection.ServiceSettings;
 /**
  * The settings that a tenant's anomaly detection uses from a given time on.
  *
- * @param candidate equal to the active settings if there is no trial
+ * @param candidate the candidate settings; equal to the active settings if there is no trial
  */
 public record Model(ModelChoice choice, DetectorSettings present, DetectorSettings candidate) {
 

@@ -25,7 +25,7 @@ public final class Shadow {
 
   private final Detector detector;
 
-  /** By ID, the oldest first. */
+  /** The incidents by ID, oldest first. */
   private final Map<String, Found> incidents;
 
   /**

@@ -114,7 +114,7 @@ public final class TenantDetection {
   /**
    * Resumes from a state file, or retrains from history if the file is missing or unusable.
    *
-   * @param file is written by {@link #save}
+   * @param file the state file that {@link #save} writes
    */
   public static TenantDetection open(String tenant, Path file, Parts parts) {
     TenantDetection opened = new TenantDetection(tenant, file, parts);

@@ -30,7 +30,7 @@ public final class ServiceVersions {
   /** The versions of one service. */
   private static final class History {
 
-    /** In the order in which they were first seen. */
+    /** The known versions, in the order in which they were first seen. */
     final List<String> known = new ArrayList<>();
 
     /** The latest changes, oldest first. */

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The header of a frame in a segment.
  *
  * @param offset the frame's offset; for a mark, the offset that the next frame will have
- * @param durableOffset every frame below this offset was known to be durable when this was written
+ * @param durableOffset the offset below which every frame was known to be durable when this frame
+ *     was written
  * @param receivedUnixNanos the receive time, as in the ingest frame
  * @param payloadCrc checksum of the stored bytes and their padding
  * @param storedLength length of the stored bytes

@@ -31,7 +31,7 @@ public record JaegerSpan(Span sent, InstrumentationScope scope) {
   /**
    * Another span that this one refers to.
    *
-   * @param isChild otherwise this span follows from the other
+   * @param isChild true if this span is a child of the other; false if it follows from the other
    */
   public record Reference(boolean isChild, ByteString traceId, ByteString spanId) {}
 

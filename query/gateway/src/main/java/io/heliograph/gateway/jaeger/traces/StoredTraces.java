@@ -98,7 +98,7 @@ public final class StoredTraces {
         .toList();
   }
 
-  /** In lower case; empty if it is unspecified. */
+  /** The span kind in lower case; empty if it is unspecified. */
   public static String spanKind(Span.SpanKind kind) {
     return kind == Span.SpanKind.SPAN_KIND_UNSPECIFIED || kind == Span.SpanKind.UNRECOGNIZED
         ? ""

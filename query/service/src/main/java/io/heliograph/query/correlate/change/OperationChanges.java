@@ -26,7 +26,7 @@ final class OperationChanges {
   /** One operation in both ranges. Its metrics are empty for a range without spans. */
   private record Compared(Operation operation, Red now, Red before, OperationShift shift) {
 
-    /** By size of the change, then by total duration, the greatest first. */
+    /** Orders by size of the change, then by total duration, the greatest first. */
     private static final Comparator<Compared> ORDER =
         Comparator.<Compared>comparingDouble(compared -> -compared.shift.worse())
             .thenComparingDouble(compared -> -compared.shift.other())

@@ -15,7 +15,7 @@ import java.util.List;
  */
 public record ComparedField(Field field, double difference, long items, List<ValueGroup> values) {
 
-  /** By descending difference. */
+  /** Orders by descending difference. */
   static final Comparator<ComparedField> ORDER =
       Comparator.comparingDouble(ComparedField::difference)
           .reversed()

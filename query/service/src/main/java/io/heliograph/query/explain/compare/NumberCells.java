@@ -14,7 +14,7 @@ final class NumberCells {
   /**
    * The cell of a number.
    *
-   * @param number finite
+   * @param number the number, which must be finite
    */
   static long of(double number) {
     // Adding 0 makes -0 the same as 0.

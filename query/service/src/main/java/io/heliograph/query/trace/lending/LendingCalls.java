@@ -32,7 +32,7 @@ public final class LendingCalls {
   record Spans(List<TraceId> traceIds, Optional<LogEnds> pinned) {}
 
   /**
-   * @param periods those of the borrower, which caches the result for them
+   * @param periods the borrower's periods, for which it caches the result
    */
   record Extents(
       int borrower, Periods periods, long fromOffset, long rowsMax, Optional<LogEnds> pinned) {}

@@ -29,7 +29,8 @@ public final class PartitionRewriter {
    * {@link SealedPartition#replaceByRewritten} installs the copy.
    *
    * @param old the partition, which must stay open during the call
-   * @param belowOffset rows of frames from this offset on are kept; no page spans the offset
+   * @param belowOffset the offset from which the rows of frames are kept unchanged; no page spans
+   *     this offset
    * @return the number of deleted rows; 0 if no copy was written
    * @throws io.heliograph.storage.file.CorruptFileException if the old partition is corrupt
    */
