@@ -35,7 +35,7 @@ public final class Lanes {
         new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength()).varint();
     checkArgument(
         count >= 1 && count <= Lane.COUNT_MAX,
-        "invalid lanes: %s (expected: 1 to %s)",
+        "invalid number of lanes: %s (expected: 1 to %s)",
         count,
         Lane.COUNT_MAX);
     return (int) count;

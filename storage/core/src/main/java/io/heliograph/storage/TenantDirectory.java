@@ -66,7 +66,7 @@ public final class TenantDirectory {
     try (Stream<Path> children = Files.list(directory.resolveSibling("."))) {
       return children.noneMatch(child -> child.getFileName().equals(directory.getFileName()));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot list the directory of " + directory, e);
+      throw new StorageUnavailableException("cannot list the parent directory of " + directory, e);
     }
   }
 

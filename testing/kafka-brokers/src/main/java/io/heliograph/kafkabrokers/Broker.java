@@ -54,7 +54,7 @@ final class Broker implements AutoCloseable {
           .run();
     } catch (Exception e) {
       // Kafka declares no narrower exception type.
-      throw new IllegalStateException("cannot format for Kafka: " + directory, e);
+      throw new IllegalStateException("cannot format the Kafka log directory: " + directory, e);
     }
   }
 

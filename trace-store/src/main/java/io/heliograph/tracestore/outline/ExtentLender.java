@@ -60,11 +60,11 @@ public final class ExtentLender {
       TraceReads reads, int shard, long fromOffset, long rowsMax, Predicate<TraceId> isShared) {
     SearchSnapshot snapshot = reads.snapshot();
     PagesFrom selector = new PagesFrom(fromOffset);
-    require(selector.evictedBytes(snapshot) <= EVICTED_BYTES_MAX, "some are evicted");
+    require(selector.evictedBytes(snapshot) <= EVICTED_BYTES_MAX, "too many spans are evicted to the object store");
     PageScan scan = snapshot.scan(selector, TimeRange.ALL, ScanOrder.OLDEST_FIRST, reads.budget());
     List<ScannedPage> pages = scan.rest();
     require(
-        pages.stream().mapToLong(page -> page.summary().rowCount()).sum() <= rowsMax, "too many");
+        pages.stream().mapToLong(page -> page.summary().rowCount()).sum() <= rowsMax, "too many spans");
     pages.sort(Comparator.comparingLong(page -> page.summary().minLogOffset()));
     int count = countForResponse(pages, fromOffset);
 
@@ -73,7 +73,7 @@ public final class ExtentLender {
     reads.evaluateAll(scan.again(pages.subList(0, count)), lender::extents, extents::add);
     // The borrower never requests these spans again, so it must get all of them or none.
     snapshot.ignoreGaps();
-    require(snapshot.missing().isEmpty(), "some are unreadable");
+    require(snapshot.missing().isEmpty(), "some spans are unreadable");
     long end = snapshot.applied().end(0);
     long next =
         count < pages.size() ? Math.min(end, pages.get(count).summary().minLogOffset()) : end;
@@ -82,7 +82,7 @@ public final class ExtentLender {
 
   private static void require(boolean condition, String reason) {
     if (!condition) {
-      throw new SearchBudgetExceededException("cannot describe a shard's spans: " + reason);
+      throw new SearchBudgetExceededException("cannot list the traces of a shard's spans: " + reason);
     }
   }
 

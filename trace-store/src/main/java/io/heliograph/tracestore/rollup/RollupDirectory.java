@@ -80,7 +80,7 @@ final class RollupDirectory {
         }
       }
     } catch (UncheckedIOException e) {
-      throw new IOException("cannot list " + root, e);
+      throw new IOException("cannot list the rollup files in " + root, e);
     }
   }
 }

@@ -123,7 +123,7 @@ public final class Simulation {
   private void passOn() {
     Turn next = turns.poll();
     if (next == null) {
-      throw new IllegalStateException("every process waits for another one");
+      throw new IllegalStateException("simulation deadlock: every process waits for another one");
     }
     clock.advanceTo(pace.reach(next.dueUnixNanos()));
     next.grant();

@@ -43,7 +43,7 @@ public final class Task<T extends @Nullable Object> {
       simulation.yieldUntil(mine);
     }
     if (outcome == null) {
-      throw new IllegalStateException("woken before the task has ended");
+      throw new IllegalStateException("a waiting process was woken before the task has ended");
     }
     return outcome.get();
   }

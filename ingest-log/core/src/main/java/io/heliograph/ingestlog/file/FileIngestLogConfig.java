@@ -74,7 +74,7 @@ public record FileIngestLogConfig(
     requireNonNull(compression, "compression");
     if (segmentBytes < SegmentLayout.FRAMES_START || segmentBytes > SEGMENT_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "invalid segment bytes: "
+          "invalid segment size in bytes: "
               + segmentBytes
               + " (expected: "
               + SegmentLayout.FRAMES_START
@@ -84,7 +84,7 @@ public record FileIngestLogConfig(
     }
     if (budgetBytes < SEGMENTS_MIN * segmentBytes) {
       throw new IllegalArgumentException(
-          "invalid budget bytes: " + budgetBytes + " (expected: at least 4 segments)");
+          "invalid ingest log size limit in bytes: " + budgetBytes + " (expected: at least 4 segments)");
     }
     if (freeBytesReserve < 0) {
       throw new IllegalArgumentException(
@@ -92,7 +92,7 @@ public record FileIngestLogConfig(
     }
     if (groupBytesMax < 1 || groupBytesMax > IngestFrame.PAYLOAD_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "invalid group bytes: "
+          "invalid group commit size limit in bytes: "
               + groupBytesMax
               + " (expected: 1 to "
               + IngestFrame.PAYLOAD_BYTES_MAX
@@ -100,7 +100,7 @@ public record FileIngestLogConfig(
     }
     if (payloadBytesMax < PAYLOAD_BYTES_MIN || payloadBytesMax > IngestFrame.PAYLOAD_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "invalid payload bytes: "
+          "invalid payload size limit in bytes: "
               + payloadBytesMax
               + " (expected: "
               + PAYLOAD_BYTES_MIN

@@ -198,7 +198,7 @@ public final class Access implements AutoCloseable {
         " (expected: the same file on all servers, generated with openssl rand -hex 32)";
     if (settings.text(key).isEmpty()) {
       if (settings.enabled(ConfigKey.AUTH_ENABLED) && Role.of(settings) == Role.SHARD) {
-        throw new ConfigException(key.key() + ": not set, but auth.enabled is" + expected);
+        throw new ConfigException(key.key() + ": not set, but auth.enabled is true" + expected);
       }
       return Optional.empty();
     }

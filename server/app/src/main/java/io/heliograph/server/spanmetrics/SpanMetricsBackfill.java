@@ -186,7 +186,7 @@ public final class SpanMetricsBackfill implements AutoCloseable {
     if (rejection.isPresent()) {
       throw new StorageUnavailableException(
           "cannot append metrics of stored spans",
-          new IOException("log: " + rejection.get().reason()));
+          new IOException("ingest log: " + rejection.get().reason()));
     }
   }
 

@@ -181,7 +181,7 @@ public final class SnapshotFetcher {
       } catch (IOException | StorageException e) {
         if (Thread.interrupted()) {
           // An interrupt closes the file that is being read, which is not the peer's fault.
-          throw new InterruptedException("fetching from " + address);
+          throw new InterruptedException("interrupted while fetching a snapshot from " + address);
         }
         // The message of a file system's error may be no more than a path.
         String result = e instanceof FileSystemException ? e.toString() : e.getMessage();

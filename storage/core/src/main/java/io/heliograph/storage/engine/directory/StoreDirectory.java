@@ -197,7 +197,7 @@ public final class StoreDirectory {
     try {
       stripe(key).reach(StripeFloor.read(directory, key.logPartition()));
     } catch (CorruptFileException e) {
-      LOG.error("ignoring corrupt stripe floor file", e);
+      LOG.error("ignoring corrupt retention floor file", e);
     }
   }
 

@@ -29,7 +29,7 @@ public record Lane(int index, int count) implements Comparable<Lane> {
   public Lane {
     checkArgument(
         count >= 1 && count <= COUNT_MAX,
-        "invalid lanes: %s (expected: 1 to %s)",
+        "invalid number of lanes: %s (expected: 1 to %s)",
         count,
         COUNT_MAX);
     checkArgument(

@@ -33,7 +33,7 @@ public final class StripeFloor {
     try {
       DurableFiles.writeAtomically(file, out);
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write retention offset file: " + file, e);
+      throw new StorageUnavailableException("cannot write retention floor file: " + file, e);
     }
   }
 
@@ -53,7 +53,7 @@ public final class StripeFloor {
         || in.getInt(0) != MAGIC
         || in.getInt(content.length - 4) != checksum(in)) {
       throw new CorruptFileException(
-          file, 0, "invalid stripe floor (expected: 20 bytes with a valid checksum)");
+          file, 0, "invalid retention floor file (expected: 20 bytes with a valid checksum)");
     }
     UnknownVersionException.check(file, in.getInt(4), VERSION);
     return in.getLong(8);

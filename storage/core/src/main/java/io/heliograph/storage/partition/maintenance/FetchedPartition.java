@@ -50,7 +50,7 @@ public final class FetchedPartition implements AutoCloseable {
       }
       return new FetchedPartition(directory, place);
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write a copy of " + place, e);
+      throw new StorageUnavailableException("cannot write local copy of archived partition " + place, e);
     }
   }
 
