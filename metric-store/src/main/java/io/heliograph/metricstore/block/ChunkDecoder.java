@@ -22,7 +22,7 @@ final class ChunkDecoder {
   private final ConstantColumns constants = new ConstantColumns();
   private boolean withLists = true;
 
-  /** Decodes later points with empty lists, because lists dominate the decoding time. */
+  /** From now on, leaves the lists of points empty, because lists dominate the decoding time. */
   void skipLists() {
     withLists = false;
   }

@@ -28,7 +28,7 @@ public final class RegexBudget {
   }
 
   /**
-   * The only way in which queries and templates reach RE2/J's compiler, which has no limit itself.
+   * Compiles an expression. Queries and templates must use this, because RE2/J has no size limit.
    *
    * @param flags the flags of {@link Pattern}
    * @throws IllegalArgumentException if the expression is too large

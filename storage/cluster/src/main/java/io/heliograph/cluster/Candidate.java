@@ -40,7 +40,7 @@ final class Candidate {
     this.nanoTime = nanoTime;
   }
 
-  /** The epoch in which this server may act; 0 if none. Any thread. */
+  /** The epoch in which this server may act; 0 if none. May be called from any thread. */
   long epoch() {
     Holding held = holding;
     return held != null
@@ -50,7 +50,7 @@ final class Candidate {
         : 0;
   }
 
-  /** Like {@link #epoch}, but also after the term has expired. Any thread. */
+  /** Like {@link #epoch}, but also after the term has expired. May be called from any thread. */
   long lastEpoch() {
     Holding held = holding;
     LeaseState lease = members.lease();

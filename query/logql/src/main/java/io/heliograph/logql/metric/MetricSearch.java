@@ -33,7 +33,7 @@ public record MetricSearch(
   private static final int REDUCED_SERIES_FACTOR = 100;
 
   public MetricSearch {
-    checkArgument(seriesMax > 0, "invalid limit of series: %s (expected: > 0)", seriesMax);
+    checkArgument(seriesMax > 0, "invalid series limit: %s (expected: > 0)", seriesMax);
   }
 
   /**

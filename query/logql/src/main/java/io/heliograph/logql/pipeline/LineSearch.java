@@ -22,7 +22,7 @@ public record LineSearch(
   private static final int ENTRY_BYTES = 500;
 
   public LineSearch {
-    checkArgument(limit > 0, "invalid limit of lines: %s (expected: > 0)", limit);
+    checkArgument(limit > 0, "invalid line limit: %s (expected: > 0)", limit);
   }
 
   /**

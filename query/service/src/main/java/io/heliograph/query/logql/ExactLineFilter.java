@@ -50,7 +50,7 @@ public final class ExactLineFilter {
   }
 
   /**
-   * @param call must fail if a shard is missing
+   * @param call the call, which must be set to fail if a shard is missing
    * @param range the time range of the records to filter
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if there is no exact filter,
    *     UNAVAILABLE if not all records could be checked

@@ -9,7 +9,7 @@ import java.time.ZoneId;
  * The settings of a tenant that affect its SLOs.
  *
  * @param zone the default time zone of calendar windows
- * @param metricRetention zero if unknown, as is {@code traceRetention}
+ * @param metricRetention the retention of metrics; zero if unknown, like {@code traceRetention}
  */
 record TenantSettings(ZoneId zone, Duration metricRetention, Duration traceRetention) {
 

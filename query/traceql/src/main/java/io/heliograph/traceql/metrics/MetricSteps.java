@@ -11,14 +11,14 @@ import io.heliograph.storage.search.TimeRange;
  * @param startUnixNanos start of the first step
  * @param stepNanos length of a step
  * @param count number of steps
- * @param windowNanos 0 unless the steps are {@link #windows}
+ * @param windowNanos length of a window; 0 unless the steps are {@link #windows}
  */
 public record MetricSteps(long startUnixNanos, long stepNanos, int count, long windowNanos) {
 
   /** The same limit as in Prometheus. */
   public static final int COUNT_MAX = 11_000;
 
-  /** The step of a time outside all steps. */
+  /** The step number returned for a time outside all steps. */
   static final int NONE = -1;
 
   /**

@@ -37,12 +37,12 @@ final class LaneStripes<R extends StripeRows> implements Stripe.Owner {
     this.shortagesSeen = shortages.get();
   }
 
-  /** Adds a stripe. The stripe must be unmodified or the lane idle. Consumer thread. */
+  /** Adds a stripe. The stripe must be unmodified or the lane idle. Must be called on the consumer thread. */
   void add(Stripe<R> stripe) {
     stripes.add(stripe);
   }
 
-  /** Removes all stripes. The lane must be idle. Consumer thread. */
+  /** Removes all stripes. The lane must be idle. Must be called on the consumer thread. */
   void clear() {
     stripes.clear();
     nextEndUnixNanos = Long.MAX_VALUE;

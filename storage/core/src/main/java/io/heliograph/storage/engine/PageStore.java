@@ -154,7 +154,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /**
    * Rolls back to the last checkpoint, like closing and reopening. Readers continue to see the
-   * committed data, flagged as incomplete. Consumer thread.
+   * committed data, flagged as incomplete. Must be called on the consumer thread.
    *
    * @throws StorageUnavailableException if a disk operation fails; the caller must retry
    */
@@ -197,14 +197,14 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     return stripe;
   }
 
-  /** The number of lanes that frames are dispatched to. Any thread. */
+  /** The number of lanes that frames are dispatched to. May be called from any thread. */
   public int laneCount() {
     return position.lanes().count();
   }
 
   /**
    * Changes the lane count for the frames after this one. Ends all partitions before the frame and
-   * commits that together with the new count. Consumer thread.
+   * commits that together with the new count. Must be called on the consumer thread.
    */
   public void changeLanes(LogPosition frame, int count) {
     if (count == laneCount() || frame.offset() < position.lanes().sinceOffset()) {
@@ -219,7 +219,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /**
    * Whether the tenant's frames can be added: it already has data, or the tenant limit is not
-   * reached. Consumer thread.
+   * reached. Must be called on the consumer thread.
    */
   public boolean admits(String tenant) {
     return !views.stripesOf(tenant).isEmpty() || tenants().size() < config.maxTenants();
@@ -227,7 +227,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /**
    * Returns a frame's payload in a buffer that stays valid for the lanes that {@link #add} its
-   * rows. Consumer thread.
+   * rows. Must be called on the consumer thread.
    *
    * @return a slice of an array
    */
@@ -237,7 +237,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /**
    * Queues one lane's rows of the frame that was last {@link #received}. The lane skips them if it
-   * already has them. Consumer thread.
+   * already has them. Must be called on the consumer thread.
    *
    * @throws CapacityExceededException if there are too many tenants
    * @throws IllegalArgumentException if the tenant name is invalid
@@ -278,7 +278,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   /**
    * Announces the next frame and ends the partitions that have reached their maximum age, before
    * that frame. Must be called for every frame that the store receives, from any tenant and
-   * including time frames. Consumer thread.
+   * including time frames. Must be called on the consumer thread.
    */
   public void received(LogPosition position, long unixNanos) {
     long before = logUnixNanos.orElse(Long.MAX_VALUE);
@@ -289,7 +289,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /**
    * Records that every frame of the log partition below {@code end} was applied or is irrelevant to
-   * this store. Consumer thread.
+   * this store. Must be called on the consumer thread.
    */
   public void applied(int logPartition, long end) {
     position.apply(logPartition, end);
@@ -301,7 +301,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   }
 
   /**
-   * Runs an action on every stripe, in the stripe's lane and between two frames. Consumer thread.
+   * Runs an action on every stripe, in the stripe's lane and between two frames. Must be called on the consumer thread.
    */
   public void forEachStripe(Consumer<Stripe<R>> step) {
     lanes.each(lane -> lane.stripes().forEach(step));
@@ -332,7 +332,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
         });
   }
 
-  /** Waits until the lanes have finished all queued work. Consumer thread. */
+  /** Waits until the lanes have finished all queued work. Must be called on the consumer thread. */
   public void await() {
     lanes.await();
   }
@@ -347,19 +347,19 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     lanes.followPosition();
   }
 
-  /** Makes the next {@link #work} write the consumer's notes. Consumer thread. */
+  /** Makes the next {@link #work} write the consumer's notes. Must be called on the consumer thread. */
   public void notesChanged() {
     position.notesChanged();
   }
 
-  /** Starts at {@code offset} in a log in which the store has no position yet. Consumer thread. */
+  /** Starts at {@code offset} in a log in which the store has no position yet. Must be called on the consumer thread. */
   public void beginAt(int logPartition, long offset) {
     position.beginAt(logPartition, offset);
   }
 
   /**
    * Runs periodic work: writes checkpoints, installs sealed partitions and drops expired ones. Call
-   * after each batch and at least once per second, never in the middle of a frame. Consumer thread.
+   * after each batch and at least once per second, never in the middle of a frame. Must be called on the consumer thread.
    */
   public void work() {
     checkState(!views.isClosed(), "store is closed");
@@ -390,7 +390,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /**
    * Queues a deletion of a tenant's rows, which {@link #work} executes. Everything applied so far
-   * must be committed. Quarantined partitions are not changed. Consumer thread.
+   * must be committed. Quarantined partitions are not changed. Must be called on the consumer thread.
    *
    * @param end the first frame whose rows are kept
    * @param whenDone runs on the consumer thread once the rows are invisible to readers and durably
@@ -441,7 +441,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /**
    * Whether sealing failed on a full disk that now has space again. A {@link #rollBack} then
-   * retries the sealing. Consumer thread.
+   * retries the sealing. Must be called on the consumer thread.
    */
   public boolean needsSealingRetry() {
     return needsSealingRetry;
@@ -457,29 +457,29 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     }
   }
 
-  /** Makes everything applied so far durable in partitions. Consumer thread. */
+  /** Makes everything applied so far durable in partitions. Must be called on the consumer thread. */
   public void checkpoint() {
     forEachStripe(Stripe::checkpoint);
     lanes.await();
     commitPosition();
   }
 
-  /** Starts a snapshot that hard-links the store's files as of its last checkpoint. Any thread. */
+  /** Starts a snapshot that hard-links the store's files as of its last checkpoint. May be called from any thread. */
   public StoreSnapshot snapshotFiles(FileLinks links) {
     return new PageStoreSnapshot(this, setup.directory(), links);
   }
 
-  /** Exposes the sealed partitions for upload and eviction; {@link #work} evicts. Any thread. */
+  /** Exposes the sealed partitions for upload and eviction; {@link #work} evicts. May be called from any thread. */
   public SealedStore sealedStore() {
     return new SealedPartitions(stripes.values(), deletions, evictions);
   }
 
-  /** Whether a {@link #rollBack} has begun and not ended. Consumer thread. */
+  /** Whether a {@link #rollBack} has begun and not ended. Must be called on the consumer thread. */
   boolean isRollingBack() {
     return !abandoned.isEmpty();
   }
 
-  /** The frames that this store no longer needs the log to retain. Any thread. */
+  /** The frames that this store no longer needs the log to retain. May be called from any thread. */
   public LogEnds checkpointed() {
     return position.committed();
   }
@@ -493,14 +493,14 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     return views.visible();
   }
 
-  /** The lowest offset from which no tenant has applied any frame. Any thread. */
+  /** The lowest offset from which no tenant has applied any frame. May be called from any thread. */
   public long passedOffset(int logPartition) {
     return views.passedOffset(logPartition);
   }
 
   /**
    * Returns a snapshot of the tenant's searchable rows, which is empty for an unknown tenant. The
-   * caller must close it. Any thread.
+   * caller must close it. May be called from any thread.
    */
   public SearchSnapshot snapshot(String tenant) {
     return snapshot(tenant, lane -> true);
@@ -522,29 +522,29 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     changes().reset();
   }
 
-  /** The event times at which rows were added or removed. Any thread. */
+  /** The event times at which rows were added or removed. May be called from any thread. */
   public ChangeTracker changes() {
     return setup.changes();
   }
 
-  /** The tenants that have data. Any thread. */
+  /** The tenants that have data. May be called from any thread. */
   public List<String> tenants() {
     return views.tenants();
   }
 
-  /** The partitions quarantined as corrupt, at this or an earlier startup. Any thread. */
+  /** The partitions quarantined as corrupt, at this or an earlier startup. May be called from any thread. */
   public List<QuarantinedPartition> corrupt() {
     return views.corrupt();
   }
 
-  /** The sizes of a tenant's partitions. Any thread. */
+  /** The sizes of a tenant's partitions. May be called from any thread. */
   public List<UnitSize> partitionSizes(String tenant) {
     try (SearchSnapshot snapshot = snapshot(tenant)) {
       return snapshot.partitionSizes();
     }
   }
 
-  /** The amount of data stored for a tenant. Any thread. */
+  /** The amount of data stored for a tenant. May be called from any thread. */
   public StorageTotals holdings(String tenant) {
     try (SearchSnapshot snapshot = snapshot(tenant)) {
       return snapshot.holdings();

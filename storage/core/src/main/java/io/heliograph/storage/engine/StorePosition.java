@@ -78,12 +78,12 @@ final class StorePosition {
     return ends(applied);
   }
 
-  /** The frames that the log may delete. Any thread. */
+  /** The frames that the log may delete. May be called from any thread. */
   LogEnds committed() {
     return committed;
   }
 
-  /** The number of lanes that frames are dispatched to. Any thread. */
+  /** The number of lanes that frames are dispatched to. May be called from any thread. */
   LaneCount lanes() {
     return lanes;
   }
@@ -94,7 +94,7 @@ final class StorePosition {
     notesChanged();
   }
 
-  /** Records that a stripe has committed. Any thread. */
+  /** Records that a stripe has committed. May be called from any thread. */
   void stripeCommitted() {
     isStale = true;
   }

@@ -16,6 +16,6 @@ public interface StoreSnapshot {
   /** Links the remaining files. Consumer thread, between two frames; must not block. */
   default void capture() throws IOException {}
 
-  /** Checks the linked files and removes any that don't belong. Any thread. */
+  /** Checks the linked files and removes any that don't belong. May be called from any thread. */
   default void finish() throws IOException {}
 }

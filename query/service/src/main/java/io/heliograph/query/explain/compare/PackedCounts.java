@@ -34,12 +34,12 @@ public final class PackedCounts {
     return selection(counts) > 0 && baseline(counts) > 0;
   }
 
-  /** The greater count of each set. */
+  /** Returns the greater of the two counts, separately for each set. */
   static long greatest(long one, long other) {
     return of(Math.max(selection(one), selection(other)), Math.max(baseline(one), baseline(other)));
   }
 
-  /** The difference of each set's counts, at least 0. */
+  /** Subtracts the counts separately for each set; a negative result becomes 0. */
   static long minus(long counts, long less) {
     return of(
         Math.max(0, selection(counts) - selection(less)),

@@ -98,7 +98,7 @@ public final class Deletion {
     return outcome;
   }
 
-  /** Whether a partition may still contain matching rows. Any thread. */
+  /** Whether a partition may still contain matching rows. May be called from any thread. */
   boolean awaits(SealedPartition partition) {
     PartitionManifest manifest = partition.manifest();
     return manifest.tenant().equals(rows.tenant())

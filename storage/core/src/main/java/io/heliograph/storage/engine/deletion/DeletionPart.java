@@ -57,7 +57,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
   /** Writes the rows that the partition keeps. Maintenance thread; may be slow. */
   void write();
 
-  /** Replaces the old data with the written result. Consumer thread. */
+  /** Replaces the old data with the written result. Must be called on the consumer thread. */
   Progress takeOver(Stripe<?> stripe);
 
   /** The number of rows that the last {@link #takeOver} removed. */

@@ -71,7 +71,7 @@ public final class Deletions {
     }
   }
 
-  /** Whether a partition may have rows that are to be deleted. Any thread. */
+  /** Whether a partition may have rows that are to be deleted. May be called from any thread. */
   public boolean await(SealedPartition partition) {
     return unfinished.stream().anyMatch(deletion -> deletion.awaits(partition));
   }

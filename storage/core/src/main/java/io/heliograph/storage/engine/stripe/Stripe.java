@@ -420,7 +420,7 @@ public final class Stripe<R extends StripeRows> {
     return true;
   }
 
-  /** The sealed partitions. Any thread. */
+  /** The sealed partitions. May be called from any thread. */
   public StripeHistory history() {
     return history;
   }
@@ -614,7 +614,7 @@ public final class Stripe<R extends StripeRows> {
     setup.changes().removed(tenant, firstUnixNanos, lastUnixNanos);
   }
 
-  /** The current view, retained for the caller; null if the stripe is closed. Any thread. */
+  /** The current view, retained for the caller; null if the stripe is closed. May be called from any thread. */
   public @Nullable StripeView view() {
     while (true) {
       StripeView now = view;

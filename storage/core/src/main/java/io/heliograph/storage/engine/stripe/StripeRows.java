@@ -30,7 +30,7 @@ public interface StripeRows extends AutoCloseable {
   /** Removes the rows after they were written to pages. */
   void clear();
 
-  /** The identifiers in the pages that this store writes. Any thread. */
+  /** The identifiers in the pages that this store writes. May be called from any thread. */
   default Identifiers identifiers() {
     return Identifiers.NONE;
   }
