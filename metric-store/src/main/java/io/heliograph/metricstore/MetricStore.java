@@ -123,7 +123,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
     return open(config, directory, clock, background, remote, RetentionGuard.none());
   }
 
-  /** Opens a store whose retention is protected against a wrong clock and runs on a full disk. */
+  /** Opens a store whose retention is safe with a wrong clock and still works if the disk is full. */
   public static MetricStore open(
       MetricStoreConfig config,
       Path directory,
@@ -223,7 +223,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
         .toList();
   }
 
-  /** The series of all tenants that count towards {@link #seriesLimit}; long labels count more. */
+  /** The series of all tenants that count towards {@link #seriesLimit}; a series with long labels counts as more than one. */
   public long totalSeries() {
     return catalog.tenants().stream().mapToLong(SeriesShares::used).sum();
   }

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 /** Translates a trace search to a filter that one span of a trace must match. */
 final class TraceFilter {
 
-  /** A span name that means any. */
+  /** The span name parameter that matches every span. */
   private static final String ALL = "all";
 
   private TraceFilter() {}
@@ -32,7 +32,7 @@ final class TraceFilter {
             .toList());
   }
 
-  /** Everything but the service. */
+  /** Builds the filter for all search parameters except the service. */
   static Filter of(ZipkinParameters parameters) {
     List<Filter> all = new ArrayList<>();
     // As in Zipkin, a span without a timestamp matches no search.

@@ -79,7 +79,7 @@ final class RecordCorrelation {
         read.outcome().warnings());
   }
 
-  /** The earliest of spans that share an ID, as a client's and its server's may. */
+  /** Returns the earliest span. A client span and its server span may share one ID. */
   private static Optional<Span> first(ByteString spans) {
     return StoredOtlp.parse(TracesData.parser(), spans).getResourceSpansList().stream()
         .flatMap(resource -> resource.getScopeSpansList().stream())

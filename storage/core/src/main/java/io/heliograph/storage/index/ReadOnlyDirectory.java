@@ -75,7 +75,7 @@ final class ReadOnlyDirectory extends BaseDirectory {
   }
 
   private static IOException readOnly() {
-    return new IOException("directory is read-only");
+    return new IOException("the index directory is read-only");
   }
 
   @Override
