@@ -88,7 +88,7 @@ public final class ExclusiveLabels {
     return search.exclusive(search.labels);
   }
 
-  /** Those of the given values that only matching spans have. An incomplete read finds fewer. */
+  /** Returns the given values that only matching spans have. An incomplete read finds fewer. */
   public static Listing<SpanLabel> among(
       TraceReads reads, Filter filter, TimeRange range, List<SpanLabel> labels) {
     return new ExclusiveLabels(reads, new SpanDeletion(filter, range)).exclusive(labels);

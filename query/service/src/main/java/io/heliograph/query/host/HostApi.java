@@ -144,7 +144,7 @@ public final class HostApi implements BindableService {
     if (key.equals("name")) {
       return BY_NAME;
     }
-    // Pods have a CPU utilization only if they have a limit, and nodes may have only cores.
+    // Pods have a CPU utilization only if they have a limit, and nodes may report only the cores used.
     Comparator<HostEntry> first =
         key.isEmpty()
             ? highest(isOfPods ? HostMeasure.CPU_CORES : HostMeasure.CPU_UTILIZATION)
@@ -180,7 +180,7 @@ public final class HostApi implements BindableService {
   /** Unix milliseconds, both inclusive. */
   private record MillisRange(long start, long end) {
 
-    /** Steps that end with the range, so that the last values equal those of the list. */
+    /** Steps that end with the range, so that the last values equal those in the host list. */
     EvaluationSteps steps() {
       long units = Math.max(1, Math.ceilDiv(end - start, STEPS_MAX * STEP_UNIT_MILLIS));
       long step = units * STEP_UNIT_MILLIS;

@@ -159,7 +159,7 @@ public final class BlockCache implements RemoteObjects, AutoCloseable {
 
   private void discard(Extent extent, IOException failure) throws InterruptedIOException {
     if (Thread.currentThread().isInterrupted()) {
-      throw new InterruptedIOException("the reader was interrupted");
+      throw new InterruptedIOException("a read from the object store cache was interrupted");
     } else if (extents.drop(extent)) {
       directory.noteFailure(failure);
     }
@@ -170,7 +170,7 @@ public final class BlockCache implements RemoteObjects, AutoCloseable {
       return bytes.get();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the reader was interrupted");
+      throw new InterruptedIOException("a read from the object store cache was interrupted");
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException failure) {
         throw failure;
