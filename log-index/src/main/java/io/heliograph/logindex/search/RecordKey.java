@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  * The sort key of a record: its order time, then its log position to break ties. It does not depend
  * on which page stores the record.
  *
- * @param orderUnixNanos the time that records are ordered by
+ * @param orderUnixNanos the record's timestamp, or else its observed or receive time
  * @param partition number of the log partition
  * @param offset offset of the frame that contained the record
  * @param index index of the record in that frame

@@ -20,7 +20,7 @@ public record S3Limits(int partBytes, int pageKeys, Duration timeout) {
   public S3Limits {
     if (partBytes < 1 || pageKeys < 1 || timeout.toMillis() < 2) {
       throw new IllegalArgumentException(
-          "invalid S3 client limits: %d, %d, %s (expected: positive)"
+          "invalid S3 client limits: part size %d, keys per page %d, timeout %s (expected: positive)"
               .formatted(partBytes, pageKeys, timeout));
     }
   }

@@ -69,7 +69,7 @@ public final class ServiceVersions {
     return services.computeIfAbsent(service, _ -> new History());
   }
 
-  /** A return to a known version shows only in the absence of the current one. */
+  /** Detects a rollback to a known version, which is visible only once the current one stops. */
   private void checkCurrent(long unixSeconds, String service, List<String> running) {
     History history = history(service);
     if (running.contains(history.current)) {
@@ -91,7 +91,7 @@ public final class ServiceVersions {
     }
   }
 
-  /** A version's position in the order of deploys. One beyond the limit counts as the newest. */
+  /** A version's position in the order of deploys. An untracked version counts as the newest. */
   private static int position(History history, String version) {
     int index = history.known.indexOf(version);
     return index < 0 ? VERSIONS_MAX : index;
