@@ -223,7 +223,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
         .toList();
   }
 
-  /** The series of all tenants that count towards {@link #seriesLimit}; a series with long labels counts as more than one. */
+  /** The series of all tenants that count towards {@link #seriesLimit}; long labels raise the count above the actual number. */
   public long totalSeries() {
     return catalog.tenants().stream().mapToLong(SeriesShares::used).sum();
   }

@@ -99,7 +99,7 @@ final class TopicTail implements AutoCloseable {
         step();
         failure = null;
       } catch (WakeupException e) {
-        // Closing.
+        // The tail is being closed.
       } catch (RuntimeException e) {
         // The thread's outermost loop: a record that was not dispatched is read again.
         if (failure == null) {

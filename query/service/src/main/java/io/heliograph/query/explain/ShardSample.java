@@ -69,7 +69,7 @@ record ShardSample<P extends ItemPage>(ItemSets<P> sets, ItemSource<P> source)
     return new ShardSample<>(sets, new RecordItems.Source(records)).count(call.budget());
   }
 
-  /** Closes the snapshot if it fails. */
+  /** Counts the sample, and closes the snapshot if counting fails. */
   private ShardSession.Opened<ShardSample<?>, Count> count(SearchBudget budget) {
     try {
       FieldCount fields = new FieldCount(budget);

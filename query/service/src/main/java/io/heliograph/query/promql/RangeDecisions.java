@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The decisions about series that depend on the time range of one evaluation. An evaluation of a
+ * Holds the choices that depend on an evaluation's time range: distinguishing labels and counter splits. An evaluation of a
  * part of a range takes the labels from the whole range. Thread-safe.
  */
 public final class RangeDecisions {
@@ -19,7 +19,7 @@ public final class RangeDecisions {
     this.labels = labels;
   }
 
-  /** Each selector decides from the range that it reads. */
+  /** Lets each selector choose its distinguishing labels from the range that it reads. */
   public static RangeDecisions ofReadRange() {
     return new RangeDecisions(Map.of());
   }

@@ -140,7 +140,7 @@ final class StoreSelector {
     };
   }
 
-  /** Resources without the identifying attribute may have an attribute with the label's name. */
+  /** Matches the identifying attribute, or an attribute that has the label's own name. */
   private static Filter isOrHasOwn(String identifying, List<Value> values, String own) {
     return Filter.or(
         new Filter.In(Field.attribute(Level.RESOURCE, identifying), values),

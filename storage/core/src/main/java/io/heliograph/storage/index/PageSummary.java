@@ -25,8 +25,8 @@ public record PageSummary(
 
   public PageSummary {
     checkArgument(rowCount > 0, "invalid number of rows of a page: %s (expected: > 0)", rowCount);
-    checkArgument(minTimeUnixNanos <= maxTimeUnixNanos, "time range is reversed");
-    checkArgument(minLogOffset <= maxLogOffset, "log range is reversed");
+    checkArgument(minTimeUnixNanos <= maxTimeUnixNanos, "a page's time range is reversed");
+    checkArgument(minLogOffset <= maxLogOffset, "a page's log range is reversed");
     ranges = List.copyOf(ranges);
   }
 

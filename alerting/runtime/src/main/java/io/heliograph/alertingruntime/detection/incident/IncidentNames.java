@@ -14,7 +14,7 @@ import java.util.SequencedSet;
  */
 final class IncidentNames {
 
-  /** Far more than are open at a time. */
+  /** The maximum number of remembered IDs; far more than the incidents open at one time. */
   private static final int OWN_MAX = 10_000;
 
   private final String tenant;

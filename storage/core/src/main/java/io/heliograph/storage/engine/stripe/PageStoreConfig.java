@@ -32,7 +32,7 @@ public record PageStoreConfig(
         publishInterval.isPositive(),
         "invalid publish interval: %s (expected: positive)",
         publishInterval);
-    checkArgument(liveBytes > 0, "invalid size limit for rows in memory: %s (expected: > 0)", liveBytes);
+    checkArgument(liveBytes > 0, "invalid size limit for rows in memory, in bytes: %s (expected: > 0)", liveBytes);
     checkArgument(
         checkpointInterval.isPositive(),
         "invalid checkpoint interval: %s (expected: positive)",
