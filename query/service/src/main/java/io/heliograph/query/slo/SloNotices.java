@@ -18,6 +18,9 @@ import java.util.List;
 /** Describes the limits on the meaning of an SLO's figures. */
 final class SloNotices {
 
+  /** The current window ends up to this long ago, at the last complete step. */
+  private static final Duration WINDOW_LAG = Duration.ofMinutes(5);
+
   private SloNotices() {}
 
   /**
@@ -31,7 +34,7 @@ final class SloNotices {
       notices.add(
           "Metrics are kept for %s, but the window lasts up to %2$s, so its oldest events may be missing from the budget. Set metrics.retention to at least %2$s."
               .formatted(text(metricRetention), text(longest)));
-    } else if (metricRetention.isPositive() && metricRetention.compareTo(age) < 0) {
+    } else if (metricRetention.isPositive() && metricRetention.plus(WINDOW_LAG).compareTo(age) < 0) {
       notices.add(
           "Metrics are kept for %s, and this window starts earlier, so its oldest events may be missing from the budget."
               .formatted(text(metricRetention)));

@@ -199,7 +199,7 @@ class SloApiTest {
             AlertDocuments.slo(json.formatted("{latencyThresholdNanos: 300000000}", "{}")));
     Duration month = Duration.ofDays(30);
 
-    assertThat(SloNotices.of(rolling, month, month)).isEmpty();
+    assertThat(SloNotices.of(rolling, month, month.plusSeconds(90))).isEmpty();
     assertThat(SloNotices.of(rolling, month, month.plusDays(1)).getFirst())
         .startsWith("Metrics are kept for 30d, and this window starts earlier");
     assertThat(SloNotices.of(monthly, month, Duration.ofDays(2)).getFirst())
