@@ -83,10 +83,10 @@ class ServersCommandTest {
     assertThat(console.out())
         .isEqualTo(
             """
-            SERVER  STATE       LAG  ROLE            LAST SEEN, UTC  VERSION  ADDRESS
-            a       ready      none  lease, answers  11-14 22:13:20  0.1.0    http://a:4319
-            b       behind  42.00 s                  11-14 22:13:20  0.1.0    http://b:4319
-            c       silent                           11-14 22:13:20  0.1.0    http://c:4319
+            SERVER  STATE       LAG  ROLE                 LAST SEEN, UTC  VERSION  ADDRESS
+            a       ready      none  leader, this server  11-14 22:13:20  0.1.0    http://a:4319
+            b       behind  42.00 s                       11-14 22:13:20  0.1.0    http://b:4319
+            c       silent                                11-14 22:13:20  0.1.0    http://c:4319
 
             Lease
             held by a since 2023-11-14 22:12:20 UTC, epoch 8

@@ -118,13 +118,13 @@ public record ClusterView(ClusterStatus cluster) {
   private String role(ClusterServer server) {
     List<String> roles = new ArrayList<>();
     if (server.getName().equals(cluster.getLeaseHolder())) {
-      roles.add("lease");
+      roles.add("leader");
     }
     if (server.getIsReceiver()) {
       roles.add("receiver");
     }
     if (server.getIsSelf()) {
-      roles.add("answers");
+      roles.add("this server");
     }
     return String.join(", ", roles);
   }
