@@ -65,7 +65,7 @@ final class LargestTargets {
       return usage.services().entrySet().stream()
           .map(target ->
               TargetSize.newBuilder()
-                  .setName(target.getKey())
+                  .setName(target.getKey().isEmpty() ? "(no service name)" : target.getKey())
                   .setSeriesCount(target.getValue().series())
                   .build())
           .collect(
