@@ -123,7 +123,9 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
     return open(config, directory, clock, background, remote, RetentionGuard.none());
   }
 
-  /** Opens a store whose retention is safe with a wrong clock and still works if the disk is full. */
+  /**
+   * Opens a store whose retention is safe with a wrong clock and still works if the disk is full.
+   */
   public static MetricStore open(
       MetricStoreConfig config,
       Path directory,
@@ -223,7 +225,10 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
         .toList();
   }
 
-  /** The series of all tenants that count towards {@link #seriesLimit}; long labels raise the count above the actual number. */
+  /**
+   * The series of all tenants that count towards {@link #seriesLimit}; long labels raise the count
+   * above the actual number.
+   */
   public long totalSeries() {
     return catalog.tenants().stream().mapToLong(SeriesShares::used).sum();
   }

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Filters on the severity number. A severity name covers four numbers: {@code >warn} starts after the last
- * of them, {@code >=warn} at the first.
+ * Filters on the severity number. A severity name covers four numbers: {@code >warn} starts after
+ * the last of them, {@code >=warn} at the first.
  */
 enum SeverityFilters implements FieldFilters {
   SEVERITY;

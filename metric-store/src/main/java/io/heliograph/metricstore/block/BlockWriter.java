@@ -366,7 +366,8 @@ public final class BlockWriter implements AutoCloseable {
       file.close();
       Files.deleteIfExists(temporary);
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete temporary metric block: " + temporary, e);
+      throw new StorageUnavailableException(
+          "cannot delete temporary metric block: " + temporary, e);
     }
   }
 }

@@ -141,7 +141,8 @@ public final class BlockCatalog implements AutoCloseable {
       try {
         manifest = read(directory, manifestFile);
       } catch (IOException e) {
-        throw new StorageUnavailableException("cannot read metric store to roll back unpublished changes: " + directory, e);
+        throw new StorageUnavailableException(
+            "cannot read metric store to roll back unpublished changes: " + directory, e);
       }
       Map<String, Tenant> published = BlockLoader.load(directory, manifest, objects);
       published.forEach((name, tenant) -> tenants.computeIfAbsent(name, this::newTenant));

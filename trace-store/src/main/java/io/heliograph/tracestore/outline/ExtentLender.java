@@ -60,11 +60,14 @@ public final class ExtentLender {
       TraceReads reads, int shard, long fromOffset, long rowsMax, Predicate<TraceId> isShared) {
     SearchSnapshot snapshot = reads.snapshot();
     PagesFrom selector = new PagesFrom(fromOffset);
-    require(selector.evictedBytes(snapshot) <= EVICTED_BYTES_MAX, "too many spans are evicted to the object store");
+    require(
+        selector.evictedBytes(snapshot) <= EVICTED_BYTES_MAX,
+        "too many spans are evicted to the object store");
     PageScan scan = snapshot.scan(selector, TimeRange.ALL, ScanOrder.OLDEST_FIRST, reads.budget());
     List<ScannedPage> pages = scan.rest();
     require(
-        pages.stream().mapToLong(page -> page.summary().rowCount()).sum() <= rowsMax, "too many spans");
+        pages.stream().mapToLong(page -> page.summary().rowCount()).sum() <= rowsMax,
+        "too many spans");
     pages.sort(Comparator.comparingLong(page -> page.summary().minLogOffset()));
     int count = countForResponse(pages, fromOffset);
 
@@ -82,7 +85,8 @@ public final class ExtentLender {
 
   private static void require(boolean condition, String reason) {
     if (!condition) {
-      throw new SearchBudgetExceededException("cannot list the traces of a shard's spans: " + reason);
+      throw new SearchBudgetExceededException(
+          "cannot list the traces of a shard's spans: " + reason);
     }
   }
 

@@ -150,7 +150,8 @@ final class RollupFile {
     List<TimeSlice> slices = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
       if (level == TimeSlice.WIDTHS_NANOS.size()) {
-        throw new CorruptBytesException("invalid rollup: a time slice of the smallest width is subdivided");
+        throw new CorruptBytesException(
+            "invalid rollup: a time slice of the smallest width is subdivided");
       }
       long first = in.u64();
       slices.add(

@@ -84,7 +84,9 @@ public record FileIngestLogConfig(
     }
     if (budgetBytes < SEGMENTS_MIN * segmentBytes) {
       throw new IllegalArgumentException(
-          "invalid ingest log size limit in bytes: " + budgetBytes + " (expected: at least 4 segments)");
+          "invalid ingest log size limit in bytes: "
+              + budgetBytes
+              + " (expected: at least 4 segments)");
     }
     if (freeBytesReserve < 0) {
       throw new IllegalArgumentException(

@@ -34,7 +34,9 @@ public final class CallFailure {
           Status.FAILED_PRECONDITION.withDescription(e.getMessage()).asRuntimeException();
       case InterruptedException e -> {
         Thread.currentThread().interrupt();
-        yield Status.UNAVAILABLE.withDescription("the server is shutting down").asRuntimeException();
+        yield Status.UNAVAILABLE
+            .withDescription("the server is shutting down")
+            .asRuntimeException();
       }
       // Stores throw this for an invalid query: an unknown field, a cursor from another search, a
       // malformed expression.

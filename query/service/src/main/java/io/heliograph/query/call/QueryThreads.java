@@ -35,7 +35,9 @@ public final class QueryThreads implements AutoCloseable {
   private QueryThreads(int cores) {
     RejectedExecutionHandler reject =
         (call, pool) -> {
-          throw Status.UNAVAILABLE.withDescription("the server is shutting down").asRuntimeException();
+          throw Status.UNAVAILABLE
+              .withDescription("the server is shutting down")
+              .asRuntimeException();
         };
     this.callsAtOnce = CALLS_PER_CORE * cores;
     this.calls = threads(callsAtOnce, new LinkedBlockingQueue<>(), "query-", reject);

@@ -66,7 +66,10 @@ public final class ResponseStream<T> implements Client {
       send(message);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw Status.UNAVAILABLE.withDescription("the server is shutting down").withCause(e).asRuntimeException();
+      throw Status.UNAVAILABLE
+          .withDescription("the server is shutting down")
+          .withCause(e)
+          .asRuntimeException();
     }
   }
 

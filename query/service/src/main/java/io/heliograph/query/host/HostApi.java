@@ -144,7 +144,8 @@ public final class HostApi implements BindableService {
     if (key.equals("name")) {
       return BY_NAME;
     }
-    // Pods have a CPU utilization only if they have a limit, and nodes may report only the cores used.
+    // Pods have a CPU utilization only if they have a limit, and nodes may report only the cores
+    // used.
     Comparator<HostEntry> first =
         key.isEmpty()
             ? highest(isOfPods ? HostMeasure.CPU_CORES : HostMeasure.CPU_UTILIZATION)

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Holds the choices that depend on an evaluation's time range: distinguishing labels and counter splits. An evaluation of a
- * part of a range takes the labels from the whole range. Thread-safe.
+ * Holds the choices that depend on an evaluation's time range: distinguishing labels and counter
+ * splits. An evaluation of a part of a range takes the labels from the whole range. Thread-safe.
  */
 public final class RangeDecisions {
 

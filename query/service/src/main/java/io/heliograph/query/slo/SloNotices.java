@@ -34,7 +34,8 @@ final class SloNotices {
       notices.add(
           "Metrics are kept for %s, but the window lasts up to %2$s, so its oldest events may be missing from the budget. Set metrics.retention to at least %2$s."
               .formatted(text(metricRetention), text(longest)));
-    } else if (metricRetention.isPositive() && metricRetention.plus(WINDOW_LAG).compareTo(age) < 0) {
+    } else if (metricRetention.isPositive()
+        && metricRetention.plus(WINDOW_LAG).compareTo(age) < 0) {
       notices.add(
           "Metrics are kept for %s, and this window starts earlier, so its oldest events may be missing from the budget."
               .formatted(text(metricRetention)));

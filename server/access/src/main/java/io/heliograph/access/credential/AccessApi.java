@@ -143,7 +143,8 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
             observer.onNext(body.answer(caller));
             observer.onCompleted();
           } catch (InterruptedException e) {
-            observer.onError(Status.UNAVAILABLE.withDescription("the server is shutting down").asException());
+            observer.onError(
+                Status.UNAVAILABLE.withDescription("the server is shutting down").asException());
           } catch (RuntimeException e) {
             observer.onError(e);
           }

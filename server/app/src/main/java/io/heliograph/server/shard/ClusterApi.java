@@ -67,7 +67,8 @@ public final class ClusterApi extends ClusterServiceGrpc.ClusterServiceImplBase 
           } catch (IllegalArgumentException e) {
             observer.onError(Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asException());
           } catch (InterruptedException e) {
-            observer.onError(Status.UNAVAILABLE.withDescription("the server is shutting down").asException());
+            observer.onError(
+                Status.UNAVAILABLE.withDescription("the server is shutting down").asException());
           } catch (RuntimeException e) {
             observer.onError(e);
           }

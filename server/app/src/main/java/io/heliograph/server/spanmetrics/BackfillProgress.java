@@ -65,7 +65,8 @@ record BackfillProgress(long endUnixNanos, Map<String, Long> reached) {
     } catch (NumberFormatException e) {
       throw new CorruptFileException(file, 0, "corrupt progress file: " + e.getMessage());
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot read span metrics backfill progress: " + file, e);
+      throw new StorageUnavailableException(
+          "cannot read span metrics backfill progress: " + file, e);
     }
   }
 
@@ -79,7 +80,8 @@ record BackfillProgress(long endUnixNanos, Map<String, Long> reached) {
     try {
       DurableFiles.writeAtomically(directory.resolve(FILE), ByteBuffer.wrap(text.getBytes(UTF_8)));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write span metrics backfill progress: " + directory.resolve(FILE), e);
+      throw new StorageUnavailableException(
+          "cannot write span metrics backfill progress: " + directory.resolve(FILE), e);
     }
   }
 }

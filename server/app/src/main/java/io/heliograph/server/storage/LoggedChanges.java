@@ -79,7 +79,8 @@ public final class LoggedChanges implements RowDeletions {
             outcomes.fail(
                 request,
                 new StorageUnavailableException(
-                    "cannot append a deletion", new IOException("ingest log: " + rejected.reason())));
+                    "cannot append a deletion",
+                    new IOException("ingest log: " + rejected.reason())));
           }
         });
     return outcome;

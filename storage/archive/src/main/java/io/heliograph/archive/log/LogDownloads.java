@@ -160,7 +160,8 @@ final class LogDownloads implements AutoCloseable {
       return UploadRetries.of(firstPause, () -> object.download(store, file));
     } catch (IOException e) {
       Files.deleteIfExists(file);
-      throw new IOException("cannot download archived ingest log object: " + object.key() + ": " + e, e);
+      throw new IOException(
+          "cannot download archived ingest log object: " + object.key() + ": " + e, e);
     }
   }
 

@@ -103,7 +103,8 @@ public final class Snapshots implements AutoCloseable {
     try {
       FileLinks.deleteTree(root.resolve(DIRECTORY));
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete leftover snapshots: " + root.resolve(DIRECTORY), e);
+      throw new StorageUnavailableException(
+          "cannot delete leftover snapshots: " + root.resolve(DIRECTORY), e);
     }
   }
 

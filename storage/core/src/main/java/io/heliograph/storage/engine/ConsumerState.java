@@ -38,7 +38,10 @@ public interface ConsumerState {
 
   byte[] encode();
 
-  /** Returns warnings about missing frames that may have had rows in the range. May be called from any thread. */
+  /**
+   * Returns warnings about missing frames that may have had rows in the range. May be called from
+   * any thread.
+   */
   List<String> missing(TimeRange range);
 
   /** Called when retention has dropped all rows of the frames received before the given time. */

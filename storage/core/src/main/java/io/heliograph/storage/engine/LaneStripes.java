@@ -37,7 +37,10 @@ final class LaneStripes<R extends StripeRows> implements Stripe.Owner {
     this.shortagesSeen = shortages.get();
   }
 
-  /** Adds a stripe. The stripe must be unmodified or the lane idle. Must be called on the consumer thread. */
+  /**
+   * Adds a stripe. The stripe must be unmodified or the lane idle. Must be called on the consumer
+   * thread.
+   */
   void add(Stripe<R> stripe) {
     stripes.add(stripe);
   }

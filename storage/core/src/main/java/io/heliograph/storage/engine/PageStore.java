@@ -301,7 +301,8 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   }
 
   /**
-   * Runs an action on every stripe, in the stripe's lane and between two frames. Must be called on the consumer thread.
+   * Runs an action on every stripe, in the stripe's lane and between two frames. Must be called on
+   * the consumer thread.
    */
   public void forEachStripe(Consumer<Stripe<R>> step) {
     lanes.each(lane -> lane.stripes().forEach(step));
@@ -347,19 +348,25 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     lanes.followPosition();
   }
 
-  /** Makes the next {@link #work} write the consumer's notes. Must be called on the consumer thread. */
+  /**
+   * Makes the next {@link #work} write the consumer's notes. Must be called on the consumer thread.
+   */
   public void notesChanged() {
     position.notesChanged();
   }
 
-  /** Starts at {@code offset} in a log in which the store has no position yet. Must be called on the consumer thread. */
+  /**
+   * Starts at {@code offset} in a log in which the store has no position yet. Must be called on the
+   * consumer thread.
+   */
   public void beginAt(int logPartition, long offset) {
     position.beginAt(logPartition, offset);
   }
 
   /**
    * Runs periodic work: writes checkpoints, installs sealed partitions and drops expired ones. Call
-   * after each batch and at least once per second, never in the middle of a frame. Must be called on the consumer thread.
+   * after each batch and at least once per second, never in the middle of a frame. Must be called
+   * on the consumer thread.
    */
   public void work() {
     checkState(!views.isClosed(), "store is closed");
@@ -390,7 +397,8 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /**
    * Queues a deletion of a tenant's rows, which {@link #work} executes. Everything applied so far
-   * must be committed. Quarantined partitions are not changed. Must be called on the consumer thread.
+   * must be committed. Quarantined partitions are not changed. Must be called on the consumer
+   * thread.
    *
    * @param end the first frame whose rows are kept
    * @param whenDone runs on the consumer thread once the rows are invisible to readers and durably
@@ -457,19 +465,27 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     }
   }
 
-  /** Makes everything applied so far durable in partitions. Must be called on the consumer thread. */
+  /**
+   * Makes everything applied so far durable in partitions. Must be called on the consumer thread.
+   */
   public void checkpoint() {
     forEachStripe(Stripe::checkpoint);
     lanes.await();
     commitPosition();
   }
 
-  /** Starts a snapshot that hard-links the store's files as of its last checkpoint. May be called from any thread. */
+  /**
+   * Starts a snapshot that hard-links the store's files as of its last checkpoint. May be called
+   * from any thread.
+   */
   public StoreSnapshot snapshotFiles(FileLinks links) {
     return new PageStoreSnapshot(this, setup.directory(), links);
   }
 
-  /** Exposes the sealed partitions for upload and eviction; {@link #work} evicts. May be called from any thread. */
+  /**
+   * Exposes the sealed partitions for upload and eviction; {@link #work} evicts. May be called from
+   * any thread.
+   */
   public SealedStore sealedStore() {
     return new SealedPartitions(stripes.values(), deletions, evictions);
   }
@@ -479,7 +495,9 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     return !abandoned.isEmpty();
   }
 
-  /** The frames that this store no longer needs the log to retain. May be called from any thread. */
+  /**
+   * The frames that this store no longer needs the log to retain. May be called from any thread.
+   */
   public LogEnds checkpointed() {
     return position.committed();
   }
@@ -493,7 +511,9 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     return views.visible();
   }
 
-  /** The lowest offset from which no tenant has applied any frame. May be called from any thread. */
+  /**
+   * The lowest offset from which no tenant has applied any frame. May be called from any thread.
+   */
   public long passedOffset(int logPartition) {
     return views.passedOffset(logPartition);
   }
@@ -532,7 +552,10 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     return views.tenants();
   }
 
-  /** The partitions quarantined as corrupt, at this or an earlier startup. May be called from any thread. */
+  /**
+   * The partitions quarantined as corrupt, at this or an earlier startup. May be called from any
+   * thread.
+   */
   public List<QuarantinedPartition> corrupt() {
     return views.corrupt();
   }

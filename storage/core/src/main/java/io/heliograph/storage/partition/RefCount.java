@@ -31,14 +31,16 @@ public final class RefCount {
   /** Acquires a reference to a resource that the caller knows to be open. */
   public void retain() {
     if (!tryRetain()) {
-      throw new IllegalStateException("a reference-counted object was retained after its last release");
+      throw new IllegalStateException(
+          "a reference-counted object was retained after its last release");
     }
   }
 
   public void release() {
     int now = count.decrementAndGet();
     if (now < 0) {
-      throw new IllegalStateException("a reference-counted object was released more often than retained");
+      throw new IllegalStateException(
+          "a reference-counted object was released more often than retained");
     }
     if (now == 0) {
       end.run();

@@ -46,7 +46,8 @@ public final class Stubs {
         }
         PartitionFiles.rename(directory, rewritten);
       } catch (IOException e) {
-        throw new StorageUnavailableException("cannot move the stub of an evicted partition into place: " + rewritten, e);
+        throw new StorageUnavailableException(
+            "cannot move the stub of an evicted partition into place: " + rewritten, e);
       }
     }
 

@@ -29,8 +29,8 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
  * The SDK's clients of one store. Thread-safe.
  *
  * @param repeating the client that makes up to three attempts
- * @param once the client that makes one attempt, for conditional writes, where a retry would be rejected if the
- *     first attempt had succeeded
+ * @param once the client that makes one attempt, for conditional writes, where a retry would be
+ *     rejected if the first attempt had succeeded
  */
 record S3Clients(S3Client repeating, S3Client once) implements AutoCloseable {
 

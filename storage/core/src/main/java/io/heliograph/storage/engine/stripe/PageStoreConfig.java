@@ -32,13 +32,18 @@ public record PageStoreConfig(
         publishInterval.isPositive(),
         "invalid publish interval: %s (expected: positive)",
         publishInterval);
-    checkArgument(liveBytes > 0, "invalid size limit for rows in memory, in bytes: %s (expected: > 0)", liveBytes);
+    checkArgument(
+        liveBytes > 0,
+        "invalid size limit for rows in memory, in bytes: %s (expected: > 0)",
+        liveBytes);
     checkArgument(
         checkpointInterval.isPositive(),
         "invalid checkpoint interval: %s (expected: positive)",
         checkpointInterval);
     checkArgument(
-        checkpointBytes > 0, "invalid checkpoint threshold in bytes: %s (expected: > 0)", checkpointBytes);
+        checkpointBytes > 0,
+        "invalid checkpoint threshold in bytes: %s (expected: > 0)",
+        checkpointBytes);
     checkArgument(
         partitionAge.isPositive(), "invalid partition age: %s (expected: > 0)", partitionAge);
     checkArgument(

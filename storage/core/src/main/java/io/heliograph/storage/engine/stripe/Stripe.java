@@ -614,7 +614,10 @@ public final class Stripe<R extends StripeRows> {
     setup.changes().removed(tenant, firstUnixNanos, lastUnixNanos);
   }
 
-  /** The current view, retained for the caller; null if the stripe is closed. May be called from any thread. */
+  /**
+   * The current view, retained for the caller; null if the stripe is closed. May be called from any
+   * thread.
+   */
   public @Nullable StripeView view() {
     while (true) {
       StripeView now = view;

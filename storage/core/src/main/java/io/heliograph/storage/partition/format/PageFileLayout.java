@@ -86,7 +86,10 @@ public final class PageFileLayout {
     checkArgument(
         in.getInt(4) == pages, "wrong page count: %s (expected: %s)", in.getInt(4), pages);
     checkArgument(
-        in.getLong(8) == offset, "wrong offset in the page file: %s (expected: %s)", in.getLong(8), offset);
+        in.getLong(8) == offset,
+        "wrong offset in the page file: %s (expected: %s)",
+        in.getLong(8),
+        offset);
   }
 
   private static ByteBuffer buffer(int length) {

@@ -79,7 +79,8 @@ public final class EditedPages implements Closeable {
         throw e;
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write temporary pages for a deletion: " + sibling, e);
+      throw new StorageUnavailableException(
+          "cannot write temporary pages for a deletion: " + sibling, e);
     }
   }
 
@@ -99,7 +100,8 @@ public final class EditedPages implements Closeable {
       pages.close();
       FileLinks.deleteTree(pages.directory());
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete temporary pages for a deletion: " + pages.directory(), e);
+      throw new StorageUnavailableException(
+          "cannot delete temporary pages for a deletion: " + pages.directory(), e);
     }
   }
 }

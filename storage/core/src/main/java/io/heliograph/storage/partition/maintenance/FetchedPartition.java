@@ -50,7 +50,8 @@ public final class FetchedPartition implements AutoCloseable {
       }
       return new FetchedPartition(directory, place);
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot write local copy of archived partition " + place, e);
+      throw new StorageUnavailableException(
+          "cannot write local copy of archived partition " + place, e);
     }
   }
 
@@ -104,7 +105,8 @@ public final class FetchedPartition implements AutoCloseable {
     try {
       FileLinks.deleteTree(directory);
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete local copy of an archived partition: " + directory, e);
+      throw new StorageUnavailableException(
+          "cannot delete local copy of an archived partition: " + directory, e);
     }
   }
 }

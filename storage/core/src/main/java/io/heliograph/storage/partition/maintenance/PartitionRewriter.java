@@ -110,7 +110,8 @@ public final class PartitionRewriter {
         PartitionFiles.drop(rewritten);
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot delete unused rewrite of a partition: " + rewritten, e);
+      throw new StorageUnavailableException(
+          "cannot delete unused rewrite of a partition: " + rewritten, e);
     }
   }
 }
