@@ -1,20 +1,20 @@
-// One release of a small instrumented service, for the browser test of error groups. Version 1.0 declines 3 cards.
+// One release of a small instrumented service, for browser tests. Version 1.0 declines 3 cards.
 // Version 2.0 declines 2, and fails 4 times on a missing coupon. Every exception is recorded in two spans and logged.
 //
-// usage: node checkout.js VERSION SECONDS_AGO
-//     The exporter is configured with the OTEL_EXPORTER_OTLP_* variables.
+// usage: node checkout.js VERSION SECONDS_AGO [SUCCESSFUL_ORDERS]
+//     The exporter is configured with the OTEL_EXPORTER_OTLP_* variables, and the resource with OTEL_RESOURCE_ATTRIBUTES.
 
 import { SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
 import { logs, SeverityNumber } from "@opentelemetry/api-logs";
 import { NodeSDK, resources } from "@opentelemetry/sdk-node";
 
-const [version, secondsAgo] = process.argv.slice(2);
+const [version, secondsAgo, successes = "0"] = process.argv.slice(2);
 const time = new Date(Date.now() - Number(secondsAgo) * 1000);
 
 Object.assign(process.env, {
   OTEL_LOGS_EXPORTER: "otlp",
   OTEL_METRICS_EXPORTER: "none",
-  OTEL_NODE_RESOURCE_DETECTORS: "none",
+  OTEL_NODE_RESOURCE_DETECTORS: "env",
 });
 const sdk = new NodeSDK({
   resource: resources.resourceFromAttributes({
@@ -67,4 +67,7 @@ steps.forEach((step, order) =>
     inSpan(step.name, SpanKind.INTERNAL, () => step(order)),
   ),
 );
+for (let order = 0; order < Number(successes); order++) {
+  inSpan("POST /orders", SpanKind.SERVER, () => {});
+}
 await sdk.shutdown();

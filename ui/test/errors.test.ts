@@ -1,28 +1,17 @@
-import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
 import { hasChromium, openBrowser } from "./support/browser";
+import { hasCheckout, runCheckout } from "./support/checkout";
 
 const url = process.env.HELIOGRAPH_URL;
-const CLIENT = resolve(import.meta.dirname, "../../clients/javascript");
-const canRun = url !== undefined && existsSync(join(CLIENT, "node_modules"));
+const canRun = url !== undefined && hasCheckout;
 if (!canRun) {
   console.log("skipped: no HELIOGRAPH_URL, or no JavaScript client (errors of a real application)");
 }
 
-/** `checkout.js` uses the OpenTelemetry SDK, and its comment states the ground truth. */
 describe.skipIf(!hasChromium || !canRun)("error groups on a running server", () => {
   const tenant = `errors-${Date.now()}`;
   const release = (version: string, secondsAgo: number) =>
-    promisify(execFile)(process.execPath, [join(CLIENT, "checkout.js"), version, `${secondsAgo}`], {
-      env: {
-        OTEL_EXPORTER_OTLP_ENDPOINT: url,
-        OTEL_EXPORTER_OTLP_PROTOCOL: "http/protobuf",
-        OTEL_EXPORTER_OTLP_HEADERS: `x-scope-orgid=${tenant}`,
-      },
-    });
+    runCheckout({ tenant, version, secondsAgo });
   const listed = async () => {
     const headers = { "x-scope-orgid": tenant, "x-heliograph-consistency": "strong" };
     const response = await fetch(`${url}/api/heliograph/v1/errors`, { headers });

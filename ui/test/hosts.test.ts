@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { hasCheckout, runCheckout } from "./support/checkout";
 import { testLooks } from "./support/look";
 
 const url = process.env.HELIOGRAPH_URL;
@@ -100,6 +101,23 @@ describe.skipIf(!hasChromium || url === undefined)("hosts and pods of a running 
     await page.getByText(new Date((END_SECONDS + 1) * 1e3).toISOString().slice(11, 19)).waitFor();
     await page.getByRole("link", { name: "node-a" }).press("Enter");
     await page.getByRole("table", { name: "Pods" }).getByText("mailer-0").waitFor();
+  });
+
+  test.skipIf(!hasCheckout)("Which pod fails a real application's requests?", async () => {
+    const pod = "k8s.pod.name=mailer-0,k8s.namespace.name=shop";
+    await runCheckout({ tenant: TENANT, version: "1.0", secondsAgo: 5, resource: pod });
+    await post("/api/heliograph/v1/HostService/ListHosts", "{}", {
+      "x-heliograph-consistency": "strong",
+    });
+    const page = await browser.blankTab();
+    await page.goto(`${url}/?tenant=${TENANT}`);
+
+    await page.locator('h2:text("Failed traces") + * a').first().click();
+    await page.getByRole("link", { name: "Pod mailer-0" }).click();
+
+    await page.waitForURL(/\/hosts/);
+    await page.getByRole("link", { name: "node-a" }).waitFor();
+    await page.getByRole("link", { name: "checkout" }).waitFor();
   });
 
   test("a log record opens its host, whose CPU is saturated", async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { hasChromium, openBrowser } from "./support/browser";
+import { hasCheckout, runCheckout } from "./support/checkout";
 
 const url = process.env.HELIOGRAPH_URL;
 
@@ -100,5 +101,41 @@ describe.skipIf(!hasChromium || url === undefined)("SLOs on a running server", (
     await page.getByText("No SLOs yet").waitFor();
     expect(browser.complaints.filter((one) => !one.includes("404"))).toEqual([]);
     await browser.close();
+  });
+
+  test.skipIf(!hasCheckout)("Is a real application within 99.9 % this month?", async () => {
+    const tenant = `checkout-slo-${Date.now()}`;
+    const headers = { "x-scope-orgid": tenant };
+    await runCheckout({ tenant, version: "1.0", secondsAgo: 120, successes: 497 });
+    // A later span closes the span metrics' interval of the earlier ones.
+    await runCheckout({ tenant, version: "1.0", secondsAgo: 0, resource: "service.name=other" });
+    const slo = { title: "Orders succeed", service: "checkout", requests: {}, targetPercent: 99.9 };
+    const saved = await fetch(`${url}/api/heliograph/v1/documents/slo/orders`, {
+      method: "PUT",
+      headers: { ...headers, "content-type": "application/json", "if-none-match": "*" },
+      body: JSON.stringify(slo),
+    });
+    expect(saved.ok).toBe(true);
+    await expect
+      .poll(async () => (await fetch(`${url}/api/heliograph/v1/slos`, { headers })).text())
+      .toContain("STATE_BREACHED");
+    const browser = await openBrowser();
+    const page = await browser.blankTab();
+
+    await page.goto(`${url}/?tenant=${tenant}`);
+    await page
+      .getByRole("navigation", { name: "Pages" })
+      .getByRole("link", { name: "SLOs" })
+      .click();
+
+    // 3 of 500 orders failed, and the budget allows half an order.
+    expect(await page.getByRole("row", { name: /Orders succeed/ }).innerText()).toMatch(
+      /breached.*99\.9 %\s+99\.4 %\s+−500\.0 %/s,
+    );
+    await browser.close();
+    await fetch(`${url}/api/heliograph/v1/documents/slo/orders`, {
+      method: "DELETE",
+      headers: { ...headers, "if-match": saved.headers.get("etag") ?? "" },
+    });
   });
 });
