@@ -22,7 +22,8 @@ public interface ColumnResolver {
 
   /**
    * Resolves a field for a {@linkplain ValuePredicate#searchesNestedStrings text search}. A text
-   * search finds the strings inside a map by itself, so they need not be returned as separate values.
+   * search finds the strings inside a map by itself, so they need not be returned as separate
+   * values.
    */
   default List<Values> resolveForTextSearch(Field field) {
     return resolve(field);
