@@ -68,9 +68,9 @@ class DetectionSignalsIT {
           .untilAsserted(() -> requireChartedValues(client, now - 60));
       assertThat(backtest(server))
           .contains(
-              ",tail,tail: run,",
-              ",remote,network duration: client,",
-              ",logs,error_pattern surge: order *",
+              ",tail,\"Self time of",
+              ",remote,\"The time between client and server spans",
+              ",logs,\"The error",
               ",leak,resource climb: heap of leak-1,",
               ",pods,");
     }
