@@ -68,9 +68,9 @@ class DetectionSignalsIT {
           .untilAsserted(() -> requireChartedValues(client, now - 60));
       assertThat(backtest(server))
           .contains(
-              ",tail,\"Self time of",
-              ",remote,\"The time between client and server spans",
-              ",logs,\"The error",
+              ",tail,\"Self time of \"\"run\"\"",
+              ",remote,\"The time between client and server spans of \"\"call\"\" from client",
+              ",logs,\"The error \"\"order <*>",
               ",leak,resource climb: heap of leak-1,",
               ",pods,");
     }
