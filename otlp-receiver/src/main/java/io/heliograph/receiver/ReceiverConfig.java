@@ -36,23 +36,20 @@ public record ReceiverConfig(
   public ReceiverConfig {
     if (maxRequestBytes < 1) {
       throw new IllegalArgumentException(
-          "max-request-bytes: " + maxRequestBytes + " (expected: at least 1)");
+          "otlp.max-request-size: " + maxRequestBytes + " bytes (expected: at least 1)");
     }
     if (maxInFlightBytes < maxRequestBytes) {
       throw new IllegalArgumentException(
-          "max-in-flight-bytes: "
-              + maxInFlightBytes
-              + " (expected: at least max-request-bytes, "
-              + maxRequestBytes
-              + ")");
+          "otlp.max-in-flight-size: %d bytes (expected: at least otlp.max-request-size, %d bytes)"
+              .formatted(maxInFlightBytes, maxRequestBytes));
     }
     if (requestTimeout.isNegative() || requestTimeout.isZero()) {
       throw new IllegalArgumentException(
-          "request-timeout: " + requestTimeout.toMillis() + " ms (expected: more than zero)");
+          "otlp.request-timeout: " + requestTimeout.toMillis() + " ms (expected: more than zero)");
     }
     if (workerThreads < 1) {
       throw new IllegalArgumentException(
-          "worker-threads: " + workerThreads + " (expected: at least 1)");
+          "invalid number of worker threads: " + workerThreads + " (expected: at least 1)");
     }
     allowedOrigins = List.copyOf(allowedOrigins);
   }

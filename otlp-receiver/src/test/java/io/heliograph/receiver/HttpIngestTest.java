@@ -129,7 +129,7 @@ final class HttpIngestTest {
     assertThat(response.statusCode()).isEqualTo(200);
     assertThat(new String(response.body(), UTF_8))
         .isEqualTo(
-            "{\"partialSuccess\":{\"errorMessage\":\"there is no Span, but an unknown key: "
+            "{\"partialSuccess\":{\"errorMessage\":\"the request contains no Span and has an unknown key: "
                 + "/resource-spans (expected: resourceSpans)\"}}");
   }
 

@@ -59,7 +59,7 @@ final class DetectionCommand extends ServerCommand {
         "split: canary; the candidate alerts for half of the services",
         "promote: make the candidate the active model, if it is no worse",
         "back: roll back to the previous model",
-        "end: stop the trial"
+        "end: discard the candidate"
       })
   private @Nullable Change change;
 

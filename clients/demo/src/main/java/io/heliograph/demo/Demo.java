@@ -204,7 +204,7 @@ public final class Demo implements Callable<Integer> {
     out.flush();
     long spans = load.sendHistory(length);
     out.println(
-        "demo: sent, %d spans in %d s; the live load begins"
+        "demo: sent %d spans in %d s; starting the live load"
             .formatted(spans, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanoTime)));
     out.flush();
   }

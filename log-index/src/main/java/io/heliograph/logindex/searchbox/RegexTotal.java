@@ -23,7 +23,9 @@ final class RegexTotal {
     }
     if (bytes > BYTES_MAX) {
       throw new SearchBoxException(
-          span, "regular expressions: too large in total", "fewer or smaller ones, or fewer *");
+          span,
+          "regular expressions: too large in total",
+          "fewer or smaller expressions, or fewer wildcards");
     }
     return filter;
   }

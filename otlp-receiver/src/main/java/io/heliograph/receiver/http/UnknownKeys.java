@@ -47,7 +47,7 @@ final class UnknownKeys {
    * The warning for the client, if any. It counts no dropped items, because the request has none.
    */
   DroppedItems omitted() {
-    String problem = "there is no " + item.getName() + ", but an unknown key";
+    String problem = "the request contains no " + item.getName() + " and has an unknown key";
     return hasItems || first.isEmpty()
         ? DroppedItems.NOTHING
         : new DroppedItems(0, problem + ": " + first, problem);

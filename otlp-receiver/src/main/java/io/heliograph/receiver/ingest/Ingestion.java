@@ -177,7 +177,7 @@ public final class Ingestion {
   }
 
   private IngestOutcome overloaded() {
-    return rejectedForNow("too many bytes in flight");
+    return rejectedForNow("too many bytes in flight (otlp.max-in-flight-size)");
   }
 
   /**

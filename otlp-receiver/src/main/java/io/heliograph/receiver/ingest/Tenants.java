@@ -35,6 +35,6 @@ public final class Tenants {
         + shown.replaceAll("[^ -~…]", "?")
         + "' (expected: "
         + TenantName.RULE
-        + "; those that begin with _ are the server's own)";
+        + "; names that begin with _ are reserved)";
   }
 }

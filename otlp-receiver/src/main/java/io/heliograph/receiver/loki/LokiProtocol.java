@@ -38,7 +38,7 @@ public final class LokiProtocol implements PushProtocol {
           .export("loki/json", decompression);
     }
     if (!encoding.isEmpty() && !encoding.equalsIgnoreCase(SNAPPY)) {
-      throw unsupported(encoding, "snappy or none for protobuf, which is in Snappy either way");
+      throw unsupported(encoding, "snappy or none; protobuf bodies are always read as Snappy");
     }
     return new PushExport(tenant, PushProtobuf::translate, partialPushes)
         .export("loki/protobuf", List.of(SnappyBlock::decode));

@@ -5,7 +5,7 @@ import io.heliograph.receiver.translation.Defect;
 /** Why a sample or a whole series is dropped. */
 enum SeriesDefect implements Defect {
   ODD_LABEL_REFERENCES("label references do not come in pairs"),
-  NO_SUCH_SYMBOL("a reference points beyond the symbols"),
+  NO_SUCH_SYMBOL("a reference is outside the symbol table"),
   NO_METRIC_NAME("there is no metric name"),
   TIME_OUT_OF_RANGE("the time is not between 1970 and 2262"),
   FRACTIONAL_COUNT("a histogram has fractional counts, which OTLP cannot represent"),

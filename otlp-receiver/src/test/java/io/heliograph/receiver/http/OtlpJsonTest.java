@@ -115,10 +115,10 @@ final class OtlpJsonTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "TRACES | {'spans':[{}]} | there is no Span, but an unknown key: /spans (expected: resourceSpans)",
-        "TRACES | {'resourceLogs':[{'scopeLogs':[]}]} | there is no Span, but an unknown key: /resourceLogs (expected: resourceSpans)",
-        "LOGS | {'resourceLogs':[{'scopeSpans':[{}]}]} | there is no LogRecord, but an unknown key: /resourceLogs/0/scopeSpans (expected: resource, scopeLogs, schemaUrl)",
-        "METRICS | {'a':1,'b':2} | there is no Metric, but an unknown key: /a (expected: resourceMetrics)"
+        "TRACES | {'spans':[{}]} | the request contains no Span and has an unknown key: /spans (expected: resourceSpans)",
+        "TRACES | {'resourceLogs':[{'scopeLogs':[]}]} | the request contains no Span and has an unknown key: /resourceLogs (expected: resourceSpans)",
+        "LOGS | {'resourceLogs':[{'scopeSpans':[{}]}]} | the request contains no LogRecord and has an unknown key: /resourceLogs/0/scopeSpans (expected: resource, scopeLogs, schemaUrl)",
+        "METRICS | {'a':1,'b':2} | the request contains no Metric and has an unknown key: /a (expected: resourceMetrics)"
       })
   void unknownKeysAlone_areReported(Signal signal, String json, String message) throws IOException {
     assertThat(translate(signal, json).omitted())

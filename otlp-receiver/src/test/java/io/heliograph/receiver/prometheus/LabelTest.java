@@ -30,8 +30,8 @@ final class LabelTest {
   static Stream<Arguments> badLabels() {
     return Stream.of(
         bad("pairs", 1, 2, 3),
-        bad("beyond the symbols", 1, 2, 3, 99),
-        bad("beyond the symbols", 1, 2, 0xFFFF_FFFFL, 4),
+        bad("outside the symbol table", 1, 2, 3, 99),
+        bad("outside the symbol table", 1, 2, 0xFFFF_FFFFL, 4),
         bad("no metric name", 3, 4),
         bad("no metric name", 1, 0, 3, 4),
         bad("no metric name"),
@@ -114,7 +114,7 @@ final class LabelTest {
     Translated translated = Translated.version2(request(series));
 
     assertThat(translated.tally().samples()).isZero();
-    assertThat(translated.tally().omitted().message()).contains("beyond the symbols");
+    assertThat(translated.tally().omitted().message()).contains("outside the symbol table");
   }
 
   @Test

@@ -203,7 +203,7 @@ class QueryLimitsTest {
             Failures.failure(
                 () -> fixture.stub(MetricServiceBlockingStub.class).query(query(replaced)),
                 Status.Code.INVALID_ARGUMENT))
-        .hasMessageContaining("regular expression: repetitions add");
+        .hasMessageContaining("regular expression: repetitions expand");
   }
 
   private static QueryRequest query(String text) {

@@ -164,7 +164,7 @@ class RootCauseTest {
     Suspect fromDownstream = find(CauseStory.request().setService("ledger")).getSuspects(0);
     assertThat(fromDownstream.getService()).isEqualTo("risk");
     assertThat(evidence(fromDownstream, Kind.KIND_SILENCE).getText())
-        .contains("no span from the receiver");
+        .contains("no span from the callee");
   }
 
   @Test

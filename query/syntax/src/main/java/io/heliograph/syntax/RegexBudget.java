@@ -22,7 +22,7 @@ public final class RegexBudget {
     parts += RegexSize.cost(expression);
     if (parts > PARTS_MAX) {
       throw new IllegalArgumentException(
-          "regular expressions: %d parts or more in total (expected: <= %d; use fewer or smaller ones)"
+          "regular expressions: at least %d elements in total (expected: <= %d; use fewer or smaller ones)"
               .formatted(parts, PARTS_MAX));
     }
   }

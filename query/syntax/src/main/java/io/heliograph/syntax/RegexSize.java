@@ -115,7 +115,7 @@ public final class RegexSize {
     long more = (long) last * Math.max(0, times - 1);
     if (added + more > ADDED_MAX) {
       throw new IllegalArgumentException(
-          "regular expression: repetitions add %d parts or more (expected: <= %d)"
+          "regular expression: repetitions expand to at least %d more elements (expected: <= %d)"
               .formatted(added + more, ADDED_MAX));
     }
     added += (int) more;

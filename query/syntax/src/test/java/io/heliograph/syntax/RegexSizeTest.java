@@ -50,7 +50,7 @@ class RegexSizeTest {
     assertThatThrownBy(() -> RegexSize.parts(expression))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageMatching(
-            "regular expression: repetitions add \\d+ parts or more \\(expected: <= 20000\\)");
+            "regular expression: repetitions expand to at least \\d+ more elements \\(expected: <= 20000\\)");
   }
 
   @Test

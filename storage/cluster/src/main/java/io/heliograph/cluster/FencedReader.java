@@ -36,7 +36,7 @@ final class FencedReader implements LogReader {
     LogPosition position = read.position();
     FencedFrame fenced = FencedFrame.of(read.frame()).orElse(null);
     if (fenced == null) {
-      String detail = "frame " + position.offset() + ": fenced, with no frame inside";
+      String detail = "fenced frame " + position.offset() + " has no valid inner frame";
       return new LogEntry.Gap(
           position.partition(),
           position.offset(),

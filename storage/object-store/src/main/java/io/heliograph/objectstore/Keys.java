@@ -11,7 +11,7 @@ public final class Keys {
 
   /** The key syntax, for error messages. */
   public static final String FORM =
-      "parts of 1 to 255 of A-Za-z0-9._%=- with slashes between them, none beginning with a dot";
+      "slash-separated parts of 1 to 255 characters from A-Za-z0-9._%=-, none beginning with a dot";
 
   private Keys() {}
 
@@ -59,7 +59,7 @@ public final class Keys {
               + length
               + " bytes at "
               + offset
-              + " (expected: both and their sum >= 0)");
+              + " (expected: a non-negative offset and length)");
     }
   }
 

@@ -12,7 +12,7 @@ public final class UnsafeStoreException extends Exception {
     super(
         "object store "
             + url
-            + " does not honour create-only writes (If-None-Match), so that servers could"
+            + " does not honour create-only writes (If-None-Match), so servers could"
             + " overwrite each other's data; "
             + finding);
   }

@@ -45,7 +45,7 @@ final class Compiler {
   private int compile(RegexNode node, int then) {
     checkArgument(
         ++size + utf8.rangeCount() <= SIZE_MAX,
-        "regular expression: more than %s parts when its repetitions are written out"
+        "regular expression: more than %s elements after expanding repetitions"
             + " (expected: smaller counts, fewer classes)",
         SIZE_MAX);
     return switch (node) {

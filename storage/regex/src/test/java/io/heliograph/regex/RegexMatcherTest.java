@@ -53,7 +53,7 @@ class RegexMatcherTest {
   void expression_thatIsTooLarge_isRejected(String pattern) {
     assertThatThrownBy(() -> Regex.compile(pattern))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("more than 10000 parts")
+        .hasMessageContaining("more than 10000 elements")
         .hasMessageContaining("smaller counts");
   }
 

@@ -33,7 +33,7 @@ final class SecretBindings implements DocumentChanges {
    */
 
   private static final String REMEDY =
-      "; store the value under a new name, or delete the secret, save the receiver and put the secret again";
+      "; store the value under a new name, or delete the secret, save the receiver and store the secret again";
 
   private final DocumentStore documents;
   private final DocumentChanges changes;

@@ -44,7 +44,7 @@ record ChangeTools(HeliographClient client, Links links) {
         when investigating a problem.\
         """,
         new Schema()
-            .text("service", "Only traces through this service, which shows the problem.")
+            .text("service", "Only traces through this service, usually the one with the symptom.")
             .range("15m")
             .build(),
         this::rootCause);

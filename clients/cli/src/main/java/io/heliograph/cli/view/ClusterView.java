@@ -46,7 +46,7 @@ public record ClusterView(ClusterStatus cluster) {
     kafkaWarning().ifPresent(warnings::add);
     if (cluster.getLeaseHolder().isEmpty()) {
       warnings.add(
-          "no server holds the lease: rules are not evaluated and no notifications are sent");
+          "no server holds the lease: rule results and incidents are not written, and no notifications are sent");
     }
     warnings.addAll(serverWarnings());
     return warnings;

@@ -38,7 +38,7 @@ final class FixGateway {
             .meter()
             .counterBuilder("trading.orders")
             .setUnit("{order}")
-            .setDescription("Orders and changes by what became of them")
+            .setDescription("Orders and amendments by outcome")
             .build();
     this.orderLatency =
         service
@@ -133,7 +133,7 @@ final class FixGateway {
     service
         .log(
             Severity.ERROR,
-            "no response for %s, session %s told to resend: %s"
+            "no response for %s, requested a resend from session %s: %s"
                 .formatted(order.id(), order.session(), failure.getMessage()))
         .setAttribute(Semconv.ORDER_ID, order.id())
         .setException(failure)

@@ -154,7 +154,7 @@ public final class DeadLetterDirectory implements DeadLetterStore {
   public void add(String consumer, LogPosition position, IngestFrame frame, Throwable error) {
     Path file = file(consumer, position);
     String summary =
-        "%s of tenant %s at %s broke the store of %s: %s"
+        "%s of tenant %s at %s was dead-lettered after an error in the %s store: %s"
             .formatted(frame, frame.tenant(), position, consumer, error);
     DeadLetterMetadata label =
         new DeadLetterMetadata(consumer, incarnation, position, UUID.randomUUID(), build, summary);

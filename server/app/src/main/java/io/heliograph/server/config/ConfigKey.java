@@ -177,7 +177,7 @@ public enum ConfigKey {
       "retention-delay",
       Kind.DURATION,
       "1h",
-      "How long retention distrusts the clock after downtime or a clock jump"),
+      "How long retention ignores downtime or a clock jump"),
   TRACES_RETENTION("traces.retention", Kind.DURATION, "7d", "Retention period for traces"),
   TRACES_MAX_SIZE("traces.max-size", Kind.SIZE, "100GiB", "Size limit for traces"),
   TRACES_LOCAL_RETENTION(

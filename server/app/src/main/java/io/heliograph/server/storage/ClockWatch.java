@@ -83,7 +83,7 @@ final class ClockWatch {
           .addKeyValue("clock", instant(now.own()))
           .addKeyValue("cluster_time", instant(now.wall()))
           .log(
-              "clock differs from the other servers' clocks; data is received and expires at their time");
+              "clock differs from the other servers' clocks; ingestion and retention use their time");
     } else if (wasOutvoted && !isOutvoted) {
       LOG.info("clock no longer differs from the other servers' clocks");
     }
@@ -110,7 +110,7 @@ final class ClockWatch {
             sign > 0
                 ? "clock is ahead of the last known time, after downtime or a clock jump; retention"
                     + " ignores the difference for retention-delay. Correct the clock now if it is wrong"
-                : "clock is behind the last known time; received times continue from the last known"
+                : "clock is behind the last known time; receive times continue from the last known"
                     + " time for retention-delay. Correct the clock now if it is wrong");
   }
 

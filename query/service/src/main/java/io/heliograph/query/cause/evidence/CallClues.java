@@ -123,7 +123,7 @@ final class CallClues {
         && route.target().isService()
         && !route.target().equals(route.caller())) {
       String text =
-          route.text() + " has no span from the receiver in " + Wording.shares(shift, "call");
+          route.text() + " has no span from the callee in " + Wording.shares(shift, "call");
       Affected affected = Affected.of(calls.now(), call -> call, call -> call.callee().isEmpty());
       clues.add(clue(route, Evidence.Kind.KIND_SILENCE, text, affected).withStrength(strength));
     }
