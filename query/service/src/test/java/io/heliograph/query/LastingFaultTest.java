@@ -133,6 +133,38 @@ class LastingFaultTest {
     assertThat(change.getWorseSinceUnixNano()).isZero();
   }
 
+  private static io.heliograph.storage.search.TimeRange minute(int minute) {
+    return new io.heliograph.storage.search.TimeRange(
+        BEGIN + minute * MINUTE, BEGIN + (minute + 1) * MINUTE);
+  }
+
+  private static void assertWorseSince(ChangeStory story, int minute) {
+    GetChangesResponse changes = story.changes(last(Duration.ofMinutes(15), BEGIN + 60 * MINUTE));
+    assertThat((operation(changes, "browse").getWorseSinceUnixNano() - BEGIN) / (double) MINUTE)
+        .isCloseTo(minute, within(1.0));
+  }
+
+  /** The range before has too many errors to prove a rise, so an older one is the baseline. */
+  @Test
+  void onset_isInTheRange_afterAShortEarlierFault() {
+    ChangeStory story = new ChangeStory(fixture, "second");
+    for (int minute = 0; minute < 60; minute++) {
+      story.calls(
+          minute(minute), SHOP, "browse", 120, minute == 33 ? 60 : minute >= 58 ? 30 : 0, 12);
+    }
+    assertWorseSince(story, 58);
+  }
+
+  @Test
+  void onsetOfErrors_ignoresEarlierSlowCalls() {
+    ChangeStory story = new ChangeStory(fixture, "outliers");
+    for (int minute = 0; minute < 60; minute++) {
+      story.calls(minute(minute), SHOP, "browse", 120, minute >= 57 ? 30 : 0, 12);
+    }
+    story.calls(minute(44), SHOP, "browse", 14, 0, 500);
+    assertWorseSince(story, 57);
+  }
+
   @Test
   void messagesThatCameWithTheFault_stayMoreFrequent() {
     ChangeStory story = outage("messages");

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Finds when an operation degraded, by binary search between a healthy and a degraded time.
@@ -47,26 +49,31 @@ final class OnsetSearch {
    *
    * @param now its metrics in the range
    * @param well its metrics while healthy
-   * @param between the range to search, from a healthy time to a degraded time
+   * @param between from a healthy time to a time when the operation was probably degraded. If it
+   *     was not, the search continues to the end of the range
    */
   OptionalLong find(Operation operation, Red now, Red well, TimeRange between) {
-    double half = Math.sqrt(badness(now, well));
+    Predicate<Red> isDegraded = degradation(now, well);
     long length = ComparedRanges.lengthNanos(range);
     long least = LEAST_NANOS;
     while (least < length / 4 && (double) now.storedSpanCount() * least / length < TELLING_CALLS) {
       least *= 2;
     }
     long last = Math.min(length, Math.max(least, length / 4));
-    if (!isBad(operation, well, half, range.endUnixNanos() - last, last, true)) {
+    if (!isBad(operation, isDegraded, range.endUnixNanos() - last, last, true)) {
       return OptionalLong.empty();
     }
     long from = between.startUnixNanos();
     long to = between.endUnixNanos();
+    if (to < range.endUnixNanos() && !isBad(operation, isDegraded, to - last, last, true)) {
+      from = to - last;
+      to = range.endUnixNanos();
+    }
     while (to - from > 2 * least) {
       long middle = from + (to - from) / 2;
       long looked = Math.max(least, (to - from) / 4);
       // The onset may be anywhere within the probed range.
-      if (isBad(operation, well, half, middle - looked / 2, looked, false)) {
+      if (isBad(operation, isDegraded, middle - looked / 2, looked, false)) {
         to = middle + looked / 2;
       } else {
         from = middle;
@@ -77,24 +84,36 @@ final class OnsetSearch {
 
   private boolean isBad(
       Operation operation,
-      Red well,
-      double half,
+      Predicate<Red> isDegraded,
       long startUnixNanos,
       long lengthNanos,
       boolean ifUnknown) {
     TimeRange time = new TimeRange(startUnixNanos, startUnixNanos + lengthNanos);
     Red red = known.computeIfAbsent(time, totals).get(operation);
-    return (red == null || red.spanCount() == 0) ? ifUnknown : badness(red, well) > half;
+    return (red == null || red.spanCount() == 0) ? ifUnknown : isDegraded.test(red);
   }
 
-  /** The largest factor by which the error ratio or a latency quantile rose. */
-  private static double badness(Red red, Red well) {
-    double badness = failures(red) / failures(well);
+  /**
+   * Tests for half of the degradation, on a logarithmic scale. Only the signal that rose most
+   * counts, so that a few slow calls do not set the onset of errors, nor the reverse.
+   */
+  private static Predicate<Red> degradation(Red now, Red well) {
+    ToDoubleFunction<Red> factor =
+        failures(now) / failures(well) > slowdown(now, well)
+            ? red -> failures(red) / failures(well)
+            : red -> slowdown(red, well);
+    double half = Math.sqrt(factor.applyAsDouble(now));
+    return red -> factor.applyAsDouble(red) > half;
+  }
+
+  /** The largest factor by which a latency quantile rose. */
+  private static double slowdown(Red red, Red well) {
+    double slowdown = 0;
     for (double share : QUANTILES) {
       double before = Math.max(1, well.durations().quantile(share));
-      badness = Math.max(badness, red.durations().quantile(share) / before);
+      slowdown = Math.max(slowdown, red.durations().quantile(share) / before);
     }
-    return badness;
+    return slowdown;
   }
 
   private static double failures(Red red) {
