@@ -69,6 +69,9 @@ class HostApiTest {
     span("service.name=canary host.name=db-1 deployment.environment=staging", 700);
     span("service.name=cart host.name=cart-1", 700);
     span("service.name=batch k8s.pod.name=job-1 k8s.namespace.name=shop", 100);
+    span("service.name=catalog k8s.pod.name=catalog-1 host.name=app-1", 700);
+    span("service.name=mail k8s.pod.name=mail-1 host.name=mail-1.mail.svc", 700);
+    span("service.name=mail k8s.pod.name=%1$s-x7k host.name=%1$s".formatted("m".repeat(63)), 700);
     span("service.name=legacy host.name=10.0.0.7", 700);
     log("service.name=postgres host.name=edge-1 deployment.environment.name=production");
     single.tick();
@@ -147,7 +150,7 @@ class HostApiTest {
         .extracting(Host::getName, Host::getServicesList, Host::getSourcesList)
         .containsExactly(
             tuple("edge-1", List.of("postgres"), List.of("node_exporter")),
-            tuple("app-1", List.of(), List.of("hostmetrics")),
+            tuple("app-1", List.of("catalog"), List.of("hostmetrics")),
             tuple("db-1.example.com", List.of("canary", "orders"), List.of("hostmetrics")),
             tuple("node-1", List.of("cart"), List.of("kubeletstats")),
             tuple("10.0.0.7", List.of("legacy"), List.of("node_exporter")));

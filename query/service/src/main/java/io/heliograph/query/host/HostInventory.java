@@ -17,6 +17,8 @@ final class HostInventory {
 
   private static final Pattern IP_ADDRESS = Pattern.compile("[\\d.]+|.*:.*");
 
+  private static final int HOST_NAME_MAX = 63;
+
   private final ListMultimap<String, HostEntry> hostsByShortName = ArrayListMultimap.create();
   private final ListMultimap<String, HostEntry> podsByName = ArrayListMultimap.create();
 
@@ -54,6 +56,9 @@ final class HostInventory {
     pod.ifPresent(found -> {
       found.addService(placement.service());
       found.setNodeIfUnknown(placement.node());
+      if (!isHostNameOf(found, placement.host())) {
+        found.setNodeIfUnknown(placement.host());
+      }
     });
     String host =
         placement.node().isEmpty()
@@ -62,6 +67,13 @@ final class HostInventory {
     if (!host.isEmpty()) {
       hostOrNew(host).addService(placement.service());
     }
+  }
+
+  /** Kubernetes truncates a pod's name to 63 characters in its host name, and may add a domain. */
+  private static boolean isHostNameOf(HostEntry pod, String host) {
+    String own = shortName(pod.name());
+    String name = shortName(host);
+    return own.equals(name) || (own.length() > HOST_NAME_MAX && own.startsWith(name));
   }
 
   /**
