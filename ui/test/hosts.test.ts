@@ -37,9 +37,10 @@ describe.skipIf(!hasChromium || url === undefined)("hosts and pods of a running 
 
   beforeAll(async () => {
     for (const receiver of ["hostmetrics", "kubeletstats"]) {
+      // Whole seconds make the rates exact.
       const requests = readFileSync(new URL(`${receiver}.jsonl`, CAPTURES), "utf8").replace(
-        /(?<=UnixNano":")\d{10}/g,
-        (seconds) => String(Number(seconds) - CAPTURED_END_SECONDS + END_SECONDS),
+        /(?<=UnixNano":")(\d{10})\d{9}/g,
+        (_, seconds) => `${Number(seconds) - CAPTURED_END_SECONDS + END_SECONDS}000000000`,
       );
       for (const request of requests.trim().split("\n")) {
         await post("/v1/metrics", request);
@@ -86,8 +87,7 @@ describe.skipIf(!hasChromium || url === undefined)("hosts and pods of a running 
       "500 MB · 51 %",
       "1 MB",
       "4 kB/s",
-      // The rate depends slightly on which samples the window holds.
-      expect.stringMatching(/^(1 kB|99\d B)\/s$/),
+      "1 kB/s",
       "node-a",
       "orders",
     ]);
