@@ -85,6 +85,27 @@ export interface ChangesRequest {
 
 const FIRST_ERROR_RANGE = 5;
 
+/** The slowest and the latest failed traces of all services, without a comparison. */
+export async function getExampleTraces(
+  http: HttpClient,
+  range: ResolvedRange,
+  limit: number,
+  signal?: AbortSignal,
+): Promise<Pick<Changes, "slowest" | "failed" | "statistics">> {
+  const body: GetChangesRequestJson = { range: timeRangeJson(range), limit, onlyTraces: true };
+  return readTraces(
+    (await http.call("CorrelationService/GetChanges", body, signal)) as GetChangesResponseJson,
+  );
+}
+
+function readTraces(json: GetChangesResponseJson) {
+  return {
+    slowest: (json.slowestTraces ?? []).map(readSummary),
+    failed: (json.failedTraces ?? []).map(readSummary),
+    statistics: readStatistics(json.statistics),
+  };
+}
+
 export async function getChanges(
   http: HttpClient,
   request: ChangesRequest,
@@ -130,8 +151,7 @@ export async function getChanges(
       before: readFigures(one.baselineMetrics),
       worseSince: readTime(one.worseSinceUnixNano) || undefined,
     })),
-    slowest: (json.slowestTraces ?? []).map(readSummary),
-    failed: (json.failedTraces ?? []).map(readSummary),
+    ...readTraces(json),
     patterns: (json.patterns ?? []).map(({ pattern, baselineCount }) => ({
       template: readText(pattern?.template),
       count: readCount(pattern?.count),
@@ -150,6 +170,5 @@ export async function getChanges(
       meanBefore: Number(one.baselineMean ?? 0),
       score: Number(one.score ?? 0),
     })),
-    statistics: readStatistics(json.statistics),
   };
 }

@@ -73,11 +73,7 @@ export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
             isCompared={isCompared}
             shared={shared}
           />
-          <ExampleTraces
-            comparison={comparison}
-            hasWarning={!changes.statistics.complete}
-            shared={shared}
-          />
+          <ExampleTraces hasWarning={!changes.statistics.complete} shared={shared} />
         </div>
         <aside className={css.changesSide} aria-label="Other changes" tabIndex={0}>
           <Suspense>

@@ -1,19 +1,27 @@
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { getExampleTraces } from "../api/changes";
 import type { TraceSummary } from "../api/traces";
-import type { Comparison, SharedSearch } from "../app/search";
+import type { SharedSearch } from "../app/search";
+import { useSession } from "../app/session";
 import { PartialStrip } from "../controls/states";
-import { useChanges } from "../services/useServices";
 import { TraceRows } from "../traces/TraceRows";
 
+const TRACES = 10;
+
 interface ExampleTracesProps {
-  readonly comparison: Comparison | undefined;
   /** Whether the page already warns of incomplete results. */
   readonly hasWarning: boolean;
   readonly shared: SharedSearch;
 }
 
 /** Failed and slowest traces. They load after the changes, because finding them scans spans. */
-export function ExampleTraces({ comparison, hasWarning, shared }: ExampleTracesProps) {
-  const { data, error } = useChanges("", comparison, ["logs", "metrics"]);
+export function ExampleTraces({ hasWarning, shared }: ExampleTracesProps) {
+  const { http, range, key } = useSession();
+  const { data, error } = useQuery({
+    queryKey: ["example traces", ...key],
+    queryFn: ({ signal }) => getExampleTraces(http, range, TRACES, signal),
+    placeholderData: keepPreviousData,
+  });
   if (!data) {
     return (
       <p className="text3">

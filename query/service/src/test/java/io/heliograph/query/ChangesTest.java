@@ -307,6 +307,16 @@ class ChangesTest {
     assertThat(changes.getExamples().getEntriesList()).isEmpty();
     assertThat(changes.getSeriesList()).isEmpty();
 
+    GetChangesResponse all = story.changes(request());
+    assertThat(all.getFailedTracesCount()).isEqualTo(5);
+    assertThat(story.changes(request().setOnlyTraces(true)).toBuilder().clearStatistics().build())
+        .isEqualTo(
+            GetChangesResponse.newBuilder()
+                .setRange(all.getRange())
+                .addAllSlowestTraces(all.getSlowestTracesList())
+                .addAllFailedTraces(all.getFailedTracesList())
+                .build());
+
     GetChangesResponse nothing = new ChangeStory(fixture, "nobody").changes(request());
     assertThat(nothing.getMetrics().getSpanCount()).isZero();
     assertThat(nothing.getOperationsList()).isEmpty();

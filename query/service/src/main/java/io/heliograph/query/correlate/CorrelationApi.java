@@ -79,7 +79,9 @@ public final class CorrelationApi implements BindableService {
     if (!request.getService().isEmpty()) {
       wanted.addServices(request.getService());
     }
-    return (request.getWithoutRootCause() ? changes : causes.addTo(call, request, changes))
+    return (request.getWithoutRootCause() || request.getOnlyTraces()
+            ? changes
+            : causes.addTo(call, request, changes))
         .toBuilder().addAllNotes(notes.list(call.tenant(), wanted.build()).getNotesList()).build();
   }
 

@@ -49,6 +49,9 @@ public final class Changes {
   public GetChangesResponse answer(Call call, GetChangesRequest request) {
     try (ParallelParts parts = new ParallelParts(call.budget()::fork)) {
       ChangeQuery wanted = ChangeQuery.of(call, request);
+      if (request.getOnlyTraces()) {
+        return onlyTraces(parts, wanted);
+      }
       Part<List<OperationSeries>> now =
           parts.begin("operations", List.of(), () -> operations(wanted, wanted.ranges().range()));
       List<Later> others = new ArrayList<>();
@@ -80,6 +83,13 @@ public final class Changes {
       others.forEach(other -> other.addTo(response));
       return response.setStatistics(parts.statistics(call.budget())).build();
     }
+  }
+
+  private GetChangesResponse onlyTraces(ParallelParts parts, ChangeQuery query) {
+    GetChangesResponse.Builder response =
+        GetChangesResponse.newBuilder().setRange(ComparedRanges.message(query.ranges().range()));
+    beginTraces(parts, query).addTo(response);
+    return response.setStatistics(parts.statistics(query.call().budget())).build();
   }
 
   /** The series that match a filter and whose level changed most. */
