@@ -29,6 +29,14 @@ export function colourPlace(service: string): number {
   if (known !== undefined) {
     return known;
   }
+  // Another tab may have assigned colours since this one loaded.
+  for (const [name, place] of stored()) {
+    places.set(name, places.get(name) ?? place);
+  }
+  return places.get(service) ?? assign(service);
+}
+
+function assign(service: string): number {
   const wanted = hashOf(service);
   const taken = new Set(places.values());
   const free = Array.from(
