@@ -152,7 +152,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
       Object.assign(incident, { worstFinding: 1, endUnixNano, label });
       await route.fulfill({ json });
     });
-    const banner = page.getByRole("region", { name: "Open incidents" }).getByRole("link").first();
+    const banner = page.getByRole("link", { name: /^NewOrderSingle order-router/ }).first();
     await page.goto(server.url);
     await banner.getByText("also ledger").waitFor();
     expect(await banner.textContent()).toMatch(/^NewOrderSingle.*geometric mean latency 6.1 ms/);
@@ -173,13 +173,70 @@ describe.skipIf(!hasChromium)("incidents", () => {
       incident.findings = ["ERRORS", "DURATION", "TRAFFIC", "INSTANCE_DURATION"].map((signal) => ({
         ...incident.findings[0],
         signal: `DETECTED_SIGNAL_${signal}`,
+        ...(signal !== "ERRORS" && { operation: "executions.booked process" }),
       }));
+      incident.findings.push({ ...incident.findings[0], service: "settlement-reconciliation" });
       await route.fulfill({ json });
     });
-    const banner = page.getByRole("region", { name: "Open incidents" }).getByRole("link").first();
+    const banner = page
+      .getByRole("region", { name: "Open incidents" })
+      .getByRole("link", { name: /^Posting/ });
     await page.goto(server.url);
     await banner.getByText("and 2 more").waitFor();
     expect(await banner.getByText(/^baseline/).count()).toBe(2);
+
+    const size = page.viewportSize()!;
+    await page.setViewportSize({ ...size, width: 1280 });
+    const cut = await banner.evaluate(({ children }) =>
+      [...children]
+        .slice(1, 4)
+        .filter((one) => one.scrollWidth > one.clientWidth)
+        .map((one) => one.textContent),
+    );
+    await page.setViewportSize(size);
+    expect(cut).toEqual([]);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+  });
+
+  test("values within the baseline are not shown as a fault while the incident is open", async () => {
+    await page.route(/DetectionService\/(ListIncidents|GetIncident)$/, async (route) => {
+      const json = await (await route.fetch()).json();
+      const [ended, normal] = (json.incident ?? json.incidents[0]).findings;
+      ended.endUnixNano = String(BigInt(ended.startUnixNano) + 60_000_000_000n);
+      Object.assign(normal, { seen: 0.001, withinBaseline: true });
+      await route.fulfill({ json });
+    });
+    await page.goto(server.url);
+    const banner = page.getByRole("link", { name: /now within the baseline/ });
+    expect(await banner.textContent()).not.toContain("4.1 %");
+    await banner.click();
+    await page.getByText("waiting for enough calls to confirm the recovery").waitFor();
+    await button(/NewOrderSingle now within the baseline/).waitFor();
+    expect(await page.locator('[aria-label="Affected operations"] b.errorText').count()).toBe(0);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+  });
+
+  test("SLO alerts share one line of the banner, with the highest severity of each SLO", async () => {
+    await page.route(/DetectionService\/ListIncidents$/, async (route) => {
+      const json = await (await route.fetch()).json();
+      const alerts = ["Orders warning", "Logins warning", "Orders critical"].map((id) => {
+        const [slo, severity] = id.split(" ");
+        return {
+          ...json.incidents[1],
+          id,
+          rule: { name: `SLO: ${slo}`, labels: { slo, severity } },
+        };
+      });
+      await route.fulfill({ json: { incidents: [...alerts, json.incidents[0]] } });
+    });
+    await page.goto(server.url);
+    const lines = page.getByRole("region", { name: "Open incidents" }).getByRole("link");
+    await expect
+      .poll(() => lines.allTextContents())
+      .toEqual([
+        expect.stringContaining("Posting/PostExecution"),
+        expect.stringMatching(/^2 SLOs are burning.*Orders \(critical\), Logins \(warning\)since/),
+      ]);
     await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 

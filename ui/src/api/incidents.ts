@@ -50,6 +50,8 @@ export interface IncidentFinding {
   readonly start: UnixNanos;
   /** 0 while the signal is anomalous. Afterwards, the values cover the whole anomaly. */
   readonly end: UnixNanos;
+  /** Whether the current value is normal, although a recovery is not yet confirmed. */
+  readonly isWithinBaseline: boolean;
   /** 0 where it is not known. */
   readonly smallestFound: number;
   /** The version that came shortly before; empty if it is the old one. */
@@ -254,6 +256,7 @@ function readFinding(json: IncidentFindingJson): IncidentFinding {
     callCount: readCount(json.callCount),
     start: readTime(json.startUnixNano),
     end: readTime(json.endUnixNano),
+    isWithinBaseline: json.withinBaseline ?? false,
     smallestFound: Number(json.smallestFound ?? 0),
     version: readText(json.version),
     versionStart: readTime(json.versionStartUnixNano),

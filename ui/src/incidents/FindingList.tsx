@@ -3,7 +3,7 @@ import { plainText } from "../controls/plainText";
 import { ServiceSquare } from "../controls/text";
 import { formatQuantity } from "../series/quantity";
 import { formatCount, formatWall } from "../time/format";
-import { partOf, SIGNAL_UNITS, signalText, usualText } from "./findingText";
+import { isAnomalous, partOf, SIGNAL_UNITS, signalText, usualText } from "./findingText";
 import css from "./incidents.module.css";
 
 interface FindingListProps {
@@ -44,13 +44,14 @@ export function FindingList({ findings, chosen, choose }: FindingListProps) {
             {one.end > 0n && (
               <small className="okText">recovered {formatWall(one.end).slice(11)}</small>
             )}
+            {one.isWithinBaseline && <small className="text2">now within the baseline</small>}
             {index === 0 && findings.some(({ service }) => service !== one.service) && (
               <small className="errorText">started here</small>
             )}
           </span>
           <span className="text2 cut">{signalText(one)}</span>
           <b
-            className={one.end > 0n ? "number" : "number errorText"}
+            className={isAnomalous(one) ? "number errorText" : "number"}
             title={one.end > 0n ? "Over the whole anomaly" : "Current value"}
           >
             {formatQuantity(one.seen, SIGNAL_UNITS[one.signal])}

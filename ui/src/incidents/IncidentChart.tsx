@@ -9,6 +9,7 @@ import type { Line } from "../series/chartData";
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { SIGNAL_NAMES, SIGNAL_UNITS } from "./findingText";
+import { heldBand } from "./heldBand";
 import { useExpectation } from "./useExpectation";
 import { UsualLegend } from "./UsualLegend";
 import css from "./incidents.module.css";
@@ -26,9 +27,11 @@ export function IncidentChart({ finding, range, start }: IncidentChartProps) {
   const palette = usePalette();
   const result = useExpectation({ service, operation, kind, range });
   const series = result.data?.[signal === "errors" || signal === "duration" ? signal : "traffic"];
+  const grid = result.data?.grid;
   const drawn = useMemo(
     (): { readonly lines: readonly Line[]; readonly ground: Ground } | undefined =>
-      series && {
+      series &&
+      grid && {
         lines: [
           {
             name: SIGNAL_NAMES[signal],
@@ -36,9 +39,12 @@ export function IncidentChart({ finding, range, start }: IncidentChartProps) {
             values: series.seen,
           },
         ],
-        ground: { usual: [series], moments: [start] },
+        ground: {
+          usual: [signal === "errors" ? heldBand(series, grid, start) : series],
+          moments: [start],
+        },
       },
-    [series, signal, palette, start],
+    [series, grid, signal, palette, start],
   );
   return (
     <section

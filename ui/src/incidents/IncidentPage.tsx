@@ -19,7 +19,7 @@ import { AcknowledgeButton } from "./AcknowledgeButton";
 import { Evidence } from "./Evidence";
 import { FindingChart } from "./FindingChart";
 import { FindingList } from "./FindingList";
-import { acknowledgedText, findingQuery } from "./findingText";
+import { acknowledgedText, findingQuery, isCalm } from "./findingText";
 import { IncidentChart } from "./IncidentChart";
 import { timesOf } from "./incidentTimes";
 import { RuleChart } from "./RuleChart";
@@ -118,7 +118,7 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
       },
     });
   return (
-    <div className={css.page} data-open={end === 0n || undefined}>
+    <div className={css.page} data-open={(end === 0n && !isCalm(incident)) || undefined}>
       <header className={css.head}>
         <p className="text3">
           <Link to="/alerts" search={shared}>
@@ -210,7 +210,7 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
 }
 
 function State({
-  incident: { start, end, closed },
+  incident: { start, end, closed, findings },
   nowMillis,
 }: {
   readonly incident: Incident;
@@ -218,6 +218,9 @@ function State({
 }) {
   const nanos = Number((end || unixNanosOfMillis(nowMillis)) - start);
   const lasted = formatStep(Math.max(1, Math.round(nanos / MINUTE)) * MINUTE);
+  if (isCalm({ end, findings })) {
+    return <span>open for {lasted}; waiting for enough calls to confirm the recovery</span>;
+  }
   if (end === 0n) {
     return <span className="errorText">open for {lasted}</span>;
   }

@@ -3,8 +3,10 @@ import { BellOff, CircleAlert, CircleCheck } from "lucide-react";
 import type { Incident } from "../api/incidents";
 import type { SharedSearch } from "../app/search";
 import { plainText } from "../controls/plainText";
+import { bannerOrder, sloTitle } from "./bannerOrder";
 import {
   acknowledgedText,
+  isCalm,
   partOf,
   SIGNAL_UNITS,
   signalText,
@@ -22,25 +24,66 @@ const SHOWN = 5;
 const SYMPTOMS_SHOWN = 2;
 
 /**
- * One line per open incident, starting with its worst symptom. Renders nothing if there are
- * none.
+ * One line per open incident, starting with its worst symptom, and one line for all SLO alerts.
+ * Renders nothing if there are none.
  */
 export function OpenIncidents({ shared }: { readonly shared: SharedSearch }) {
   const incidents = useOpenIncidents().data?.incidents ?? [];
   if (incidents.length === 0) {
     return null;
   }
+  const { others, slos } = bannerOrder(incidents);
+  const shown = others.slice(0, slos.length > 0 ? SHOWN - 1 : SHOWN);
   return (
     <section className={css.open} aria-label="Open incidents">
-      {incidents.slice(0, SHOWN).map((incident) => (
+      {shown.map((incident) => (
         <OpenIncident key={incident.id} incident={incident} shared={shared} />
       ))}
-      {incidents.length > SHOWN && (
+      {slos.length > 0 && <SloAlerts alerts={slos} shared={shared} />}
+      {others.length > shown.length && (
         <Link to="/alerts" search={shared}>
-          <span className="accentText">{incidents.length - SHOWN} more</span>
+          <span className="accentText">{others.length - shown.length} more</span>
         </Link>
       )}
     </section>
+  );
+}
+
+/** @param alerts one per SLO, the most urgent first */
+function SloAlerts({
+  alerts,
+  shared,
+}: {
+  readonly alerts: readonly Incident[];
+  readonly shared: SharedSearch;
+}) {
+  const isSilent = alerts.every(({ silence }) => silence !== "");
+  const names = plainText(alerts.map((one) => `${sloTitle(one)} (${one.severity})`).join(", "));
+  const start = alerts.map((one) => one.start).reduce((one, other) => (other < one ? other : one));
+  const target =
+    alerts.length === 1
+      ? ({ to: "/incidents/$id", params: { id: alerts[0].id } } as const)
+      : ({ to: "/slos" } as const);
+  return (
+    <Link {...target} search={shared} title={names} data-silent={isSilent || undefined}>
+      <OpenIcon isSilent={isSilent} />
+      <b>
+        {alerts.length === 1
+          ? "An SLO is burning its error budget"
+          : `${alerts.length} SLOs are burning their error budgets`}
+      </b>
+      <span className="text2 cut">{names}</span>
+      <span className="grow" />
+      <span className="text2 number">since {formatClock(start)}</span>
+    </Link>
+  );
+}
+
+function OpenIcon({ isSilent }: { readonly isSilent: boolean }) {
+  return isSilent ? (
+    <BellOff size={14} className="text3" aria-label="silenced" />
+  ) : (
+    <CircleAlert size={14} className="errorText" aria-hidden="true" />
   );
 }
 
@@ -54,6 +97,7 @@ function OpenIncident({
   const { id, summary, start, end, rule, silence, acknowledgedBy } = incident;
   const symptoms = symptomsOf(incident);
   const worst = symptoms.at(0);
+  const isNormal = end > 0n || isCalm(incident);
   const others = servicesOfIncident(incident).filter((one) => one !== worst?.service);
   return (
     <Link
@@ -62,22 +106,23 @@ function OpenIncident({
       search={shared}
       title={plainText(summary)}
       data-silent={silence !== "" || undefined}
-      data-recovered={end > 0n || undefined}
+      data-recovered={isNormal || undefined}
     >
-      {end > 0n ? (
-        <CircleCheck size={14} className="okText" aria-hidden="true" />
-      ) : silence === "" ? (
-        <CircleAlert size={14} className="errorText" aria-hidden="true" />
+      {isNormal ? (
+        <CircleCheck size={14} className={end > 0n ? "okText" : "text3"} aria-hidden="true" />
       ) : (
-        <BellOff size={14} className="text3" aria-label="silenced" />
+        <OpenIcon isSilent={silence !== ""} />
       )}
       {worst ? (
         <>
-          <b className="cut">{plainText(partOf(worst) || worst.service) || "All services"}</b>
-          <span className="text2 cut">{plainText(worst.service)}</span>
-          {end === 0n &&
+          <b className={`cut ${css.name}`}>
+            {plainText(partOf(worst) || worst.service) || "All services"}
+          </b>
+          <span className={`text2 cut ${css.name}`}>{plainText(worst.service)}</span>
+          {isCalm(incident) && <span className="text2 cut">now within the baseline</span>}
+          {!isNormal &&
             symptoms.slice(0, SYMPTOMS_SHOWN).map((one) => (
-              <span key={one.signal} className={one === worst ? css.seen : "cut"}>
+              <span key={one.signal} className={one === worst ? "cut" : `cut ${css.detail}`}>
                 {signalText(one)} {partOf(one) !== partOf(worst) && `of ${plainText(partOf(one))} `}
                 <b className="errorText">
                   {formatQuantity(one.seen, SIGNAL_UNITS[one.signal])}
@@ -85,7 +130,7 @@ function OpenIncident({
                 <span className="text3">baseline {usualText(one)}</span>
               </span>
             ))}
-          {end === 0n && symptoms.length > SYMPTOMS_SHOWN && (
+          {!isNormal && symptoms.length > SYMPTOMS_SHOWN && (
             <span className="text3">and {symptoms.length - SYMPTOMS_SHOWN} more</span>
           )}
         </>
@@ -97,7 +142,7 @@ function OpenIncident({
       )}
       <span className="grow" />
       {worst && others.length > 0 && (
-        <span className="text3 cut">also {plainText(others.join(", "))}</span>
+        <span className={`text3 cut ${css.detail}`}>also {plainText(others.join(", "))}</span>
       )}
       {acknowledgedBy !== undefined && (
         <span className="text2 cut">{acknowledgedText(acknowledgedBy)}</span>

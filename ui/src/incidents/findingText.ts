@@ -63,7 +63,17 @@ export function usualText({
     : `${unit(low) === unit(high) ? low.slice(0, low.length - unit(low).length).trim() : low} to ${high}`;
 }
 
-/** The worst finding, and the worst of each other ongoing signal of its service. */
+/** Whether the signal is outside its baseline now. */
+export function isAnomalous({ end, isWithinBaseline }: IncidentFinding): boolean {
+  return end === 0n && !isWithinBaseline;
+}
+
+/** Whether all signals are within their baselines, although some have not yet recovered. */
+export function isCalm({ end, findings }: Pick<Incident, "end" | "findings">): boolean {
+  return end === 0n && findings.length > 0 && !findings.some(isAnomalous);
+}
+
+/** The worst finding, and the worst of each other anomalous signal of its service. */
 export function symptomsOf({
   findings,
   worst,
@@ -72,7 +82,10 @@ export function symptomsOf({
   if (first === undefined) {
     return [];
   }
-  const own = [first, ...findings.filter((one) => one.service === first.service && one.end === 0n)];
+  const own = [
+    first,
+    ...findings.filter((one) => one.service === first.service && isAnomalous(one)),
+  ];
   return own.filter((one, index) => own.findIndex(({ signal }) => signal === one.signal) === index);
 }
 

@@ -36,9 +36,11 @@ public record Finding(
     String version,
     long versionUnixSeconds) {
 
-  /** Orders by kind of symptom: ongoing before ended, then by {@link #rank}. */
+  /** Orders anomalous before ended before within the baseline, then by {@link #rank}. */
   static final Comparator<Finding> WORST_KIND_FIRST =
-      Comparator.comparing(Finding::hasEnded).thenComparingInt(Finding::rank);
+      Comparator.comparing(Finding::isWithinBaseline)
+          .thenComparing(Finding::hasEnded)
+          .thenComparingInt(Finding::rank);
 
   static final Comparator<Finding> WORST_FIRST =
       WORST_KIND_FIRST.thenComparing(Comparator.comparingDouble(Finding::impact).reversed());
@@ -50,6 +52,17 @@ public record Finding(
 
   public boolean hasEnded() {
     return endUnixSeconds != 0;
+  }
+
+  /** Whether the current value is normal, although the end of the anomaly is not yet confirmed. */
+  public boolean isWithinBaseline() {
+    return !hasEnded()
+        && switch (signal) {
+          // With few calls the baseline includes 0, but no calls at all is no improvement.
+          case TRAFFIC -> seen > 0 && seen >= baselineLow;
+          case ERRORS, DURATION, TAIL, SURGE -> seen <= baselineHigh;
+          case CLIMB -> false;
+        };
   }
 
   /**

@@ -66,6 +66,27 @@ class RecoveryTest {
     assertThat(incident().worst().orElseThrow().operation().service()).isEqualTo("payment");
   }
 
+  @Test
+  void callerWithFewCalls_doesNotLeadWithNormalValues_whileItsRecoveryIsUnconfirmed() {
+    traffic.with("batch", "run", 0.5).calling("batch", "payment");
+    traffic.feed(detector, 45 * MINUTE);
+    traffic.change("batch", "run", new Change(1, 0.1, 1));
+    payment(new Change(1, 0.1, 1), 10 * MINUTE);
+    traffic.change("batch", "run", Change.NONE);
+
+    List<Finding> worstWhileUnconfirmed = new ArrayList<>();
+    for (int step = 0; step < 5 * MINUTE - 1; step++) {
+      payment(Change.NONE, 1);
+      if (incident().findings().stream().anyMatch(Finding::isWithinBaseline)) {
+        worstWhileUnconfirmed.add(incident().worst().orElseThrow());
+      }
+    }
+
+    assertThat(worstWhileUnconfirmed)
+        .anyMatch(Finding::hasEnded)
+        .allMatch(worst -> worst.seen() > worst.baselineHigh());
+  }
+
   static Stream<Change> faults() {
     return Stream.of(
         new Change(1, 0.11, 8),

@@ -28,18 +28,23 @@ public final class FindingFormatter {
   private FindingFormatter() {}
 
   /**
-   * The worst finding, the other symptoms of its service, and the other services.
+   * The worst finding, the other symptoms of its service, and the other services. If no signal is
+   * outside its baseline while some have not yet recovered, the summary starts with that.
    *
    * @param findings the origin's first, and each service's worst first
    * @param services the affected services, the origin first
    */
   static String summary(
       IncidentFinding worst, List<IncidentFinding> findings, List<String> services) {
-    StringJoiner text = new StringJoiner("; ").add(of(worst));
+    StringJoiner text = new StringJoiner("; ");
+    if (!isAnomalous(worst) && findings.stream().anyMatch(IncidentFinding::getWithinBaseline)) {
+      text.add("now within the baseline");
+    }
+    text.add(of(worst));
     Set<DetectedSignal> signals = EnumSet.of(worst.getSignal());
     for (IncidentFinding other : findings) {
       if (other.getService().equals(worst.getService())
-          && (other.getEndUnixNano() == 0 || worst.getEndUnixNano() != 0)
+          && (isAnomalous(worst) ? isAnomalous(other) : !other.getWithinBaseline())
           && signals.add(other.getSignal())) {
         text.add(observed(other));
       }
@@ -53,6 +58,10 @@ public final class FindingFormatter {
       text.add("also affected: " + String.join(", ", others));
     }
     return text.toString();
+  }
+
+  private static boolean isAnomalous(IncidentFinding finding) {
+    return finding.getEndUnixNano() == 0 && !finding.getWithinBaseline();
   }
 
   /** Such as "ledger: errors, geometric mean latency; orders: errors", in alphabetical order. */

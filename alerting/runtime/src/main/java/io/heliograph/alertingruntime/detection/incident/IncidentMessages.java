@@ -100,6 +100,7 @@ public final class IncidentMessages {
         .setCallCount(found.calls())
         .setStartUnixNano(found.startUnixSeconds() * NANOS)
         .setEndUnixNano(found.endUnixSeconds() * NANOS)
+        .setWithinBaseline(found.isWithinBaseline())
         .setSmallestFound(found.smallestFound())
         .setVersion(found.version())
         .setVersionStartUnixNano(found.versionUnixSeconds() * NANOS)

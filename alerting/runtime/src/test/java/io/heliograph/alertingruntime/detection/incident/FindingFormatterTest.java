@@ -75,6 +75,25 @@ class FindingFormatterTest {
         .endsWith("UTC; started in payment; also affected: web");
   }
 
+  @Test
+  void summary_omitsValuesWithinTheBaseline_andSaysWhenNoOthersRemain() {
+    IncidentFinding errors = finding(DetectedSignal.DETECTED_SIGNAL_ERRORS, 0.4, 0, 0.01).build();
+    IncidentFinding ended =
+        errors.toBuilder().setEndUnixNano((SINCE + 600) * 1_000_000_000).build();
+    IncidentFinding normal =
+        finding(DetectedSignal.DETECTED_SIGNAL_DURATION, 0.025, 0.02, 0.03)
+            .setWithinBaseline(true)
+            .build();
+    List<String> services = List.of("payment");
+
+    assertThat(FindingFormatter.summary(errors, List.of(errors, normal), services))
+        .isEqualTo(FindingFormatter.of(errors));
+    assertThat(FindingFormatter.summary(ended, List.of(ended, normal), services))
+        .isEqualTo("now within the baseline; " + FindingFormatter.of(ended));
+    assertThat(FindingFormatter.summary(ended, List.of(ended), services))
+        .isEqualTo(FindingFormatter.of(ended));
+  }
+
   private static String text(DetectedSignal signal, String subject, double seen, double high) {
     return FindingFormatter.of(
         finding(signal, seen, high / 2, high)
