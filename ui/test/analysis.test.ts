@@ -14,6 +14,7 @@ const TENANT = `analysis-${START_MILLIS}`;
 const FORMULA = '=1+1"} | \\';
 /** Order i takes i + 1 ms, has i items, and is from the customer FORMULA if i is divisible by 3. */
 const ORDERS = Array.from({ length: 5_100 }, (_, i) => i);
+const STAGING_ORDERS = 30;
 const customer = (i: number) => (i % 3 === 0 ? FORMULA : "ada");
 const nanos = (millis: number) => `${START_MILLIS + millis}000000`;
 const attributes = (i: number) => [
@@ -60,7 +61,12 @@ describe.skipIf(!hasChromium || url === undefined)("analysis on a running server
   };
 
   beforeAll(async () => {
-    const resource = { attributes: [{ key: "service.name", value: { stringValue: "shop" } }] };
+    const resource = (environment: string) => ({
+      attributes: [
+        { key: "service.name", value: { stringValue: "shop" } },
+        { key: "deployment.environment.name", value: { stringValue: environment } },
+      ],
+    });
     const spans = ORDERS.map((i) => ({
       traceId: `a${i.toString(16).padStart(31, "0")}`,
       spanId: "cd".repeat(8),
@@ -74,8 +80,22 @@ describe.skipIf(!hasChromium || url === undefined)("analysis on a running server
       body: { stringValue: i % 2 === 0 ? `{"msg":"paid","took":${i}}` : `unpaid took=${i}` },
       attributes: attributes(i),
     }));
-    await post("/v1/traces", { resourceSpans: [{ resource, scopeSpans: [{ spans }] }] });
-    await post("/v1/logs", { resourceLogs: [{ resource, scopeLogs: [{ logRecords }] }] });
+    const environments = [
+      { resource: resource("staging"), from: 0, to: STAGING_ORDERS },
+      { resource: resource("production"), from: STAGING_ORDERS, to: ORDERS.length },
+    ];
+    await post("/v1/traces", {
+      resourceSpans: environments.map(({ from, to, ...rest }) => ({
+        ...rest,
+        scopeSpans: [{ spans: spans.slice(from, to) }],
+      })),
+    });
+    await post("/v1/logs", {
+      resourceLogs: environments.map(({ from, to, ...rest }) => ({
+        ...rest,
+        scopeLogs: [{ logRecords: logRecords.slice(from, to) }],
+      })),
+    });
     await post("/api/heliograph/v1/TraceService/ListServices", {});
     await post("/api/heliograph/v1/LogService/ListLogFields", {});
     browser = await openBrowser();
@@ -136,6 +156,14 @@ describe.skipIf(!hasChromium || url === undefined)("analysis on a running server
       await page.getByRole("img", { name: "count over time" }).locator("canvas").waitFor();
     },
   );
+
+  test.each([
+    ["spans", "service:shop"],
+    ["logs", "paid OR unpaid"],
+  ])("the selected environment restricts %s", async (signal, q) => {
+    const page = await open({ signal, q, calc: "count,max(items)", env: "staging" });
+    await rowsOf(page, 2).toEqual([[`${STAGING_ORDERS}`, `${STAGING_ORDERS - 1}`]]);
+  });
 
   testLooks(() => browser, {
     name: "analyze",

@@ -14,6 +14,7 @@ const ROUTES: ReadonlySet<string> = new Set([
   "/dependencies/$type",
   "/traces",
   "/logs",
+  "/analyze",
   "/metrics/explore",
   "/hosts",
   "/dashboards/$id",
