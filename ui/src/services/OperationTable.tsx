@@ -11,7 +11,6 @@ import { conditionText } from "../query/edit";
 import { quoteIfNeeded } from "../query/syntax";
 import { formatRough, formatPercent } from "../time/format";
 import { SkeletonRows } from "../traces/SkeletonRows";
-import { SLOWER } from "./comparison";
 import { errorShare, formatRate, isFailing } from "./durations";
 import type { OperationRow, useService } from "./useService";
 import css from "./services.module.css";
@@ -116,7 +115,7 @@ export function OperationTable({ service, chosen, result, shared }: OperationTab
               </span>
               <span className="number text2">{formatRough(one.now.p50 ?? 0)}</span>
               <span className="number strong">{formatRough(one.now.p99 ?? 0)}</span>
-              <span className={`number ${one.p99Ratio >= SLOWER ? "warnText" : "text3"}`}>
+              <span className={`number ${one.isSlower ? "warnText" : "text3"}`}>
                 {one.p99Change}
               </span>
             </Link>

@@ -7,7 +7,7 @@ import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { formatClock, formatRough, formatPercent } from "../time/format";
 import { Spark } from "../traces/Spark";
-import { SLOWER, type Verdict } from "./comparison";
+import type { Verdict } from "./comparison";
 import type { Deploy } from "../traces/deploys";
 import { errorShare, formatRate, isFailing } from "./durations";
 import type { ServiceRow, Sparks } from "./serviceRows";
@@ -185,14 +185,13 @@ function ServiceLine({ row, sparks, seconds, deploy, isChosen, choose, open }: S
         : verdict === "better"
           ? "okText"
           : "text3";
-  const durationTone =
-    row.p99Ratio >= SLOWER
-      ? verdict === "failing"
-        ? "errorText"
-        : "warnText"
-      : verdict === "better"
-        ? "okText"
-        : "text3";
+  const durationTone = row.isSlower
+    ? verdict === "failing"
+      ? "errorText"
+      : "warnText"
+    : verdict === "better"
+      ? "okText"
+      : "text3";
   return (
     <div
       className={`${css.line} ${css.row}`}

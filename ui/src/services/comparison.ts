@@ -48,14 +48,17 @@ export interface Compared {
   readonly p99Change: string;
   /** The current p99 divided by the baseline's; 0 without a baseline. */
   readonly p99Ratio: number;
+  /** Whether the p99 rose significantly, whatever the verdict. */
+  readonly isSlower: boolean;
 }
 
 /** The minimum number of spans for a meaningful p99. */
 const COUNT_MIN = 100;
 /** A partial baseline also needs this fraction of the current spans. Otherwise it shows little more than the startup. */
 const PARTIAL_SHARE = 0.2;
-export const SLOWER = 1.25;
-const FASTER = 0.8;
+const SLOWER = 1.25;
+/** Two to three standard errors of a percentile's logarithm, with one span above the percentile. */
+const PERCENTILE_NOISE = 1.5;
 /** As a fraction of all spans. */
 const MORE_ERRORS = 0.002;
 /** The z-score from which two error ratios differ. */
@@ -86,6 +89,7 @@ export function compare(
     rateChange: isCovered ? changeText(now.count, before.count) : "",
     p99Change: isComparable ? changeText(now.p99, before.p99) : "",
     p99Ratio: isComparable ? (now.p99 ?? 0) / (before.p99 || Infinity) : 0,
+    isSlower: isComparable && isSlower(now, before),
   };
 }
 
@@ -104,12 +108,24 @@ function durationVerdict(now: Figures, before: Figures): Verdict {
   if (now.stored < COUNT_MIN || before.stored < COUNT_MIN) {
     return "usual";
   }
-  const ratio = (now.p99 ?? 0) / Math.max(1, before.p99 ?? 0);
-  return ratio >= SLOWER
+  return isSlower(now, before)
     ? "slower"
-    : ratio <= FASTER || hasMoreErrors(before, now)
+    : isSlower(before, now) || hasMoreErrors(before, now)
       ? "better"
       : "usual";
+}
+
+/**
+ * Whether the p99 rose by more than chance. Few spans determine the p99 of a small sample, so it
+ * must then rise further, or together with the median.
+ */
+function isSlower(now: Figures, before: Figures): boolean {
+  const factor = (key: "p50" | "p99") => (now[key] ?? 0) / Math.max(1, before[key] ?? 0);
+  const least = (shareAbove: number) => {
+    const noise = Math.sqrt((1 / now.stored + 1 / before.stored) / shareAbove);
+    return Math.max(SLOWER, Math.exp(PERCENTILE_NOISE * noise));
+  };
+  return factor("p99") >= least(0.01) || (factor("p99") >= SLOWER && factor("p50") >= least(0.5));
 }
 
 /** `+96 %`, `−18 %`, `×12`; empty where there is nothing to compare with. */

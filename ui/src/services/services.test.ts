@@ -87,6 +87,16 @@ describe("a comparison", () => {
     expect(verdictOf(one(5, 0, 9), one(5, 0, 1))).toBe("usual");
     expect(verdictOf(one(5, 0, 9), one(0, 0, 0))).toBe("new");
   });
+  test("takes a higher p99 of few spans for chance, unless it is far higher", () => {
+    const tail = (stored: number, p99: number) => ({ ...one(stored, 0, p99), p50: 2 });
+    expect(compare("a", tail(1300, 27), tail(350, 12), COMPLETE)).toMatchObject({
+      verdict: "usual",
+      isSlower: false,
+    });
+    expect(verdictOf(tail(350, 12), tail(1300, 27))).toBe("usual");
+    expect(verdictOf(tail(1300, 60), tail(350, 12))).toBe("slower");
+    expect(verdictOf(tail(20_000, 16), tail(20_000, 12))).toBe("slower");
+  });
   test("needs a baseline for a verdict, and one without gaps for a change of rate", () => {
     const unknown = { verdict: "unknown", rateChange: "", p99Change: "" };
     expect(compare("a", one(1000, 30, 9), one(0, 0, 0), INCOMPLETE)).toMatchObject(unknown);
