@@ -75,8 +75,14 @@
     <slf4j.version>2.0.20</slf4j.version>
     <!-- What every JVM of this project runs with, tests included. -->
     <jvm.options>--enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders</jvm.options>
-    <!-- Most test classes are over before what the optimizing compiler makes would pay. -->
-    <test.jvm.options>-ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.options>
+    <!--
+      Test JVMs are short-lived: the optimizing compiler doubles their CPU time. The sizes avoid full collections
+      during class loading. Huge pages are used where Linux offers them. Servers that tests start as processes
+      still verify bytecode.
+    -->
+    <test.jvm.options>-ea -Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
+    <!-- Test JVMs per module. Each loads and compiles the same classes, so only modules with long tests set 2. -->
+    <test.forks>1</test.forks>
     <!-- Set by the profile coverage. -->
     <coverage.agent/>
   </properties>
@@ -194,8 +200,7 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
           <configuration>
             <argLine>${jvm.options} ${test.jvm.options} @{coverage.agent}</argLine>
-            <!-- Test classes run side by side in JVMs of their own: none sees another's log or threads. -->
-            <forkCount>2</forkCount>
+            <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>false</redirectTestOutputToFile>
           </configuration>
@@ -204,8 +209,7 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version>
           <configuration>
             <argLine>${jvm.options} ${test.jvm.options} @{coverage.agent}</argLine>
-            <!-- Test classes run side by side in JVMs of their own: none sees another's log or threads. -->
-            <forkCount>2</forkCount>
+            <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>

@@ -5,6 +5,10 @@
   <artifactId>heliograph-log-index</artifactId>
   <description>Log records: log consumer, record pages and Lucene; search, context, tail</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-proto</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-storage-core</artifactId><version>${project.version}</version></dependency>

@@ -5,6 +5,10 @@
   <artifactId>heliograph-metric-store</artifactId>
   <description>Points: log consumer, head, compressed blocks; series reads and exemplars</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-proto</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-storage-core</artifactId><version>${project.version}</version></dependency>

@@ -5,6 +5,10 @@
   <artifactId>heliograph-otlp-receiver</artifactId>
   <description>OTLP receiver for gRPC and HTTP: validates requests, applies backpressure and appends them to the ingest log</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-proto</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-ingest-log</artifactId><version>${project.version}</version></dependency>

@@ -5,6 +5,10 @@
   <artifactId>heliograph-proto</artifactId>
   <description>OTLP and Heliograph's own API: .proto files, generated classes, and the allocation-free OTLP wire reader and validator</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>

@@ -5,6 +5,10 @@
   <artifactId>heliograph-trace-store</artifactId>
   <description>Spans: log consumer, trace assembly, span pages and Lucene; by ID and search</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-proto</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-storage-core</artifactId><version>${project.version}</version></dependency>

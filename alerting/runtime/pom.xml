@@ -5,6 +5,10 @@
   <artifactId>heliograph-alerting-runtime</artifactId>
   <description>Runs rules and anomaly detection against the stores, and tracks their incidents</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-ingest-log</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-cluster</artifactId><version>${project.version}</version></dependency>

@@ -5,6 +5,10 @@
   <artifactId>heliograph-kafka-log</artifactId>
   <description>The ingest log in a topic of Apache Kafka, which several servers share</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-storage-core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-ingest-log</artifactId><version>${project.version}</version></dependency>

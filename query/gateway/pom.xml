@@ -5,6 +5,10 @@
   <artifactId>heliograph-gateway</artifactId>
   <description>The query API over HTTP: own JSON, and the APIs of other systems, as clients of the gRPC API</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-proto</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-logql</artifactId><version>${project.version}</version></dependency>

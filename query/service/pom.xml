@@ -5,6 +5,10 @@
   <artifactId>heliograph-query-service</artifactId>
   <description>One gRPC API over the three stores: search, correlate by trace ID, stream</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-proto</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-storage-core</artifactId><version>${project.version}</version></dependency>

@@ -5,6 +5,10 @@
   <artifactId>heliograph-server</artifactId>
   <description>Wiring, configuration, start and stop order, health, self-telemetry</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-otlp-receiver</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-ingest-log</artifactId><version>${project.version}</version></dependency>

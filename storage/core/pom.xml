@@ -5,6 +5,10 @@
   <artifactId>heliograph-storage-core</artifactId>
   <description>What all stores share: framed files, columnar pages, the Lucene page index, partitions, retention, memory budget</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-proto</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-regex</artifactId><version>${project.version}</version></dependency>

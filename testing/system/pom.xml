@@ -5,6 +5,10 @@
   <artifactId>heliograph-system-tests</artifactId>
   <description>Tests of whole servers and clusters: crashes, upgrades, architecture; not shipped</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-server</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-ingest-log</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
