@@ -3,10 +3,11 @@
 #
 # usage: clients/generate.sh python|go DIRECTORY
 #     python needs grpcio-tools in $PYTHON (python3), go needs protoc-gen-go and protoc-gen-go-grpc on the PATH
+#     PROTO_IS_BUILT=yes skips Maven, if it has already built proto/
 set -eu
 
 [ $# -eq 2 ] || {
-  sed -n '4,5s/^# //p' "$0" >&2
+  sed -n '4,6s/^# //p' "$0" >&2
   exit 2
 }
 root=$(dirname -- "$(dirname -- "$(readlink -f -- "$0")")")
@@ -15,7 +16,7 @@ rm -rf "$2"
 mkdir -p "$2"
 
 # Maven fetches protoc and the files that ours import, OTLP's own among them.
-"$root/mvnw" -q -f "$root/pom.xml" -pl proto generate-sources
+[ -n "${PROTO_IS_BUILT:-}" ] || "$root/mvnw" -q -f "$root/pom.xml" -pl proto generate-sources
 includes=$(find "$proto/target/protoc-dependencies" -mindepth 1 -maxdepth 1 | sed 's/^/-I/')
 files=$(cd "$proto" && echo heliograph/v1/*.proto)
 

@@ -4,10 +4,11 @@
 #
 # usage: clients/released.sh OTLP_GRPC_ENDPOINT OTLP_HTTP_ENDPOINT QUERY_ENDPOINT
 #     the endpoints are URLs such as http://127.0.0.1:4317
+#     or: clients/released.sh --build, which only builds the Java clients for a later run
 set -eu
 
-[ $# -eq 3 ] || {
-  sed -n '5,6s/^# //p' "$0" >&2
+[ $# -eq 3 ] || [ "$*" = --build ] || {
+  sed -n '5,7s/^# //p' "$0" >&2
   exit 2
 }
 clients=$(dirname -- "$(readlink -f -- "$0")")
@@ -27,6 +28,12 @@ unpack() {
   # Its sources have passed their checks, which take longer than all the rest.
   git -C "$root" show "$1:pom.xml" | sed '/-Xplugin:ErrorProne/d' >"$2.new/pom.xml"
   mv "$2.new" "$2"
+}
+
+# A release's test.sh skips Maven if it finds the jar and the class path.
+build_java_client() {
+  "$1/mvnw" -q -f "$1/pom.xml" -pl clients/java -Dmaven.test.skip=true package \
+    dependency:build-classpath -Dmdep.outputFile=target/classpath.txt -DincludeScope=runtime
 }
 
 # Whether each line of a list of libraries is also in another list.
@@ -58,6 +65,10 @@ for directory in "$root"/clients/query-client/src/test/resources/released/*/; do
   fi
   tree=$root/target/released/$release
   [ -d "$tree" ] || unpack "$release" "$tree"
+  if [ "$1" = --build ]; then
+    build_java_client "$tree" || failed=yes
+    continue
+  fi
   lend_libraries "$tree"
   results=$tree/results.txt
   if ! sh "$tree/clients/test.sh" "$@" >"$results"; then

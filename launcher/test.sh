@@ -103,17 +103,23 @@ run_test() {
   [ "$failed" -eq 0 ]
 }
 
+# The stages between the Java tests and the browser tests mostly use one core, so the clients run
+# in parallel with the others.
 test_everything() {
-  timed "the launcher" test_launcher
-  build_meanwhile
+  start_background_builds
   timed "the Java modules" test_java
-  timed "the rest of the other builds" wait "$other_builds"
-  timed "lint of the tools" lint_tools
+  timed "the rest of the clients' builds" wait "$client_builds"
+  start_test_server
+  start_clients
+  timed "the launcher" test_launcher
   timed "the packages" test_packages
   timed "the commands in the docs" test_docs
-  start_test_server
-  timed "the clients of other languages" test_clients
-  timed "the UI" test_ui
+  ui_status=0
+  timed "the UI's unit tests" run_ui_tests --only=unit
+  timed "the rest of the clients' tests" finish_clients
+  timed "the rest of the lint" finish_lint
+  timed "the UI's browser tests" run_ui_tests --only=browser
+  count_ui_reports
   stop_test_server
 }
 
@@ -137,13 +143,6 @@ test_selected() {
 
 is_selected() {
   case " $selected " in *" $1 "*) ;; *) return 1 ;; esac
-}
-
-lint_tools() {
-  results=$stamps/lint.txt
-  sh "$root/testing/lint/lint.sh" >"$results" || echo "not ok lint: ended early" >>"$results"
-  cat "$results"
-  count_lines "$results"
 }
 
 test_launcher() {
@@ -251,16 +250,41 @@ stop_test_server() {
   fi
 }
 
-# Builds the UI and the clients with spare CPU during the Java tests, many of which wait.
-# A build that fails is counted by its tests, which try it again.
-build_meanwhile() {
-  (
-    renice -n 19 -p "$(exec sh -c 'echo $PPID')" || true
-    (build_ui) || true
-    sh "$root/clients/test.sh" --build || true
-    python3 -B "$root/testing/docs/run.py" --build || true
-  ) >"$stamps/other-builds.txt" 2>&1 &
-  other_builds=$!
+# Builds and lints with spare CPU during the Java tests, many of which wait. Nothing here has a time
+# limit. A build that fails is counted by its tests, which run it again.
+start_background_builds() {
+  (lower_priority && build_clients) >"$stamps/client-builds.txt" 2>&1 &
+  client_builds=$!
+  (lower_priority && lint_ui_and_tools) >"$stamps/lint.txt" 2>"$stamps/lint-output.txt" &
+  lint=$!
+}
+
+lower_priority() {
+  renice -n 19 -p "$(exec sh -c 'echo $PPID')" >/dev/null || true
+}
+
+build_clients() {
+  sh "$root/clients/test.sh" --build || true
+  python3 -B "$root/testing/docs/run.py" --build || true
+  sh "$root/clients/released.sh" --build || true
+}
+
+lint_ui_and_tools() {
+  if has_ui; then
+    (build_ui) >&2 || true
+    if (install_ui && npm --prefix "$root/ui" run test -- --only=lint) >&2; then
+      echo "ok lint: types, lint and format of the UI"
+    else
+      echo "not ok lint: types, lint and format of the UI"
+    fi
+  fi
+  sh "$root/testing/lint/lint.sh"
+}
+
+finish_lint() {
+  wait "$lint" || echo "not ok lint: ended early" >>"$stamps/lint.txt"
+  cat "$stamps/lint-output.txt" "$stamps/lint.txt"
+  count_lines "$stamps/lint.txt"
 }
 
 # Runs the commands of README.md and docs/quick-start.md.
@@ -277,34 +301,53 @@ test_docs() {
   count_lines "$results"
 }
 
+start_clients() {
+  test_clients >"$stamps/clients.txt" &
+  client_tests=$!
+}
+
 test_clients() {
   [ -n "$query" ] || return 0
-  say "testing the clients of other languages"
-  results=$stamps/clients.txt
+  say "testing the clients of other languages, in the background"
   set -- "http://127.0.0.1:$(server_port otlp_grpc)" "http://127.0.0.1:$(server_port otlp_http)" \
     "http://127.0.0.1:$query"
-  {
-    sh "$root/clients/test.sh" "$@" || true
-    sh "$root/clients/released.sh" "$@" || true
-    sh "$root/clients/secured.sh" "$java" "$(class_path_of server)" "$(class_path_of cli)" || true
-  } >"$results"
-  cat "$results"
-  count_lines "$results"
+  # The packages are built from proto's generated sources at the same time.
+  proto_is_built=
+  ! maven_has_passed "$java_output" || proto_is_built=yes
+  PROTO_IS_BUILT=$proto_is_built sh "$root/clients/test.sh" "$@" || true
+  sh "$root/clients/released.sh" "$@" || true
+  sh "$root/clients/secured.sh" "$java" "$(class_path_of server)" "$(class_path_of cli)" || true
+}
+
+finish_clients() {
+  wait "$client_tests" || echo "not ok clients: ended early" >>"$stamps/clients.txt"
+  cat "$stamps/clients.txt"
+  count_lines "$stamps/clients.txt"
 }
 
 # With --quick: types, lint and unit tests, which need no build and no server.
 test_ui() {
+  ui_status=0
+  run_ui_tests "${1:---built}"
+  count_ui_reports
+}
+
+# Takes an option of ui/scripts/test.mjs, and sets ui_status on a failure.
+run_ui_tests() {
   has_ui || return 0
   say "testing the UI"
-  status=0
   # In a subshell, so that a failure ends only the UI's tests and the summary is still printed.
   (
     [ -z "${query:-}" ] || export HELIOGRAPH_URL="http://127.0.0.1:$query"
     export HELIOGRAPH_THIRD_PARTY="${third_party:-}"
-    if [ $# -eq 0 ]; then build_ui; else install_ui; fi &&
-      npm --prefix "$root/ui" run test -- "${1:---built}" ${ui_options:+"$ui_options"}
-  ) || status=$?
+    if [ "$1" = --quick ]; then install_ui; else build_ui; fi &&
+      npm --prefix "$root/ui" run test -- "$1" ${ui_options:+"$ui_options"}
+  ) || ui_status=$?
+}
+
+count_ui_reports() {
+  has_ui || return 0
   # shellcheck disable=SC2046 # the names are ours and have no spaces
-  count_reports "$status" "the UI's test run" \
+  count_reports "$ui_status" "the UI's test run" \
     $(cd "$root" && find ui/test-output -name '*.xml' 2>/dev/null | sed "s|^|$root/|")
 }

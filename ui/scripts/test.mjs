@@ -1,6 +1,7 @@
 // Runs all checks of the UI: types, lint, unit tests, build, size budget and browser tests.
 //   --quick     stop after the unit tests
 //   --built     dist is up to date
+//   --only=X    run one stage: lint, unit, or browser (needs an up-to-date dist)
 //   --coverage  write the unit tests' coverage to test-output/coverage
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -16,17 +17,28 @@ const vitest = (project, ...args) =>
     ...args,
   );
 
+const stages = {
+  lint: [npmRun("typecheck"), npmRun("lint")],
+  unit: [vitest("unit", ...(has("--coverage") ? ["--coverage"] : []))],
+  browser: [["node", "scripts/budget.mjs"], vitest("browser")],
+};
+const only = process.argv.find((option) => option.startsWith("--only="))?.slice("--only=".length);
+if (only !== undefined && !Object.hasOwn(stages, only)) {
+  console.error(`ui test: --only=${only} (expected: lint, unit or browser)`);
+  process.exit(2);
+}
+
 await runAll(npmRun("generate"));
-await runAll(
-  npmRun("typecheck"),
-  npmRun("lint"),
-  vitest("unit", ...(has("--coverage") ? ["--coverage"] : [])),
-);
-if (!has("--quick")) {
-  if (!has("--built")) {
-    await runAll(npmRun("build", "--logLevel", "warn"));
+if (only !== undefined) {
+  await runAll(...stages[only]);
+} else {
+  await runAll(...stages.lint, ...stages.unit);
+  if (!has("--quick")) {
+    if (!has("--built")) {
+      await runAll(npmRun("build", "--logLevel", "warn"));
+    }
+    await runAll(...stages.browser);
   }
-  await runAll(["node", "scripts/budget.mjs"], vitest("browser"));
 }
 console.log("ui test: all steps passed");
 
