@@ -1,10 +1,13 @@
 package io.heliograph.receiver;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.AppendResult;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -23,12 +26,18 @@ final class CrossOriginTest {
     open.close();
   }
 
-  /** The response with its headers; the JDK's client does not allow setting Origin. */
+  /**
+   * The status line and headers of the response; the JDK's client does not allow setting Origin.
+   */
   private String send(String request) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), open.receiver.httpPort())) {
       socket.setSoTimeout(20_000);
       socket.getOutputStream().write(request.replace("\n", "\r\n").getBytes(US_ASCII));
-      return new String(socket.getInputStream().readAllBytes(), US_ASCII);
+      // Does not read to the end: the server closes the connection three seconds later.
+      return new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII))
+          .lines()
+          .takeWhile(line -> !line.isEmpty())
+          .collect(joining("\r\n", "", "\r\n"));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -72,7 +73,8 @@ class OtherSitesIT {
     try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
       socket.setSoTimeout(60_000);
       socket.getOutputStream().write(text.toString().getBytes(UTF_8));
-      var reader = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+      // One character per byte, because content-length counts bytes.
+      var reader = new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
       return read(reader);
     }
   }
