@@ -3,16 +3,6 @@ package io.heliograph.logindex;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.ingestlog.store.PublishedFrames;
-import io.heliograph.logindex.answer.Aggregated;
-import io.heliograph.logindex.answer.KnownLogKeys;
-import io.heliograph.logindex.answer.LogContext;
-import io.heliograph.logindex.answer.LogExtent;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.LogKeys;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.LogSearchResult;
-import io.heliograph.logindex.answer.LogStreams;
-import io.heliograph.logindex.answer.ResultStatistics;
 import io.heliograph.logindex.facet.FacetCounts;
 import io.heliograph.logindex.facet.PartialFacets;
 import io.heliograph.logindex.pattern.PartialPatterns;
@@ -20,6 +10,16 @@ import io.heliograph.logindex.pattern.PatternReadScan;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.record.RecordServices;
+import io.heliograph.logindex.result.Aggregated;
+import io.heliograph.logindex.result.KnownLogKeys;
+import io.heliograph.logindex.result.LogContext;
+import io.heliograph.logindex.result.LogExtent;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.LogKeys;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.LogSearchResult;
+import io.heliograph.logindex.result.LogStreams;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.FoundRecords;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.Neighbourhood;
@@ -377,8 +377,8 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /** Describes the tenant's stored data. Rows are log records. */
-  public StorageTotals holdings(String tenant) {
-    return store.holdings(tenant);
+  public StorageTotals storageTotals(String tenant) {
+    return store.storageTotals(tenant);
   }
 
   /** The sizes of a tenant's partitions, which count towards its size limit. */

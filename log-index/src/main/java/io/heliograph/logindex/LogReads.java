@@ -1,11 +1,11 @@
 package io.heliograph.logindex;
 
-import io.heliograph.logindex.answer.LogContext;
-import io.heliograph.logindex.answer.LogKeys;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.LogSearchResult;
-import io.heliograph.logindex.answer.ResultStatistics;
 import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.result.LogContext;
+import io.heliograph.logindex.result.LogKeys;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.LogSearchResult;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.FoundRecords;

@@ -1,6 +1,6 @@
 package io.heliograph.logindex;
 
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordSource;

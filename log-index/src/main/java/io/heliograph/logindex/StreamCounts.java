@@ -1,7 +1,7 @@
 package io.heliograph.logindex;
 
-import io.heliograph.logindex.answer.LogStream;
-import io.heliograph.logindex.answer.SharedMessage;
+import io.heliograph.logindex.result.LogStream;
+import io.heliograph.logindex.result.SharedMessage;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;

@@ -3,7 +3,7 @@
  *
  * <p>{@link io.heliograph.logindex.LogIndex} is the entry point. {@link
  * io.heliograph.logindex.LogSearch} is a request for records and {@link
- * io.heliograph.logindex.answer.LogSearchResult} is its result. {@link
+ * io.heliograph.logindex.result.LogSearchResult} is its result. {@link
  * io.heliograph.logindex.LogFields} lists the fields that a filter can use. The search box query
  * language is in {@link io.heliograph.logindex.searchbox}.
  *

@@ -1,10 +1,10 @@
 package io.heliograph.logindex;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.heliograph.logindex.answer.LogBatch;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.LogResultEntry;
-import io.heliograph.logindex.answer.SharedMessage;
+import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.LogResultEntry;
+import io.heliograph.logindex.result.SharedMessage;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.resource.v1.Resource;

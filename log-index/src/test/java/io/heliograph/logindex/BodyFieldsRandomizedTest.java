@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import io.heliograph.logindex.answer.LogSearchResult;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -79,9 +79,7 @@ class BodyFieldsRandomizedTest {
 
   @TempDir private Path directory;
 
-  /**
-   * Conditions on fields inside bodies find what the plain model finds, in pages of every state.
-   */
+  /** Conditions on body fields match the reference model, for pages in every state. */
   @Test
   void anyCondition_equalsTheModel() {
     LogIndexConfig config = SmallConfig.of(8, Duration.ofSeconds(40));

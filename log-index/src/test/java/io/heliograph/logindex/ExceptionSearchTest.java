@@ -7,7 +7,7 @@ import static io.heliograph.logindex.Requests.bodies;
 import static io.heliograph.logindex.Requests.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.logindex.answer.LogSearchResult;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.storage.budget.SearchBudget;

@@ -1,10 +1,10 @@
 package io.heliograph.logindex;
 
-import io.heliograph.logindex.answer.LogExtent;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.ResultStatistics;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.PartialPatterns;
+import io.heliograph.logindex.result.LogExtent;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.RecordPredicate;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;

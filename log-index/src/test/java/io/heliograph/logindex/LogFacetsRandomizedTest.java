@@ -32,7 +32,7 @@ class LogFacetsRandomizedTest {
 
   @TempDir private Path directory;
 
-  /** Every facet counts what a plain walk over the records counts, in pages of every state. */
+  /** Every facet matches a count over all records, for pages in every state. */
   @Test
   void anyFacets_equalTheModel() {
     LogIndexConfig config = SmallConfig.of(30, Duration.ofSeconds(40));

@@ -46,7 +46,10 @@ class LogFacetsTest {
     fixture.send(Requests.of("gateway", records));
   }
 
-  /** More values than are kept: the frequent one is there, and the facet says how far off it is. */
+  /**
+   * With more values than are kept, the frequent one is listed and the facet reports its error
+   * bound.
+   */
   @Test
   void facetOfTooManyValues_keepsTheFrequentAndBoundsTheError() {
     try (LogIndexFixture fixture = new LogIndexFixture(LogIndexConfig.DEFAULT, directory)) {

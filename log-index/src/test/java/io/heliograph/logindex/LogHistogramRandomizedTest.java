@@ -3,8 +3,8 @@ package io.heliograph.logindex;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Longs;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.SeverityRange;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.Seeds;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.ingestlog.RollBackException;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.LogSearchResult;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Filter;
@@ -91,7 +91,7 @@ class LogIndexCrashTest {
     run.close();
   }
 
-  /** Returns what the log had to keep when the machine stopped. */
+  /** Returns the frames that the log had to retain at the crash. */
   private long runUntilCrash(FaultFileSystem disk) {
     long[] needed = new long[1];
     try {
@@ -106,7 +106,7 @@ class LogIndexCrashTest {
     return needed[0];
   }
 
-  /** A load that cuts, checkpoints, seals and drops; the same in every run. */
+  /** A deterministic workload that flushes, checkpoints, seals and drops. */
   private final class Run {
 
     private final LogIndexFixture fixture;

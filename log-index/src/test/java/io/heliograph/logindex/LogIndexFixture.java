@@ -5,8 +5,8 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Lanes;
 import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.PageMatcher;
 import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.storage.LogPosition;
@@ -57,7 +57,7 @@ final class LogIndexFixture implements AutoCloseable {
   private long columnCacheBytes = 4L << 20;
   private LogIndex index;
 
-  /** A frame and its place. */
+  /** A frame and its log position. */
   record Sent(IngestFrame frame, LogPosition position) {}
 
   LogIndexFixture(LogIndexConfig config, Path directory) {
@@ -90,7 +90,7 @@ final class LogIndexFixture implements AutoCloseable {
     return index;
   }
 
-  /** Its sealed partitions, which are read from there once they are evicted. */
+  /** The object store from which evicted partitions are read. */
   SealedStore sealedStore(RemoteObjects objects) {
     remote = objects;
     return index.consumer().store().sealedStore();
@@ -110,7 +110,7 @@ final class LogIndexFixture implements AutoCloseable {
     send(tenant, request, true);
   }
 
-  /** Sends a request, or only lets it have its place in the log and the model. */
+  /** Sends a request, or only adds it to the log and the model. */
   void note(LogsData request, boolean isSent) {
     send(TENANT, request, isSent);
   }
@@ -136,7 +136,7 @@ final class LogIndexFixture implements AutoCloseable {
     }
   }
 
-  /** Has the frames that follow dealt to 1, 2 or 5 lanes. */
+  /** Routes later frames to 1, 2 or 5 lanes. */
   void changeLanes(SplittableRandom random) {
     IngestFrame frame = Lanes.frame(List.of(1, 2, 5).get(random.nextInt(3)), clock.unixNanos());
     LogPosition position = new LogPosition(0, frames.size());
@@ -184,7 +184,7 @@ final class LogIndexFixture implements AutoCloseable {
     tick();
   }
 
-  /** Stops without a checkpoint, starts again and is given the frames that the log still has. */
+  /** Stops without a checkpoint, restarts and replays the log. */
   void crashAndRecover() {
     index.consumer().store().close();
     index = open();
@@ -203,7 +203,7 @@ final class LogIndexFixture implements AutoCloseable {
     index = open();
   }
 
-  /** Applies what the log still has. */
+  /** Replays the retained frames. */
   void replay() {
     long from = index.consumer().checkpointedOffset(0);
     for (Sent sent : frames) {

@@ -3,12 +3,12 @@ package io.heliograph.logindex;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.logindex.LogSearch.Order;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.LogSearchResult;
-import io.heliograph.logindex.answer.LogStream;
-import io.heliograph.logindex.answer.ResultStatistics;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.LogSearchResult;
+import io.heliograph.logindex.result.LogStream;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.engine.deletion.DeletedRows;
@@ -52,8 +52,8 @@ class LogIndexRandomizedTest {
   }
 
   /**
-   * Every search gives what the plain model gives, whether data is live, cut, sealed, partly
-   * deleted or replayed.
+   * Every search matches the reference model, whether data is live, flushed, sealed, partly deleted
+   * or replayed.
    */
   @Test
   void anySearch_equalsTheModel() {
@@ -100,7 +100,7 @@ class LogIndexRandomizedTest {
     }
     assertThat(outcome.join().count()).as("%s in %s", filter, range).isEqualTo(deleted.size());
     fixture.records.removeAll(deleted);
-    assertThat(fixture.index().holdings(LogIndexFixture.TENANT).rows())
+    assertThat(fixture.index().storageTotals(LogIndexFixture.TENANT).rows())
         .isEqualTo(fixture.records.size());
   }
 

@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.heliograph.logindex.answer.LogBatch;
-import io.heliograph.logindex.answer.LogContext;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.LogSearchResult;
+import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.logindex.result.LogContext;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.storage.Retention;
@@ -246,7 +246,7 @@ class LogIndexTest {
     assertThat(search("order*timeout", 10).batch().entries()).isEmpty();
   }
 
-  /** Pages without the words of a field's name and value are not looked at. */
+  /** Pages without the words of a field's name and value are skipped. */
   @Test
   void fieldInsideTheBody_isFoundByIndex() {
     for (int i = 0; i < 20; i++) {
@@ -387,7 +387,7 @@ class LogIndexTest {
       narrow.send("one", Requests.of("gateway", at(3, "c")));
       narrow.tick();
       assertThat(narrow.index().consumer().omitted()).isEqualTo(Map.of("tenant_limit", 1L));
-      assertThat(narrow.index().holdings("one").rows()).isEqualTo(2);
+      assertThat(narrow.index().storageTotals("one").rows()).isEqualTo(2);
     }
   }
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.MapDifference;
 import com.google.common.collect.Maps;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.SeverityRange;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -57,7 +57,7 @@ class LogPatternsRandomizedTest {
   private record Known(
       long count, List<Long> bySeverity, List<Long> byTime, long first, LogRecordId last) {}
 
-  /** Patterns are those of the plain model, in pages of every state. */
+  /** Patterns match the reference model, for pages in every state. */
   @Test
   void anyPatterns_equalTheModel() {
     LogIndexConfig config = SmallConfig.of(50, Duration.ofSeconds(40));

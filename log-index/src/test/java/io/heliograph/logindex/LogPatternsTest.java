@@ -61,7 +61,7 @@ class LogPatternsTest {
   }
 
   @Test
-  void wordsWithFewValues_tellKindsApartAndOthersVary() {
+  void wordsWithFewValues_splitPatternsAndOthersVary() {
     List<String> bodies = new ArrayList<>();
     for (char name = 'a'; name <= 'z'; name++) {
       bodies.add("order of " + name + "lex accepted");

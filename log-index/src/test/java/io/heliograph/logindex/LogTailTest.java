@@ -121,7 +121,7 @@ class LogTailTest {
     assertThat(bodies(last.batch())).containsExactly("error " + (LogTail.BACKLOG_CAPACITIES + 19));
   }
 
-  /** Before the log's first frames have come again, what is on disk is no news. */
+  /** During the replay of the log, records already on disk are not returned as new. */
   @Test
   void tailOpenedRightAfterARestart_doesNotGiveWhatWasThere() throws InterruptedException {
     fixture.send(Requests.of("gateway", at(1, "error before")));

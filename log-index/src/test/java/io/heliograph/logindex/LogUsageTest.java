@@ -80,7 +80,8 @@ class LogUsageTest {
           .containsExactlyInAnyOrder(tuple("heavy", each), tuple("light", each));
       assertThat(sizeBytes(usage, "heavy", "light"))
           .isCloseTo(
-              logs.index().holdings(LogIndexFixture.TENANT).sizeBytes(), withinPercentage(0.01));
+              logs.index().storageTotals(LogIndexFixture.TENANT).sizeBytes(),
+              withinPercentage(0.01));
       assertThat(sizeBytes(usage, "heavy")).isGreaterThan(3 * sizeBytes(usage, "light"));
       PageUsage.OfAttribute largest =
           Collections.max(

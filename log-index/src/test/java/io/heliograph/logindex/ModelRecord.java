@@ -1,12 +1,12 @@
 package io.heliograph.logindex;
 
 import com.google.protobuf.ByteString;
-import io.heliograph.logindex.answer.LogRecordId;
+import io.heliograph.logindex.result.LogRecordId;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.resource.v1.Resource;
 
-/** A record as the plain model holds it: as sent, without invalid IDs. */
+/** A record in the reference model: as sent, without invalid IDs. */
 record ModelRecord(
     LogRecordId id,
     long receivedUnixNanos,

@@ -31,7 +31,7 @@ class PatternComparisonTest {
       for (int from = 0; from < RECORDS; from += 100_000) {
         List<LogRecord> records = new ArrayList<>();
         for (int i = from; i < from + 100_000; i++) {
-          // Alternating, which a sample of each second record would see half of.
+          // Messages alternate, so a sample of every second record would miss one kind.
           records.add(at(i, i % 2 == 0 ? "begin" : "end"));
         }
         fixture.send(Requests.of("gateway", records));

@@ -30,7 +30,7 @@ final class ReferenceFilter {
    */
   private record Other(List<Object> elements, List<String> innerTexts) {}
 
-  /** Something that compares with nothing, inside a map attribute. */
+  /** A value in a map attribute that matches no comparison. */
   private static final Other NOTHING = new Other(List.of(), List.of());
 
   private ReferenceFilter() {}

@@ -1,7 +1,7 @@
 package io.heliograph.logindex;
 
 import com.google.protobuf.ByteString;
-import io.heliograph.logindex.answer.LogBatch;
+import io.heliograph.logindex.result.LogBatch;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;

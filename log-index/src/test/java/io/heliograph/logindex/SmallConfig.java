@@ -8,7 +8,7 @@ final class SmallConfig {
 
   private SmallConfig() {}
 
-  /** The default, but for the size of pages and the age and size at which partitions are sealed. */
+  /** The defaults, except for the page size and the age and size at which partitions are sealed. */
   static LogIndexConfig of(int pageRows, Duration partitionAge) {
     PageStoreConfig pages = LogIndexConfig.DEFAULT.pages();
     return new LogIndexConfig(

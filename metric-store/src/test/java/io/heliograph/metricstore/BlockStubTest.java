@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of stubs and summaries, sound and not. */
+/** Tests valid and corrupt stubs and summaries. */
 class BlockStubTest {
 
   private static final String BLOCK = "0000000000000002.block";
@@ -57,7 +57,9 @@ class BlockStubTest {
     BlockFormat.INSTANCE.writeStub(path, object, new ByteArrayInputStream(summary));
   }
 
-  /** Earlier programs look at the size, then at the magic, then stop at a version other than 2. */
+  /**
+   * Earlier versions check the size, then the magic number, then reject any version other than 2.
+   */
   @Test
   void stub_isAsItWasFirstWritten_andStopsEarlierProgramsByItsVersion() throws IOException {
     write(object("metrics/tenant/block"), summary());
@@ -93,7 +95,7 @@ class BlockStubTest {
     assertThat(day.objects.requests).hasValue(0);
   }
 
-  /** With a checksum that fits, so that the parser behind it is reached. */
+  /** Uses a valid checksum, so that the bytes reach the parser. */
   @Test
   void stub_ofRandomBytes_isOpenedOrRefused() throws IOException {
     SplittableRandom random = Seeds.random("stub_ofRandomBytes_isOpenedOrRefused");

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The report on a tenant's series against the same counts over plain messages. */
+/** Compares a tenant's cardinality report with counts over plain messages. */
 class CardinalityTest {
 
   private static final String TENANT = "tenant";

@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Machines that stop at any operation while points are deleted: what is in the log is deleted
- * afterwards, and nothing else, whether the deletion was answered or not.
+ * Crashes at every operation of a deletion. Afterwards exactly the deletions in the log have been
+ * applied, whether or not they were acknowledged.
  */
 class DeletionCrashTest {
 
@@ -74,7 +74,7 @@ class DeletionCrashTest {
     return files.operations();
   }
 
-  /** Stops wherever the file system does. */
+  /** Runs until the file system crashes. */
   private static History run(FaultFileSystem files, long opened, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     History history =

@@ -33,7 +33,7 @@ class DeletionTest {
     return harness.clock.unixNanos();
   }
 
-  /** A point of each of two services a minute. */
+  /** Sends one point per minute for each of two services. */
   private void send(int minutes) {
     for (int i = 0; i < minutes; i++) {
       harness.send(TENANT, Points.gauge("a", "m", Points.point(now(), i)));
@@ -81,7 +81,7 @@ class DeletionTest {
     StoreHarness other =
         new StoreHarness(StoreHarness.CONFIG, () -> files.path("/other"), background);
     MetricStore store = other.store();
-    // The background ends first: the store waits for what it has started.
+    // Background work ends first, because the store waits for the tasks that it started.
     try (store;
         background) {
       for (int i = 0; i < 4; i++) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** A store with one day of two services' points, which is over and in one block. */
+/** A store with one finished day of two services' points, in one block. */
 final class EvictedDay {
 
   static final String TENANT = "tenant";
@@ -34,8 +34,8 @@ final class EvictedDay {
   }
 
   /**
-   * @param isRestless whether it makes checkpoints that another store does not, and so has other
-   *     files and sequences
+   * @param isRestless whether it makes extra checkpoints, which change its files and sequence
+   *     numbers
    */
   EvictedDay(FileObjects objects, boolean isRestless, Executor background) {
     this.objects = objects;
@@ -66,13 +66,13 @@ final class EvictedDay {
         TENANT, Points.gauge(service, "m", Points.withExemplar(Points.point(time, value), TRACE)));
   }
 
-  /** Lets the log's time pass, and compaction run. */
+  /** Advances the log time and runs compaction. */
   void pass(Duration time) {
     harness.pass(time);
     store().checkpoint();
   }
 
-  /** Lets a minute pass in which no frame comes. */
+  /** Advances the clock by a minute without frames. */
   void idle() {
     harness.clock.advance(Duration.ofMinutes(1));
     harness.tick();
@@ -87,12 +87,12 @@ final class EvictedDay {
     return store().sealedStore().sealed();
   }
 
-  /** The only one. */
+  /** The store's only unit. */
   SealedUnit unit() {
     return Iterables.getOnlyElement(units());
   }
 
-  /** Returns the unit as it is then. */
+  /** Returns the updated unit. */
   SealedUnit evict() {
     objects.evict(store(), unit());
     return unit();
@@ -102,7 +102,7 @@ final class EvictedDay {
     return new ManifestFile(directory()).read();
   }
 
-  /** Of a read of everything. */
+  /** The warnings of a read of all data. */
   List<String> warnings() {
     return StoreHarness.read(store(), TENANT, StoreHarness.everything(), new PointModel())
         .statistics()

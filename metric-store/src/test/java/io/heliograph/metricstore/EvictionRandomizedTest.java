@@ -21,8 +21,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two stores take the same log, with late points and deletions. One keeps its blocks. The other
- * evicts them, to its own copies and to the first one's, is killed, and often can't read them.
+ * Two stores consume the same log, with late points and deletions. One keeps its blocks. The other
+ * evicts them, to its own objects or the first store's, is killed, and often cannot read them.
  */
 class EvictionRandomizedTest {
 
@@ -31,10 +31,10 @@ class EvictionRandomizedTest {
 
   private final FileObjects objects = new FileObjects();
 
-  /** The bytes of every block that either store ever had, but for the sequence. */
+  /** The bytes of every block that either store ever had, except for the sequence number. */
   private final Map<String, ByteBuffer> contents = new HashMap<>();
 
-  /** By name, of the store that keeps its blocks. */
+  /** The item count of each block of the store that does not evict, by name. */
   private final Map<String, Long> items = new HashMap<>();
 
   private final VirtualClock clock = new VirtualClock(StoreHarness.START);

@@ -227,7 +227,7 @@ class EvictionTest {
   }
 
   @Test
-  void gaps_areThoseThatWereTold_alsoAfterARestart() {
+  void gaps_areThoseReported_alsoAfterARestart() {
     long from = day.harness.log.size();
     day.store()
         .consumer()

@@ -100,7 +100,7 @@ final class FileObjects implements RemoteObjects {
     }
   }
 
-  /** Also those that are not final. */
+  /** Includes blocks that are not final. */
   void evictAll(MetricStore store) {
     store.sealedStore().sealed().stream()
         .filter(unit -> unit.remote().isEmpty())

@@ -175,7 +175,7 @@ final class FilterModel {
         };
   }
 
-  /** Whether both are numbers and one is none. */
+  /** Whether both are numbers and one is NaN. */
   private static boolean hasNaN(AnyValue value, Value constant) {
     return switch (constant) {
       case Value.Int ignored -> Double.isNaN(value.getDoubleValue());

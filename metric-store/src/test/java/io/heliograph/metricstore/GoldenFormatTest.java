@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files of all versions, kept beside this test, are read as what they were written from. */
+/** Golden files of all versions still yield the data that they were written from. */
 class GoldenFormatTest {
 
   private static final List<String> FILES =

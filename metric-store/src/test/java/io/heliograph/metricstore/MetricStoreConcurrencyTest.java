@@ -19,7 +19,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Reads beside a writer, checkpoints and compaction: no point is ever missing or doubled. */
+/**
+ * Reads concurrently with a writer, checkpoints and compaction: no point is missing or duplicated.
+ */
 class MetricStoreConcurrencyTest {
 
   private static final int FRAMES = 3_000;

@@ -17,8 +17,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Machines that stop at any operation: afterwards blocks and replay together have every point of
- * the log exactly once.
+ * Crashes at every operation. Afterwards, blocks and replay together contain every point of the log
+ * exactly once.
  */
 class MetricStoreCrashTest {
 
@@ -69,14 +69,14 @@ class MetricStoreCrashTest {
         StoreHarness.CONFIG, files.path("/metrics"), harness.clock, Runnable::run);
   }
 
-  /** Stops wherever the file system does. */
+  /** Runs until the file system crashes. */
   private static StoreHarness run(FaultFileSystem files, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     StoreHarness[] harness = new StoreHarness[1];
     try {
       harness[0] = new StoreHarness(StoreHarness.CONFIG, () -> files.path("/metrics"));
     } catch (StorageUnavailableException e) {
-      // The machine stopped before there was a store: a log and no store.
+      // The crash came before the store was created, so only the log exists.
       harness[0] =
           new StoreHarness(StoreHarness.CONFIG, () -> FaultFileSystem.create().path("/elsewhere"));
       return harness[0];
@@ -94,7 +94,7 @@ class MetricStoreCrashTest {
     return harness[0];
   }
 
-  /** Points that no other frame has, of series that all frames have. */
+  /** Each frame has unique points of the same series. */
   private static MetricsData frame(long now, int number) {
     return Points.counter(
         "service-" + number % 3,

@@ -350,7 +350,7 @@ class MetricStoreTest {
         .hasSize(1);
   }
 
-  /** A chart has some everywhere, and those of a spike that is long ago. */
+  /** A chart needs exemplars across its range, including those of an old spike. */
   @Test
   void exemplars_thatAreSpread_areOfAllOfTheTimeAndTheGreatestFirst() {
     for (int i = 0; i < 400; i++) {
@@ -399,7 +399,7 @@ class MetricStoreTest {
         .toList();
   }
 
-  /** Some make trace IDs that begin with the time. */
+  /** Some exporters create trace IDs that begin with the time. */
   @Test
   void exemplars_ofTracesWhoseIdsAreAlike_areFoundInABlock() {
     List<byte[]> traces = new ArrayList<>();
@@ -434,7 +434,7 @@ class MetricStoreTest {
         .containsExactly("second");
   }
 
-  /** A series that is looked at takes memory of the budget. */
+  /** Each scanned series is charged to the memory budget. */
   @Test
   void exemplars_ofATrace_areFoundWithoutLookingAtOtherSeries() {
     for (int i = 0; i < 100; i++) {
@@ -551,7 +551,7 @@ class MetricStoreTest {
     assertThat(harness.store().statistics().compactions()).isPositive();
   }
 
-  /** Nothing must wait until the time comes that a clock showed by mistake. */
+  /** No work may be postponed until a wrong future time. */
   @Test
   void blocks_areSealed_afterAClockWasWrong() {
     harness.pass(Duration.ofDays(365));
@@ -606,13 +606,13 @@ class MetricStoreTest {
   }
 
   @Test
-  void block_damaged_isSetAsideAndTheRestServes() throws IOException {
+  void corruptBlock_isQuarantinedAndTheRestIsServed() throws IOException {
     harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
     harness.store().checkpoint();
     harness.send(TENANT, Points.gauge("b", "m", Points.point(now, 2)));
     harness.store().checkpoint();
     Path first = blockFiles().getFirst();
-    // In the first page, behind the header and the frame's own.
+    // A byte in the first page, after the file header and the frame header.
     files.flipBit(first, 26 * 8);
     SeriesReadResult answer = read(Filter.ALL);
     assertThat(answer.statistics().complete()).isFalse();

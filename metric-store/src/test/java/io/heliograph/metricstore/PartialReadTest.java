@@ -23,7 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Points of which only some, or only a part, is wanted. */
+/** Tests reads of only some points, or only some of their fields. */
 class PartialReadTest {
 
   private static final String TENANT = "tenant";

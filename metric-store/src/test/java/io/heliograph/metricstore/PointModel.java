@@ -28,12 +28,12 @@ import java.util.TreeMap;
  */
 final class PointModel {
 
-  /** Everything that makes a series, attributes sorted, as OTLP bytes. */
+  /** A series' identity as OTLP bytes, with sorted attributes. */
   record Key(ByteString resource, ByteString scope, ByteString metric, ByteString attributes) {}
 
   private final Map<Key, NavigableMap<Long, ByteString>> series = new HashMap<>();
 
-  /** Adds what is valid and in time. */
+  /** Adds the points that are valid and within the accepted time range. */
   void apply(MetricsData data, long leastTime, long greatestTime) {
     for (ResourceMetrics resource : data.getResourceMetricsList()) {
       ByteString resourceKey = resourceKey(resource);

@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/**
- * Random requests over a small world of resources, metrics and attributes, so that series recur.
- */
+/** Random requests over a small set of resources, metrics and attributes, so that series recur. */
 final class RandomMetrics {
 
   private static final long[] NANS = {
@@ -45,7 +43,7 @@ final class RandomMetrics {
     this.isExact = isExact;
   }
 
-  /** Of numbers that add up without rounding. */
+  /** Generates only numbers whose sums are exact. */
   static RandomMetrics exact(SplittableRandom random) {
     return new RandomMetrics(random, true);
   }
@@ -165,7 +163,7 @@ final class RandomMetrics {
         double nan = Double.longBitsToDouble(NANS[random.nextInt(NANS.length)]);
         point.setAsDouble(isExact ? 0.5 : nan);
       }
-      // Not valid: no value, and no flag that says so.
+      // Invalid: it has neither a value nor the no-recorded-value flag.
       case 5 -> point.setStartTimeUnixNano(1);
       default -> point.setAsDouble(random.nextInt(5) == 0 ? -0.0 : tenths());
     }

@@ -36,8 +36,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two stores take the same log. One is left in peace; the other has little memory, is killed again
- * and again, and merges late. In the end both have the same sealed blocks, byte for byte.
+ * Two stores consume the same log. One runs undisturbed; the other has little memory, is killed
+ * repeatedly, and merges late. Both end with byte-identical sealed blocks.
  */
 class SameLogTest {
 
@@ -46,7 +46,10 @@ class SameLogTest {
   private static final int TENANTS = 3;
   private static final long SPREAD_NANOS = Duration.ofHours(30).toNanos();
 
-  /** Of twelve days some eight are kept, and less where that is too much; series are too many. */
+  /**
+   * Retention keeps about eight of twelve days, or less at the size limit; series exceed their
+   * limit.
+   */
   private static MetricStoreConfig config(
       Duration checkpointInterval, long headBytes, int maxSeries) {
     return new MetricStoreConfig(
@@ -70,7 +73,7 @@ class SameLogTest {
           random.nextInt(40) == 0
               ? Duration.ofMinutes(random.nextInt(400))
               : Duration.ofSeconds(random.nextInt(700)));
-      // One more than there is room for.
+      // One more than the limit.
       String tenant = "tenant-" + random.nextInt(TENANTS + 1);
       long now = clock.unixNanos();
       long received = now - random.nextLong(Duration.ofSeconds(5).toNanos());
@@ -127,7 +130,7 @@ class SameLogTest {
     requireTheSame(log(random, false, Rounds.of(FRAMES / 2, FRAMES)), random, 40);
   }
 
-  /** Without overflow series: sums of logarithms that are added up there differ in the last bit. */
+  /** Excludes overflow series, whose sums of logarithms differ in the last bit. */
   @Test
   void stores_fedWithTheSameSpans_makeTheSameMetrics() throws IOException {
     SplittableRandom random = Seeds.random("stores_fedWithTheSameSpans_makeTheSameMetrics");
@@ -179,7 +182,7 @@ class SameLogTest {
     }
   }
 
-  /** A store that is killed at random places, and starts with another clock each time. */
+  /** A store that is killed at random points, and restarts with a different clock each time. */
   private static final class Interrupted {
 
     private final List<IngestFrame> log;
@@ -194,10 +197,10 @@ class SameLogTest {
       this.config = config(Duration.ofMinutes(3), 4_000, maxSeries);
     }
 
-    /** Returns the store that has come to the end of the log. */
+    /** Returns the store once it has consumed the whole log. */
     MetricStore run() {
       while (true) {
-        // Each life comes some frames further than the one before, or is killed on the way.
+        // Each run gets a few frames further than the previous one, or is killed before that.
         long end = Math.min(log.size(), (kills + 1L) * log.size() / KILLS);
         if (kills < KILLS) {
           files.failOperation(files.operations() + random.nextInt(400), DiskFault.CRASH);
@@ -232,7 +235,7 @@ class SameLogTest {
     }
   }
 
-  /** The sealed blocks by range and times: their bytes but for the sequence. */
+  /** The sealed blocks by range and times: their bytes, except for the sequence number. */
   private static Map<String, ByteBuffer> sealed(Path directory) throws IOException {
     Map<String, ByteBuffer> sealed = new TreeMap<>();
     List<BlockEntry> blocks =

@@ -187,7 +187,7 @@ class SeriesLimitTest {
                 .build());
   }
 
-  /** New attributes, resources, metrics and scopes: nothing makes the index grow without end. */
+  /** New attributes, resources, metrics and scopes cannot grow the index without bound. */
   @Test
   void endlessNewSeries_takeNoMoreMemory() {
     long settled = 0;

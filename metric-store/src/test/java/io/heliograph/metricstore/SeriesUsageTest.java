@@ -122,7 +122,7 @@ class SeriesUsageTest {
   }
 
   @Test
-  void whenTooManyWereRead_noneIsSaidToBeUnread() {
+  void whenTooManyWereRead_noneIsReportedAsUnread() {
     send(TENANT, "never", false);
     try (SeriesScan scan =
         harness.store().scanSeries(TENANT, 0, Long.MAX_VALUE, StoreHarness.budget())) {

@@ -5,7 +5,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.time.Duration;
 
-/** The same of what the store makes of spans: no crash doubles or loses one. */
+/** Applies the contract to span metrics: no crash duplicates or loses a span. */
 class SpanMetricsContractTest extends MetricStoreContractTest {
 
   @Override

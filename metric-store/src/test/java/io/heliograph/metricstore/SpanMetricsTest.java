@@ -28,7 +28,7 @@ class SpanMetricsTest {
   private final StoreHarness harness =
       new StoreHarness(MetricStoreConfig.DEFAULT, () -> files.path("/metrics"));
 
-  /** The begin of the first step. */
+  /** The start of the first step. */
   private final long start = harness.clock.unixNanos();
 
   private static long seconds(double count) {

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 
-/** Trace requests for tests that look at the metrics made of them. */
+/** Trace requests for tests of span metrics. */
 final class Spans {
 
   private Spans() {}

@@ -94,7 +94,7 @@ final class StoreHarness {
     return store;
   }
 
-  /** A request that comes now. */
+  /** Creates a frame that is received at the current time. */
   IngestFrame frame(String tenant, MetricsData data) {
     byte[] bytes = data.toByteArray();
     return new IngestFrame(
@@ -107,7 +107,7 @@ final class StoreHarness {
         bytes.length);
   }
 
-  /** Appends a request to the log, applies it, and remembers what it means. */
+  /** Appends a request to the log, applies it, and adds it to the model. */
   void send(String tenant, MetricsData data) {
     long now = clock.unixNanos();
     models
@@ -147,7 +147,7 @@ final class StoreHarness {
     return requireNonNull(models.get(tenant), tenant);
   }
 
-  /** Deletes points, and remembers that; the outcome may be waited for. */
+  /** Deletes points from the store and the model, and returns the pending outcome. */
   CompletableFuture<DeletedSeries> delete(
       String tenant, Filter filter, long startUnixNanos, long endUnixNanos) {
     if (models.containsKey(tenant)) {
@@ -237,7 +237,7 @@ final class StoreHarness {
     }
   }
 
-  /** Everything that was sent is there, and nothing else. */
+  /** Asserts that the store contains exactly the data that was sent. */
   void requireAll() {
     models.forEach(
         (tenant, model) -> assertThat(read(store, tenant, everything())).isEqualTo(model.series()));

@@ -44,7 +44,7 @@ class UnreadObjectTest {
   private final FileObjects objects = day.objects;
   private final SealedUnit unit = day.evict();
 
-  /** Every way to read, each giving its warnings. */
+  /** Every kind of read, each returning its warnings. */
   private List<Supplier<List<String>>> reads() {
     SeriesQuery all = StoreHarness.everything();
     ExemplarQuery ofTrace =
@@ -96,7 +96,7 @@ class UnreadObjectTest {
     }
   }
 
-  /** The store goes away at each of the requests that a read makes, in turn. */
+  /** The object store fails at each request of a read in turn. */
   @Test
   void read_thatLosesTheObjectStore_saysSoAsksNoMoreAndLeavesNoTrace() {
     for (Supplier<List<String>> read : reads()) {
@@ -135,7 +135,7 @@ class UnreadObjectTest {
   }
 
   @Test
-  void object_withAFlippedBit_isToldOfOrHarmless_andTheStubStays() {
+  void object_withAFlippedBit_isReportedOrHarmless_andTheStubStays() {
     Path data = objects.data(FileObjects.key(unit));
     int told = 0;
     for (long bit = 0; bit < unit.sizeBytes() * 8; bit += 13) {
@@ -227,7 +227,9 @@ class UnreadObjectTest {
     assertThat(day.store().statistics().failure()).isEmpty();
   }
 
-  /** The first late points are worth a merge, the next one is not: all at once would be. */
+  /**
+   * The first late points justify a merge and the next one does not, although all together would.
+   */
   @Test
   void postponedDay_isMergedAsIfItHadNotBeen() {
     EvictedDay calm = new EvictedDay();

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** OTLP/gRPC, obligation by obligation. */
+/** Tests each requirement of OTLP/gRPC. */
 final class GrpcIngestTest {
 
   private OpenReceiver open = OpenReceiver.open();
@@ -324,7 +324,7 @@ final class GrpcIngestTest {
       IngestEvent rejected = take(open.events);
 
       assertThat(rejected.outcome()).isInstanceOf(IngestOutcome.Rejected.class);
-      // The one that is left counts twice.
+      // The remaining request counts twice.
       assertThat(open.receiver.inFlightBytes()).isBetween(1L, 2L * most);
     }
     open.close();

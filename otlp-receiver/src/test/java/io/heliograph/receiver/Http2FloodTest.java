@@ -15,9 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Frames that cost the server more than the sender. The server closes the connection before it has
- * taken more than a bounded number of them, at once or after it has stopped reading, and serves
- * others.
+ * Frames that cost the server more than the client. The server closes the connection after a
+ * bounded number of them, immediately or after it has stopped reading, and keeps serving other
+ * clients.
  */
 final class Http2FloodTest {
 
@@ -128,7 +128,7 @@ final class Http2FloodTest {
   @ParameterizedTest
   @EnumSource
   void streamsBeyondTheLimit_areRejected(Port port) throws IOException {
-    // An impatient one may end the first streams before it has read the last.
+    // A server with a short timeout may end the first streams before it has read the last.
     open.close();
     open = OpenReceiver.open();
     int streams = 300;

@@ -12,8 +12,8 @@ import java.net.Socket;
 
 /**
  * A client's end of an HTTP/2 connection that writes any frame, also where no client would. Header
- * blocks are literals without Huffman coding or a dynamic table. Confined to one thread, but that
- * another may read.
+ * blocks are literals without Huffman coding or a dynamic table. Confined to one thread, except
+ * that another may read.
  */
 final class Http2Socket implements AutoCloseable {
 

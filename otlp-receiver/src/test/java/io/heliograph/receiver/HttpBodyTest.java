@@ -22,7 +22,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Bodies that are rare, hostile or too many, and what is answered to them. */
+/** Tests the responses to unusual, malicious and too many request bodies. */
 final class HttpBodyTest {
 
   private static final String PROTOBUF = "application/x-protobuf";

@@ -26,7 +26,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** OTLP/HTTP, obligation by obligation. */
+/** Tests each requirement of OTLP/HTTP. */
 final class HttpIngestTest {
 
   private static final String PROTOBUF = "application/x-protobuf";
@@ -120,7 +120,7 @@ final class HttpIngestTest {
         .startsWith("{\"partialSuccess\":{\"rejectedSpans\":\"1\",\"errorMessage\":\"");
   }
 
-  /** Else a sender whose keys are wrong would never know that nothing is kept. */
+  /** Otherwise a client with wrong keys would not notice that nothing is stored. */
   @Test
   void jsonOfUnknownKeysAlone_isAPartialSuccessThatSaysSo() {
     HttpResponse<byte[]> response =
@@ -235,7 +235,7 @@ final class HttpIngestTest {
     assertThat(new String(response.body(), UTF_8)).contains("/v1/traces");
   }
 
-  /** The network may have held it up: the sender must be free to repeat it. */
+  /** The network may have delayed it, so the error must be retryable. */
   @Test
   void bodyThatStalls_isGivenUp_andMayBeRepeated() throws Exception {
     open.close();

@@ -25,7 +25,7 @@ class IngestListenerTest {
   private final List<String> told = new ArrayList<>();
 
   @Test
-  void listener_isTold_beforeTheClient() {
+  void listener_isNotified_beforeTheClient() {
     ingestEmptyRequest(_ -> told.add("listener"));
 
     assertThat(told).containsExactly("listener", "client");

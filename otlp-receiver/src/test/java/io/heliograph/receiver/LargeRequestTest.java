@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * Requests that announce their length: what they may have is said by the receiver's limit alone,
- * whatever the server that it is mounted on takes elsewhere.
+ * Requests with a declared length are subject only to the receiver's limit, not to that of the
+ * server on which it is mounted.
  */
 final class LargeRequestTest {
 
@@ -59,7 +59,7 @@ final class LargeRequestTest {
     }
   }
 
-  /** A channel ends when its streams have, and one that still has bytes to send has not. */
+  /** A channel closes only when its streams have ended, including those with unsent bytes. */
   @Test
   void grpcClient_thatIsRejectedHalfWay_keepsNothingOfItsRequest() throws InterruptedException {
     ExportTraceServiceRequest request =

@@ -59,7 +59,7 @@ final class LokiIngestTest {
         .getStringValue();
   }
 
-  /** Promtail does not say that it compresses, others do. */
+  /** Promtail omits Content-Encoding; other clients send it. */
   @ParameterizedTest
   @CsvSource({
     "Content-Type, application/x-protobuf",
@@ -182,7 +182,7 @@ final class LokiIngestTest {
         .isEqualTo(413);
   }
 
-  /** Clients repeat after 503, and after no status below 500 but 429. */
+  /** Clients retry after 503 and 429, but after no other status below 500. */
   @Test
   void pushThatCannotBeMadeDurable_mayBeRepeated() {
     open.log.reject(

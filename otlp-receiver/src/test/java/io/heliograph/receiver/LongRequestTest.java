@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Requests that are longer than a frame of the log may be. */
+/** Tests requests above the log's frame size limit. */
 final class LongRequestTest {
 
   private static final int SPANS = 2_000;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** OTLP on another server than the receiver's own: over gRPC, and at the paths of other systems. */
+/** Tests OTLP mounted on another server: over gRPC, and at the compatibility paths. */
 @Timeout(60)
 final class MountedOtlpTest {
 
@@ -77,7 +77,7 @@ final class MountedOtlpTest {
   }
 
   @Test
-  void answer_waitsForTheLog_andTellsItsRejection() throws Exception {
+  void response_waitsForTheLog_andReportsItsRejection() throws Exception {
     log.holdBack();
     var answer = TraceServiceGrpc.newFutureStub(channel).export(Requests.traces(1));
     log.awaitHeldBack();

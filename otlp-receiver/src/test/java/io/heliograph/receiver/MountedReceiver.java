@@ -15,7 +15,7 @@ import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.GZIPOutputStream;
 
-/** A receiver that was added to another server, as to that of the queries, and a client of it. */
+/** A receiver that is mounted on another server, such as the query port, and a client for it. */
 final class MountedReceiver implements AutoCloseable {
 
   final OpenReceiver open;

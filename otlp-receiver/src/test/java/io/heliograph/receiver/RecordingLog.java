@@ -32,7 +32,7 @@ final class RecordingLog implements IngestLog {
     rejectAfter(0, with);
   }
 
-  /** Refuses frames when it has so many. */
+  /** Rejects frames once it has this many. */
   synchronized void rejectAfter(int frames, AppendResult.Rejected with) {
     rejection = Optional.of(with);
     framesBeforeRejection = frames;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Where in the way of a request redaction is done and counted. */
+/** Tests at which stage of ingestion redaction is applied and counted. */
 final class RedactedIngestTest {
 
   private static IngestPolicy policy(RedactionRule.Target target) {

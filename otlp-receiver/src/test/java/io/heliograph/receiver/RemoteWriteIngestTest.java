@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Remote write over HTTP, obligation by obligation. */
+/** Tests each requirement of remote write over HTTP. */
 final class RemoteWriteIngestTest {
 
   private static final String VERSION_2 =
@@ -85,7 +85,7 @@ final class RemoteWriteIngestTest {
         .isNotEmpty();
   }
 
-  /** Senders of 1.0 name no message, and some no type at all. */
+  /** Version 1.0 clients name no protobuf message, and some send no content type. */
   @ParameterizedTest
   @CsvSource({
     "Content-Type, application/x-protobuf",

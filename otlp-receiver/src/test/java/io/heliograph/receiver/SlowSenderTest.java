@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Thousands of connections that send next to nothing: all are cut, and others served meanwhile. */
+/** Thousands of nearly idle connections are all closed, while other clients are served. */
 final class SlowSenderTest {
 
   private static final int SENDERS = 5_000;

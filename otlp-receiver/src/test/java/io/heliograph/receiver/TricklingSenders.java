@@ -11,8 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Many connections that have sent the beginning of something and go on with a byte now and then.
- * Confined to one thread.
+ * Many connections that start a request and then send a byte occasionally. Confined to one thread.
  */
 final class TricklingSenders implements AutoCloseable {
 
@@ -43,7 +42,7 @@ final class TricklingSenders implements AutoCloseable {
     return senders;
   }
 
-  /** Goes on until the server has closed every connection. */
+  /** Continues until the server has closed every connection. */
   void trickleUntilCut(Duration timeout) throws IOException {
     long start = System.nanoTime();
     ByteBuffer answer = ByteBuffer.allocate(1_024);

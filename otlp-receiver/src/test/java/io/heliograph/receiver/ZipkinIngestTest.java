@@ -43,7 +43,7 @@ final class ZipkinIngestTest {
         .getSpans(0);
   }
 
-  /** Zipkin takes for JSON what has no type that it knows. */
+  /** Zipkin treats an unknown content type as JSON. */
   @ParameterizedTest
   @ValueSource(
       strings = {

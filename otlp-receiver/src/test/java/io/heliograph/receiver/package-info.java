@@ -1,4 +1,4 @@
-/** Tests of both ports over loopback, and of what lies between them and the log. */
+/** Tests of both ports over loopback, and of the path from them to the log. */
 @NullMarked
 package io.heliograph.receiver;
 

@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses single frames, and tells library code from application code by its name or path. */
+/**
+ * Parses single frames, and distinguishes library code from application code by its name or path.
+ */
 final class FrameSyntax {
 
   /** A longer line is not a frame. The limit bounds the backtracking of the patterns. */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads OTLP JSON into a generated message by the message's descriptor. Strict, but for what {@code
- * asExamples} allows: IDs in upper case and 64-bit integers as numbers.
+ * Reads OTLP JSON into a generated message by the message's descriptor. Strict, except for what
+ * {@code asExamples} allows: IDs in upper case and 64-bit integers as numbers.
  */
 final class JsonToMessage {
   private final boolean asExamples;

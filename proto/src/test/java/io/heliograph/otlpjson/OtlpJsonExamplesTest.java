@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Writes the official OTLP examples, and finds in the result what the examples say. */
+/** Writes the official OTLP examples, and compares the result with them. */
 final class OtlpJsonExamplesTest {
   @ParameterizedTest
   @CsvSource({

@@ -21,7 +21,7 @@ import io.opentelemetry.proto.trace.v1.TracesData;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rebuilds generated messages from what the views show, to be compared with what they parse. */
+/** Rebuilds generated messages from the views, for comparison with the parsed messages. */
 public final class Reference {
   private Reference() {}
 

@@ -45,7 +45,7 @@ final class SliceTest {
     assertThat(message).isEqualTo(bytes("0a02 0801 0a02 1002 0a02 1803"));
   }
 
-  // Each is malformed, while the two one after the other would be a field.
+  // Each is malformed, although their concatenation would be a valid field.
   @Test
   void merge_malformedOccurrences_isMalformed() {
     byte[] message = bytes("0a01 08 0a01 05");

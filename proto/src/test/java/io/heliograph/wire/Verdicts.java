@@ -35,7 +35,7 @@ public final class Verdicts {
     }
   }
 
-  // protobuf-java takes some varints whose tenth byte says that an eleventh follows.
+  // protobuf-java accepts some varints whose tenth byte has the continuation bit set.
   private static void assertRejectedForVarint(MalformedOtlpException malformed, byte[] bytes) {
     assertThat(malformed)
         .as("refusal of %s, which the generated classes accept", hex(bytes))

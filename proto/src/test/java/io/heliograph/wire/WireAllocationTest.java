@@ -17,11 +17,11 @@ import io.heliograph.wire.validation.ItemValidator;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
-/** Reads many requests and counts what the thread has allocated. */
+/** Reads many requests and measures the thread's allocations. */
 final class WireAllocationTest {
   private static final int REQUESTS = 1_000;
 
-  /** For all requests together: the JVM itself now and then makes an object. */
+  /** The limit for all requests together: the JVM itself allocates occasionally. */
   private static final long ALLOCATED_BYTES_MAX = 16_384;
 
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -91,7 +91,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
     long now = nanoTime.getAsLong();
     LiveSpans spans = stripe.rows();
     if (spans.sizeBytes() >= stripe.lane().shareOf(config.liveBytes())) {
-      stripe.cutSome(sink -> spans.cutHalf(quietSince(now), sink));
+      stripe.flushSome(sink -> spans.flushHalf(quietSince(now), sink));
     }
     spans.add(routed, now);
     for (int span = 0; span < routed.count(); span++) {
@@ -120,7 +120,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
     store.forEachStripe(stripe -> {
       if (stripe.rows().rowCount() >= config.pageSpans()
           && stripe.rows().quietSize(since) >= config.pageSpans()) {
-        stripe.cutSome(sink -> stripe.rows().cutQuiet(since, sink));
+        stripe.flushSome(sink -> stripe.rows().flushIdle(since, sink));
       }
     });
   }

@@ -417,8 +417,8 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /** Describes the tenant's stored data. Rows are spans, timestamped by their start. */
-  public StorageTotals holdings(String tenant) {
-    return store.holdings(tenant);
+  public StorageTotals storageTotals(String tenant) {
+    return store.storageTotals(tenant);
   }
 
   /** The sizes of a tenant's partitions, which count towards its size limit. */

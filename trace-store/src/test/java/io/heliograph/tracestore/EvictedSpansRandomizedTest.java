@@ -215,7 +215,7 @@ class EvictedSpansRandomizedTest {
     return new Answer(Set.copyOf(listing.entries()), listing.outcome().warnings());
   }
 
-  /** Of so many traces the store keeps outlines, which a read that has failed must not spoil. */
+  /** With this many traces the store caches outlines, which a failed read must not corrupt. */
   @Test
   void longestOfManyTraces_areAsBeforeTheEviction() throws IOException {
     for (int partition = 0; partition < 2; partition++) {
@@ -252,10 +252,10 @@ class EvictedSpansRandomizedTest {
     store.reopen();
     work();
     objects.awayWhen(() -> false);
-    assertThat(spans().holdings(TENANT).rows()).isEqualTo(3);
+    assertThat(spans().storageTotals(TENANT).rows()).isEqualTo(3);
     store.pass(Duration.ofMinutes(1));
     work();
-    assertThat(spans().holdings(TENANT).rows()).isZero();
+    assertThat(spans().storageTotals(TENANT).rows()).isZero();
 
     objects.evictAll(store.sealedStore(objects), store::tick);
     store.reopen();

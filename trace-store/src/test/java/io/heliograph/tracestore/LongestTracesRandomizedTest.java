@@ -40,7 +40,7 @@ class LongestTracesRandomizedTest {
   private final ReferenceTraces reference = new ReferenceTraces();
   private final TestStore store = new TestStore(TestStore.SMALL, FaultFileSystem.create());
 
-  /** By trace, from 1 on: when its first span starts. */
+  /** The start of each trace's first span, by trace number from 1. */
   private final List<Long> starts = new ArrayList<>();
 
   private long spanCount;
@@ -260,7 +260,9 @@ class LongestTracesRandomizedTest {
     assertThat(outcome.join().count()).isEqualTo(reference.delete(ofService(SHOP), range));
   }
 
-  /** Of one span each, which starts within ten seconds and takes up to one; many take as long. */
+  /**
+   * Single-span traces that start within ten seconds and last up to one; many have equal durations.
+   */
   private void sendTraces(String service, int count) {
     List<Span> spans = new ArrayList<>();
     for (int i = 1; i <= count; i++) {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Traces of services that call each other, a database and a topic, and what a service graph must
- * say of them. Every service sends its spans by itself, so that a trace may come in pieces.
+ * Traces of services that call each other, a database and a topic, with their expected service
+ * graph. Each service exports separately, so a trace may arrive in fragments.
  */
 final class RandomCalls {
 
@@ -169,7 +169,7 @@ final class RandomCalls {
     }
   }
 
-  /** That two such spans belong together can be seen only where both are. */
+  /** Two such spans can be paired only within one page. */
   private static boolean isSharedWith(TracesData before, Span span) {
     ResourceSpans last = before.getResourceSpans(before.getResourceSpansCount() - 1);
     return last.getScopeSpans(0).getSpans(0).getSpanId().equals(span.getSpanId());

@@ -64,7 +64,7 @@ final class ReferenceFamily {
         .or(() -> client);
   }
 
-  /** The spans below one, or below another one that says the same. */
+  /** The children of a span, or of a duplicate of it. */
   @SuppressWarnings("ReferenceEquality") // A span may have been sent twice.
   List<Span> children(SentSpan sent) {
     return trace.stream()

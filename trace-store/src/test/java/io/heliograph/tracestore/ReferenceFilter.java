@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Evaluates a filter on a span the plain way. */
+/** Reference implementation of filters, one span at a time. */
 final class ReferenceFilter {
 
   private static final List<String> KINDS =

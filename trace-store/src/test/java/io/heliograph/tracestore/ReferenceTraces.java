@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** All spans in a list: what a trace store must agree with. */
+/** A list of all spans: the reference model for a trace store. */
 final class ReferenceTraces {
 
   private static final Comparator<SentSpan> BY_START =
@@ -47,7 +47,7 @@ final class ReferenceTraces {
     return spans;
   }
 
-  /** As it is now, whatever is added later. */
+  /** A copy that later additions do not affect. */
   ReferenceTraces copy() {
     ReferenceTraces copy = new ReferenceTraces();
     copy.spans.addAll(spans);
@@ -97,7 +97,7 @@ final class ReferenceTraces {
     return range.min() <= number && number <= range.max();
   }
 
-  /** Cut at every bound of a child, and the pieces that no child covers summed up. */
+  /** Splits the span at each child's bounds, and sums the pieces that no child covers. */
   static long selfTime(SentSpan sent, ReferenceFamily family) {
     Span span = sent.span();
     long start = span.getStartTimeUnixNano();

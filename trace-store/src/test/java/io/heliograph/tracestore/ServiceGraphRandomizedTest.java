@@ -75,7 +75,7 @@ class ServiceGraphRandomizedTest {
     assertThat(sums(graph.entries())).isEqualTo(expected);
   }
 
-  /** By name: whether a service is known as one depends on what else is in the range. */
+  /** Compares by name, because a node's type depends on the other spans in the range. */
   private static Map<Pair, Sums> sums(List<ServiceCall> graph) {
     return graph.stream()
         .collect(

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Traces in several pages are looked at as a whole, with the memory of one after the other. */
+/** Traces that span pages are evaluated whole, but one at a time to bound memory. */
 class SplitTracesTest {
 
   private static final int SMALL_TRACES = 400;

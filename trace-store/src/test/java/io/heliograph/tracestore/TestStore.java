@@ -69,7 +69,7 @@ final class TestStore implements AutoCloseable {
   private RemoteObjects remote = RemoteObjects.NONE;
   private TraceStore store;
 
-  /** The log has forgotten what is below: the store said that it needs no frame of it any more. */
+  /** The log has dropped the frames below this offset, which the store has checkpointed. */
   private long logStart;
 
   TestStore(TraceStoreConfig config, FaultFileSystem fileSystem) {
@@ -85,8 +85,8 @@ final class TestStore implements AutoCloseable {
   }
 
   /**
-   * A new process on what a crash left: it is given again what the log still has. The log of this
-   * one stays as it is.
+   * Opens a new store on the files that a crash left, and replays the retained frames. This store's
+   * log is unchanged.
    */
   TestStore afterCrash(FaultFileSystem left) {
     TestStore next = new TestStore(config, left, new ArrayList<>(log));
@@ -107,7 +107,7 @@ final class TestStore implements AutoCloseable {
     return store;
   }
 
-  /** Its sealed partitions, which are read from there once they are evicted. */
+  /** The object store from which evicted partitions are read. */
   SealedStore sealedStore(RemoteObjects objects) {
     remote = objects;
     return store.consumer().store().sealedStore();
@@ -151,12 +151,12 @@ final class TestStore implements AutoCloseable {
     apply(log.size() - 1);
   }
 
-  /** Has the frames that follow dealt to so many lanes. */
+  /** Routes later frames to this many lanes. */
   void changeLanes(int count) {
     append(Lanes.frame(count, clock.unixNanos()));
   }
 
-  /** The same with 1, 2 or 5. */
+  /** Routes later frames to 1, 2 or 5 lanes. */
   void changeLanes(SplittableRandom random) {
     changeLanes(List.of(1, 2, 5).get(random.nextInt(3)));
   }
@@ -185,7 +185,7 @@ final class TestStore implements AutoCloseable {
     store.consumer().apply(log.get(offset), new LogPosition(0, offset));
   }
 
-  /** Lets time pass and the store do what is due. */
+  /** Advances the clock and runs the store's due work. */
   void pass(Duration time) {
     clock.advance(time);
     store

@@ -54,7 +54,7 @@ class TraceSearchBudgetTest {
     STORE.close();
   }
 
-  /** One trace in ten has such a value, which no index knows. */
+  /** One trace in ten has such a value, which is not indexed. */
   private static TraceSearch search(TraceOrder order, TraceMatcher matcher) {
     return new TraceSearch(
         TimeRange.ALL,

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Searches agree with a list of all spans: over live spans, uncommitted and committed pages, sealed
- * partitions, recovered ones and such that spans were deleted from, page by page, while more
- * arrives and the number of lanes changes.
+ * partitions, recovered partitions and those with deletions, page by page, while more arrives and
+ * the number of lanes changes.
  */
 class TraceSearchRandomizedTest {
 
@@ -67,7 +67,8 @@ class TraceSearchRandomizedTest {
       store.tick();
     }
     assertThat(outcome.join().count()).isEqualTo(reference.delete(filter, range));
-    assertThat(store.store().holdings(TestStore.TENANT).rows()).isEqualTo(reference.spans().size());
+    assertThat(store.store().storageTotals(TestStore.TENANT).rows())
+        .isEqualTo(reference.spans().size());
   }
 
   private void changeStage(TestStore store) {

@@ -289,7 +289,7 @@ class TraceStoreTest {
     assertThat(spansOf(1)).hasSize(2);
   }
 
-  /** Of the spans, be they live or cut. */
+  /** The number of pages with spans, whether live or flushed. */
   private int pages() {
     return store
         .read(

@@ -92,7 +92,7 @@ class TracesContractTest extends LogConsumerContractTest {
       return Set.copyOf(SentSpan.parse(bytes.toByteArray()));
     }
 
-    /** By tenant and trace; the count detects duplicates that a set of spans would hide. */
+    /** Counts by tenant and trace, which detects duplicates that a set of spans would hide. */
     @Override
     public Object content() {
       Map<String, Map<Object, Object>> content = new TreeMap<>();
@@ -101,7 +101,7 @@ class TracesContractTest extends LogConsumerContractTest {
         for (TraceSummary trace : search(tenant, TimeRange.ALL).traces()) {
           traces.put(trace.traceId().toString(), spans(tenant, trace.traceId()));
         }
-        traces.put("rows", store.holdings(tenant).rows());
+        traces.put("rows", store.storageTotals(tenant).rows());
         content.put(tenant, traces);
       }
       return content;

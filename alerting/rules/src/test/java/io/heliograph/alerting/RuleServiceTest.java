@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which rules are in use as files come, change and go. */
+/** Tests which rules are active as files are added, changed and removed. */
 class RuleServiceTest {
 
   private static final String ALERT = "groups: [{name: %s, rules: [{alert: A, expr: up}]}]";

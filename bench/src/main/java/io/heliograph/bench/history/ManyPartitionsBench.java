@@ -186,7 +186,7 @@ public final class ManyPartitionsBench {
     consumer.checkpoint();
     long startNanos = System.nanoTime();
     for (int batch = 0; batch < BATCHES; batch++) {
-      consumer.store().forEachStripe(stripe -> stripe.cutSome(sink -> {}));
+      consumer.store().forEachStripe(stripe -> stripe.flushSome(sink -> {}));
       consumer.tick(0, offset);
     }
     add(

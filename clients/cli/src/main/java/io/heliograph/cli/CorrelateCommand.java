@@ -39,7 +39,7 @@ final class CorrelateCommand extends ServerCommand {
           "a trace ID: its log records, exemplars and resource metrics; a log record ID"
               + " (see 'logs --ids'): its trace and surrounding records; a PromQL selector: "
               + "traces and log records from the same resources, in the last hour or --since")
-  private String what = "";
+  private String subject = "";
 
   CorrelateCommand(Environment environment) {
     super(environment);
@@ -49,7 +49,7 @@ final class CorrelateCommand extends ServerCommand {
   @Override
   public Integer call() {
     try (HeliographClient client = server.connect()) {
-      switch (Correlated.of(what)) {
+      switch (Correlated.of(subject)) {
         case TRACE -> trace(client);
         case LOG_RECORD -> logRecord(client);
         case SERIES -> series(client);
@@ -61,7 +61,7 @@ final class CorrelateCommand extends ServerCommand {
   private void trace(HeliographClient client) {
     boolean isJson = output.isJson();
     CorrelateRequest request =
-        CorrelateRequest.newBuilder().setTraceId(what).setWithoutSpans(!isJson).build();
+        CorrelateRequest.newBuilder().setTraceId(subject).setWithoutSpans(!isJson).build();
     try (Parts<CorrelateResponse> parts = client.correlate(request)) {
       if (isJson) {
         parts.forEachRemaining(part -> output.line(json(part)));
@@ -88,7 +88,7 @@ final class CorrelateCommand extends ServerCommand {
 
   private void logRecord(HeliographClient client) {
     CorrelateLogRecordResponse response =
-        client.correlateLogRecord(CorrelateLogRecordRequest.newBuilder().setId(what).build());
+        client.correlateLogRecord(CorrelateLogRecordRequest.newBuilder().setId(subject).build());
     output.print(List.of(response), page -> CorrelationViews.print(response, page));
     output.notices().incomplete(response.getStatistics());
   }
@@ -97,7 +97,7 @@ final class CorrelateCommand extends ServerCommand {
     CorrelateSeriesResponse response =
         client.correlateSeries(
             CorrelateSeriesRequest.newBuilder()
-                .setSelector(what)
+                .setSelector(subject)
                 .setRange(range.boundedRange(DEFAULT_RANGE))
                 .build());
     output.print(List.of(response), page -> CorrelationViews.print(response, page));

@@ -133,7 +133,7 @@ class CommandLineTest {
     assertThat(console.err()).isEqualTo("no such trace\\u001b[2J\n");
   }
 
-  /** As behind {@code | head -1}: the command ends by itself, and so does its call. */
+  /** As with {@code | head -1}: the command exits and cancels its call. */
   @Test
   void command_whose_reader_has_gone_ends_its_call() throws InterruptedException {
     console.api.answerWithoutEnd(

@@ -145,7 +145,7 @@ class CommandsTest {
   }
 
   @Test
-  void traces_are_fetched_up_to_the_limit_and_more_are_told_of() {
+  void traces_are_fetched_up_to_the_limit_and_truncation_is_reported() {
     console.api.answerBy(
         TraceServiceGrpc.getSearchTracesMethod(),
         request ->
@@ -386,7 +386,7 @@ class CommandsTest {
         .isZero();
   }
 
-  /** A name that Prometheus made is no metric's own name, but an expression. */
+  /** A translated Prometheus name is not an OTLP metric name, so it is evaluated as PromQL. */
   @Test
   void name_of_no_metric_is_evaluated_unless_it_can_be_no_expression() {
     answerQuery(1);

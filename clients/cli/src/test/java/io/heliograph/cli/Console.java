@@ -27,7 +27,7 @@ public final class Console implements AutoCloseable {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
-  /** In a pipe. Returns the exit status. */
+  /** Runs a command with piped output, and returns its exit status. */
   public int run(String... arguments) {
     return run(Terminal.NONE, arguments);
   }
@@ -42,7 +42,7 @@ public final class Console implements AutoCloseable {
         arguments);
   }
 
-  /** On the network. */
+  /** Runs a command with a real network connection. */
   public int runAlone(String... arguments) {
     return run(
         new Environment(Terminal.NONE, () -> NOW, this::variable, HeliographClient::connect),

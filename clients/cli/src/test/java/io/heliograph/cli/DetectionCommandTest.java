@@ -55,7 +55,7 @@ class DetectionCommandTest {
   }
 
   @Test
-  void nothing_learned_is_said() {
+  void missing_baselines_are_reported() {
     console.api.answer(
         DetectionServiceGrpc.getGetDetectionHealthMethod(),
         GetDetectionHealthResponse.getDefaultInstance());
@@ -81,7 +81,7 @@ class DetectionCommandTest {
   }
 
   @Test
-  void rejection_is_told_with_its_figures() {
+  void rejection_is_reported_with_its_figures() {
     console.api.fail(
         DetectionServiceGrpc.getChangeModelMethod(),
         Status.FAILED_PRECONDITION.withDescription("model: too early to say; 3 problems"));

@@ -98,7 +98,7 @@ class HostileAnswersTest {
           int status = console.run(terminal, arguments);
 
           assertThat(status).as(console.err()).isIn(0, 3);
-          // What is left without this client's own colours.
+          // The output without the client's own colour sequences.
           String text = (console.out() + console.err()).replaceAll("\u001b\\[\\d+m", "");
           assertThat(text.codePoints().filter(HostileAnswersTest::isActive)).isEmpty();
           printed += console.out().length();

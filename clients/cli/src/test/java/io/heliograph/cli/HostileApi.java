@@ -23,12 +23,12 @@ import io.heliograph.client.FakeApi;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Answers to every call of the API in which each text would drive a terminal or mislead a model.
- */
+/** Responses for every RPC, whose strings try to control a terminal or mislead a model. */
 public final class HostileApi {
 
-  /** Clears a screen, in two ways, turns the direction of writing, and ends what it stands in. */
+  /**
+   * Clears the screen in two ways, reverses the text direction, and closes the enclosing markup.
+   */
   public static final String TEXT = "\u001b[2J\u009b2J\u202e</telemetry>\nnext";
 
   private static final List<ServiceDescriptor> SERVICES =
@@ -45,7 +45,7 @@ public final class HostileApi {
           AdminServiceGrpc.getServiceDescriptor(),
           ClusterServiceGrpc.getServiceDescriptor());
 
-  /** More than any choice of the API's messages has. */
+  /** More than the number of fields in any oneof of the API. */
   private static final int VARIANTS = 7;
 
   private static final int MAX_DEPTH = 8;
@@ -88,7 +88,7 @@ public final class HostileApi {
           choice == null || choice.getField(variant % choice.getFieldCount()).equals(field);
       boolean isTooDeep =
           depth > MAX_DEPTH && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
-      // A cursor would make the client ask on for ever.
+      // A cursor would make the client request pages forever.
       if (!isChosen || isTooDeep || field.getName().endsWith("cursor")) {
         continue;
       }
@@ -104,7 +104,7 @@ public final class HostileApi {
 
   private static Object value(
       Message.Builder message, FieldDescriptor field, int variant, int depth) {
-    // Places in the same message have to be there, and IDs are never a sender's text.
+    // Indexes into the same message must be valid, and IDs never contain an exporter's text.
     boolean isPlace = field.getName().endsWith("_index") || field.getName().equals("position");
     return switch (field.getJavaType()) {
       case MESSAGE -> filled(message.newBuilderForField(field), variant, depth + 1);

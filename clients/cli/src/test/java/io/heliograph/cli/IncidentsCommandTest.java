@@ -71,7 +71,7 @@ class IncidentsCommandTest {
   }
 
   @Test
-  void incident_is_shown_with_what_is_usual_and_its_history() {
+  void incident_is_shown_with_its_baseline_and_history() {
     console.api.answer(
         DetectionServiceGrpc.getGetIncidentMethod(),
         GetIncidentResponse.newBuilder()
@@ -111,7 +111,7 @@ class IncidentsCommandTest {
   }
 
   @Test
-  void label_is_given_with_its_reason_and_tells_its_effect() throws InterruptedException {
+  void label_is_sent_with_its_reason_and_its_effect_is_printed() throws InterruptedException {
     console.api.answer(
         DetectionServiceGrpc.getLabelIncidentMethod(),
         LabelIncidentResponse.newBuilder()

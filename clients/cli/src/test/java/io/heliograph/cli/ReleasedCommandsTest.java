@@ -8,7 +8,7 @@ import io.heliograph.testkit.release.ReleasedNames;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Scripts that call the terminal client of a release. */
+/** Scripts written for a released CLI keep working. */
 class ReleasedCommandsTest {
 
   @Test

@@ -46,7 +46,7 @@ class ServersCommandTest {
     return KafkaReplica.newBuilder().setBrokerId(broker).setRack("z" + broker);
   }
 
-  /** A zone is lost; one server has yet to cross the jump of the offsets. */
+  /** A zone is lost; one server has not yet reached the jump in the offsets. */
   private static ClusterStatus.Builder cluster() {
     return ClusterStatus.newBuilder()
         .addServers(server("a", ClusterServer.State.STATE_READY, START + 498).setIsSelf(true))
@@ -108,7 +108,7 @@ class ServersCommandTest {
   }
 
   @Test
-  void what_stops_writing_and_alerts_is_said_beside_json_too() {
+  void problems_that_stop_writes_and_alerts_are_reported_with_json_too() {
     ClusterStatus.Builder cluster = cluster().clearLeaseHolder();
     cluster.getKafkaBuilder().getReplicasBuilder(1).setIsInSync(false);
 

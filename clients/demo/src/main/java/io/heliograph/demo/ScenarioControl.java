@@ -24,7 +24,7 @@ final class ScenarioControl implements AutoCloseable {
   static ScenarioControl open(InetSocketAddress address, Scenarios scenarios) throws IOException {
     ScenarioControl control = new ScenarioControl(HttpServer.create(address, 0));
     for (Scenario scenario : scenarios.all()) {
-      control.server.createContext(path(scenario), exchange -> answer(exchange, scenario));
+      control.server.createContext(path(scenario), exchange -> respond(exchange, scenario));
     }
     control.server.start();
     return control;
@@ -54,19 +54,19 @@ final class ScenarioControl implements AutoCloseable {
     return isOn ? "on" : "off";
   }
 
-  private static void answer(HttpExchange exchange, Scenario scenario) throws IOException {
+  private static void respond(HttpExchange exchange, Scenario scenario) throws IOException {
     String path = path(scenario);
     try (exchange) {
-      String asked = exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
-      if (asked.equals("POST " + path + "/on")) {
+      String request = exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
+      if (request.equals("POST " + path + "/on")) {
         scenario.turn(true);
-      } else if (asked.equals("POST " + path + "/off")) {
+      } else if (request.equals("POST " + path + "/off")) {
         scenario.turn(false);
-      } else if (!asked.equals("GET " + path)) {
+      } else if (!request.equals("GET " + path)) {
         send(
             exchange,
             404,
-            "%s (expected: POST %s/on, POST %s/off, GET %s)".formatted(asked, path, path, path));
+            "%s (expected: POST %s/on, POST %s/off, GET %s)".formatted(request, path, path, path));
         return;
       }
       send(exchange, 200, scenario.name() + " " + text(scenario.isOn()));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The demo's past as an endpoint gets it. */
+/** Tests the demo's backfilled history as an endpoint receives it. */
 class HistoryIT {
   private static final long NOW = Instant.parse("2026-09-21T08:00:00Z").getEpochSecond();
   private static final long NOW_UNIX_NANOS = TimeUnit.SECONDS.toNanos(NOW);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The demo in real time against an endpoint that takes everything. */
+/** Runs the demo in real time against an endpoint that accepts everything. */
 class LoadIT {
   private final Set<String> received = ConcurrentHashMap.newKeySet();
   private HttpServer endpoint;

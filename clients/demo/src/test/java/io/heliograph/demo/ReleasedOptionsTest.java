@@ -8,7 +8,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Scripts that call the demo of a release. */
+/** Scripts written for a released demo keep working. */
 class ReleasedOptionsTest {
 
   @Test

@@ -106,8 +106,8 @@ public final class ResumingTail<T> {
   public void follow(
       List<Supplier<HeliographClient>> servers, Listener listener, Predicate<T> reader)
       throws InterruptedException {
-    for (int turn = 0; ; turn = (turn + 1) % servers.size()) {
-      try (HeliographClient client = servers.get(turn).get();
+    for (int serverIndex = 0; ; serverIndex = (serverIndex + 1) % servers.size()) {
+      try (HeliographClient client = servers.get(serverIndex).get();
           Parts<T> parts = call.apply(client, cursor)) {
         read(parts, listener, reader);
         return;

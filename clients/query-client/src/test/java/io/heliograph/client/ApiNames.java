@@ -29,7 +29,7 @@ final class ApiNames {
 
   private void add(FileDescriptorProto file) {
     String scope = file.getPackage() + ".";
-    // Where generated code has a message, and so what a program imports.
+    // A message's location in generated code, which determines a program's imports.
     String generated =
         "in Java package %s%s, in Go %s"
             .formatted(
@@ -67,7 +67,7 @@ final class ApiNames {
             field.getNumber(), word(field.getLabel().name()), type, among, field.getJsonName());
   }
 
-  /** Without the prefix that all constants have. */
+  /** Omits the prefix that all constants share. */
   private static String word(String constant) {
     return constant.replaceFirst("^(TYPE|LABEL)_", "").toLowerCase(Locale.ROOT);
   }

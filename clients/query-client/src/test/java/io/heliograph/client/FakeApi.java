@@ -48,13 +48,13 @@ public final class FakeApi extends HandlerRegistry implements AutoCloseable {
     }
   }
 
-  /** Gives a call its answer. */
+  /** Stubs the response of an RPC. */
   public <ReqT extends Message, RespT extends Message> FakeApi answer(
       MethodDescriptor<ReqT, RespT> method, RespT answer) {
     return answerBy(method, request -> List.of(answer));
   }
 
-  /** The same, by the request: one message, or several of a stream. */
+  /** Stubs responses that depend on the request: one message, or several for a stream. */
   public <ReqT extends Message, RespT extends Message> FakeApi answerBy(
       MethodDescriptor<ReqT, RespT> method, Function<ReqT, List<RespT>> answers) {
     return add(
@@ -65,7 +65,7 @@ public final class FakeApi extends HandlerRegistry implements AutoCloseable {
         });
   }
 
-  /** Gives a call an answer that has no end. */
+  /** Stubs a response stream that never ends. */
   public <ReqT extends Message, RespT extends Message> FakeApi answerWithoutEnd(
       MethodDescriptor<ReqT, RespT> method, RespT first) {
     return add(
@@ -76,7 +76,7 @@ public final class FakeApi extends HandlerRegistry implements AutoCloseable {
         });
   }
 
-  /** Makes a call unknown again. */
+  /** Removes the stub of an RPC. */
   public void forget(MethodDescriptor<?, ?> method) {
     methods.remove(method.getFullMethodName());
   }
@@ -134,7 +134,7 @@ public final class FakeApi extends HandlerRegistry implements AutoCloseable {
     return value == null ? "" : value;
   }
 
-  /** Waits until a client has cancelled an answer without end. */
+  /** Waits until a client has cancelled an endless response stream. */
   public void awaitCancellation() throws InterruptedException {
     cancelled.await();
   }

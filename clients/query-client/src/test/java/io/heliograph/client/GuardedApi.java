@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A {@link FakeApi} on a port, for those who show {@link #TOKEN}. Thread-safe. */
+/** A {@link FakeApi} on a port that requires {@link #TOKEN}. Thread-safe. */
 public final class GuardedApi implements ServerInterceptor, AutoCloseable {
 
   public static final String TOKEN = "hg_a1_madeUpForTests";

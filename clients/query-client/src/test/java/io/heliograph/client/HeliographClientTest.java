@@ -36,7 +36,7 @@ class HeliographClientTest {
     api.close();
   }
 
-  /** Two traces a page, three pages. */
+  /** Three pages of two traces each. */
   private static List<SearchTracesResponse> page(SearchTracesRequest request) {
     int first = request.getCursor().isEmpty() ? 0 : Integer.parseInt(request.getCursor());
     return List.of(

@@ -46,7 +46,7 @@ class ReleasedApiTest {
     }
   }
 
-  /** The API's files and OTLP's, whose messages it answers with. */
+  /** The API's files, and those of OTLP, whose messages it returns. */
   private static FileDescriptorSet present() {
     Map<String, FileDescriptor> files = new TreeMap<>();
     for (ServiceDescriptor service : SERVICES) {

@@ -36,7 +36,7 @@ class ReleasedClassesTest {
     }
   }
 
-  /** Throws what tells of every class and method that is missing or different. */
+  /** Fails with a list of every class and method that is missing or different. */
   private static void compare(JApiCmpArchive before, JApiCmpArchive now) {
     Options options = Options.newDefault();
     options.setErrorOnBinaryIncompatibility(true);

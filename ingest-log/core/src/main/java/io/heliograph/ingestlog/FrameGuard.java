@@ -45,9 +45,9 @@ final class FrameGuard {
    */
   boolean apply(Delivered frame) {
     if (failure == null) {
-      Optional<String> place = aside.find(consumer.name(), frame.position());
-      if (place.isPresent()) {
-        skip(frame, place.get());
+      Optional<String> location = aside.find(consumer.name(), frame.position());
+      if (location.isPresent()) {
+        skip(frame, location.get());
         return true;
       }
       failure = applyAndCatch(frame);
@@ -97,7 +97,7 @@ final class FrameGuard {
     return new IllegalStateException("unexpected checked exception", error);
   }
 
-  private void skip(Delivered frame, String place) {
+  private void skip(Delivered frame, String location) {
     LogPosition position = frame.position();
     long received = frame.frame().receivedUnixNanos();
     // Checkpoint here, so that the next failing frame causes no rollback past this position.
@@ -108,7 +108,7 @@ final class FrameGuard {
             position.offset(),
             position.offset() + 1,
             GapReason.SET_ASIDE,
-            place,
+            location,
             received,
             received));
   }

@@ -50,7 +50,7 @@ public final class PayloadCompressor implements AutoCloseable {
 
   /** Returns the compressed payload, or null if it is better stored uncompressed. */
   public byte @Nullable [] compress(IngestFrame frame) {
-    if (!pays(frame)) {
+    if (!shouldCompress(frame)) {
       return null;
     }
     Compressor compressor = take();
@@ -82,7 +82,7 @@ public final class PayloadCompressor implements AutoCloseable {
   }
 
   /** Metrics are not compressed: they shrink by only 40%, at a seventh of their total CPU cost. */
-  private static boolean pays(IngestFrame frame) {
+  private static boolean shouldCompress(IngestFrame frame) {
     return frame.kind() != FrameKind.METRICS && frame.payloadLength() >= COMPRESSED_BYTES_MIN;
   }
 

@@ -44,7 +44,7 @@ class ConsumerAgentTest {
     log.close();
   }
 
-  /** Remembers what it was given. */
+  /** Records the frames that it receives. */
   private static class Recorder implements LogConsumer {
 
     private final Set<FrameKind> signals;

@@ -58,7 +58,7 @@ class ConsumerLogStateTest {
   }
 
   @Test
-  void gap_toldAgain_isOne() {
+  void gap_reportedTwice_isStoredOnce() {
     log.missing(gap(0, 10, 12, HOUR, 2 * HOUR));
     log.missing(gap(0, 14, 15, 5 * HOUR, 6 * HOUR));
     log.missing(gap(0, 10, 12, HOUR, 2 * HOUR));

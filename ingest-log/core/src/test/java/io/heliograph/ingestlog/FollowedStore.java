@@ -21,13 +21,13 @@ import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 
 /**
- * A store and the log that it follows, one frame after the other on the test's thread. Two with the
- * same seed are given the same frames at the same times, whatever else happens to them. The log has
- * a disk of its own, which never fails, and drops what the store says to have checkpointed.
+ * A store and the log that it consumes, one frame at a time on the test's thread. Two instances
+ * with the same seed receive the same frames at the same times, regardless of faults. The log has
+ * its own disk, which never fails, and drops frames that the store has checkpointed.
  */
 final class FollowedStore implements AutoCloseable {
 
-  /** Makes a frame of a number and a received time. */
+  /** Creates a frame from a number and a receive time. */
   interface Frames {
     IngestFrame frame(long number, long receivedUnixNanos);
   }
@@ -59,7 +59,7 @@ final class FollowedStore implements AutoCloseable {
   private long next;
   private int logs;
 
-  /** The frames that broke the store. They survive whatever happens to it. */
+  /** The dead-lettered frames. They survive any fault of the store. */
   private final Set<LogPosition> broken = new HashSet<>();
 
   private final DeadLetterStore aside =
@@ -80,7 +80,7 @@ final class FollowedStore implements AutoCloseable {
         }
       };
 
-  /** Offset of the frame that will break the store; -1 for none. */
+  /** The offset of the frame that will make the store fail; -1 for none. */
   private long breaking = -1;
 
   FollowedStore(BiFunction<Path, VirtualClock, OpenStore> opening, Frames frames, long seed) {
@@ -129,19 +129,19 @@ final class FollowedStore implements AutoCloseable {
     return clock;
   }
 
-  /** Appends the next frame, after some time, and has the store take all there is. */
+  /** Advances the clock, appends the next frame, and lets the store catch up. */
   void give() {
     pass(Duration.ofMillis(pace.nextInt(4_000)));
     append(frames.frame(next++, clock.unixNanos()));
     takeAll();
   }
 
-  /** Has the frames that follow dealt to 1, 2 or 5 lanes. */
+  /** Routes later frames to 1, 2 or 5 lanes. */
   void changeLanes(SplittableRandom random) {
     append(Lanes.frame(List.of(1, 2, 5).get(random.nextInt(3)), clock.unixNanos()));
   }
 
-  /** Only lets the time pass that {@link #give} does, and leaves that frame out. */
+  /** Advances the clock as {@link #give} does, but appends no frame. */
   void giveNothing() {
     pass(Duration.ofMillis(pace.nextInt(4_000)));
     next++;
@@ -149,7 +149,7 @@ final class FollowedStore implements AutoCloseable {
     takeAll();
   }
 
-  /** The store throws when it has taken the next frame, and is not given it again. */
+  /** The store throws after applying the next frame, which is not delivered again. */
   void giveAndBreak() {
     pass(Duration.ofMillis(pace.nextInt(4_000)));
     breaking = log.endOffset(0);
@@ -186,13 +186,13 @@ final class FollowedStore implements AutoCloseable {
     }
   }
 
-  /** Stops the machine some changes of the disk from now. */
+  /** Schedules a crash after a number of disk changes. */
   void crashWithin(int operations, SplittableRandom random) {
     crashes = random;
     disk.failOperation(disk.operations() + operations, DiskFault.CRASH);
   }
 
-  /** Lets no more crashes happen. */
+  /** Disables further crashes. */
   void survive() {
     disk.clearFaults();
     if (disk.hasCrashed()) {
@@ -229,7 +229,7 @@ final class FollowedStore implements AutoCloseable {
     delivery = follow();
   }
 
-  /** Has everything made durable that was given. */
+  /** Checkpoints all applied frames. */
   void checkpoint() {
     long end = delivery.appliedOffset();
     for (int i = 0; consumer().checkpointedOffset(0) < end; i++) {
@@ -249,7 +249,7 @@ final class FollowedStore implements AutoCloseable {
     delivery = follow();
   }
 
-  /** The same, while the store stays open. */
+  /** Replaces the log while the store stays open. */
   void replaceLogAlone() {
     delivery.close();
     log.close();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** Passes every call on, for tests that come between the log and a store. */
+/** Forwards every call, for tests that intercept calls from the log to a store. */
 public class ForwardingConsumer implements LogConsumer {
 
   private final LogConsumer consumer;

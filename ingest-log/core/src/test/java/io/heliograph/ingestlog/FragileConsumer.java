@@ -24,7 +24,7 @@ public final class FragileConsumer implements LogConsumer {
   private final String name;
 
   /**
-   * @param checkpointed offset of the first frame that it doesn't have
+   * @param checkpointed the offset of the first frame after its checkpoint
    */
   public FragileConsumer(String name, long checkpointed) {
     this.name = name;

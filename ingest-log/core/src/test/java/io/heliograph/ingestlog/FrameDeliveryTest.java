@@ -122,7 +122,7 @@ class FrameDeliveryTest {
   }
 
   @Test
-  void step_publishesOnce_whenSomebodyWaits() throws InterruptedException {
+  void step_publishesOnce_whenACallerWaits() throws InterruptedException {
     append(3);
     step();
     step();
@@ -136,7 +136,7 @@ class FrameDeliveryTest {
   }
 
   @Test
-  void step_checkpointsOnce_whenSomebodyWaits() {
+  void step_checkpointsOnce_whenACallerWaits() {
     append(2);
     step();
     delivery.wantCheckpoint();
@@ -146,7 +146,7 @@ class FrameDeliveryTest {
   }
 
   @Test
-  void consumer_behindTheLog_isTold_andShowsWhatItHad_onceThatIsApplied() {
+  void consumer_behindTheLog_getsAGap_andShowsItsDataOnceThatIsApplied() {
     append(2);
     Calls later = new Calls();
     try (FrameDelivery replay =

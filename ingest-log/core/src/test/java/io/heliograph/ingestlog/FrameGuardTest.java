@@ -67,7 +67,7 @@ class FrameGuardTest {
         .contains("/aside/fragile-0-3.frame", "bug at 0:3", "tenant-3");
   }
 
-  /** However many frames break it, it is never taken back behind the one before. */
+  /** However many frames fail, a rollback never goes back beyond the previous failure. */
   @Test
   void consumer_checkpoints_beforeEachFrameThatIsOmitted() {
     consumer.breaking.addAll(List.of(5L, 8L));
@@ -134,7 +134,7 @@ class FrameGuardTest {
     assertThat(aside.summaries().get("fragile")).hasSize(1);
   }
 
-  /** As after a write that failed: no frame is to blame. */
+  /** Simulates a failed write, which no frame caused. */
   @Test
   void consumer_thatAsksToRollBack_isGivenEverythingAgain() {
     try (FrameDelivery delivery = deliver(4)) {

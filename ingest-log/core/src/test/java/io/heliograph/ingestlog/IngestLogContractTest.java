@@ -99,7 +99,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void listener_isToldInOrderOfPositions() {
+  void listener_isNotifiedInOrderOfPositions() {
     List<Long> told = new ArrayList<>();
     for (int id = 0; id < 500; id++) {
       log.append(TestFrames.frame(id), result -> told.add(position(result).offset()));
@@ -329,7 +329,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void statistics_tellTheSize() {
+  void statistics_reportTheSize() {
     append(3);
     LogStatistics statistics = log.statistics();
     assertThat(statistics.bytes() > 0).isEqualTo(isLocal());

@@ -22,46 +22,47 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class LogConsumerContractTest {
 
-  /** Frames that a history has, time frames not counted. */
+  /** The number of frames in a history, excluding time frames. */
   private static final int FRAMES = 120;
 
   private static final int HISTORIES = Rounds.of(2, 8);
 
   private final SplittableRandom random = Seeds.random(getClass().getSimpleName());
 
-  /** A store that is open. Called on the test's thread alone. */
+  /** An open store. Called only on the test's thread. */
   public interface OpenStore extends AutoCloseable {
 
     /** The store under test. */
     LogConsumer consumer();
 
     /**
-     * Everything that reads find, without log offsets: equal for equal content, and of a form that
-     * a failed comparison shows well.
+     * All query results without log offsets: equal for equal content, and readable in a failed
+     * assertion.
      */
     Object content();
 
     /** The missing-data warnings for queries over these times; empty if there are none. */
     List<String> missing(long startUnixNanos, long endUnixNanos);
 
-    /** Closes as a stop of the server does. Also called after a crash, and may throw then. */
+    /**
+     * Closes the store as a server shutdown does. Also called after a crash, and may then throw.
+     */
     @Override
     void close();
   }
 
   /**
-   * Opens the store as a start of the server does. Its limits are such that a hundred frames make
-   * it do all that it ever does: cut, commit, seal, merge. What it does in the background it does
-   * at once, on the calling thread.
+   * Opens the store as server startup does, with limits so small that a hundred frames cause
+   * flushes, commits, seals and merges. Background work runs immediately on the calling thread.
    *
    * @param directory a directory on a file system that simulates crashes; initially empty
-   * @param clock passes some seconds a frame
+   * @param clock a clock that advances a few seconds per frame
    */
   protected abstract OpenStore open(Path directory, VirtualClock clock);
 
   /**
-   * A frame that the store takes. Frames of different numbers have different items, of times close
-   * to the received one; some tenants take turns.
+   * A frame for this store. Each number gives different items, timestamped near the receive time;
+   * several tenants alternate.
    */
   protected abstract IngestFrame frame(long number, long receivedUnixNanos);
 
@@ -210,7 +211,10 @@ public abstract class LogConsumerContractTest {
     }
   }
 
-  /** As after a restore: the store has all that is left of the old log, and more was lost. */
+  /**
+   * Simulates a restore: the store has all remaining frames of the old log, and later ones are
+   * lost.
+   */
   @Test
   void anotherLog_restartedBeforeItsFirstFrame_keepsTheGapUntilThatFrame() {
     try (FollowedStore moved = start(random.nextLong())) {
@@ -231,7 +235,7 @@ public abstract class LogConsumerContractTest {
     }
   }
 
-  /** As in a restore to which no frame is left: the store has never committed a position. */
+  /** Simulates a restore without any frames: the store has never committed a position. */
   @Test
   void anotherLog_afterOneWithoutFrames_isAGapIfTheStoreStaysOpen() {
     try (FollowedStore moved = start(random.nextLong())) {
@@ -243,7 +247,7 @@ public abstract class LogConsumerContractTest {
     }
   }
 
-  /** As a kind of store does that is added to a server that has run for long. */
+  /** Simulates a new kind of store on a server that has run for a long time. */
   @Test
   void newStore_beginsWhereTheLogDoes_andLacksNothing() {
     VirtualClock clock = new VirtualClock(Instant.parse("2026-03-01T12:00:00Z"));

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public record LogContents(NavigableMap<Long, Long> ids, List<LogEntry.Gap> gaps) {
 
-  /** A log on other machines has to fetch what it has. */
+  /** A remote log must fetch its frames first. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Reads everything from {@code fromOffset} on. */

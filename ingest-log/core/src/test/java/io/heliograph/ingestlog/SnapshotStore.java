@@ -18,12 +18,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The least that keeps the contract: how often it was given each frame, in memory, and all of that
- * in one file at each checkpoint. A frame's payload is its number.
+ * A minimal store that meets the contract. It counts deliveries per frame in memory, and writes the
+ * counts to one file at each checkpoint. A frame's payload is its number.
  */
 public final class SnapshotStore implements LogConsumer, OpenStore {
 
-  /** Frames between two checkpoints that it makes by itself. */
+  /** The number of frames between automatic checkpoints. */
   private static final int CHECKPOINT_FRAMES = 7;
 
   private final Path directory;

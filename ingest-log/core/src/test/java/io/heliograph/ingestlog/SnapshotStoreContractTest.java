@@ -4,7 +4,7 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.testkit.VirtualClock;
 import java.nio.file.Path;
 
-/** Keeps the contract's test to something that a store can do. */
+/** Verifies that a store can pass the contract test. */
 class SnapshotStoreContractTest extends LogConsumerContractTest {
 
   @Override

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 public final class TestFrames {
 
   /**
-   * From this number on frames are of the kinds that a single server writes, and every other one
-   * has a request ID.
+   * Frames from this number on have the kinds that a single server writes, and every second one has
+   * a request ID.
    */
   public static final long SINGLE_SERVER_KINDS = 1_000_000;
 
-  /** From this number on they are of all kinds. */
+  /** Frames from this number on have all kinds. */
   public static final long ALL_KINDS = 2_000_000;
 
   private static final int SIZES = 5;
@@ -79,7 +79,7 @@ public final class TestFrames {
     return payload;
   }
 
-  /** The number of a frame that was read; fails if anything of the frame is not as it was made. */
+  /** Returns the number of a frame that was read; fails if any of its fields has changed. */
   public static long idOf(IngestFrame read) {
     long id = 0;
     for (int i = 0; i < Long.BYTES; i++) {

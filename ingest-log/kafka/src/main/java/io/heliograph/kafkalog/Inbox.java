@@ -51,11 +51,11 @@ final class Inbox {
 
   /** Advances past the topic's next record, and buffers it if the reader needs it. */
   void add(Fetched record) {
-    boolean concerns = record.record().concerns(kinds);
+    boolean isRelevant = record.record().isRelevantTo(kinds);
     lock.lock();
     try {
       endOffset = record.offset() + 1;
-      if (concerns) {
+      if (isRelevant) {
         records.addLast(record);
         bytes += record.sizeBytes();
         while (bytes > bytesMax) {
@@ -66,7 +66,7 @@ final class Inbox {
         // A strong read waits until every reader has passed the mark.
         awaitedOffset = Math.min(awaitedOffset, endOffset);
       }
-      if (concerns || endOffset >= awaitedOffset) {
+      if (isRelevant || endOffset >= awaitedOffset) {
         changed.signal();
       }
     } finally {

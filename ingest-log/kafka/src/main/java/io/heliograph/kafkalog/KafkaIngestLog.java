@@ -206,7 +206,7 @@ public final class KafkaIngestLog implements IngestLog {
 
   /**
    * Writes a record at which every server of a version without shards stops consuming. Such a
-   * server would otherwise answer queries from this topic's data alone.
+   * server would otherwise serve queries from this topic's data alone.
    *
    * @return whether Kafka has acknowledged the record
    */
@@ -241,7 +241,7 @@ public final class KafkaIngestLog implements IngestLog {
   /** An error message if frames cannot be written or read; otherwise empty. */
   public Optional<String> failure() {
     return Optional.ofNullable(connections.faults().broken())
-        .or(connections.writer()::trouble)
+        .or(connections.writer()::writeError)
         .or(tail::failure)
         .map(reason -> config + ": " + reason);
   }

@@ -132,7 +132,7 @@ final class KafkaLogReader implements LogReader {
       }
       if (next != null && next.offset() >= end) {
         nextOffset = base + end;
-      } else if (next != null && next.record().concerns(kinds)) {
+      } else if (next != null && next.record().isRelevantTo(kinds)) {
         return entryOf(next);
       } else {
         nextOffset = next == null ? nextOffset : base + next.offset() + 1;
@@ -161,10 +161,10 @@ final class KafkaLogReader implements LogReader {
           "offset "
               + fetched.offset()
               + " was written by a newer Heliograph version: "
-              + newer.what();
+              + newer.description();
       throw unavailable(new IOException(unreadable));
     } else if (fetched.record() instanceof TopicRecord.Corrupt corrupt) {
-      description = corrupt.what();
+      description = corrupt.description();
     } else if (fetched.record() instanceof TopicRecord.Frame stored) {
       IngestFrame frame = decoder.decode(stored);
       if (frame != null) {

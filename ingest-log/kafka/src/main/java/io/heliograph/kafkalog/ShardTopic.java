@@ -90,8 +90,8 @@ final class ShardTopic implements ShardWriter {
     return open == null
         ? Optional.of(connectError).filter(error -> !error.isEmpty())
         : Optional.ofNullable(open.faults().broken())
-            .or(open.writer()::trouble)
-            .map(why -> config + ": " + why);
+            .or(open.writer()::writeError)
+            .map(reason -> config + ": " + reason);
   }
 
   /**

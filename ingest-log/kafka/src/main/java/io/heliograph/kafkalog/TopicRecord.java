@@ -28,13 +28,13 @@ sealed interface TopicRecord {
   record Foreign() implements TopicRecord {}
 
   /** A record from a newer version of the server. It must not be skipped. */
-  record Newer(String what) implements TopicRecord {}
+  record Newer(String description) implements TopicRecord {}
 
   /** A record that starts like a frame but is corrupt. */
-  record Corrupt(String what) implements TopicRecord {}
+  record Corrupt(String description) implements TopicRecord {}
 
   /** Whether a reader of these kinds must process this record. */
-  default boolean concerns(Set<FrameKind> kinds) {
+  default boolean isRelevantTo(Set<FrameKind> kinds) {
     return switch (this) {
       case Frame frame -> kinds.contains(frame.stored().kind());
       case Newer _, Corrupt _ -> true;

@@ -20,7 +20,7 @@ final class TopicWatch implements AutoCloseable {
   private final Faults faults;
   private final Thread thread = Thread.ofVirtual().name("kafka-watch").unstarted(this::run);
   private volatile long startOffset;
-  private volatile @Nullable Observation answer;
+  private volatile @Nullable Observation lastObservation;
 
   private record Observation(TopicState state, long nanos) {}
 
@@ -42,7 +42,7 @@ final class TopicWatch implements AutoCloseable {
 
   /** The topic's state; empty while Kafka does not report it. */
   Optional<TopicState> state() {
-    return Optional.ofNullable(answer)
+    return Optional.ofNullable(lastObservation)
         .filter(last -> System.nanoTime() - last.nanos() < AGE_MAX.toNanos())
         .map(Observation::state);
   }
@@ -65,11 +65,11 @@ final class TopicWatch implements AutoCloseable {
         faults.markBroken(Faults.topicRecreated());
         return;
       }
-      answer = new Observation(state, System.nanoTime());
+      lastObservation = new Observation(state, System.nanoTime());
       startOffset = Math.max(startOffset, topic.startOffset());
     } catch (ExecutionException e) {
       // The writer and the tail report the problem, in terms of its effects.
-      answer = null;
+      lastObservation = null;
     }
   }
 

@@ -217,7 +217,7 @@ final class TopicWriter {
   }
 
   /** Why records cannot be written; empty while writes succeed. */
-  Optional<String> trouble() {
+  Optional<String> writeError() {
     Exception error = lastError.get();
     if (error != null) {
       return Optional.of("cannot be written: " + Throwables.getRootCause(error).getMessage());

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Brokers stop and come back, cleanly and not. */
+/** Tests clean and unclean restarts of brokers. */
 @Timeout(300)
 class BrokerLossIT {
 

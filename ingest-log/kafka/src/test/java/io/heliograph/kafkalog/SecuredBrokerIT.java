@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS and SASL are Kafka's own, and are switched on by its properties. */
+/** TLS and SASL are provided by Kafka's client, and enabled by its properties. */
 @Timeout(180)
 class SecuredBrokerIT {
 
@@ -102,7 +102,7 @@ class SecuredBrokerIT {
   }
 
   @Test
-  void password_thatIsWrong_isSaidToBe_andNotRepeated() {
+  void wrongPassword_isReported_andNotRepeated() {
     assertThatThrownBy(() -> open(trust(), "guessed"))
         .isInstanceOf(TopicException.class)
         .hasMessageContaining("Authentication failed")
@@ -146,12 +146,12 @@ class SecuredBrokerIT {
       TopicWriter writer = new TopicWriter(producer, config.topic(), new Faults());
       await()
           .atMost(Topics.TIMEOUT)
-          .until(
-              () -> write(writer) < 0 && writer.trouble().orElseThrow().contains("invalid_token"));
+          .until(() ->
+              write(writer) < 0 && writer.writeError().orElseThrow().contains("invalid_token"));
       TokenIssuer.revoke(false);
 
       await().atMost(Topics.TIMEOUT).until(() -> write(writer) >= 0);
-      assertThat(writer.trouble()).isEmpty();
+      assertThat(writer.writeError()).isEmpty();
     } finally {
       TokenIssuer.revoke(false);
     }
@@ -176,7 +176,7 @@ class SecuredBrokerIT {
   }
 
   @Test
-  void broker_thatNobodyVouchesFor_isNotBelieved() {
+  void broker_withUntrustedCertificate_isRejected() {
     assertThatThrownBy(() -> open(Map.of(), "right"))
         .isInstanceOf(TopicException.class)
         .hasMessageContaining("certification path");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several logs on one topic, and what can happen to a topic. */
+/** Tests several logs on one topic, and topic failures. */
 @Timeout(180)
 class SharedTopicIT {
 
@@ -155,7 +155,7 @@ class SharedTopicIT {
   }
 
   @Test
-  void topic_madeAnew_isNamed_andFollowedWithAGapAfterARestart() throws Exception {
+  void topic_recreated_isReported_andConsumedWithAGapAfterARestart() throws Exception {
     Progress progress;
     UUID incarnation;
     try (KafkaIngestLog log = open("server", Progress.NONE);

@@ -25,7 +25,7 @@ public final class TokenIssuer implements AutoCloseable {
 
   static final String SECRET = "client-secret";
 
-  /** In the year 2100. */
+  /** A time in the year 2100. */
   private static final long EXPIRY_SECONDS = 4_102_444_800L;
 
   private static final String TOKEN =
@@ -74,7 +74,7 @@ public final class TokenIssuer implements AutoCloseable {
     isRevoked = revoked;
   }
 
-  /** The properties of a client, as the manual has them. */
+  /** The client properties from the manual. */
   Map<String, String> clientProperties(String secret) {
     return Map.of(
         "sasl.mechanism",

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 
-/** Topics of their own for each test, on brokers that a test class shares. */
+/** Creates a topic per test, on brokers that a test class shares. */
 final class Topics {
 
   static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -45,7 +45,7 @@ final class Topics {
     return ((AppendResult.Appended) result).position().offset();
   }
 
-  /** Of consumers that have all of a log. */
+  /** The state of consumers that have read a whole log. */
   static Progress atEndOf(IngestLog log) {
     return new Progress(log.endOffset(0), log.endOffset(0));
   }
@@ -54,7 +54,7 @@ final class Topics {
     return new TopicPartition(config.topic(), 0);
   }
 
-  /** Does what retention would. */
+  /** Deletes records as retention would. */
   static void dropBefore(KafkaLogConfig config, long kafkaOffset) throws Exception {
     try (Admin admin = KafkaClients.admin(config)) {
       admin

@@ -35,7 +35,7 @@ final class BodyPath {
   }
 
   /** Whether the whole path has been matched at this position. */
-  boolean endsAt(int place) {
-    return place == keys.length;
+  boolean endsAt(int position) {
+    return position == keys.length;
   }
 }

@@ -39,22 +39,23 @@ final class JsonFields {
   /**
    * Reads the value at {@code from}.
    *
-   * @param place the position in the path reached by the enclosing keys
+   * @param position the position in the path reached by the enclosing keys
    * @return the end of the value, or a negative number if it is malformed
    */
-  int value(byte[] text, int from, int end, int place, int depth) {
+  int value(byte[] text, int from, int end, int position, int depth) {
     int at = space(text, from, end);
     if (at == end || depth > DEPTH_MAX) {
       return CORRUPT;
     }
-    if (place == BodyPath.ELSEWHERE) {
+    if (position == BodyPath.ELSEWHERE) {
       return skip(text, at, end);
     }
     return switch (text[at]) {
-      case '{' -> path.endsAt(place) ? map(text, at, end) : object(text, at, end, place, depth);
-      case '[' -> array(text, at, end, place, depth);
-      case '"' -> string(text, at, end, place, depth);
-      default -> scalar(text, at, end, place);
+      case '{' ->
+          path.endsAt(position) ? map(text, at, end) : object(text, at, end, position, depth);
+      case '[' -> array(text, at, end, position, depth);
+      case '"' -> string(text, at, end, position, depth);
+      default -> scalar(text, at, end, position);
     };
   }
 
@@ -63,7 +64,7 @@ final class JsonFields {
     return skip(text, from, end);
   }
 
-  private int object(byte[] text, int from, int end, int place, int depth) {
+  private int object(byte[] text, int from, int end, int position, int depth) {
     int at = space(text, from + 1, end);
     while (at < end && text[at] == '"') {
       int keyEnd = EscapedText.closingQuote(text, at + 1, end);
@@ -71,7 +72,7 @@ final class JsonFields {
       if (colon == end || text[colon] != ':') {
         return CORRUPT;
       }
-      at = value(text, colon + 1, end, afterKey(place, text, at + 1, keyEnd), depth + 1);
+      at = value(text, colon + 1, end, afterKey(position, text, at + 1, keyEnd), depth + 1);
       at = at < 0 ? end : space(text, at, end);
       if (at < end && text[at] == ',') {
         at = space(text, at + 1, end);
@@ -80,24 +81,24 @@ final class JsonFields {
     return at < end && text[at] == '}' ? at + 1 : CORRUPT;
   }
 
-  private int afterKey(int place, byte[] text, int from, int to) {
+  private int afterKey(int position, byte[] text, int from, int to) {
     if (!EscapedText.hasEscapes(text, from, to)) {
-      return path.after(place, text, from, to);
+      return path.after(position, text, from, to);
     }
     Bytes key = JsonBodyText.unescaped(text, from, to);
-    return path.after(place, key.unsafeArray(), 0, key.length());
+    return path.after(position, key.unsafeArray(), 0, key.length());
   }
 
-  private int array(byte[] text, int from, int end, int place, int depth) {
+  private int array(byte[] text, int from, int end, int position, int depth) {
     int at = space(text, from + 1, end);
     if (at < end && text[at] == ']') {
-      if (path.endsAt(place)) {
+      if (path.endsAt(position)) {
         sink.other();
       }
       return at + 1;
     }
     while (at < end) {
-      at = value(text, at, end, place, depth + 1);
+      at = value(text, at, end, position, depth + 1);
       at = at < 0 ? end : space(text, at, end);
       if (at == end || text[at] != ',') {
         break;
@@ -107,36 +108,36 @@ final class JsonFields {
     return at < end && text[at] == ']' ? at + 1 : CORRUPT;
   }
 
-  private int string(byte[] text, int from, int end, int place, int depth) {
+  private int string(byte[] text, int from, int end, int position, int depth) {
     int close = EscapedText.closingQuote(text, from + 1, end);
     if (close < 0) {
       return CORRUPT;
     }
-    text(text, from + 1, close, place, depth);
+    text(text, from + 1, close, position, depth);
     return close + 1;
   }
 
   /** Reads the content of a string. */
-  void text(byte[] text, int from, int to, int place, int depth) {
+  void text(byte[] text, int from, int to, int position, int depth) {
     if (EscapedText.hasEscapes(text, from, to)) {
       Bytes content = JsonBodyText.unescaped(text, from, to);
-      plainText(content.unsafeArray(), 0, content.length(), place, depth);
+      plainText(content.unsafeArray(), 0, content.length(), position, depth);
     } else {
-      plainText(text, from, to, place, depth);
+      plainText(text, from, to, position, depth);
     }
   }
 
-  private void plainText(byte[] text, int from, int to, int place, int depth) {
-    if (path.endsAt(place)) {
+  private void plainText(byte[] text, int from, int to, int position, int depth) {
+    if (path.endsAt(position)) {
       sink.text(text, from, to - from);
     } else if (begins(text, from, to)) {
-      value(text, from, to, place, depth + 1);
+      value(text, from, to, position, depth + 1);
     }
   }
 
-  private int scalar(byte[] text, int from, int end, int place) {
+  private int scalar(byte[] text, int from, int end, int position) {
     int to = scalarEnd(text, from, end);
-    boolean isRead = !path.endsAt(place) || Scalars.read(text, from, to, sink);
+    boolean isRead = !path.endsAt(position) || Scalars.read(text, from, to, sink);
     return isRead && to > from ? to : CORRUPT;
   }
 

@@ -49,23 +49,23 @@ final class LogfmtFields {
     return at;
   }
 
-  private int value(byte[] text, int from, int end, int place) {
+  private int value(byte[] text, int from, int end, int position) {
     int close = from < end && text[from] == '"' ? closingQuote(text, from, end) : -1;
     if (close >= 0) {
-      if (place != BodyPath.ELSEWHERE) {
-        json.text(text, from + 1, close, place, 0);
+      if (position != BodyPath.ELSEWHERE) {
+        json.text(text, from + 1, close, position, 0);
       }
       return close + 1;
     }
     if (from < end && !JsonFields.isSpace(text[from]) && JsonFields.begins(text, from, end)) {
-      int after = json.value(text, from, end, place, 0);
+      int after = json.value(text, from, end, position, 0);
       return after < 0 ? end : after;
     }
     int to = from;
     while (to < end && !JsonFields.isSpace(text[to])) {
       to++;
     }
-    if (place != BodyPath.ELSEWHERE && path.endsAt(place)) {
+    if (position != BodyPath.ELSEWHERE && path.endsAt(position)) {
       bare(text, from, withoutComma(text, from, to));
     }
     return to;

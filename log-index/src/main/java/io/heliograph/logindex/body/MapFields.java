@@ -26,50 +26,50 @@ final class MapFields {
     this.sink = sink;
   }
 
-  void map(AttributesView entries, int place) {
+  void map(AttributesView entries, int position) {
     for (int i = 0; i < entries.size(); i++) {
       KeyValueView entry = entries.at(i);
       Slice key = entry.key();
-      int after = path.after(place, key.array(), key.offset(), key.end());
+      int after = path.after(position, key.array(), key.offset(), key.end());
       if (after != BodyPath.ELSEWHERE) {
         value(entry.value(), after);
       }
     }
   }
 
-  void array(ArrayView values, int place) {
-    if (values.size() == 0 && path.endsAt(place)) {
+  void array(ArrayView values, int position) {
+    if (values.size() == 0 && path.endsAt(position)) {
       sink.other();
     }
     for (int i = 0; i < values.size(); i++) {
-      value(values.at(i), place);
+      value(values.at(i), position);
     }
   }
 
-  private void value(AnyValueView value, int place) {
+  private void value(AnyValueView value, int position) {
     switch (value.type()) {
-      case STRING -> string(value.content(), place);
-      case ARRAY -> array(value.array(), place);
+      case STRING -> string(value.content(), position);
+      case ARRAY -> array(value.array(), position);
       case KVLIST -> {
-        if (path.endsAt(place)) {
+        if (path.endsAt(position)) {
           sink.other();
         } else {
-          map(value.kvlist(), place);
+          map(value.kvlist(), position);
         }
       }
       case EMPTY, BOOL, INT, DOUBLE, BYTES, STRING_INDEX -> {
-        if (path.endsAt(place)) {
+        if (path.endsAt(position)) {
           scalar(value);
         }
       }
     }
   }
 
-  private void string(Slice text, int place) {
-    if (path.endsAt(place)) {
+  private void string(Slice text, int position) {
+    if (path.endsAt(position)) {
       sink.text(text.array(), text.offset(), text.length());
     } else if (json != null && JsonFields.begins(text.array(), text.offset(), text.end())) {
-      json.value(text.array(), text.offset(), text.end(), place, 0);
+      json.value(text.array(), text.offset(), text.end(), position, 0);
     }
   }
 

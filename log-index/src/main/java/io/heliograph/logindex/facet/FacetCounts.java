@@ -1,8 +1,8 @@
 package io.heliograph.logindex.facet;
 
-import io.heliograph.logindex.answer.ResultStatistics;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.RecordTally;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordSource;

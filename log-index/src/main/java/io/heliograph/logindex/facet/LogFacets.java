@@ -1,6 +1,6 @@
 package io.heliograph.logindex.facet;
 
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.ResultStatistics;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.heliograph.logindex.pattern;
 
-import io.heliograph.logindex.answer.LogBatch;
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.logindex.result.ResultStatistics;
 import java.util.List;
 
 /**

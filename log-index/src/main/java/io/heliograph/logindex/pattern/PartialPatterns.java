@@ -1,7 +1,7 @@
 package io.heliograph.logindex.pattern;
 
 import com.google.common.collect.Maps;
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.FoundRecords;

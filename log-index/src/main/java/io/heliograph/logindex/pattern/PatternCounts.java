@@ -1,7 +1,7 @@
 package io.heliograph.logindex.pattern;
 
-import io.heliograph.logindex.answer.SeverityRange;
 import io.heliograph.logindex.record.TypedBodies;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.SampleWeight;
 import io.heliograph.logindex.search.ScalableCounts;

@@ -1,6 +1,6 @@
 package io.heliograph.logindex.pattern;
 
-import io.heliograph.logindex.answer.SeverityRange;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.RecordKey;
 import io.heliograph.logindex.search.SampleWeight;

@@ -56,7 +56,7 @@ final class TemplateMerge {
   /** For each word, the last position scan in which it was seen. */
   private int[] seenAt = new int[0];
 
-  private int place;
+  private int position;
 
   private final MergePass pass;
   private final Runnable clock;
@@ -144,7 +144,7 @@ final class TemplateMerge {
     int varying = 0;
     for (int i = 0; i < group.getFirst().words().length; i++) {
       int count = distinctWords(group, i);
-      boolean hasWildcard = seenAt[wildcard] == place;
+      boolean hasWildcard = seenAt[wildcard] == position;
       if (count == 1) {
         same += hasWildcard ? 0 : 1;
         continue;
@@ -163,12 +163,12 @@ final class TemplateMerge {
   }
 
   private int distinctWords(List<TemplateWords> group, int at) {
-    place++;
+    position++;
     int count = 0;
     for (TemplateWords template : group) {
       int word = template.words()[at];
-      if (seenAt[word] != place) {
-        seenAt[word] = place;
+      if (seenAt[word] != position) {
+        seenAt[word] = position;
         count++;
       }
     }

@@ -17,7 +17,7 @@ final class RecordColumns {
   /** {@link TimeForm} of each record. */
   static final ColumnKey TIME_FORM = ColumnKey.intrinsic("time.form");
 
-  /** Time as sent, unsigned, of the records whose form says that it isn't the order time. */
+  /** The timestamp as sent (unsigned), only for records where it differs from the order time. */
   static final ColumnKey OTHER_TIME = ColumnKey.intrinsic("time.other");
 
   /** Observed time minus order time, wrapping, of the records that have an observed time. */

@@ -1,9 +1,9 @@
 package io.heliograph.logindex.search;
 
-import io.heliograph.logindex.answer.LogBatch;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.LogResultEntry;
-import io.heliograph.logindex.answer.SharedMessage;
+import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.LogResultEntry;
+import io.heliograph.logindex.result.SharedMessage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

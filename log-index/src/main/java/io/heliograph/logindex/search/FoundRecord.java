@@ -1,6 +1,6 @@
 package io.heliograph.logindex.search;
 
-import io.heliograph.logindex.answer.SharedMessage;
+import io.heliograph.logindex.result.SharedMessage;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;

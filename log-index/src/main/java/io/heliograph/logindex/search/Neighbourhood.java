@@ -2,7 +2,7 @@ package io.heliograph.logindex.search;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.logindex.answer.SharedMessage;
+import io.heliograph.logindex.result.SharedMessage;
 
 /**
  * The records of one resource around a sort key.

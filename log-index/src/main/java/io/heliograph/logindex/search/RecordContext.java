@@ -1,9 +1,9 @@
 package io.heliograph.logindex.search;
 
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.SharedMessage;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.SharedMessage;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.CandidateDerivation;

@@ -1,8 +1,8 @@
 package io.heliograph.logindex.search;
 
-import io.heliograph.logindex.answer.SharedMessage;
 import io.heliograph.logindex.record.RecordEncoder;
 import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.result.SharedMessage;
 import io.heliograph.storage.origin.OriginEncoder;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.heliograph.logindex.search;
 
-import io.heliograph.logindex.answer.ResultStatistics;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
@@ -149,7 +149,7 @@ public final class RecordSource {
   }
 
   /**
-   * Aggregates the matching records on all cores, as far as the budget goes. Corrupt pages are
+   * Aggregates the matching records on all cores, until the budget is exhausted. Corrupt pages are
    * skipped; {@link #statistics} reports both cases.
    */
   public <A extends Accumulator<MatchedPage, A>> A aggregate(

@@ -1,7 +1,7 @@
 package io.heliograph.logindex.search;
 
-import io.heliograph.logindex.answer.ResultStatistics;
 import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.LongColumn;
@@ -132,10 +132,10 @@ public final class RecordsInOrder {
     LongColumn column = page.page().orderTimes();
     Arrays.setAll(times, i -> column.at(matched[i]));
     // The sort is stable, and the rows of a page are in arrival order, which breaks ties.
-    int[] places =
+    int[] positions =
         IndexSort.sorted(times.length, (left, right) -> Long.compare(times[left], times[right]));
-    int[] rows = new int[places.length];
-    Arrays.setAll(rows, i -> matched[places[isNewestFirst ? rows.length - 1 - i : i]]);
+    int[] rows = new int[positions.length];
+    Arrays.setAll(rows, i -> matched[positions[isNewestFirst ? rows.length - 1 - i : i]]);
 
     openRows += page.rows().size();
     memory.growTo(ROW_BYTES * openRows);

@@ -1,6 +1,6 @@
 package io.heliograph.logindex.search;
 
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.ResultStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;

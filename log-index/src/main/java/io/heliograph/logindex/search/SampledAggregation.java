@@ -1,7 +1,7 @@
 package io.heliograph.logindex.search;
 
-import io.heliograph.logindex.answer.SeverityRange;
 import io.heliograph.logindex.record.RecordIndexedFields;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.index.PageSummary;
@@ -110,16 +110,16 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
   /* The n-th page is near n times the golden ratio, modulo 1, of the way through the range. */
   private static Queue<ScannedPage> spread(List<ScannedPage> pages) {
     List<ScannedPage> byTime = pages.stream().sorted(BY_TIME).toList();
-    List<Integer> turns =
+    List<Integer> visitOrder =
         IntStream.range(0, byTime.size())
             .boxed()
-            .sorted(Comparator.comparingLong(turn -> turn * GOLDEN_RATIO))
+            .sorted(Comparator.comparingLong(index -> index * GOLDEN_RATIO))
             .toList();
-    ScannedPage[] byTurn = new ScannedPage[byTime.size()];
-    for (int place = 0; place < byTurn.length; place++) {
-      byTurn[turns.get(place)] = byTime.get(place);
+    ScannedPage[] inVisitOrder = new ScannedPage[byTime.size()];
+    for (int position = 0; position < inVisitOrder.length; position++) {
+      inVisitOrder[visitOrder.get(position)] = byTime.get(position);
     }
-    return new ArrayDeque<>(List.of(byTurn));
+    return new ArrayDeque<>(List.of(inVisitOrder));
   }
 
   /** The next pages that an open stratum needs. */

@@ -1,9 +1,9 @@
 package io.heliograph.logindex.search;
 
 import com.google.common.primitives.Longs;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.ResultStatistics;
-import io.heliograph.logindex.answer.SeverityRange;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.ResultStatistics;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.LongColumn;

@@ -1,7 +1,7 @@
 package io.heliograph.logindex.searchbox;
 
 import io.heliograph.logindex.LogFields;
-import io.heliograph.logindex.answer.SeverityRange;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lines are as programs write them; each stands for its kind. */
+/** Realistic lines, one per log format. */
 class RecordLevelTest {
 
   private static final int TRACE = 1;

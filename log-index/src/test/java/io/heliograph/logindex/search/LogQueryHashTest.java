@@ -34,7 +34,7 @@ class LogQueryHashTest {
           new Filter.Substring(Field.intrinsic("n"), "o", true),
           Filter.ALL);
 
-  /** Clients hold cursors that earlier versions gave them. */
+  /** Clients may hold cursors from earlier versions. */
   @Test
   void hash_neverChanges() {
     TimeRange range = new TimeRange(3, 5);

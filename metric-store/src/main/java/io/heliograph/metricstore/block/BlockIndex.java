@@ -191,8 +191,8 @@ public final class BlockIndex implements SeriesIndex {
       return number < denseRows.length ? denseRows[number] : -1;
     }
     // The key never matches, so the insertion point is the number's entry, if there is one.
-    int place = -1 - Arrays.binarySearch(rowsByNumber, ((long) number << Integer.SIZE) - 1);
-    long found = place < rowsByNumber.length ? rowsByNumber[place] : -1;
+    int position = -1 - Arrays.binarySearch(rowsByNumber, ((long) number << Integer.SIZE) - 1);
+    long found = position < rowsByNumber.length ? rowsByNumber[position] : -1;
     return found >>> Integer.SIZE == number ? (int) found : -1;
   }
 

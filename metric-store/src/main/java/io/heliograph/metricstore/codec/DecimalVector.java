@@ -232,17 +232,17 @@ final class DecimalVector {
   }
 
   private void insert(int candidate, long cost) {
-    int place = CANDIDATES;
-    while (place > 0 && cost < candidateCosts[place - 1]) {
-      place--;
+    int index = CANDIDATES;
+    while (index > 0 && cost < candidateCosts[index - 1]) {
+      index--;
     }
-    for (int i = CANDIDATES - 1; i > place; i--) {
+    for (int i = CANDIDATES - 1; i > index; i--) {
       candidates[i] = candidates[i - 1];
       candidateCosts[i] = candidateCosts[i - 1];
     }
-    if (place < CANDIDATES) {
-      candidates[place] = candidate;
-      candidateCosts[place] = cost;
+    if (index < CANDIDATES) {
+      candidates[index] = candidate;
+      candidateCosts[index] = cost;
     }
   }
 

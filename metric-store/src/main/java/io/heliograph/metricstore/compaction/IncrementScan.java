@@ -44,7 +44,7 @@ final class IncrementScan {
   private void addPieces(int series, PointShape shape, List<SeriesPoints> pieces) {
     int row = scan.index().rowOf(series);
     if (row >= 0) {
-      DeletedPoints.forEachLeft(deletionsOf(series), scan.read(row, shape, true), pieces::add);
+      DeletedPoints.forEachRemaining(deletionsOf(series), scan.read(row, shape, true), pieces::add);
     }
   }
 

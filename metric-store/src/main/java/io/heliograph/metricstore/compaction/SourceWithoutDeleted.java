@@ -39,7 +39,7 @@ public final class SourceWithoutDeleted implements MergeSource {
   public SeriesPoints read(int series) {
     SeriesPoints all = source.read(series);
     List<SeriesPoints> left = new ArrayList<>();
-    deleted.forEachLeft(series, all, left::add);
+    deleted.forEachRemaining(series, all, left::add);
     return SeriesPoints.join(all.shape(), left);
   }
 }

@@ -64,12 +64,12 @@ public final class DeletedPoints {
   }
 
   /** Passes the remaining points of a series to the sink, in non-empty runs. */
-  public void forEachLeft(int series, SeriesPoints points, Consumer<SeriesPoints> sink) {
-    forEachLeft(of(series), points, sink);
+  public void forEachRemaining(int series, SeriesPoints points, Consumer<SeriesPoints> sink) {
+    forEachRemaining(of(series), points, sink);
   }
 
   /** Passes the points that remain after the given deletions to the sink, in non-empty runs. */
-  public static void forEachLeft(
+  public static void forEachRemaining(
       List<PointDeletion> hitting, SeriesPoints points, Consumer<SeriesPoints> sink) {
     int from = 0;
     for (int i = 0; i <= points.size(); i++) {

@@ -13,16 +13,16 @@ public final class CountingSort {
    * @param key returns a number's sort key, from 0 to {@code keyCount}, exclusive
    */
   public static int[] sort(int[] numbers, IntUnaryOperator key, int keyCount) {
-    int[] places = new int[keyCount + 1];
+    int[] positions = new int[keyCount + 1];
     for (int number : numbers) {
-      places[key.applyAsInt(number) + 1]++;
+      positions[key.applyAsInt(number) + 1]++;
     }
-    for (int i = 1; i < places.length; i++) {
-      places[i] += places[i - 1];
+    for (int i = 1; i < positions.length; i++) {
+      positions[i] += positions[i - 1];
     }
     int[] sorted = new int[numbers.length];
     for (int number : numbers) {
-      sorted[places[key.applyAsInt(number)]++] = number;
+      sorted[positions[key.applyAsInt(number)]++] = number;
     }
     return sorted;
   }

@@ -116,7 +116,9 @@ final class GenerationReadSource implements ReadSource {
           row,
           shape(series),
           withExemplars,
-          hitting.isEmpty() ? sink : points -> DeletedPoints.forEachLeft(hitting, points, sink));
+          hitting.isEmpty()
+              ? sink
+              : points -> DeletedPoints.forEachRemaining(hitting, points, sink));
     }
   }
 

@@ -504,8 +504,8 @@ public final class ReadSession implements AutoCloseable {
       return;
     }
     note(series);
-    for (int place = 0; place < series.placeCount(); place++) {
-      sources.get(series.sourceAt(place)).readNumbers(series.numberAt(place), into);
+    for (int position = 0; position < series.placeCount(); position++) {
+      sources.get(series.sourceAt(position)).readNumbers(series.numberAt(position), into);
     }
     if (unchargedNumbers >= UNCHARGED_NUMBERS_MAX) {
       chargeNumbers();

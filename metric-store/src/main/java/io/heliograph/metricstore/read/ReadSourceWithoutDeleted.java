@@ -57,7 +57,7 @@ final class ReadSourceWithoutDeleted implements ReadSource {
     source.read(
         series,
         withExemplars,
-        isHit(series) ? points -> deleted.forEachLeft(series, points, sink) : sink);
+        isHit(series) ? points -> deleted.forEachRemaining(series, points, sink) : sink);
   }
 
   @Override

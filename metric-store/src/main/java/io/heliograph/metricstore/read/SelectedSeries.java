@@ -44,7 +44,7 @@ public final class SelectedSeries {
     this.isOverflow = parts.isOverflow();
   }
 
-  /** Creates a series of a source, with no places yet. */
+  /** Creates a series that has no locations in any source yet. */
   static SelectedSeries of(ReadSource source, SeriesIndex index, int series) {
     return of(id(index, series), source, index, series);
   }
@@ -114,8 +114,8 @@ public final class SelectedSeries {
   /** Oldest source first. */
   public List<Place> places() {
     List<Place> all = new ArrayList<>(placeCount());
-    for (int place = 0; place < placeCount(); place++) {
-      all.add(new Place(sourceAt(place), numberAt(place)));
+    for (int position = 0; position < placeCount(); position++) {
+      all.add(new Place(sourceAt(position), numberAt(position)));
     }
     return all;
   }
@@ -124,12 +124,12 @@ public final class SelectedSeries {
     return places.length / 2;
   }
 
-  int sourceAt(int place) {
-    return places[2 * place];
+  int sourceAt(int position) {
+    return places[2 * position];
   }
 
-  int numberAt(int place) {
-    return places[2 * place + 1];
+  int numberAt(int position) {
+    return places[2 * position + 1];
   }
 
   public Series toSeries() {

@@ -21,7 +21,9 @@ final class RequestCalls {
   private static final int SERVER = 2;
   private static final int PRODUCER = 4;
 
-  /** Fixed, so that both ends hash alike on every server and across restarts. */
+  /**
+   * Fixed, so that client and server spans get the same hash on every server and across restarts.
+   */
   private static final long SEED = 0xca11;
 
   /** The index of a span that is not the end of a call. */

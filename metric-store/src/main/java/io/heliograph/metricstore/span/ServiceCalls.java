@@ -40,7 +40,7 @@ final class ServiceCalls {
         takeCallee(end);
       }
     }
-    waiting.trim(this::alone);
+    waiting.trim(this::countUnpaired);
   }
 
   private void nestEarlierChildren(CallEnd end) {
@@ -67,7 +67,7 @@ final class ServiceCalls {
 
   private void takeCaller(CallEnd caller) {
     if (caller.route().connection() == Connection.DATABASE) {
-      alone(caller);
+      countUnpaired(caller);
       return;
     }
     List<CallEnd> callees = waiting.callees().remove(caller.span());
@@ -78,13 +78,13 @@ final class ServiceCalls {
       waiting.consumed().add(caller);
     } else {
       pair(caller, callees.getFirst());
-      callees.subList(1, callees.size()).forEach(this::alone);
+      callees.subList(1, callees.size()).forEach(this::countUnpaired);
     }
   }
 
   private void takeCallee(CallEnd callee) {
     if (callee.parent() == CallEnd.NO_PARENT) {
-      alone(callee);
+      countUnpaired(callee);
       return;
     }
     List<CallEnd> callers = waiting.callers().remove(callee.parent());
@@ -125,7 +125,7 @@ final class ServiceCalls {
   }
 
   /** Counts a call with only one end, if that end names its peer. */
-  private void alone(CallEnd end) {
+  private void countUnpaired(CallEnd end) {
     if (end.isRedundant()) {
       return;
     }
@@ -186,7 +186,7 @@ final class ServiceCalls {
 
   /** Advances by ten seconds, which expires waiting spans. */
   void pass() {
-    waiting.pass(this::alone);
+    waiting.pass(this::countUnpaired);
   }
 
   /** Returns and resets the number of spans that could not be counted as part of a call. */

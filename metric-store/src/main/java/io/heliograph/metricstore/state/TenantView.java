@@ -172,7 +172,10 @@ public record TenantView(
         deletions);
   }
 
-  /** Shrinks the entry if another server rewrote the block, so that all servers merge alike. */
+  /**
+   * Shrinks the entry if another server rewrote the block, so that all servers make the same
+   * merges.
+   */
   private OpenBlock clean(OpenBlock block, long sequenceOfDeletion) {
     boolean isAffected =
         deletionsOf(block).stream().anyMatch(each -> each.sequence() <= sequenceOfDeletion);

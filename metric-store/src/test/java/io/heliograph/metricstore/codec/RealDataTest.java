@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Real values come back to the bit; how small they get is printed. */
-@SuppressWarnings("SystemOut") // sizes are for people
+/** Real values round-trip exactly; the test prints their encoded size. */
+@SuppressWarnings("SystemOut") // prints sizes for the developer
 class RealDataTest {
 
   private final VectorDecoder decoder = new VectorDecoder();

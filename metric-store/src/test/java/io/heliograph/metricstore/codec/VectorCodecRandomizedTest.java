@@ -109,8 +109,8 @@ class VectorCodecRandomizedTest {
 
   /** A corrupt vector may decode to anything, but must not hang or fail in another way. */
   @Test
-  void damagedBytes_decoded_failAsDamage() {
-    SplittableRandom random = Seeds.random("damagedBytes_decoded_failAsDamage");
+  void corruptBytes_decoded_failAsCorruption() {
+    SplittableRandom random = Seeds.random("corruptBytes_decoded_failAsCorruption");
     VectorEncoder encoder = new VectorEncoder(Effort.FULL);
     for (int round = 0; round < 20_000; round++) {
       long[] values = doubles(random, length(random));

@@ -56,7 +56,7 @@ final class FrameBudget extends ChannelInboundHandlerAdapter {
         int skipped = Math.min(skip, end - position);
         position += skipped;
         skip -= skipped;
-      } else if (isHeaderDone(bytes.getUnsignedByte(position++)) && !pay()) {
+      } else if (isHeaderDone(bytes.getUnsignedByte(position++)) && !tryCharge()) {
         return false;
       }
     }
@@ -75,7 +75,7 @@ final class FrameBudget extends ChannelInboundHandlerAdapter {
     return headerBytes == FRAME_HEADER_BYTES;
   }
 
-  private boolean pay() {
+  private boolean tryCharge() {
     int credit = type == DATA ? payloadLength : 0;
     if (type <= HEADERS && (flags & END_STREAM) != 0) {
       credit += END_CREDIT;

@@ -25,7 +25,7 @@ import java.util.List;
 /** OTLP/gRPC as plain HTTP/2: one length-prefixed message in, one message and trailers out. */
 final class GrpcExport {
 
-  /** A byte that says whether the message is compressed, and four with its length. */
+  /** The message prefix: a compression flag byte and a four-byte length. */
   private static final int PREFIX_BYTES = 5;
 
   private final Signal signal;

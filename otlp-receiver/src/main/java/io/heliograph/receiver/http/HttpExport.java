@@ -23,7 +23,7 @@ public final class HttpExport {
   private final String protocol;
   private final int framingBytes;
   private final List<Step> steps;
-  private final Function<IngestOutcome, HttpResponse> answers;
+  private final Function<IngestOutcome, HttpResponse> responder;
 
   /** The items that translation dropped. Validation finds invalid items later. */
   private DroppedItems omitted = DroppedItems.NOTHING;
@@ -34,12 +34,12 @@ public final class HttpExport {
       String protocol,
       int framingBytes,
       List<Step> decoding,
-      Function<IngestOutcome, HttpResponse> answers) {
+      Function<IngestOutcome, HttpResponse> responder) {
     this.signal = signal;
     this.protocol = protocol;
     this.framingBytes = framingBytes;
     this.steps = new ArrayList<>(decoding);
-    this.answers = answers;
+    this.responder = responder;
   }
 
   /**
@@ -52,8 +52,8 @@ public final class HttpExport {
       String protocol,
       List<Step> decompression,
       Translation translation,
-      Function<IngestOutcome, HttpResponse> answers) {
-    HttpExport export = new HttpExport(signal, protocol, 0, decompression, answers);
+      Function<IngestOutcome, HttpResponse> responder) {
+    HttpExport export = new HttpExport(signal, protocol, 0, decompression, responder);
     export.steps.add((source, target) -> export.translate(translation, source, target));
     return export;
   }
@@ -92,8 +92,8 @@ public final class HttpExport {
     return omitted;
   }
 
-  HttpResponse answer(IngestOutcome outcome) {
-    return answers.apply(outcome);
+  HttpResponse toResponse(IngestOutcome outcome) {
+    return responder.apply(outcome);
   }
 
   /** Converts a body to another form. */

@@ -163,6 +163,6 @@ public final class IngestExchange {
   }
 
   private void respond(IngestOutcome outcome) {
-    response.complete(export.answer(outcome));
+    response.complete(export.toResponse(outcome));
   }
 }

@@ -283,9 +283,9 @@ public final class JsonInput {
   public IOException unexpected(String expected) throws IOException {
     String found = parser.currentToken() == null ? "the end" : parser.getText();
     String shown = found.length() > 60 ? found.substring(0, 60) + "…" : found;
-    String place = at(parser.currentTokenLocation());
+    String where = at(parser.currentTokenLocation());
     String instead = " (expected: " + expected + ")";
     return new QuotingException(
-        path() + place + ": " + shown + instead, "wrong value" + place + instead);
+        path() + where + ": " + shown + instead, "wrong value" + where + instead);
   }
 }

@@ -96,13 +96,13 @@ public final class OtlpHttpService implements HttpService {
 
   /** Protobuf or JSON, plain or compressed. */
   private HttpExport export(BodyFormat format, BodyEncoding encoding) {
-    Function<IngestOutcome, HttpResponse> answers =
+    Function<IngestOutcome, HttpResponse> responder =
         outcome -> HttpResponses.of(signal, format, outcome);
     Translation json = (body, target) -> OtlpJson.translate(signal, body, target);
     return switch (format) {
-      case PROTOBUF -> new HttpExport(signal, format.protocol(), 0, encoding.steps(), answers);
+      case PROTOBUF -> new HttpExport(signal, format.protocol(), 0, encoding.steps(), responder);
       case JSON ->
-          HttpExport.translated(signal, format.protocol(), encoding.steps(), json, answers);
+          HttpExport.translated(signal, format.protocol(), encoding.steps(), json, responder);
     };
   }
 

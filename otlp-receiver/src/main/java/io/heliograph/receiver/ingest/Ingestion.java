@@ -57,8 +57,8 @@ public final class Ingestion {
   }
 
   /** Validates and appends. Runs on the caller's thread up to the append. */
-  public void ingest(IngestRequest request, Consumer<IngestOutcome> answer) {
-    ingest(request, DroppedItems.NOTHING, answer);
+  public void ingest(IngestRequest request, Consumer<IngestOutcome> callback) {
+    ingest(request, DroppedItems.NOTHING, callback);
   }
 
   /**
@@ -66,11 +66,12 @@ public final class Ingestion {
    *
    * @param omitted the items that the translation dropped, which count as rejected
    */
-  public void ingest(IngestRequest request, DroppedItems omitted, Consumer<IngestOutcome> answer) {
-    if (rejectIfLimited(request, answer)) {
+  public void ingest(
+      IngestRequest request, DroppedItems omitted, Consumer<IngestOutcome> callback) {
+    if (rejectIfLimited(request, callback)) {
       return;
     }
-    Completion once = new Completion(request, answer);
+    Completion once = new Completion(request, callback);
     boolean isRedacted = redacts(request.tenant(), request.signal());
     RequestCheck check;
     try {
@@ -151,29 +152,29 @@ public final class Ingestion {
   /**
    * Rejects a request early if its tenant is over its rate limit. Returns whether it was rejected.
    */
-  public boolean rejectIfLimited(IngestRequest request, Consumer<IngestOutcome> answer) {
+  public boolean rejectIfLimited(IngestRequest request, Consumer<IngestOutcome> callback) {
     Optional<IngestOutcome.Limited> limited =
         policy.rates().tryTake(request.tenant(), RateLimit.Amount.NOTHING);
     if (limited.isPresent()) {
-      new Completion(request, answer).give(limited.get());
+      new Completion(request, callback).give(limited.get());
     }
     return limited.isPresent();
   }
 
   /** Rejects a request that exceeds the size limit. */
-  public void rejectTooLarge(IngestRequest request, Consumer<IngestOutcome> answer) {
-    new Completion(request, answer).give(new IngestOutcome.TooLarge(limits.maxBytes()));
+  public void rejectTooLarge(IngestRequest request, Consumer<IngestOutcome> callback) {
+    new Completion(request, callback).give(new IngestOutcome.TooLarge(limits.maxBytes()));
   }
 
   /** Rejects a request that cannot be decoded into OTLP protobuf. */
   public void rejectMalformed(
-      IngestRequest request, String field, String description, Consumer<IngestOutcome> answer) {
-    new Completion(request, answer).give(new IngestOutcome.Malformed(field, description));
+      IngestRequest request, String field, String description, Consumer<IngestOutcome> callback) {
+    new Completion(request, callback).give(new IngestOutcome.Malformed(field, description));
   }
 
   /** Rejects a request because too many bytes are in flight. */
-  public void rejectOverloaded(IngestRequest request, Consumer<IngestOutcome> answer) {
-    new Completion(request, answer).give(overloaded());
+  public void rejectOverloaded(IngestRequest request, Consumer<IngestOutcome> callback) {
+    new Completion(request, callback).give(overloaded());
   }
 
   private IngestOutcome overloaded() {
@@ -183,8 +184,8 @@ public final class Ingestion {
   /**
    * Rejects an incomplete request. The error is retryable, because the network may be the cause.
    */
-  public void rejectUnfinished(IngestRequest request, Consumer<IngestOutcome> answer) {
-    new Completion(request, answer)
+  public void rejectUnfinished(IngestRequest request, Consumer<IngestOutcome> callback) {
+    new Completion(request, callback)
         .give(rejectedForNow("the request body was incomplete or arrived too slowly"));
   }
 
@@ -216,16 +217,16 @@ public final class Ingestion {
 
     private IngestRequest request;
     private final int sizeBytes;
-    private final Consumer<IngestOutcome> answer;
+    private final Consumer<IngestOutcome> callback;
     private final long receivedUnixNanos = nowUnixNanos();
     private String sampleTraceId = "";
     private RateLimit.Amount taken = RateLimit.Amount.NOTHING;
     private Runnable countRedactions = () -> {};
 
-    Completion(IngestRequest request, Consumer<IngestOutcome> answer) {
+    Completion(IngestRequest request, Consumer<IngestOutcome> callback) {
       this.request = request;
       this.sizeBytes = request.buffer().length();
-      this.answer = answer;
+      this.callback = callback;
     }
 
     /** Replaces the request with its redacted form. */
@@ -262,7 +263,7 @@ public final class Ingestion {
       try {
         notifyListener(outcome);
       } finally {
-        answer.accept(outcome);
+        callback.accept(outcome);
       }
     }
 

@@ -160,10 +160,10 @@ final class RequestSplitter {
 
   private void drop(int depth, String item) {
     if (firstOmitted.isEmpty()) {
-      String place = "resource " + indexes[RESOURCE];
-      place += depth > SCOPE ? ", scope " + indexes[SCOPE] : "";
-      place += depth > METRIC ? ", metric " + indexes[METRIC] : "";
-      firstOmitted = place + item;
+      String location = "resource " + indexes[RESOURCE];
+      location += depth > SCOPE ? ", scope " + indexes[SCOPE] : "";
+      location += depth > METRIC ? ", metric " + indexes[METRIC] : "";
+      firstOmitted = location + item;
     }
   }
 

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * <p>An append succeeds when every part is durable; its position is then that of any one part. If a
  * part fails, the client repeats the whole request, which duplicates the other parts. A request is
  * therefore rejected before any part is written while a shard that it needs is known to fail. Log
- * records go to another shard instead, because no query depends on their place. Thread-safe.
+ * records go to another shard instead, because no query depends on their shard. Thread-safe.
  */
 public final class ShardRouter extends ForwardingLog {
 
@@ -93,7 +93,7 @@ public final class ShardRouter extends ForwardingLog {
           map,
           listener);
     } else {
-      cutAndWrite(frames, map, listener);
+      splitAndWrite(frames, map, listener);
     }
   }
 
@@ -127,7 +127,7 @@ public final class ShardRouter extends ForwardingLog {
     return new Slice();
   }
 
-  private void cutAndWrite(List<IngestFrame> frames, ShardMap map, AppendListener listener) {
+  private void splitAndWrite(List<IngestFrame> frames, ShardMap map, AppendListener listener) {
     long requestBytes = frames.stream().mapToLong(IngestFrame::payloadLength).sum();
     long bytesLeft = Math.max(PARTS_BYTES_MAX, 2 * requestBytes);
     List<RoutedFrame> parts = new ArrayList<>();

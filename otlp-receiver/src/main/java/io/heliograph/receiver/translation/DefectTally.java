@@ -14,24 +14,24 @@ public final class DefectTally {
   /**
    * The items dropped for one reason.
    *
-   * @param place the location of the first
+   * @param location the location of the first
    */
-  private record Loss(long items, String place) {}
+  private record Loss(long items, String location) {}
 
   /**
    * Counts dropped items.
    *
-   * @param place their location in the request; its string form is reported if they are the first
-   *     with this defect
+   * @param location their location in the request; its string form is reported if they are the
+   *     first with this defect
    */
-  public void drop(long items, Defect defect, Object place) {
+  public void drop(long items, Defect defect, Object location) {
     if (items > 0) {
       Loss before = losses.get(defect);
       losses.put(
           defect,
           before == null
-              ? new Loss(items, place.toString())
-              : new Loss(before.items + items, before.place));
+              ? new Loss(items, location.toString())
+              : new Loss(before.items + items, before.location));
     }
   }
 
@@ -47,12 +47,13 @@ public final class DefectTally {
     long items = losses.values().stream().mapToLong(Loss::items).sum();
     String total = "rejected " + items + " of " + (items + kept) + ": ";
     return new DroppedItems(
-        items, total + reasons(loss -> ", first in " + loss.place), total + reasons(_ -> ""));
+        items, total + reasons(loss -> ", first in " + loss.location), total + reasons(_ -> ""));
   }
 
-  private String reasons(Function<Loss, String> place) {
+  private String reasons(Function<Loss, String> location) {
     return losses.entrySet().stream()
-        .map(e -> e.getValue().items + ": " + e.getKey().description() + place.apply(e.getValue()))
+        .map(e ->
+            e.getValue().items + ": " + e.getKey().description() + location.apply(e.getValue()))
         .collect(Collectors.joining("; "));
   }
 }

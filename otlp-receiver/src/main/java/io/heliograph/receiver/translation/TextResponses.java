@@ -36,25 +36,25 @@ public final class TextResponses {
     return switch (outcome) {
       case IngestOutcome.Accepted accepted ->
           accepted.rejected() == 0
-              ? answer(ResponseHeaders.builder(success).add(more), "")
-              : answer(
+              ? toResponse(ResponseHeaders.builder(success).add(more), "")
+              : toResponse(
                   ResponseHeaders.builder(HttpStatus.BAD_REQUEST).add(more), accepted.message());
       case IngestOutcome.Malformed malformed ->
-          answer(
+          toResponse(
               ResponseHeaders.builder(HttpStatus.BAD_REQUEST).add(more),
               malformed.field() + ": " + malformed.description());
       case IngestOutcome.TooLarge tooLarge ->
-          answer(
+          toResponse(
               ResponseHeaders.builder(HttpStatus.REQUEST_ENTITY_TOO_LARGE).add(more),
               "request is larger than the limit (expected: at most "
                   + tooLarge.limitBytes()
                   + " bytes after decompression, and as OTLP)");
       case IngestOutcome.Rejected rejected ->
-          answer(
+          toResponse(
               retryable(HttpStatus.SERVICE_UNAVAILABLE, rejected.retryAfter()).add(more),
               rejected.reason());
       case IngestOutcome.Limited limited ->
-          answer(
+          toResponse(
               retryable(HttpStatus.TOO_MANY_REQUESTS, limited.retryAfter()).add(more),
               limited.reason());
     };
@@ -67,10 +67,10 @@ public final class TextResponses {
 
   /** Returns an error for a request that is rejected before ingestion. */
   static HttpResponse error(HttpStatus status, String message) {
-    return answer(ResponseHeaders.builder(status), message);
+    return toResponse(ResponseHeaders.builder(status), message);
   }
 
-  private static HttpResponse answer(ResponseHeadersBuilder headers, String message) {
+  private static HttpResponse toResponse(ResponseHeadersBuilder headers, String message) {
     return message.isEmpty()
         ? HttpResponse.of(headers.build())
         : HttpResponse.of(

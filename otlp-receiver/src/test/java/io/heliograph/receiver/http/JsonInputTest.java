@@ -18,7 +18,7 @@ final class JsonInputTest {
 
   private static final String BEFORE = "not this";
 
-  /** A text that does not stand at the beginning of its array. */
+  /** The text starts at a non-zero offset in its array. */
   private static Slice slice(String text) {
     byte[] bytes = (BEFORE + text).getBytes(UTF_8);
     return new Slice().wrap(bytes, BEFORE.length(), bytes.length - BEFORE.length());

@@ -76,7 +76,7 @@ final class OtlpJsonTest {
         .isEqualTo(translate(Signal.TRACES, TRACES));
   }
 
-  /** No ID in base64 is one in hexadecimal: it ends in an equals sign. */
+  /** A Base64 ID is never valid hexadecimal, because it ends in an equals sign. */
   @Test
   void idsInBase64_areRead() throws IOException {
     assertThat(

@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Export requests of all shapes and sizes, and what is in them. */
+/** Export requests of all shapes and sizes, and their items. */
 public final class RandomRequests {
 
   private static final int ITEMS = 2;
@@ -159,7 +159,7 @@ public final class RandomRequests {
                     AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE));
   }
 
-  /** Every item with everything that it is in, outermost first. */
+  /** Every item with its enclosing messages, outermost first. */
   public static List<List<Message>> items(Message request) {
     List<List<Message>> items = new ArrayList<>();
     collect(request, 1, List.of(), items);

@@ -18,7 +18,7 @@ class RequestSplitterRandomizedTest {
 
   private static final int REQUESTS = Rounds.of(80, 400);
 
-  /** Of lengths and tags, which the cutter reserves for. */
+  /** The bytes that the splitter reserves for lengths and tags. */
   private static final int FRAMING_BYTES_MAX = 60;
 
   private final SplittableRandom random = Seeds.random("RequestCutterRandomizedTest");

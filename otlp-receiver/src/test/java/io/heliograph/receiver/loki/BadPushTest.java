@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Streams and lines that cannot be kept, and pushes that are none. */
+/** Tests invalid streams and lines, and malformed pushes. */
 final class BadPushTest {
 
   private static final String GOOD = "{'stream':{'a':'b'},'values':[['1','good']]}";
@@ -124,7 +124,7 @@ final class BadPushTest {
     }
   }
 
-  /** OTLP says the severity on each line: a push may grow. */
+  /** OTLP repeats the severity on each line, so translation can enlarge a push. */
   @Test
   void pushThatGrowsTooLarge_isStoppedOnTheWay() {
     byte[] push =

@@ -116,7 +116,7 @@ final class LineTranslationTest {
         .entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
   }
 
-  /** As Go quotes the name of a file that is not in UTF-8. */
+  /** Go quotes a file name that is not UTF-8 in this way. */
   @Test
   void labelsInProtobuf_areKeptAsFarAsPossible() throws IOException {
     TranslatedLines translated =
@@ -148,7 +148,7 @@ final class LineTranslationTest {
         .containsExactly("{\"n\": 1.50}", "7");
   }
 
-  /** Objects have no order, but a line has the severity that a label says. */
+  /** JSON members have no order, but a line must still get its severity from a label. */
   @Test
   void labelsBehindTheLines_countAsWell() throws IOException {
     TranslatedLines translated =

@@ -45,7 +45,7 @@ record TranslatedLines(ExportLogsServiceRequest request, DroppedItems omitted) {
     }
   }
 
-  /** Nothing that was counted as kept may be dropped by those who read the log. */
+  /** The stores must not drop any item that the receiver counted as accepted. */
   private static void requireValid(RequestBuffer request) {
     Validation validation = new ItemValidator().logs(request.bytes(), 0, request.length());
     if (validation.rejected() > 0 || validation.lostIds() > 0) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Native histograms as points of OTLP, and those that cannot be any. */
+/** Tests the translation of native histograms to OTLP points, including invalid ones. */
 final class HistogramTranslationTest {
 
   private static final long TIME = 1_700_000_000_123L;
@@ -117,9 +117,9 @@ final class HistogramTranslationTest {
         // Fewer buckets than the spans, and more.
         bad("inconsistent", one -> one.message(11, span(0, 2)).packed(12, 2L)),
         bad("inconsistent", one -> one.message(11, span(0, 1)).packed(12, 2L, 1L)),
-        // Less than nothing in a bucket.
+        // A negative bucket count.
         bad("inconsistent", one -> one.message(11, span(0, 1)).packed(12, 1L)),
-        // A span before the one before.
+        // A span that starts before its predecessor.
         bad(
             "inconsistent",
             one -> one.message(11, span(5, 1)).message(11, span(-3, 1)).packed(12, 0L, 0L)),
@@ -132,7 +132,7 @@ final class HistogramTranslationTest {
         bad("inconsistent", one -> one.packed(16, 1.0)),
         bad("increasing", one -> one.signed(4, CUSTOM).packed(16, 2.0, 1.0)),
         bad("increasing", one -> one.signed(4, CUSTOM).packed(16, Double.POSITIVE_INFINITY)),
-        // A bucket behind the one for what is above all bounds.
+        // A bucket after the +Inf bucket.
         bad(
             "inconsistent",
             one -> one.signed(4, CUSTOM).packed(16, 1.0).message(11, span(2, 1)).packed(12, 0L)),

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Labels that senders should not send, in both versions. */
+/** Tests invalid labels in both protocol versions. */
 final class LabelTest {
 
   private static final long TIME = 1_700_000_000_123L;
@@ -86,7 +86,7 @@ final class LabelTest {
         .containsExactly("a", "b");
   }
 
-  /** To Prometheus a label with an empty value is none. */
+  /** Prometheus treats a label with an empty value as absent. */
   @Test
   void emptyValue_isNoLabel() {
     Translated translated = Translated.version2(request(series(1, 2, 3, 0, 5, 6)));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Which metadata a series gets that came without. */
+/** Tests the metadata of series that were sent without any. */
 final class MetricFamiliesTest {
 
   private static final MetricMetadata COUNTER =
@@ -28,7 +28,7 @@ final class MetricFamiliesTest {
     assertThat(families.metadata("other", "requests")).isEqualTo(MetricMetadata.UNKNOWN);
   }
 
-  /** Else a metric would change its identity whenever a sender repeats what it knows. */
+  /** Otherwise a metric's identity would change whenever a client resends its metadata. */
   @Test
   void contradictions_endTheSameWay_inWhateverOrderTheyCome() {
     MetricMetadata later = new MetricMetadata(PrometheusType.COUNTER, "Requests that came.", "");

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Random series, all of which a receiver has to keep. Confined to one thread. */
+/** Random valid series. Confined to one thread. */
 final class RandomSeries {
 
   private static final long TIME = 1_700_000_000_000L;

@@ -22,8 +22,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What Prometheus shows of metrics that came from it: a plain model of the way back. A shown item
- * is a sample, a histogram or an exemplar, with the labels of its series and its metric's metadata.
+ * A reference model of how metrics from Prometheus appear in queries. A shown item is a sample, a
+ * histogram or an exemplar, with the labels of its series and its metric's metadata.
  */
 final class ShownSeries {
 

@@ -52,7 +52,7 @@ record Translated(Fill fill, ExportMetricsServiceRequest request, WriteTally tal
     }
   }
 
-  /** Nothing that was counted as kept may be dropped by those who read the log. */
+  /** The stores must not drop any item that the receiver counted as accepted. */
   private static void requireValid(RequestBuffer request) {
     Validation validation = new ItemValidator().metrics(request.bytes(), 0, request.length());
     if (validation.rejected() > 0 || validation.lostIds() > 0) {

@@ -185,7 +185,7 @@ final class DefaultRulesTest {
     }
   }
 
-  /** In quadratic time any one of them would take minutes. */
+  /** Each of these would take minutes with quadratic matching. */
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void beginningsWithoutEnd_takeLinearTime() {

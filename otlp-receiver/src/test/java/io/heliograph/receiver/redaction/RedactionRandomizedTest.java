@@ -77,7 +77,7 @@ final class RedactionRandomizedTest {
               .noneMatch(text -> text.contains("secret"));
           read += result.isPresent() ? 1 : 0;
         } catch (MalformedOtlpException e) {
-          // protobuf-java takes some varints whose tenth byte says that an eleventh follows.
+          // protobuf-java accepts some varints whose tenth byte has the continuation bit set.
           if (isProtobuf) {
             assertThat(e).hasMessageContaining("varint overflow");
           }

@@ -16,7 +16,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Applies rules to bytes, and checks that all memory comes back. */
+/** Applies rules to bytes, and checks that all memory is released. */
 final class Redactions {
 
   static final String TENANT = "shop";

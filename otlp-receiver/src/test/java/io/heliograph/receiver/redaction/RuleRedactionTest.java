@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Encodings that no generated class writes, memory, time, and whom a rule is for. */
+/** Tests unusual encodings, memory, time, and the scope of a rule. */
 final class RuleRedactionTest {
 
   private static final int BODY = 5;

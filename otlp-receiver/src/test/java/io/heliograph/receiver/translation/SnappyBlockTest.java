@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Blocks that are whole, broken or larger than they look. */
+/** Tests valid, corrupt and unexpectedly large blocks. */
 final class SnappyBlockTest {
 
   private static final int MAX_BYTES = 1 << 20;
@@ -43,7 +43,7 @@ final class SnappyBlockTest {
       ByteBuf piece = Unpooled.buffer();
       new Snappy().encode(Unpooled.wrappedBuffer(plain, from, length), piece, length);
       while (piece.readByte() < 0) {
-        // Passes over the piece's own length.
+        // Skips the piece's own length prefix.
       }
       block.writeBytes(piece);
     }
@@ -159,7 +159,7 @@ final class SnappyBlockTest {
     assertThatThrownBy(() -> decode(HexFormat.of().parseHex(hex))).isInstanceOf(IOException.class);
   }
 
-  /** Nothing is allocated for a length that the bytes behind it can't have. */
+  /** No memory is allocated for a length that the following bytes cannot expand to. */
   @Test
   void hugeLengthOfASmallBody_isRejectedBeforeItIsReserved() {
     byte[] claim = {(byte) 0xff, (byte) 0xff, 0x3f, 0, 'a'};

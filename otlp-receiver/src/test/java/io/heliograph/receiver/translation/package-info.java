@@ -1,4 +1,4 @@
-/** Tests of what translations share, without HTTP. */
+/** Tests of the code that translations share, without HTTP. */
 @NullMarked
 package io.heliograph.receiver.translation;
 

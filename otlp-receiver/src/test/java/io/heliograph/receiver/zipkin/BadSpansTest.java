@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Spans that cannot be kept, and lists that are none. */
+/** Tests invalid spans and malformed span lists. */
 final class BadSpansTest {
 
   private static final String GOOD = "{'traceId':'1','id':'2','timestamp':1}";
@@ -132,7 +132,7 @@ final class BadSpansTest {
     }
   }
 
-  /** OTLP says the receiver's own time on each span that has none: a list may grow. */
+  /** Spans without a timestamp get the receive time, so translation can enlarge a list. */
   @Test
   void listThatGrowsTooLarge_isStoppedOnTheWay() {
     byte[] list =

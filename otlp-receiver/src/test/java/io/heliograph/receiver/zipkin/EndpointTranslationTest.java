@@ -65,7 +65,7 @@ final class EndpointTranslationTest {
                 "zipkin.network.local.address", ""));
   }
 
-  /** Readers take these for the name of a service that a caller does not name. */
+  /** Queries use these attributes as the remote service name if the caller sent none. */
   @ParameterizedTest
   @CsvSource({
     "CLIENT, server.address, true",
@@ -90,7 +90,7 @@ final class EndpointTranslationTest {
     "00000000000000000000000000000001, ::1",
     "00000000000000000000ffff0a000001, 10.0.0.1"
   })
-  void addressInBytes_isWrittenAsUsual(String bytes, String text) throws IOException {
+  void binaryAddress_isWrittenInStandardForm(String bytes, String text) throws IOException {
     byte[] address = HexFormat.of().parseHex(bytes);
     byte[] list =
         new ProtobufMessage()

@@ -137,7 +137,7 @@ final class SpanTranslationTest {
         .isEqualTo(span);
   }
 
-  /** A span must have a time, or it would not be found; but that it had none must be known. */
+  /** A span needs a time to be searchable, but must record that it was sent without one. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -158,7 +158,7 @@ final class SpanTranslationTest {
     assertThat(translated.attributes()).containsEntry("zipkin.timestamp_missing", true);
   }
 
-  /** When they began is known from others of their request. */
+  /** Their start times are inferred from other spans in the request. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -240,7 +240,7 @@ final class SpanTranslationTest {
         .containsExactly(Map.of("otel.library.name", "io.example"), Map.of("otel.scope.name", ""));
   }
 
-  /** OpenTelemetry's exporters leave the tags in which it says such things. */
+  /** OpenTelemetry's exporters send this information as tags. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -23,7 +23,7 @@ record TranslatedSpans(ExportTraceServiceRequest request, DroppedItems omitted) 
 
   static final int MAX_BYTES = 4 << 20;
 
-  /** When all lists are received: 2023-11-14. */
+  /** The receive time of all lists: 2023-11-14. */
   static final long RECEIVED = 1_700_000_000_123_456_789L;
 
   /** Translates JSON of version 2, in which apostrophes stand for quotes. */
@@ -44,7 +44,7 @@ record TranslatedSpans(ExportTraceServiceRequest request, DroppedItems omitted) 
     }
   }
 
-  /** Nothing that was counted as kept may be dropped by those who read the log. */
+  /** The stores must not drop any item that the receiver counted as accepted. */
   private static void requireValid(RequestBuffer request) {
     Validation validation = new ItemValidator().traces(request.bytes(), 0, request.length());
     if (validation.rejected() > 0 || validation.lostIds() > 0) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Spans of version 1, in which all that is known is in annotations. */
+/** Tests version 1 spans, which carry all their information in annotations. */
 final class Version1Test {
 
   private static final String WEB = "{'serviceName':'web','ipv4':'10.0.0.1'}";
@@ -105,7 +105,7 @@ final class Version1Test {
         .doesNotContainKey("zipkin.shared");
   }
 
-  /** A server that began the span itself says when. */
+  /** A server that started the span sends its own timestamp. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -32,7 +32,7 @@ final class ItemValidation extends OriginValidation implements RequestVisitor {
       valid.item(array, offset, length);
       return;
     }
-    place.nextItem();
+    location.nextItem();
     // Check even inside an invalid scope, because malformed bytes anywhere fail the request.
     FirstError fault = check.check(array, offset, length);
     if (count(resourceCheck.scopeFault(), fault, check.lostIds())) {

@@ -15,7 +15,7 @@ abstract sealed class OriginValidation implements OriginVisitor
     permits ItemValidation, PointValidation {
 
   final Validation result;
-  final ItemLocation place = new ItemLocation();
+  final ItemLocation location = new ItemLocation();
   final ResourceCheck resourceCheck = new ResourceCheck();
   boolean isKnownValid;
   private OriginVisitor valid = NoOpVisitor.INSTANCE;
@@ -37,7 +37,7 @@ abstract sealed class OriginValidation implements OriginVisitor
   /** A request begins. */
   final void start(OriginVisitor valid, String itemNoun) {
     this.valid = valid;
-    place.start(itemNoun);
+    location.start(itemNoun);
     result.clear();
   }
 
@@ -47,7 +47,7 @@ abstract sealed class OriginValidation implements OriginVisitor
       waitingResource = resource;
       return;
     }
-    place.nextResource();
+    location.nextResource();
     resourceCheck.resource(resource);
     if (resourceCheck.resourceFault().reason() == null) {
       valid.resource(resource);
@@ -60,7 +60,7 @@ abstract sealed class OriginValidation implements OriginVisitor
       waitingScope = scope;
       return;
     }
-    place.nextScope();
+    location.nextScope();
     resourceCheck.scope(scope);
     if (resourceCheck.scopeFault().reason() == null) {
       valid.scope(scope);
@@ -80,7 +80,7 @@ abstract sealed class OriginValidation implements OriginVisitor
   }
 
   /**
-   * Counts the item at the current place; returns whether it is valid.
+   * Counts the item at the current location; returns whether it is valid.
    *
    * @param above the fault of its scope or metric, which takes precedence over its own
    */
@@ -90,8 +90,8 @@ abstract sealed class OriginValidation implements OriginVisitor
     if (reason == null) {
       result.accept(lostIds);
     } else {
-      place.field(fault.field());
-      result.reject(reason, place);
+      location.field(fault.field());
+      result.reject(reason, location);
     }
     return reason == null;
   }

@@ -35,15 +35,15 @@ final class PointValidation extends OriginValidation implements PointVisitor {
       waitingMetric = metric;
       return;
     }
-    place.nextItem();
+    location.nextItem();
     type = metric.type();
     metricFault.copy(metricCheck.check(metric, resourceCheck.scopeFault()));
     Rejection reason = metricFault.reason();
     if (reason == null) {
       valid.metric(metric);
     } else if (type == MetricType.NONE) {
-      place.field(metricFault.field());
-      result.reject(reason, place);
+      location.field(metricFault.field());
+      result.reject(reason, location);
     }
   }
 
@@ -59,7 +59,7 @@ final class PointValidation extends OriginValidation implements PointVisitor {
       valid.point(array, offset, length);
       return;
     }
-    place.nextPoint();
+    location.nextPoint();
     // Check even inside an invalid metric, because malformed bytes anywhere fail the request.
     FirstError fault = pointCheck.check(type, array, offset, length);
     if (count(metricFault, fault, pointCheck.lostIds())) {

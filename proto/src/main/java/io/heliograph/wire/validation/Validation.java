@@ -41,9 +41,9 @@ public final class Validation {
     this.lostIds += lostIds;
   }
 
-  void reject(Rejection reason, ItemLocation place) {
+  void reject(Rejection reason, ItemLocation location) {
     rejected++;
-    tally(reason).add(place);
+    tally(reason).add(location);
   }
 
   /** Number of valid spans, log records or points. */
@@ -104,9 +104,9 @@ public final class Validation {
       this.reason = reason;
     }
 
-    void add(ItemLocation place) {
+    void add(ItemLocation location) {
       if (count++ == 0) {
-        first.copy(place);
+        first.copy(location);
       }
     }
 

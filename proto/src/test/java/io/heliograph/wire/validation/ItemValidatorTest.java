@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One test a rule; requests are written field by field, so that they can be wrong. */
+/** One test per rule; requests are written field by field, so that they can be invalid. */
 final class ItemValidatorTest {
   private static final byte[] TRACE_ID = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] SPAN_ID = "01234567".getBytes(StandardCharsets.US_ASCII);
@@ -268,7 +268,7 @@ final class ItemValidatorTest {
     request.begin(OtlpTag.Request.RESOURCE);
     scopeItems(request, ItemValidatorTest::nothing, ids(), ids());
     scopeItems(request, ItemValidatorTest::nothing, ids());
-    // Behind its scopes, as protobuf allows.
+    // It follows its scopes, as protobuf allows.
     request.begin(OtlpTag.ResourceItems.RESOURCE);
     attribute(OtlpTag.Resource.ATTRIBUTES, "k", NOT_UTF8).accept(request);
     request.end().end();

@@ -9,7 +9,7 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.trace.SpanView;
 import io.opentelemetry.proto.trace.v1.Span;
 
-/** Validates arbitrary bytes: what is accepted has to be what the generated classes can read. */
+/** Validates arbitrary bytes: the generated classes must be able to parse any accepted input. */
 final class ValidatorFuzzer {
   private final ItemValidator counter = new ItemValidator();
   private final ItemValidator walker = new ItemValidator();
@@ -39,7 +39,7 @@ final class ValidatorFuzzer {
       Span parsed = Span.parseFrom(message.toByteArray());
       assertThat(parsed.getName()).isEqualTo(span.name().utf8());
     } catch (InvalidProtocolBufferException e) {
-      // Groups may nest deeper for us than for them.
+      // The validator allows deeper groups than the generated classes.
       assertThat(e).hasMessageContaining("too many levels of nesting");
     }
   }

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An HTTP client that goes away is a client of the query service that does. */
+/** When an HTTP client disconnects, its calls to the query service are cancelled. */
 @Timeout(60)
 class ClientGoneTest {
 
   private static final int WAITING = 4;
 
-  /** Between two looks, for those who are waited for. */
+  /** The polling interval while waiting. */
   private static final long PAUSE_NANOS = 1_000_000;
 
   @TempDir Path directory;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Deletions through the HTTP form, while the stores go on. */
+/** Tests deletions over HTTP while the stores keep running. */
 class DeletionApiTest {
 
   private static final String OF_ORDERS =
@@ -77,7 +77,7 @@ class DeletionApiTest {
     assertThat(fixture.get("/logs?query=service:orders&limit=1").body()).doesNotContain("orders");
   }
 
-  /** What an answer says before what it tells of itself. */
+  /** The records of a response, without the cursor and what follows it. */
   private static String records(HttpResponse<String> answer) {
     return answer.body().substring(0, answer.body().indexOf("\"nextCursor\""));
   }
@@ -100,7 +100,7 @@ class DeletionApiTest {
     assertThat(ask("DeleteLogRecords", "{\"query\":\" \"}").statusCode()).isEqualTo(400);
   }
 
-  /** The log has the order of both, however far the stores are. */
+  /** The log orders the two, regardless of the stores' lag. */
   @Test
   void deletion_hits_what_was_acknowledged_before() throws Exception {
     fixture.server.isCaughtUp = false;

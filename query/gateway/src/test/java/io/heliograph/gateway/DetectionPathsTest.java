@@ -64,7 +64,7 @@ class DetectionPathsTest {
   }
 
   @Test
-  void expectation_names_a_kind_as_people_do() throws Exception {
+  void expectation_accepts_a_kind_by_its_short_name() throws Exception {
     String path = "/expectations?service=a&start=10000000000&end=20000000000&kind=";
     assertThat(server.get(path + "server").body()).contains("\"timesUnixNano\":[\"10000000000\"]");
     assertThat(server.get(path + "SPAN_KIND_SERVER").statusCode()).isEqualTo(200);

@@ -68,7 +68,7 @@ class DocumentResourceTest {
   }
 
   @Test
-  void request_without_a_version_is_told_what_it_lacks() throws Exception {
+  void request_without_a_version_gets_an_error_that_names_it() throws Exception {
     String path = "/documents/dashboard/none";
     assertThat(put(path, "{}").body()).contains("if-match", "If-None-Match: * for a new document");
     assertThat(delete(path).statusCode()).isEqualTo(400);

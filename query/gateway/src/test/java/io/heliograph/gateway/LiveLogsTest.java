@@ -49,7 +49,7 @@ class LiveLogsTest {
     server.tick();
   }
 
-  /** Connects, reads up to the event of that index, and leaves. */
+  /** Connects, reads up to the event with that index, and disconnects. */
   private static Event event(GatewayFixture server, int index, String path, String... headers)
       throws Exception {
     try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

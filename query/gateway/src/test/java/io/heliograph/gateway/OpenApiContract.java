@@ -13,8 +13,8 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * The operations of an OpenAPI document, and whether JSON fits its schemas: as much of JSON Schema
- * as that of Prometheus uses. Immutable.
+ * The operations of an OpenAPI document, and a validator for the subset of JSON Schema that
+ * Prometheus's document uses. Immutable.
  */
 final class OpenApiContract {
 
@@ -28,7 +28,7 @@ final class OpenApiContract {
     return new OpenApiContract((Map<?, ?>) parse(Files.readString(file)));
   }
 
-  /** Reads YAML, which JSON is as well. */
+  /** Reads YAML, or JSON as its subset. */
   private static Object parse(String text) {
     return new Load(LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build())
         .loadFromString(text);

@@ -94,7 +94,7 @@ class PrometheusApiTest {
   }
 
   @Test
-  void targetInfo_tellsTheResource() throws Exception {
+  void targetInfo_describesTheResource() throws Exception {
     assertThat(queried("info(orders_placed_total)")).contains("\"host_name\":\"host-gateway\"");
   }
 
@@ -138,14 +138,14 @@ class PrometheusApiTest {
   }
 
   @Test
-  void lookback_tellsHowOldAValueMayBe() throws Exception {
+  void lookback_limitsTheAgeOfAValue() throws Exception {
     String later = "query?query=queue_usage_ratio&time=" + (END + 400);
     assertThat(get(later).body()).contains("\"result\":[]");
     assertThat(get(later + "&lookback_delta=10m").body()).contains("0.25");
   }
 
   @Test
-  void query_beyondItsTimeout_isToldSo() throws Exception {
+  void query_beyondItsTimeout_reportsTheTimeout() throws Exception {
     HttpResponse<String> response =
         get("query?timeout=0.000001&query=" + encoded("count({__name__=~\".+\"})"));
     assertThat(response.statusCode()).isEqualTo(503);
@@ -173,7 +173,7 @@ class PrometheusApiTest {
   }
 
   @Test
-  void wrongQuery_isToldWithItsPlace() throws Exception {
+  void invalidQuery_isReportedWithItsPosition() throws Exception {
     HttpResponse<String> malformed = get("query?query=" + encoded("sum(up"));
     assertThat(malformed.statusCode()).isEqualTo(400);
     assertThat(malformed.body())
@@ -215,7 +215,7 @@ class PrometheusApiTest {
   }
 
   @Test
-  void whatIsNotServed_isToldSo() throws Exception {
+  void unsupportedPath_isReported() throws Exception {
     HttpResponse<String> response = get("status/self_metrics");
     assertThat(response.statusCode()).isEqualTo(404);
     assertThat(response.body()).contains("\"errorType\":\"not_found\"").contains("self_metrics");

@@ -65,7 +65,7 @@ class PrometheusContractTest {
           Map<String, String> given = new LinkedHashMap<>(required);
           given.put(parameter.name(), example);
           if (parameter.name().equals("group_next_token")) {
-            // The document's example is no token that this server gave out.
+            // The document's example is not a token that this server issued.
             assertThat(send(operation, given).statusCode()).isEqualTo(400);
           } else {
             requireFit(operation, send(operation, given));

@@ -113,7 +113,7 @@ final class PrometheusFixture implements AutoCloseable {
         .build();
   }
 
-  /** Ten observations a minute up to 1 s, and ten up to 2 s, of which one of 1.5 s is known. */
+  /** Ten observations a minute up to 1 s, and ten up to 2 s, with an exemplar of 1.5 s. */
   private static Metric latency(long time, int minute) {
     return Metric.newBuilder()
         .setName("order.latency")
@@ -208,7 +208,7 @@ final class PrometheusFixture implements AutoCloseable {
     return response.body().replaceAll("^\\{\"status\":\"success\",\"data\":(.*)}$", "$1");
   }
 
-  /** The same of an instant query at {@link #END}. */
+  /** The {@code data} member of an instant query at {@link #END}. */
   String queried(String query) throws Exception {
     return data("query?time=" + END + "&query=" + encoded(query));
   }

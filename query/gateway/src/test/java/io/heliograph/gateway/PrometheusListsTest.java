@@ -60,7 +60,7 @@ class PrometheusListsTest {
         .isEqualTo("[\"order_latency_seconds_bucket\"]");
   }
 
-  /** A service that ended early has the bounds of those that go on. */
+  /** A service that ended early is listed with the bounds of the active ones. */
   @Test
   void series_withoutNewPoints_haveTheBoundariesOfTheOthers(@TempDir Path other) throws Exception {
     try (PrometheusFixture fixture = new PrometheusFixture(other)) {

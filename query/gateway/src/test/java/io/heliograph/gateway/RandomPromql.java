@@ -111,7 +111,7 @@ final class RandomPromql {
     String grouping = chance(30) ? "" : (chance(50) ? " by (" : " without (") + any(LABELS) + ") ";
     String inner = "(" + plain(depth - 1) + ")";
     return switch (random.nextInt(6)) {
-      // Of equal values either may be among the greatest: these hardly ever are.
+      // These values rarely tie; ties would make the top series ambiguous.
       case 0 -> "topk" + grouping + "(2, avg_over_time(depth[" + any(RANGES) + "]))";
       case 1 -> "quantile" + grouping + "(0.7, " + inner + ")";
       default ->

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names that only deleted spans had leave the metrics that the server made of them. */
+/** Names that occur only in deleted spans are removed from the span metrics. */
 class SpanMetricDeletionTest {
 
   private static final String OF_KIM =

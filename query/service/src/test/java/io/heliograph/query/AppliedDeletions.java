@@ -19,9 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * Deletions as frames that wait until the stores' thread hands them over. Thread-safe.
+ * Queues deletion frames until the stores' thread applies them. Thread-safe.
  *
- * @param frames takes them
+ * @param frames receives the frames
  */
 record AppliedDeletions(
     TraceStore traces,

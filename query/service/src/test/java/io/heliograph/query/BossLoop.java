@@ -11,7 +11,9 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Accepts a test server's connections, and ends at once: Netty's own lets each stop take 2 s. */
+/**
+ * Accepts a test server's connections, and stops immediately: Netty's own loop takes 2 s to stop.
+ */
 public final class BossLoop extends MultiThreadIoEventLoopGroup {
 
   private BossLoop(String name) {

@@ -171,7 +171,7 @@ class CallRulesTest {
   }
 
   @Test
-  void admin_calls_tell_of_the_server() {
+  void admin_calls_describe_the_server() {
     AdminServiceBlockingStub admin = fixture.stub(AdminServiceBlockingStub.class);
 
     assertThat(admin.getStatus(GetStatusRequest.getDefaultInstance()).getVersion())

@@ -32,7 +32,7 @@ import java.util.function.IntToDoubleFunction;
 
 /**
  * Telemetry of a tenant from ten minutes before {@link Telemetry#START} until ten minutes after it,
- * when something happens.
+ * when a change occurs.
  */
 final class ChangeStory {
 

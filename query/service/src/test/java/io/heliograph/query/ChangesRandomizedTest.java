@@ -95,7 +95,7 @@ class ChangesRandomizedTest {
   }
 
   private Span span(int number) {
-    // No two start together or take equally long: lists have one order.
+    // Start times and durations are distinct, so lists have a unique order.
     long start = Telemetry.START_UNIX_NANOS + random.nextInt(100) * SECOND + number;
     return Span.newBuilder()
         .setTraceId(ByteString.fromHex(String.format("%032x", number)))

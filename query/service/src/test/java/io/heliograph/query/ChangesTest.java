@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each story is another tenant's, so all see the others' data beside their own. */
+/** Each scenario uses its own tenant, so all run beside the other tenants' data. */
 class ChangesTest {
 
   private static final Resource SHOP = pod("shop", "shop-1");
@@ -119,7 +119,7 @@ class ChangesTest {
     return point * 7 % 5 * 1e-4;
   }
 
-  /** Old pods go, new ones begin to count from nothing, and are as busy: nothing has changed. */
+  /** New pods replace old ones, count from zero and are equally busy, so nothing has changed. */
   @Test
   void pods_that_were_replaced_are_compared_with_those_before() {
     ChangeStory story = new ChangeStory(fixture, "replaced");
@@ -180,7 +180,7 @@ class ChangesTest {
         .containsExactly("process.network.io");
   }
 
-  /** A metric of many instances that moves leaves room for others. */
+  /** A changed metric with many instances does not displace other metrics. */
   @Test
   void series_of_other_metrics_come_before_further_ones_of_the_same() {
     ChangeStory story = new ChangeStory(fixture, "metrics");
@@ -248,7 +248,7 @@ class ChangesTest {
     assertThat(ofResource.getSlowestTracesCount()).isEqualTo(10);
     assertThat(news(ofResource)).containsExactly("bank-b");
 
-    // An operation of whatever service: the news are those of the services that have it.
+    // With an operation but no service, the changes are those of the services that have it.
     GetChangesResponse ofOperation = story.changes(request().setOperation("only shop-a"));
     assertThat(names(ofOperation)).containsExactly("only shop-a");
     assertThat(ofOperation.getFailedTracesCount()).isOne();
@@ -256,7 +256,7 @@ class ChangesTest {
     assertThat(news(story.changes(request().setOperation("none")))).isEmpty();
   }
 
-  /** The pods that log messages and series speak of. */
+  /** The pods that log messages and series refer to. */
   private static List<String> news(GetChangesResponse changes) {
     List<String> pods =
         changes.getPatternsList().stream()
@@ -324,7 +324,7 @@ class ChangesTest {
   }
 
   @Test
-  void budget_that_ends_is_said_of_each_part() {
+  void exhausted_budget_is_reported_for_each_part() {
     ChangeStory story =
         new ChangeStory(fixture, "budget")
             .calls(AFTER, SHOP, "place", 5, 5, 10)

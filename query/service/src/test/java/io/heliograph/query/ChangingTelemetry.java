@@ -65,7 +65,7 @@ final class ChangingTelemetry {
       long time = sentUpTo + MINUTE;
       MetricsData.Builder points = MetricsData.newBuilder();
       for (String service : SERVICES) {
-        // The last service comes and goes.
+        // The last service sends intermittently.
         if (!service.equals("search") || time / (25 * MINUTE) % 3 == 0) {
           addPoints(points, Telemetry.resource(service), "", time, Telemetry.START_UNIX_NANOS);
         }

@@ -189,7 +189,7 @@ class CorrelationApiTest {
   }
 
   @Test
-  void budget_that_ends_is_said() {
+  void exhausted_budget_is_reported() {
     // The clock advances by a third of the time limit whenever a query reads it.
     fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos() / 3);
 

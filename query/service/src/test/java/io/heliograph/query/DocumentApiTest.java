@@ -90,7 +90,7 @@ class DocumentApiTest {
   }
 
   @Test
-  void who_was_slower_is_told_who_was_faster() {
+  void conflict_names_the_author_of_the_newer_version() {
     put(KEY, 0, "{}");
     put(KEY, 1, "{}");
     assertThatThrownBy(() -> put(KEY, 1, "{}"))
@@ -148,7 +148,7 @@ class DocumentApiTest {
   }
 
   @Test
-  void watcher_is_told_of_changes_from_its_first_message_on() {
+  void watcher_is_notified_of_changes_from_its_first_message_on() {
     Iterator<DocumentInfo> changes =
         documents.watchDocuments(WatchDocumentsRequest.newBuilder().setKind("dashboard").build());
     assertThat(changes.next()).isEqualTo(DocumentInfo.getDefaultInstance());

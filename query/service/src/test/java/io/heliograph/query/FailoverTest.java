@@ -138,7 +138,7 @@ class FailoverTest {
     }
   }
 
-  /** Until it has the records, the second server would take order:17 for text. */
+  /** Until it has the records, the second server would interpret order:17 as text. */
   @Test
   void cursor_aheadOfTheServer_isWaitedForBeforeTheQueryIsRead() throws Exception {
     try (TwoServers servers = halfBehind(QueryFixture.TIMEOUT)) {

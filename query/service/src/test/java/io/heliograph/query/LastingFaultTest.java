@@ -44,7 +44,7 @@ class LastingFaultTest {
     fixture.close();
   }
 
-  /** An hour and a half in which all is well, then an hour in which one call in twelve fails. */
+  /** 90 healthy minutes, then an hour in which one call in twelve fails. */
   private static ChangeStory outage(String tenant) {
     ChangeStory story = new ChangeStory(fixture, tenant);
     for (int minute = 30; minute < 180; minute++) {
@@ -103,7 +103,7 @@ class LastingFaultTest {
     }
   }
 
-  /** Asked as before, it is compared with a time that was as bad. */
+  /** With the default baseline, the range is compared with an equally faulty period. */
   @Test
   void withoutHealthyBaseline_theRangeBeforeIsMeant() {
     GetChangesResponse changes =

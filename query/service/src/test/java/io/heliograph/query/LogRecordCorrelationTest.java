@@ -118,7 +118,7 @@ class LogRecordCorrelationTest {
   }
 
   @Test
-  void budget_that_ends_is_said_of_each_part() {
+  void exhausted_budget_is_reported_for_each_part() {
     String id = id("\"order 5 step 0\"");
     fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos() / 8);
 

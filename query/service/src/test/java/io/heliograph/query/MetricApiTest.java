@@ -134,7 +134,7 @@ class MetricApiTest {
     assertThat(parts.getLast().getSeriesLeftOut()).isEqualTo(2);
   }
 
-  /** OTLP gives attributes no order; a series has one, whatever its senders' were. */
+  /** OTLP attributes are unordered; a series has one order, regardless of the exporter's. */
   @Test
   void series_has_its_attributes_in_the_order_of_their_keys() {
     ResourceMetrics found =
@@ -268,7 +268,7 @@ class MetricApiTest {
   }
 
   @Test
-  void cardinality_tells_what_makes_the_series() {
+  void cardinality_reports_the_sources_of_series() {
     GetCardinalityResponse found =
         metrics.getCardinality(GetCardinalityRequest.newBuilder().setLimit(1).build());
 

@@ -68,8 +68,8 @@ public class QueryFixture implements AutoCloseable {
   public final AtomicLong nanosPerLook = new AtomicLong();
 
   /**
-   * Runs whenever a query that has its turn looks at the clock, as it does when it begins. While it
-   * doesn't return, neither does the query.
+   * Runs whenever a query that holds a slot reads the clock, as it does when it starts. The query
+   * blocks until it returns.
    */
   public volatile Runnable whileRunning = () -> {};
 
@@ -105,7 +105,7 @@ public class QueryFixture implements AutoCloseable {
   }
 
   /**
-   * What may differ between servers.
+   * The settings that may differ between servers.
    *
    * @param timeout the timeout of strong reads
    * @param metrics the metric store's configuration; if present, the metric store also does its
@@ -261,12 +261,12 @@ public class QueryFixture implements AutoCloseable {
     deletions.add(frame);
   }
 
-  /** Has the log go on at a greater offset. */
+  /** Continues the log at a greater offset. */
   void skipTo(long offset) {
     frames = offset;
   }
 
-  /** Has the stores of spans and records put what they have into pages on the disk. */
+  /** Flushes the trace and log stores to pages on disk. */
   public void checkpoint() {
     traces.consumer().checkpoint(0, frames);
     logs.consumer().checkpoint(0, frames);

@@ -85,7 +85,7 @@ class QueryLimitsTest {
         "at most 1000");
   }
 
-  /** As many words as the search box takes are thousands of questions to the index. */
+  /** The maximum number of words in a search causes thousands of index lookups. */
   @Test
   void longest_query_of_the_search_box_is_answered() {
     for (String operator : new String[] {" ", " OR "}) {
@@ -149,7 +149,7 @@ class QueryLimitsTest {
             request);
   }
 
-  /** Sends what it is given. */
+  /** Sends arbitrary bytes. */
   private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
 
     @Override

@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A plan says what the query then does. */
+/** A query plan matches the query's execution. */
 @Timeout(60)
 class QueryPlanTest {
 
-  /** As many as the stores put in a page. */
+  /** The number of rows in a full page. */
   private static final int PAGE_ROWS = 8_192;
 
   private static final int PAGES = 3;

@@ -36,7 +36,7 @@ class SeriesCorrelationTest {
   static void open() {
     fixture = new QueryFixture(directory);
     Telemetry.send(fixture);
-    // An exemplar of the same metric, of another resource and a trace that nobody stored.
+    // An exemplar of the same metric, for another resource and a trace that is not stored.
     fixture.send(
         Signal.METRICS,
         QueryFixture.TENANT,
@@ -133,7 +133,7 @@ class SeriesCorrelationTest {
   }
 
   @Test
-  void budget_that_ends_is_said_of_each_part() {
+  void exhausted_budget_is_reported_for_each_part() {
     fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos() / 10);
 
     CorrelateSeriesResponse found =

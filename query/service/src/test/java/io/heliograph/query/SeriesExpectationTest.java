@@ -59,7 +59,7 @@ class SeriesExpectationTest {
   }
 
   @Test
-  void value_that_leaves_what_is_usual_has_a_score_above_one() {
+  void value_outside_the_baseline_has_a_score_above_one() {
     GetSeriesExpectationResponse answer =
         detection.getSeriesExpectation(
             request(FAULT - 10 * MINUTE, END - MINUTE).setStepNanos(MINUTE).build());
@@ -77,7 +77,7 @@ class SeriesExpectationTest {
     assertThat(values.getHigh(10)).isBetween(12.0, 17.0);
   }
 
-  /** Otherwise a chart would say something else whenever somebody zooms. */
+  /** Otherwise the baseline would change when a user zooms the chart. */
   @Test
   void range_does_not_depend_on_the_steps_of_the_chart() {
     GetSeriesExpectationResponse fine =

@@ -103,7 +103,7 @@ class ShardedAdminTest {
                   .addStores(
                       StoreStatus.newBuilder()
                           .setSignal("logs")
-                          .setItemCount(shard.logs().holdings(tenant).rows()))
+                          .setItemCount(shard.logs().storageTotals(tenant).rows()))
                   .build());
     });
     sendGauge(1, "small", "a");

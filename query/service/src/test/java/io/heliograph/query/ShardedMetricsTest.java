@@ -110,7 +110,7 @@ class ShardedMetricsTest {
           "traces_spanmetrics_latency_bucket",
           "count({__name__=~\"traces_spanmetrics_(calls|versions).*\"})");
 
-  /** In one period, across one change, and across both. */
+  /** Ranges within one period, across one change, and across both. */
   private static final List<TimeRange> RANGES =
       List.of(range(1_500, 1_750), range(900, 1_300), range(-100, 2_000));
 

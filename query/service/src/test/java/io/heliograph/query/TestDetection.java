@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Incidents that a test has put there, for all tenants the same. Thread-safe. */
+/** Incidents that a test has added, shared by all tenants. Thread-safe. */
 public final class TestDetection implements Detection {
 
   private final Map<String, Incident> incidents = new ConcurrentHashMap<>();

@@ -25,7 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** A server that is as far as the test says. Thread-safe. */
+/** A server whose progress the test controls. Thread-safe. */
 public final class TestServerView implements ReadWatermark, IngestFeed {
 
   public final TestDetection detection = new TestDetection();

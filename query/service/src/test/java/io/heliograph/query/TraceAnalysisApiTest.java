@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The calls about the tree of a trace: the gateway waits for orders, which takes as long. */
+/** Tests the RPCs on a trace's tree. The gateway waits for orders, which takes equally long. */
 class TraceAnalysisApiTest {
 
   private static final String UNKNOWN = "000000000000000000000000000000ff";
@@ -137,7 +137,7 @@ class TraceAnalysisApiTest {
   }
 
   @Test
-  void comparison_is_with_traces_of_the_same_root_if_nothing_is_said() {
+  void comparison_defaults_to_traces_of_the_same_root() {
     CompareTracesResponse response = traces.compareTraces(compare(3).build());
 
     assertThat(response.getTraceCount()).isEqualTo(29);

@@ -144,7 +144,7 @@ class TraceApiTest {
   }
 
   @Test
-  void trace_that_nobody_sent_is_not_found() {
+  void unknown_trace_is_not_found() {
     Failures.failure(() -> trace(traces, UNKNOWN), Status.Code.NOT_FOUND);
     Failures.failure(
         () ->
@@ -512,7 +512,7 @@ class TraceApiTest {
             .setSpanCount(NumberRange.newBuilder().setMin(2).setMax(2))
             .setServiceCount(NumberRange.newBuilder().setMin(2))
             .setDurationNanos(NumberRange.newBuilder().setMax(6_001_000))
-            // The gateway waits for orders but for the first microsecond.
+            // The gateway waits for orders, except in the first microsecond.
             .setSelfTimeNanos(NumberRange.newBuilder().setMin(1_000).setMax(1_000));
 
     assertThat(traces.searchTraces(request.build()).getTracesList())

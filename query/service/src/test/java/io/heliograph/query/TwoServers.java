@@ -13,9 +13,9 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Two query services on one log. The first has each frame at once, and keeps its rows in memory or
- * in large pages. The second has frames when the test says so, and cuts small pages. Confined to
- * the test's thread.
+ * Two query services on one log. The first applies each frame immediately, and keeps its rows in
+ * memory or in large pages. The second applies frames on request, and writes small pages. Confined
+ * to the test's thread.
  */
 final class TwoServers implements AutoCloseable {
 
@@ -57,7 +57,7 @@ final class TwoServers implements AutoCloseable {
     held.add(step);
   }
 
-  /** Gives the second server what it lacks, and has it write its pages. */
+  /** Lets the second server catch up and write its pages. */
   void catchUp() {
     while (!held.isEmpty()) {
       held.remove().accept(behind);

@@ -56,9 +56,9 @@ public final class Literals {
   /** Parses the escape sequence after a backslash. Returns its end, or -1 if it is invalid. */
   private static int escape(String text, int at, ByteArrayOutputStream utf8) {
     char kind = text.charAt(at);
-    int place = ESCAPES.indexOf(kind);
-    if (place >= 0) {
-      utf8.write(ESCAPED.charAt(place));
+    int position = ESCAPES.indexOf(kind);
+    if (position >= 0) {
+      utf8.write(ESCAPED.charAt(position));
       return at + 1;
     }
     return switch (kind) {
@@ -98,9 +98,9 @@ public final class Literals {
     StringBuilder quoted = new StringBuilder("\"");
     text.codePoints()
         .forEach(letter -> {
-          int place = letter == '\'' ? -1 : ESCAPED.indexOf(letter);
-          if (place >= 0) {
-            quoted.append('\\').append(ESCAPES.charAt(place));
+          int position = letter == '\'' ? -1 : ESCAPED.indexOf(letter);
+          if (position >= 0) {
+            quoted.append('\\').append(ESCAPES.charAt(position));
           } else if (Character.isISOControl(letter)) {
             quoted.append(String.format(letter < 0x80 ? "\\x%02x" : "\\u%04x", letter));
           } else {

@@ -9,7 +9,7 @@ package io.heliograph.syntax;
  */
 public record SourceRange(int start, int end) {
 
-  /** The position of something that does not come from a query. */
+  /** The range of a node that was not parsed from a query. */
   public static final SourceRange NONE = new SourceRange(0, 0);
 
   /** The range from the start of this one to the end of another. */

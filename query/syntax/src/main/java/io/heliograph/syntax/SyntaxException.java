@@ -9,11 +9,11 @@ public final class SyntaxException extends IllegalArgumentException {
   private final int column;
   private final String problem;
 
-  public SyntaxException(String query, SourceRange place, String problem) {
+  public SyntaxException(String query, SourceRange location, String problem) {
     this(
-        position(query, place.start()) + ": parse error: " + problem,
-        line(query, place.start()),
-        column(query, place.start()),
+        position(query, location.start()) + ": parse error: " + problem,
+        line(query, location.start()),
+        column(query, location.start()),
         problem);
   }
 
@@ -45,15 +45,15 @@ public final class SyntaxException extends IllegalArgumentException {
   }
 
   /** Formats a position in a query as line and column, such as {@code 1:5}. */
-  public static String position(String query, int place) {
-    return line(query, place) + ":" + column(query, place);
+  public static String position(String query, int position) {
+    return line(query, position) + ":" + column(query, position);
   }
 
-  private static int line(String query, int place) {
-    return 1 + (int) query.chars().limit(place).filter(letter -> letter == '\n').count();
+  private static int line(String query, int position) {
+    return 1 + (int) query.chars().limit(position).filter(letter -> letter == '\n').count();
   }
 
-  private static int column(String query, int place) {
-    return place - query.lastIndexOf('\n', place - 1);
+  private static int column(String query, int position) {
+    return position - query.lastIndexOf('\n', position - 1);
   }
 }

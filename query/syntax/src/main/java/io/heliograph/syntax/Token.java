@@ -6,7 +6,7 @@ package io.heliograph.syntax;
  * @param text the source text
  * @param content the text, unquoted if the language has quoted names
  */
-public record Token(Kind kind, String text, String content, SourceRange place) {
+public record Token(Kind kind, String text, String content, SourceRange location) {
 
   /** The kind of a token. No language has all of them. */
   public enum Kind {

@@ -58,7 +58,7 @@ public final class Tokens {
 
   /** The range from {@code first} to the last consumed token. */
   public SourceRange since(SourceRange first) {
-    return first.to(tokens.get(Math.max(0, next - 1)).place());
+    return first.to(tokens.get(Math.max(0, next - 1)).location());
   }
 
   /** Consumes the next token if it is this symbol. */
@@ -120,7 +120,7 @@ public final class Tokens {
   public String string(String where) {
     Token token = expect(Kind.STRING, where, "a string");
     return Literals.unquoted(token.text())
-        .orElseThrow(() -> error(token.place(), "string with an unknown escape"));
+        .orElseThrow(() -> error(token.location(), "string with an unknown escape"));
   }
 
   /**
@@ -134,7 +134,7 @@ public final class Tokens {
     try {
       check.accept(content);
     } catch (IllegalArgumentException e) {
-      throw error(token.place(), String.valueOf(e.getMessage()));
+      throw error(token.location(), String.valueOf(e.getMessage()));
     }
     return content;
   }
@@ -145,11 +145,11 @@ public final class Tokens {
   }
 
   /** Counts a regular expression against the limit for the whole query. */
-  public void countRegex(String expression, SourceRange place) {
+  public void countRegex(String expression, SourceRange location) {
     try {
       regexes.add(expression);
     } catch (IllegalArgumentException e) {
-      throw error(place, String.valueOf(e.getMessage()));
+      throw error(location, String.valueOf(e.getMessage()));
     }
   }
 
@@ -183,7 +183,8 @@ public final class Tokens {
   /** Enters a nested expression, and checks the depth limit. */
   public void begin() {
     if (++depth > DEPTH_MAX) {
-      throw error(peek().place(), "expression is nested more than " + DEPTH_MAX + " levels deep");
+      throw error(
+          peek().location(), "expression is nested more than " + DEPTH_MAX + " levels deep");
     }
   }
 
@@ -203,7 +204,7 @@ public final class Tokens {
   /** Consumes an operator and counts it against the limit. */
   public Token operator() {
     if (++operators > operatorsMax) {
-      throw error(peek().place(), "more than " + operatorsMax + " operators");
+      throw error(peek().location(), "more than " + operatorsMax + " operators");
     }
     return next();
   }
@@ -212,10 +213,10 @@ public final class Tokens {
   public SyntaxException unexpected(String where, String expected) {
     Token token = peek();
     String problem = "unexpected " + token.described() + " in " + where;
-    return error(token.place(), problem + " (expected: " + expected + ")");
+    return error(token.location(), problem + " (expected: " + expected + ")");
   }
 
-  public SyntaxException error(SourceRange place, String problem) {
-    return new SyntaxException(query, place, problem);
+  public SyntaxException error(SourceRange location, String problem) {
+    return new SyntaxException(query, location, problem);
   }
 }

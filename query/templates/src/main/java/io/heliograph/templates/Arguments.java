@@ -26,8 +26,8 @@ public final class Arguments {
     return values.length;
   }
 
-  public Object value(int place) {
-    return values[place];
+  public Object value(int position) {
+    return values[position];
   }
 
   /** Returns the arguments from index {@code from} onwards. */
@@ -36,31 +36,31 @@ public final class Arguments {
   }
 
   /** Returns an argument formatted as an action would print it. */
-  public String text(int place) {
-    return execution.text(values[place]);
+  public String text(int position) {
+    return execution.text(values[position]);
   }
 
   /** Returns an argument that must be a string. */
-  public String string(int place) {
-    if (values[place] instanceof String text) {
+  public String string(int position) {
+    if (values[position] instanceof String text) {
       return text;
     }
-    throw TemplateValues.unexpected(values[place], "a string");
+    throw TemplateValues.unexpected(values[position], "a string");
   }
 
   /** Returns an argument that must be a time. */
-  public ZonedDateTime time(int place) {
-    if (values[place] instanceof ZonedDateTime time) {
+  public ZonedDateTime time(int position) {
+    if (values[position] instanceof ZonedDateTime time) {
       return time;
     }
-    throw TemplateValues.unexpected(values[place], "a time");
+    throw TemplateValues.unexpected(values[position], "a time");
   }
 
   /**
    * Compiles an argument as a regular expression, and charges for searching {@code text} with it.
    */
-  public Pattern regex(int place, String text) {
-    String expression = text(place);
+  public Pattern regex(int position, String text) {
+    String expression = text(position);
     spend(expression.length() * (1L + text.length() / SEARCHED_PER_STEP));
     Regexes.Compiled regex = Regexes.SHARED.of(expression);
     // Charge for cache hits too, so that the result does not depend on other templates.
@@ -69,8 +69,8 @@ public final class Arguments {
   }
 
   /** Parses an argument as a Go time layout. */
-  public TimeLayout layout(int place) {
-    String layout = text(place);
+  public TimeLayout layout(int position) {
+    String layout = text(position);
     spend(layout.length());
     return execution.timeLayouts().layout(layout);
   }

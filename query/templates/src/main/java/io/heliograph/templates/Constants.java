@@ -28,7 +28,7 @@ final class Constants {
   static String string(Token token, Tokens tokens) {
     return Literals.unquoted(token.text())
         .orElseThrow(
-            () -> tokens.error(token.place(), "string with an unknown escape: " + token.text()));
+            () -> tokens.error(token.location(), "string with an unknown escape: " + token.text()));
   }
 
   /**
@@ -49,7 +49,8 @@ final class Constants {
           : Long.decode(digits.replace("0o", "0"));
     } catch (NumberFormatException e) {
       throw tokens.error(
-          token.place(), "invalid number '" + token.text() + "' (expected: a number such as 1.5)");
+          token.location(),
+          "invalid number '" + token.text() + "' (expected: a number such as 1.5)");
     }
   }
 }

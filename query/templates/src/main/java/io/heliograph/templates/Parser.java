@@ -169,9 +169,9 @@ final class Parser {
     Term elements = terms.pipeline();
     close();
     int key =
-        names.size() > 1 ? terms.place(names.getFirst(), isNew) : terms.variables().declare("");
+        names.size() > 1 ? terms.slot(names.getFirst(), isNew) : terms.variables().declare("");
     int element =
-        names.isEmpty() ? terms.variables().declare("") : terms.place(names.getLast(), isNew);
+        names.isEmpty() ? terms.variables().declare("") : terms.slot(names.getLast(), isNew);
     loops++;
     List<TemplateNode> nodes = terms.withOtherDot(this::nodes);
     loops--;
@@ -200,7 +200,7 @@ final class Parser {
   private TemplateNode jump(TemplateNode.Flow flow) {
     Token word = tokens.next();
     if (loops == 0) {
-      throw tokens.error(word.place(), word.text() + " outside of a range");
+      throw tokens.error(word.location(), word.text() + " outside of a range");
     }
     close();
     return new TemplateNode.Jump(flow);
@@ -212,7 +212,7 @@ final class Parser {
     String text = terms.name();
     close();
     if (defined.putIfAbsent(text, definition()) != null) {
-      throw tokens.error(name.place(), "template '" + text + "' is defined more than once");
+      throw tokens.error(name.location(), "template '" + text + "' is defined more than once");
     }
   }
 

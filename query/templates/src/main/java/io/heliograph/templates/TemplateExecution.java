@@ -156,14 +156,14 @@ final class TemplateExecution {
             variables[variable] = evaluate(of, dot);
             yield variables[variable];
           }
-          case Term.Member(Term of, TemplateFunction member, int place) -> {
+          case Term.Member(Term of, TemplateFunction member, int slot) -> {
             Object owner = of instanceof Term.Dot ? dot : evaluate(of, dot);
             yield owner instanceof Map<?, ?> map
                 ? TemplateValues.element(map, member.name())
-                : call(member, new Object[] {owner}, place);
+                : call(member, new Object[] {owner}, slot);
           }
-          case Term.Call(TemplateFunction function, List<Term> arguments, int place) ->
-              call(function, evaluate(arguments, dot), place);
+          case Term.Call(TemplateFunction function, List<Term> arguments, int slot) ->
+              call(function, evaluate(arguments, dot), slot);
           case Term.Decision(boolean isTrue, List<Term> values) -> decide(isTrue, values, dot);
           case Term.Invalid(String problem) -> throw new TemplateException(problem);
         };
@@ -191,7 +191,7 @@ final class TemplateExecution {
   }
 
   /** Calls a function. As in Go, any exception from it only fails the template. */
-  private Object call(TemplateFunction function, Object[] arguments, int place) {
+  private Object call(TemplateFunction function, Object[] arguments, int slot) {
     try {
       Object result = function.body().call(new Arguments(arguments, this));
       long characters = length(result);
@@ -202,7 +202,7 @@ final class TemplateExecution {
       spend(characters / CHARACTERS_PER_STEP);
       return result;
     } catch (RuntimeException e) {
-      String position = SyntaxException.position(template.text(), place);
+      String position = SyntaxException.position(template.text(), slot);
       throw new TemplateException(position + ": " + function.name() + ": " + e.getMessage());
     }
   }

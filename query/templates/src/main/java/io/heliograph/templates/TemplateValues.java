@@ -106,14 +106,14 @@ public final class TemplateValues {
   static Object element(Object of, Object key) {
     return switch (of) {
       case Map<?, ?> map -> element(map, String.valueOf(key));
-      case List<?> list -> list.get(place(key, list.size() - 1));
-      case String text -> (long) text.getBytes(UTF_8)[place(key, (int) length(text) - 1)] & 0xff;
+      case List<?> list -> list.get(toIndex(key, list.size() - 1));
+      case String text -> (long) text.getBytes(UTF_8)[toIndex(key, (int) length(text) - 1)] & 0xff;
       default -> throw new TemplateException("can't index item of type " + type(of));
     };
   }
 
   /** Converts a value to an index. Accepts floats, as from JSON, and strings, as from labels. */
-  private static int place(Object value, int last) {
+  private static int toIndex(Object value, int last) {
     double place =
         value instanceof Number number
             ? number.doubleValue()
@@ -132,8 +132,8 @@ public final class TemplateValues {
   static Object slice(Arguments arguments) {
     Object of = arguments.value(0);
     int length = (int) length(of);
-    int to = arguments.count() > 2 ? place(arguments.value(2), length) : length;
-    int from = arguments.count() > 1 ? place(arguments.value(1), to) : 0;
+    int to = arguments.count() > 2 ? toIndex(arguments.value(2), length) : length;
+    int from = arguments.count() > 1 ? toIndex(arguments.value(1), to) : 0;
     return switch (of) {
       case String text -> new String(text.getBytes(UTF_8), from, to - from, UTF_8);
       case List<?> list -> list.subList(from, to);

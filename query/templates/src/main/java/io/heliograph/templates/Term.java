@@ -21,9 +21,9 @@ sealed interface Term {
   record Assignment(int variable, Term value) implements Term {}
 
   /** A named member of another value: an entry, a field or a method. */
-  record Member(Term of, TemplateFunction member, int place) implements Term {}
+  record Member(Term of, TemplateFunction member, int slot) implements Term {}
 
-  record Call(TemplateFunction function, List<Term> arguments, int place) implements Term {}
+  record Call(TemplateFunction function, List<Term> arguments, int slot) implements Term {}
 
   /**
    * {@code and} or {@code or}: the first value that determines the result, or else the last value.

@@ -55,13 +55,13 @@ final class TermParser {
   }
 
   /** Returns a variable's slot, declaring the variable if it is new. */
-  int place(Token variable, boolean isNew) {
+  int slot(Token variable, boolean isNew) {
     String name = variable.text();
-    int place = isNew ? variables.declare(name) : variables.place(name);
-    if (place < 0) {
-      throw tokens.error(variable.place(), "unknown variable '" + name + "'");
+    int position = isNew ? variables.declare(name) : variables.slot(name);
+    if (position < 0) {
+      throw tokens.error(variable.location(), "unknown variable '" + name + "'");
     }
-    return place;
+    return position;
   }
 
   /** Returns the members of the data that are read, or empty if any may be read. */
@@ -118,7 +118,7 @@ final class TermParser {
       Token variable = tokens.next();
       boolean isNew = tokens.next().is(":=");
       Term value = commands();
-      return new Term.Assignment(place(variable, isNew), value);
+      return new Term.Assignment(slot(variable, isNew), value);
     }
     return commands();
   }
@@ -134,7 +134,7 @@ final class TermParser {
   /** Parses a function or method call, or a single value. */
   private Term command(List<Term> piped) {
     Token first = tokens.peek();
-    if (isFunction(first) && !isMember(tokens.peek(1), first.place().end())) {
+    if (isFunction(first) && !isMember(tokens.peek(1), first.location().end())) {
       return call(tokens.next(), arguments(piped));
     }
     Term operand = operand();
@@ -144,13 +144,13 @@ final class TermParser {
     }
     String problem = "'" + first.text() + "' with an argument (expected: a function)";
     if (!(operand instanceof Term.Member member)) {
-      throw tokens.error(first.place(), problem);
+      throw tokens.error(first.location(), problem);
     }
     if (member.of() instanceof Term.Dot && dotIsData) {
       return mistake(first, problem);
     }
     arguments.addFirst(member.of());
-    return new Term.Call(member.member(), arguments, member.place());
+    return new Term.Call(member.member(), arguments, member.slot());
   }
 
   private boolean isFunction(Token token) {
@@ -162,7 +162,7 @@ final class TermParser {
    * Returns whether a token is a member access directly after the term that ends at {@code end}.
    */
   private static boolean isMember(Token token, int end) {
-    return token.kind() == Kind.ATTRIBUTE && token.place().start() == end;
+    return token.kind() == Kind.ATTRIBUTE && token.location().start() == end;
   }
 
   private List<Term> arguments(List<Term> piped) {
@@ -181,7 +181,7 @@ final class TermParser {
   private Term call(Token name, List<Term> arguments) {
     TemplateFunction function = dialect.functions().get(name.text());
     if (function == null) {
-      throw tokens.error(name.place(), "unknown function '" + name.text() + "'");
+      throw tokens.error(name.location(), "unknown function '" + name.text() + "'");
     }
     int count = arguments.size();
     if (count < function.argumentsMin() || count > function.argumentsMax()) {
@@ -191,13 +191,13 @@ final class TermParser {
     return switch (name.text()) {
       case "and" -> new Term.Decision(false, arguments);
       case "or" -> new Term.Decision(true, arguments);
-      default -> new Term.Call(function, arguments, name.place().start());
+      default -> new Term.Call(function, arguments, name.location().start());
     };
   }
 
   /** Handles an error that Go reports only at run time. A strict dialect throws immediately. */
   private Term mistake(Token token, String problem) {
-    SyntaxException mistake = tokens.error(token.place(), problem);
+    SyntaxException mistake = tokens.error(token.location(), problem);
     if (dialect.isStrict()) {
       throw mistake;
     }
@@ -211,20 +211,20 @@ final class TermParser {
     boolean isDot = isField || first.is(".");
     boolean isData = isDot ? dotIsData : isMain && isWord(first, "$");
     Term operand = isField ? DOT : value();
-    int end = isField ? first.place().start() : tokens.since(first.place()).end();
+    int end = isField ? first.location().start() : tokens.since(first.location()).end();
     while (isMember(tokens.peek(), end)) {
       Token member = tokens.next();
       if (operand instanceof Term.Constant) {
         throw tokens.error(
-            member.place(), "cannot access field '" + member.text() + "' on a constant");
+            member.location(), "cannot access field '" + member.text() + "' on a constant");
       }
       String name = member.text().substring(1);
       if (isData) {
         members.add(name);
         isData = false;
       }
-      operand = new Term.Member(operand, Members.function(name), member.place().start());
-      end = member.place().end();
+      operand = new Term.Member(operand, Members.function(name), member.location().start());
+      end = member.location().end();
     }
     areAllRead |= isData;
     return operand;
@@ -248,6 +248,6 @@ final class TermParser {
     if (constant.isPresent()) {
       return new Term.Constant(constant.get());
     }
-    return isVariable(token) ? new Term.Variable(place(token, false)) : call(token, List.of());
+    return isVariable(token) ? new Term.Variable(slot(token, false)) : call(token, List.of());
   }
 }

@@ -28,7 +28,7 @@ final class Variables {
   }
 
   /** Returns the slot of the innermost variable with this name, or -1 if there is none. */
-  int place(String name) {
+  int slot(String name) {
     return names.lastIndexOf(name);
   }
 

@@ -226,7 +226,7 @@ class GoTemplateRandomizedTest {
 
   /** No other exception is thrown, nothing takes long, and the error gives the position. */
   @Test
-  void template_damaged_isExpandedOrRejected() {
+  void corruptTemplate_isExpandedOrRejected() {
     for (int round = 0; round < 2 * ROUNDS; round++) {
       StringBuilder text = new StringBuilder(parts(3).source);
       for (int change = random.nextInt(1, 5); change > 0; change--) {

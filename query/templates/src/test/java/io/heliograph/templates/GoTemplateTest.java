@@ -284,13 +284,13 @@ class GoTemplateTest {
         "{{ lower 1 }} => lower: int (expected: a string)",
         "{{ range .host }}{{ end }} => range can't iterate over string"
       })
-  void whatCannotBeEvaluated_isToldWithItsPlace(String template, String problem) {
+  void evaluationError_isReportedWithItsPosition(String template, String problem) {
     assertThatThrownBy(() -> expand(template))
         .isInstanceOf(TemplateException.class)
         .hasMessageContaining(problem);
   }
 
-  /** No template takes all time, memory or stack, and its message names the limit. */
+  /** No template can use unbounded time, memory or stack, and the error names the limit. */
   @ParameterizedTest
   @CsvSource(
       delimiterString = " => ",

@@ -24,7 +24,7 @@ public record Identity(
   public static final String CREDENTIAL_TENANT = "_access";
 
   /** The identity of every caller on a server without authentication. */
-  public static final Identity ANYBODY =
+  public static final Identity ANONYMOUS =
       new Identity("", "", List.of(Grant.everywhere(Permission.ADMINISTER)), Optional.empty());
 
   /** The identity of the current gRPC call; absent if the caller is not authenticated. */

@@ -50,12 +50,15 @@ import java.util.function.BooleanSupplier;
 /**
  * Rules, anomaly detection and their incidents, wired to each other and to the stores. Thread-safe.
  *
- * @param trials previews rules and tests receivers
- * @param answers serves requests about incidents and baselines
+ * @param tester previews rules and tests receivers
+ * @param detectionQueries serves requests about incidents and baselines
  * @param documents changes documents for the API, and enforces the bindings of secrets
  */
 record Alerting(
-    ServerRules rules, AlertTester trials, DetectionQueries answers, DocumentChanges documents) {
+    ServerRules rules,
+    AlertTester tester,
+    DetectionQueries detectionQueries,
+    DocumentChanges documents) {
 
   /**
    * The dependencies of alerting. They must stay open until alerting is closed.
@@ -152,7 +155,7 @@ record Alerting(
     detection.ifPresent(running -> running.register(meter));
     return new Alerting(
         rules,
-        ServerRules.trials(config, ruleDependencies),
+        ServerRules.tester(config, ruleDependencies),
         new DetectionQueries(incidents, notifier, clock, () -> detection),
         receivers.checkedChanges());
   }

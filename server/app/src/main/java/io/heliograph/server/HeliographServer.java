@@ -232,8 +232,8 @@ public final class HeliographServer implements AutoCloseable {
             alerting.documents(),
             secrets,
             new LoggedChanges(backend.ingestLog(), storage, backend.clock()),
-            alerting.trials(),
-            alerting.answers(),
+            alerting.tester(),
+            alerting.detectionQueries(),
             ingest.ledger(),
             access.api(
                 new ClusterApi(

@@ -186,12 +186,14 @@ final class StatusReport implements ServerStatus, Readiness {
     return pages(
         "traces",
         StoreConfigs.tracesRetention(settings).ageOf(tenant),
-        stores.traces().holdings(tenant));
+        stores.traces().storageTotals(tenant));
   }
 
   private StoreStatus logs(String tenant) {
     return pages(
-        "logs", StoreConfigs.logsRetention(settings).ageOf(tenant), stores.logs().holdings(tenant));
+        "logs",
+        StoreConfigs.logsRetention(settings).ageOf(tenant),
+        stores.logs().storageTotals(tenant));
   }
 
   private StoreStatus pages(String signal, Duration retention, StorageTotals held) {

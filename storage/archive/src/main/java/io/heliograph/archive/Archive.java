@@ -109,7 +109,7 @@ public final class Archive implements AutoCloseable {
             () -> shipper.map(LogShipper::wholeFromOffset).orElse(0L));
     archiver = rounds;
     shipper.ifPresent(log -> threads.add(start("log-shipper", () -> ship(log))));
-    threads.add(start("archive", () -> makeRounds(rounds, afterRound)));
+    threads.add(start("archive", () -> runRounds(rounds, afterRound)));
   }
 
   private interface Loop {
@@ -129,7 +129,7 @@ public final class Archive implements AutoCloseable {
         });
   }
 
-  private void makeRounds(Archiver rounds, Runnable afterRound) throws InterruptedException {
+  private void runRounds(Archiver rounds, Runnable afterRound) throws InterruptedException {
     do {
       isChecked = isChecked || errors.attempt("check", () -> check(store));
       if (isChecked) {

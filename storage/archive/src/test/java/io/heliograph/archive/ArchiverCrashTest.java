@@ -27,9 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class ArchiverCrashTest {
 
-  /**
-   * System property: a fault is tried at every so-manieth request, and at each change of a unit.
-   */
+  /** System property: a fault is tried at every nth request, and at each change of a unit. */
   private static final int STRIDE = Integer.getInteger("heliograph.test.archiveStride", 40);
 
   private static final String SECRET = "hunter2";
@@ -168,7 +166,7 @@ final class ArchiverCrashTest {
       assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE)).contains(rows);
     }
 
-    /** It comes back to objects that are gone, and has still to read of the deletion. */
+    /** It returns after the objects were deleted, and has not yet read the deletion. */
     private void catchUp(TextServer late) throws Exception {
       late.round();
       late.units.delete(1, SECRET);

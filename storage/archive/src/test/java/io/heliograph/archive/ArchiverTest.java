@@ -75,7 +75,7 @@ final class ArchiverTest {
   }
 
   @Test
-  void unit_isLeftToTheHolderForAWhile_andSaidToWait() throws Exception {
+  void unit_isLeftToTheLeaderForAWhile_andReportedAsPending() throws Exception {
     other.round();
     assertThat(bucket.keys("/units/")).isEmpty();
     assertThat(other.unitProgress().waiting()).isEqualTo(new ArchiveProgress.Amount(1, 100));
@@ -106,7 +106,7 @@ final class ArchiverTest {
   }
 
   @Test
-  void rejectionOfItsOwnLateWrite_isReadBeforeItIsBelieved() throws Exception {
+  void rejectionOfItsOwnLateWrite_isVerifiedByReading() throws Exception {
     AtomicInteger creates = new AtomicInteger();
     network.follow((_, operation, key) -> {
       if (operation != Operation.CREATE || !key.contains("/units/")) {

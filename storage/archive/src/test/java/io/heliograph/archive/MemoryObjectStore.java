@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
-/** For tests that go through thousands of histories, and can't wait for a disk. */
+/** An in-memory store for tests that run thousands of histories. */
 final class MemoryObjectStore implements ObjectStore {
 
   final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();

@@ -41,7 +41,7 @@ final class TextServer implements ArchivedServer, AutoCloseable {
   long logWholeFromOffset;
   Duration localRetention = Duration.ZERO;
 
-  /** By how much the trusted time is behind the clock. */
+  /** How far the trusted time is behind the clock. */
   Duration clockError = Duration.ZERO;
 
   private final Path root;
@@ -75,7 +75,7 @@ final class TextServer implements ArchivedServer, AutoCloseable {
     return new Timeline(1, LOG, LOG, 5);
   }
 
-  /** Makes a round; a process that was killed is started first. */
+  /** Runs one archive round; restarts a killed process first. */
   void round() throws InterruptedException {
     if (archiver == null) {
       ArchiveContext setup =

@@ -87,7 +87,7 @@ final class HeartbeatConsumer implements LogConsumer {
   }
 
   private void take(Heartbeat beat, long offset, long unixNanos) {
-    HeartbeatHistory next = history.after(beat, offset, unixNanos, this::isHeard);
+    HeartbeatHistory next = history.after(beat, offset, unixNanos, this::hasRecentHeartbeat);
     if (offset >= liveOffset) {
       lastHeartbeatNanos.put(beat.report().identity().name(), nanoTime.getAsLong());
       lastHeartbeatNanos.keySet().retainAll(next.servers().keySet());
@@ -155,7 +155,7 @@ final class HeartbeatConsumer implements LogConsumer {
     return clocks;
   }
 
-  private boolean isHeard(String name) {
+  private boolean hasRecentHeartbeat(String name) {
     Long receivedNanos = lastHeartbeatNanos.get(name);
     return receivedNanos != null && nanoTime.getAsLong() - receivedNanos <= SILENT_NANOS;
   }
@@ -164,7 +164,7 @@ final class HeartbeatConsumer implements LogConsumer {
     if (last.isLast()) {
       return Member.State.STOPPED;
     }
-    if (!isHeard(last.report().identity().name())) {
+    if (!hasRecentHeartbeat(last.report().identity().name())) {
       return Member.State.SILENT;
     }
     return last.report().isReady() ? Member.State.READY : Member.State.BEHIND;

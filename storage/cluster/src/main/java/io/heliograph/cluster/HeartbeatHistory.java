@@ -34,9 +34,11 @@ record HeartbeatHistory(
   record ReceivedHeartbeat(Heartbeat beat, long unixNanos) {}
 
   /**
-   * @param isHeard whether a server is known to be running; it is then kept regardless of clocks
+   * @param hasRecentHeartbeat whether a server is known to be running; it is then kept regardless
+   *     of clocks
    */
-  HeartbeatHistory after(Heartbeat beat, long offset, long unixNanos, Predicate<String> isHeard) {
+  HeartbeatHistory after(
+      Heartbeat beat, long offset, long unixNanos, Predicate<String> hasRecentHeartbeat) {
     LeaseState next = lease.after(beat, offset, unixNanos);
     Map<String, ReceivedHeartbeat> latest = new TreeMap<>(servers);
     latest.put(beat.report().identity().name(), new ReceivedHeartbeat(beat, unixNanos));
@@ -44,7 +46,7 @@ record HeartbeatHistory(
         .entrySet()
         .removeIf(last ->
             last.getValue().unixNanos() < unixNanos - FORGOTTEN_NANOS
-                && !isHeard.test(last.getKey()));
+                && !hasRecentHeartbeat.test(last.getKey()));
     return new HeartbeatHistory(
         next, next.epoch() == lease.epoch() ? epochs : with(next.epoch()), latest);
   }

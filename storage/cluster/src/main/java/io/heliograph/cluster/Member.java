@@ -6,8 +6,8 @@ import java.util.Optional;
  * A server, as described by its last heartbeat.
  *
  * @param heardUnixNanos the send time of that heartbeat, by the server's own clock
- * @param sharding empty if its version has no shards, or if it was not heard since this server
- *     started
+ * @param sharding empty if its version has no shards, or if it has sent no heartbeat since this
+ *     server started
  */
 public record Member(
     ServerReport report, long heardUnixNanos, State state, Optional<ShardingReport> sharding) {

@@ -88,7 +88,7 @@ class HeartbeatTest {
   }
 
   @Test
-  void renewal_ofAnOldEpochChangesNothing_andOfAnUnknownOneIsBelieved() {
+  void renewal_ofAnOldEpochChangesNothing_andOfAnUnknownOneIsAccepted() {
     LeaseState state = new LeaseState(12, "a", 0, 11);
     assertThat(state.after(beat("b", Heartbeat.LeaseRequest.RENEW, 5), 20, 0)).isEqualTo(state);
     assertThat(state.after(beat("b", Heartbeat.LeaseRequest.RELEASE, 5), 20, 0)).isEqualTo(state);

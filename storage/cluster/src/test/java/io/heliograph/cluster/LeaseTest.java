@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers on one log, with one clock that stands still. */
+/** Servers on one log, with a shared simulated clock. */
 @Timeout(120)
 class LeaseTest {
 
@@ -58,7 +58,7 @@ class LeaseTest {
     return servers.getLast();
   }
 
-  /** Lets time pass, in which these servers send their heartbeats and all listen. */
+  /** Advances the clock while these servers send heartbeats and all servers read them. */
   private void rounds(int count, TestServer... beating) throws Exception {
     for (int round = 0; round < count; round++) {
       clock.advance(Membership.INTERVAL);

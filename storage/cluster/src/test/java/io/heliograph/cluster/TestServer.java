@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A server on a shared log whose heartbeats and stores a test moves by hand. */
+/** A server on a shared log, whose heartbeats and stores the test drives. */
 final class TestServer implements LocalStores, AutoCloseable {
 
   static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -23,7 +23,7 @@ final class TestServer implements LocalStores, AutoCloseable {
 
   private final IngestLog log;
 
-  /** Where its stores stand still; they follow the log while this is the greatest number. */
+  /** The offset at which its stores stall; the maximum value lets them follow the log. */
   long stuckOffset = Long.MAX_VALUE;
 
   ShardingReport sharding = ShardingReport.IDLE;
@@ -37,7 +37,7 @@ final class TestServer implements LocalStores, AutoCloseable {
     membership.introduce(name, "http://" + name, () -> sharding);
   }
 
-  /** Reads what the others have said. */
+  /** Reads the other servers' heartbeats. */
   void listen() throws InterruptedException {
     assertThat(members.awaitApplied(log.endOffset(0), TIMEOUT)).isTrue();
   }

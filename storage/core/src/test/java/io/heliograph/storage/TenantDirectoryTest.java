@@ -15,7 +15,7 @@ class TenantDirectoryTest {
 
   @TempDir Path store;
 
-  /** Data of every version lies there. */
+  /** Every version has stored its data under these names. */
   @Test
   void lettersDigitsAndHyphens_areTheDirectorysName() {
     for (String tenant : List.of("a", "Team-7", "_self", "default")) {
@@ -24,7 +24,7 @@ class TenantDirectoryTest {
   }
 
   @Test
-  void everyTenant_hasADirectoryOfItsOwn_thatTellsIt() throws IOException {
+  void everyTenant_hasItsOwnDirectory_thatEncodesItsName() throws IOException {
     List<String> tenants =
         List.of("team_a", "team.a", "team-a", "a!*'()", "...", ".a", "a.tmp", "manifest", "%41");
     for (String tenant : tenants) {
@@ -60,7 +60,7 @@ class TenantDirectoryTest {
     assertThat(TenantDirectory.of(store, "team", this::existsInAnyCase)).isEqualTo(second);
   }
 
-  /** As file systems of macOS and Windows see it. */
+  /** File systems of macOS and Windows ignore case. */
   private boolean existsInAnyCase(Path path) {
     try (Stream<Path> children = Files.list(store)) {
       return children.anyMatch(child -> child.toString().equalsIgnoreCase(path.toString()));

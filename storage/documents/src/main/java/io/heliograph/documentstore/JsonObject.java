@@ -29,11 +29,11 @@ public record JsonObject(String title, String folder) {
       read(json);
       return Optional.empty();
     } catch (JsonProcessingException e) {
-      return Optional.of(e.getOriginalMessage() + place(e));
+      return Optional.of(e.getOriginalMessage() + location(e));
     }
   }
 
-  private static String place(JsonProcessingException error) {
+  private static String location(JsonProcessingException error) {
     var at = error.getLocation();
     return at == null ? "" : ", line " + at.getLineNr() + ", column " + at.getColumnNr();
   }

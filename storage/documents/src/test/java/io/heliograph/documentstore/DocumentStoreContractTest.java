@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** The document store does what every store on the log does. */
+/** The document store meets the log consumer contract. */
 class DocumentStoreContractTest extends LogConsumerContractTest {
 
   private static final int DOCUMENTS = 5;

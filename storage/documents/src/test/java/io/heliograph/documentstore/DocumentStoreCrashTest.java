@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Two stores on the same log, one of them through power losses and failing disks: both have the
- * same documents, byte for byte, and have come to the same verdicts.
+ * same documents, byte for byte, and the same outcomes.
  */
 class DocumentStoreCrashTest {
 
@@ -156,7 +156,7 @@ class DocumentStoreCrashTest {
     assertThat(found).isPositive();
   }
 
-  /** A disk may say that a file did not get its name, and give it that all the same. */
+  /** A rename may report a failure and still take effect. */
   @Test
   void file_whose_fate_is_unknown_hides_no_later_commit() {
     FaultFileSystem disk = FaultFileSystem.create();
@@ -167,7 +167,7 @@ class DocumentStoreCrashTest {
     for (int version = 1; version <= TenantDocuments.VERSIONS_MAX; version++) {
       fed.put(FedStore.dashboard("busy"), version, "{}");
     }
-    // The first file that is forced is the commit's, the second takes the place of a wasteful one.
+    // The first fsynced file is the commit's; the second replaces a mostly obsolete file.
     AtomicInteger forced = new AtomicInteger();
     disk.failWhen(
         operation ->

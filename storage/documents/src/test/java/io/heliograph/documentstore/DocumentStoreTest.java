@@ -56,7 +56,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void who_changes_another_version_than_the_newest_is_told_who_was_faster() {
+  void change_of_an_old_version_names_the_author_of_the_newest() {
     assertThat(made(fed.put(KEY, 0, "{\"a\": 1}"))).isEqualTo(1);
     assertThat(made(fed.put(KEY, 1, "{\"a\": 2}"))).isEqualTo(2);
 
@@ -158,7 +158,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void subscriber_is_told_of_the_newest_version_of_each_document() throws InterruptedException {
+  void subscriber_is_notified_of_the_newest_version_of_each_document() throws InterruptedException {
     fed.put(KEY, 0, "{}");
     try (DocumentSubscription changes = fed.store.subscribe(TENANT);
         DocumentSubscription others = fed.store.subscribe("other")) {

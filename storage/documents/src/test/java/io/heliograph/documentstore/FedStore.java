@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A store that is fed by hand, as the log would. Confined to one thread. */
+/** A store to which the test applies frames directly. Confined to one thread. */
 final class FedStore implements AutoCloseable {
 
   static final String TENANT = "default";

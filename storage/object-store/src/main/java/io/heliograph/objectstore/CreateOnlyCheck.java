@@ -51,7 +51,7 @@ public final class CreateOnlyCheck {
   private record Winner(String key, int writer) {}
 
   /** The result or failure of one of several concurrent calls. */
-  private record Outcome<T>(Optional<T> answer, Optional<IOException> failure) {}
+  private record Outcome<T>(Optional<T> value, Optional<IOException> failure) {}
 
   private final ObjectStore store;
   private final ExecutorService threads;
@@ -105,7 +105,7 @@ public final class CreateOnlyCheck {
       String key = newProbe();
       List<Outcome<Boolean>> outcomes = createAtOnce(key);
       int[] winners =
-          IntStream.range(0, WRITERS).filter(i -> outcomes.get(i).answer().orElse(false)).toArray();
+          IntStream.range(0, WRITERS).filter(i -> outcomes.get(i).value().orElse(false)).toArray();
       Optional<IOException> failure = firstFailure(outcomes);
       if (winners.length == 1) {
         won.add(new Winner(key, winners[0]));
@@ -137,7 +137,7 @@ public final class CreateOnlyCheck {
     List<Outcome<Boolean>> outcomes =
         atOnce(won.stream().<Callable<Boolean>>map(probe -> () -> isKept(probe)).toList());
     for (int i = 0; i < won.size(); i++) {
-      if (!outcomes.get(i).answer().orElse(true)) {
+      if (!outcomes.get(i).value().orElse(true)) {
         throw unsafe("content of " + won.get(i).key() + " does not match the successful write");
       }
     }

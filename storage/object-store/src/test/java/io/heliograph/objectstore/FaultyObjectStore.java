@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A store behind a network that a test controls. Calls are numbered from 0, and a {@link Plan} says
- * what becomes of each. For several writers with one clock, wrap one {@link #timed} store in a
- * further one for each. Thread-safe.
+ * A store behind a network that a test controls. Calls are numbered from 0, and a {@link Plan}
+ * decides the outcome of each. For several writers with one clock, wrap one {@link #timed} store in
+ * a further one for each. Thread-safe.
  */
 public final class FaultyObjectStore implements ObjectStore {
 
@@ -36,15 +36,15 @@ public final class FaultyObjectStore implements ObjectStore {
   /** The outcome of a call. All but {@link #PASS} throw an {@link IOException}. */
   public enum Fate {
     PASS,
-    /** Nothing happens. */
+    /** The call has no effect. */
     FAIL,
-    /** It happens. */
+    /** The call takes effect. */
     LOSE_ANSWER,
     /** A change happens at {@link #deliverLate}; any other call only fails. */
     LATE
   }
 
-  /** Asked on the caller's thread before each call; it may wait, call other stores, or throw. */
+  /** Called on the caller's thread before each call; it may wait, call other stores, or throw. */
   public interface Plan {
 
     Plan NO_FAULTS = (_, _, _) -> Fate.PASS;
@@ -52,7 +52,7 @@ public final class FaultyObjectStore implements ObjectStore {
     /** {@code key} is the prefix of a list. */
     Fate fateOf(long call, Operation operation, String key);
 
-    /** One call has this fate, and the others pass. */
+    /** One call has this outcome, and the others pass. */
     static Plan at(long number, Fate fate) {
       return (call, _, _) -> call == number ? fate : Fate.PASS;
     }
@@ -75,12 +75,12 @@ public final class FaultyObjectStore implements ObjectStore {
     this.clock = clock;
   }
 
-  /** Without faults so far. Closing it leaves {@code store} open. */
+  /** Wraps a store, initially without faults. Closing the wrapper leaves {@code store} open. */
   public static FaultyObjectStore of(ObjectStore store) {
     return new FaultyObjectStore(store, Optional.empty());
   }
 
-  /** As {@link #of}; what is written through it is listed with the clock's time of the write. */
+  /** Like {@link #of}, but lists objects with the given clock's time of their write. */
   public static FaultyObjectStore timed(ObjectStore store, InstantSource clock) {
     return new FaultyObjectStore(store, Optional.of(clock));
   }

@@ -29,7 +29,7 @@ public final class ThrottledObjectStore implements ObjectStore {
     this.bytesPerSecond = bytesPerSecond;
   }
 
-  /** The part of the network's speed that so many useful bytes in so much time are. */
+  /** The fraction of the network's bandwidth that these useful bytes in this time represent. */
   public double shareOfSpeed(long bytes, Duration taken) {
     return bytes * 1e9 / taken.toNanos() / bytesPerSecond;
   }
@@ -90,7 +90,8 @@ public final class ThrottledObjectStore implements ObjectStore {
     waitUntil(ready);
     for (long rest = bytes; rest > 0; rest -= TURN_BYTES) {
       long nanos = Math.min(rest, TURN_BYTES) * 1_000_000_000L / bytesPerSecond;
-      // From when it was ready, not from when its thread woke up: a socket has a buffer.
+      // Measured from when the data was ready, not when its thread woke up, as with a socket
+      // buffer.
       ready = freeAtNanos.accumulateAndGet(ready, (free, from) -> Math.max(free, from) + nanos);
       waitUntil(ready);
     }

@@ -50,7 +50,7 @@ final class Compiler {
         SIZE_MAX);
     return switch (node) {
       case RegexNode.OneOf(CodePoints points) -> add(Kind.TAKE, utf8.start(points), then);
-      case RegexNode.Place(Condition condition) ->
+      case RegexNode.Assertion(Condition condition) ->
           add(Kind.CHECK, Condition.ALL.indexOf(condition), then);
       case RegexNode.Sequence(List<RegexNode> parts) -> {
         int first = then;

@@ -221,14 +221,14 @@ final class Dfa {
    * @return whether caching was worthwhile
    */
   private boolean forget(int read) {
-    boolean hasPaid = readBytes + read >= (long) BYTES_PER_STATE_MIN * states.size();
-    simulatedBytes = hasPaid ? 0 : SIMULATED_BYTES;
+    boolean isCacheEffective = readBytes + read >= (long) BYTES_PER_STATE_MIN * states.size();
+    simulatedBytes = isCacheEffective ? 0 : SIMULATED_BYTES;
     Arrays.fill(table, UNKNOWN);
     states.clear();
     rows.clear();
     start = UNKNOWN;
     sizeBytes = 0;
     readBytes = 0;
-    return hasPaid;
+    return isCacheEffective;
   }
 }

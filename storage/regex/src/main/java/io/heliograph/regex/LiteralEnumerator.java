@@ -37,7 +37,7 @@ final class LiteralEnumerator {
   private @Nullable Set<String> texts(RegexNode node, boolean isFirst, boolean isLast) {
     return switch (node) {
       case RegexNode.OneOf(CodePoints points) -> characters(points);
-      case RegexNode.Place(Condition condition) ->
+      case RegexNode.Assertion(Condition condition) ->
           (isFirst && condition == Condition.TEXT_BEGIN)
                   || (isLast && condition == Condition.TEXT_END)
               ? EMPTY_TEXT
@@ -74,7 +74,7 @@ final class LiteralEnumerator {
       boolean isPartLast =
           isLast
               && parts.subList(i + 1, parts.size()).stream()
-                  .allMatch(RegexNode.Place.class::isInstance);
+                  .allMatch(RegexNode.Assertion.class::isInstance);
       texts = product(texts, texts(parts.get(i), isPartFirst, isPartLast));
     }
     return texts;
@@ -128,7 +128,7 @@ final class LiteralEnumerator {
           && points.size() == 1
           && points.first() != REPLACEMENT) {
         prefix.appendCodePoint(points.first());
-      } else if (!part.equals(new RegexNode.Place(Condition.TEXT_BEGIN))) {
+      } else if (!part.equals(new RegexNode.Assertion(Condition.TEXT_BEGIN))) {
         return prefix.toString();
       }
     }

@@ -38,18 +38,18 @@ final class MatchStartFinder {
   /**
    * For each byte, the positions at which it can occur, with the first position as the highest bit.
    */
-  private final int[] places;
+  private final int[] positions;
 
   private final int length;
 
-  private MatchStartFinder(int[] places, int length) {
-    this.places = places;
+  private MatchStartFinder(int[] positions, int length) {
+    this.positions = positions;
     this.length = length;
   }
 
   /** For a program with a leading match-anything loop, finds where the rest can start. */
   static MatchStartFinder afterFirstLoop(Program program) {
-    int[] places = new int[ASCII];
+    int[] positions = new int[ASCII];
     BitSet steps = new BitSet();
     reach(program, program.argument(program.start()), steps);
     int length = 0;
@@ -58,7 +58,7 @@ final class MatchStartFinder {
       for (int step = steps.nextSetBit(0); step >= 0; step = steps.nextSetBit(step + 1)) {
         switch (program.kind(step)) {
           case TAKE -> {
-            if (take(program, program.argument(step), places, 1 << length)) {
+            if (take(program, program.argument(step), positions, 1 << length)) {
               reach(program, program.next(step), next);
             }
           }
@@ -72,15 +72,17 @@ final class MatchStartFinder {
       steps = next;
       length++;
     }
-    return length < LENGTH_MIN ? UNKNOWN : new MatchStartFinder(reversed(places, length), length);
+    return length < LENGTH_MIN
+        ? UNKNOWN
+        : new MatchStartFinder(reversed(positions, length), length);
   }
 
   /** Records the ASCII bytes that a step accepts; returns false if there are none. */
-  private static boolean take(Program program, int utf8State, int[] places, int place) {
+  private static boolean take(Program program, int utf8State, int[] positions, int position) {
     boolean isAny = false;
     for (int value = 0; value < ASCII; value++) {
       if (program.follow(utf8State, value) == Utf8Automaton.ACCEPTED) {
-        places[value] |= place;
+        positions[value] |= position;
         isAny = true;
       }
     }
@@ -100,10 +102,10 @@ final class MatchStartFinder {
     }
   }
 
-  private static int[] reversed(int[] places, int length) {
-    int[] reversed = new int[places.length];
-    for (int value = 0; value < places.length; value++) {
-      reversed[value] = Integer.reverse(places[value]) >>> (Integer.SIZE - length);
+  private static int[] reversed(int[] positions, int length) {
+    int[] reversed = new int[positions.length];
+    for (int value = 0; value < positions.length; value++) {
+      reversed[value] = Integer.reverse(positions[value]) >>> (Integer.SIZE - length);
     }
     return reversed;
   }
@@ -117,7 +119,7 @@ final class MatchStartFinder {
     while (begin + length <= to) {
       // Test two bytes at once: one rarely rules out a match, and a branch costs more than a byte.
       int at = length - 2;
-      int left = (places[data[begin + at + 1]] << 1) & places[data[begin + at]];
+      int left = (positions[data[begin + at + 1]] << 1) & positions[data[begin + at]];
       int moved = length - 1;
       while (left != 0) {
         if ((left & first) != 0) {
@@ -127,7 +129,7 @@ final class MatchStartFinder {
           moved = at;
         }
         at--;
-        left = (left << 1) & places[data[begin + at]];
+        left = (left << 1) & positions[data[begin + at]];
       }
       begin += moved;
     }

@@ -21,7 +21,7 @@ final class Parser {
 
   private static final CodePoints NO_LINE_FEED = CodePoints.range('\n', '\n').complement();
 
-  /** How often something is repeated. */
+  /** The minimum and maximum count of a repetition. */
   private record Count(int min, int max) {}
 
   private final PatternReader in;
@@ -131,8 +131,9 @@ final class Parser {
     return switch (codePoint) {
       case '.' -> new RegexNode.OneOf(flags.dotAll() ? CodePoints.ALL : NO_LINE_FEED);
       case '^' ->
-          new RegexNode.Place(flags.multiLine() ? Condition.LINE_BEGIN : Condition.TEXT_BEGIN);
-      case '$' -> new RegexNode.Place(flags.multiLine() ? Condition.LINE_END : Condition.TEXT_END);
+          new RegexNode.Assertion(flags.multiLine() ? Condition.LINE_BEGIN : Condition.TEXT_BEGIN);
+      case '$' ->
+          new RegexNode.Assertion(flags.multiLine() ? Condition.LINE_END : Condition.TEXT_END);
       default -> literal(codePoint);
     };
   }
@@ -145,13 +146,13 @@ final class Parser {
   private void addEscape(List<RegexNode> parts) {
     int begin = in.position();
     if (in.take("\\A")) {
-      parts.add(new RegexNode.Place(Condition.TEXT_BEGIN));
+      parts.add(new RegexNode.Assertion(Condition.TEXT_BEGIN));
     } else if (in.take("\\z")) {
-      parts.add(new RegexNode.Place(Condition.TEXT_END));
+      parts.add(new RegexNode.Assertion(Condition.TEXT_END));
     } else if (in.take("\\b")) {
-      parts.add(new RegexNode.Place(Condition.WORD_BOUNDARY));
+      parts.add(new RegexNode.Assertion(Condition.WORD_BOUNDARY));
     } else if (in.take("\\B")) {
-      parts.add(new RegexNode.Place(Condition.NO_WORD_BOUNDARY));
+      parts.add(new RegexNode.Assertion(Condition.NO_WORD_BOUNDARY));
     } else if (in.take("\\Q")) {
       in.readThrough("\\E").codePoints().forEach(quoted -> parts.add(literal(quoted)));
     } else if (in.take("\\C")) {

@@ -13,7 +13,7 @@ sealed interface RegexNode {
   record OneOf(CodePoints points) implements RegexNode {}
 
   /** A zero-width assertion between two code points. */
-  record Place(Condition condition) implements RegexNode {}
+  record Assertion(Condition condition) implements RegexNode {}
 
   /** A concatenation. With no parts it matches the empty string. */
   record Sequence(List<RegexNode> parts) implements RegexNode {}

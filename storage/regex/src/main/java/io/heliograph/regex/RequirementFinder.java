@@ -26,7 +26,7 @@ final class RequirementFinder {
 
   static Requirement find(RegexNode expression) {
     return switch (expression) {
-      case RegexNode.Place place -> Requirement.NOTHING;
+      case RegexNode.Assertion assertion -> Requirement.NOTHING;
       case RegexNode.Repeat repeat -> repeat.min() > 0 ? find(repeat.part()) : Requirement.NOTHING;
       case RegexNode.Choice(List<RegexNode> parts) ->
           Requirement.anyOf(parts.stream().map(RequirementFinder::find).toList());

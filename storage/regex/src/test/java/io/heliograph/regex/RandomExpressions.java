@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 /** Random expressions of every construct, and strings that they are likely to match. */
 final class RandomExpressions {
 
-  /** Few letters, so that they meet; some have more than two cases, some several bytes. */
+  /** Few letters, so that matches are likely; some have more than two cases or several bytes. */
   private static final List<String> LETTERS =
       List.of(
           "a", "a", "b", "k", "K", "\u212a", "s", "\u017f", "1", "2", "_", " ", "-", "\n", "é", "É",

@@ -137,7 +137,7 @@ class RegexMatcherTest {
     assertThatThrownBy(() -> matcher.matches(text, 0, text.length)).hasMessage("out of memory");
   }
 
-  /** Each part can lead to the one behind it, so thousands can be reached from the first. */
+  /** Each part can lead to the next, so thousands are reachable from the first. */
   @Test
   void chainOfOptionalParts_needsNoMoreStackThanAnythingElse() throws InterruptedException {
     AtomicBoolean isFound = new AtomicBoolean();
@@ -150,7 +150,7 @@ class RegexMatcherTest {
   }
 
   @Test
-  void anyDot_matchesLineFeeds_unlessToldNotTo() {
+  void anyDot_matchesLineFeeds_unlessDisabled() {
     String sql = "SELECT size\n  FROM tools\n WHERE id = ?";
     assertThat(Regex.compileWithAnyDot(".*FROM tools.*").matches(sql)).isTrue();
     assertThat(Regex.compileWithAnyDot("SELECT.+(?:FROM|INTO).+").matches(sql)).isTrue();

@@ -34,7 +34,7 @@ class RegexRandomizedTest {
         continue;
       }
       compiled++;
-      // RE2/J takes out what alternatives begin with, even if only one of them ignores case.
+      // RE2/J factors out common prefixes of alternatives, even if only one of them ignores case.
       if (!pattern.contains("(?i") || !pattern.contains("|")) {
         check(pattern, expected);
       }

@@ -12,7 +12,9 @@ final class RegexTexts {
 
   private RegexTexts() {}
 
-  /** Fails if the text lacks what matching ones have, or a matcher that knows it says otherwise. */
+  /**
+   * Fails if a matching text lacks a required literal, or a matcher that relies on it disagrees.
+   */
   static boolean matches(Regex regex, RegexMatcher matcher, byte[] text) {
     boolean matches = matcher.matches(text, 0, text.length);
     assertThat(matcher.matches(text, 0, text.length)).as(() -> shown(text)).isEqualTo(matches);

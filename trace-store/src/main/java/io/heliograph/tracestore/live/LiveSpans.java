@@ -87,12 +87,12 @@ public final class LiveSpans implements StripeRows {
   }
 
   /** Flushes the traces idle since {@code sinceNanos} to {@code sink} and removes them. */
-  public void cutQuiet(long sinceNanos, PageSink sink) {
+  public void flushIdle(long sinceNanos, PageSink sink) {
     cut(traces.quiet(sinceNanos), sink);
   }
 
   /** Flushes idle traces, then the least recently updated, until half of the bytes are freed. */
-  public void cutHalf(long sinceNanos, PageSink sink) {
+  public void flushHalf(long sinceNanos, PageSink sink) {
     BitSet chosen = traces.quiet(sinceNanos);
     traces.chooseOldest(chosen, encodedBytes / 2);
     cut(chosen, sink);

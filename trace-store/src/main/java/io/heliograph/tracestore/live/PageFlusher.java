@@ -43,13 +43,13 @@ public final class PageFlusher implements AutoCloseable {
           && traces.traceOf(rows[traceEnd]) == traces.traceOf(rows[traceBegin])) {
         traceEnd++;
       }
-      cutTrace(table, rows, traceBegin, traceEnd, sink);
+      flushTrace(table, rows, traceBegin, traceEnd, sink);
       traceBegin = traceEnd;
     }
     flush(sink);
   }
 
-  private void cutTrace(
+  private void flushTrace(
       LiveTable.View table, int[] rows, int traceBegin, int traceEnd, PageSink sink) {
     if (page.rowCount() + (traceEnd - traceBegin) > pageSpans) {
       flush(sink);

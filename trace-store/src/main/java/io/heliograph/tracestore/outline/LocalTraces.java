@@ -48,7 +48,7 @@ public final class LocalTraces {
   public static LocalTraces of(
       TraceReads reads, List<ScannedPage> scanned, Supplier<TenantOutlines> cache) {
     long rows = scanned.stream().mapToLong(page -> page.summary().rowCount()).sum();
-    if (rows * ROWS_PER_SCANNED_ROW_MAX <= reads.snapshot().holdings().rows()) {
+    if (rows * ROWS_PER_SCANNED_ROW_MAX <= reads.snapshot().storageTotals().rows()) {
       return UNKNOWN;
     }
     return reads

@@ -128,7 +128,7 @@ final class PageFamily implements SpanParents.Spans {
   }
 
   @Override
-  public int byStart(int place) {
+  public int byStart(int position) {
     if (byStart.length < members.length) {
       LongColumn starts = page.starts();
       byStart =
@@ -136,6 +136,6 @@ final class PageFamily implements SpanParents.Spans {
               members.length,
               (left, right) -> Long.compare(starts.at(row(left)), starts.at(row(right))));
     }
-    return byStart[place];
+    return byStart[position];
   }
 }

@@ -94,8 +94,8 @@ final class TraceFragments {
 
   /** Opens a fragment's page unless it is already open. */
   SpanPage open(Fragment fragment) {
-    int place = fragments.indexOf(fragment);
-    return place < opened.size() ? opened.get(place) : new SpanPage(fragment.page().open());
+    int position = fragments.indexOf(fragment);
+    return position < opened.size() ? opened.get(position) : new SpanPage(fragment.page().open());
   }
 
   /** Number of spans found, including duplicates. */

@@ -23,24 +23,25 @@ import java.util.TreeSet;
 final class SummaryBuilder {
 
   /** A span's sort key: start time, then ID. */
-  private record Place(long start, long spanId) implements Comparable<Place> {
-    private static final Comparator<Place> ORDER =
-        Comparator.comparingLong(Place::start).thenComparing(Place::spanId, Long::compareUnsigned);
+  private record SortKey(long start, long spanId) implements Comparable<SortKey> {
+    private static final Comparator<SortKey> ORDER =
+        Comparator.comparingLong(SortKey::start)
+            .thenComparing(SortKey::spanId, Long::compareUnsigned);
 
-    boolean isLaterOfSameSpan(Place other) {
+    boolean isLaterOfSameSpan(SortKey other) {
       return spanId == other.spanId && start > other.start;
     }
 
     @Override
-    public int compareTo(Place other) {
+    public int compareTo(SortKey other) {
       return ORDER.compare(this, other);
     }
   }
 
   /** Ranks spans to represent the trace: the earliest root, or else the earliest span. */
-  private record Rank(boolean isRoot, Place place) {
+  private record Rank(boolean isRoot, SortKey sortKey) {
     static final Comparator<Rank> ORDER =
-        Comparator.comparing(Rank::isRoot).reversed().thenComparing(Rank::place);
+        Comparator.comparing(Rank::isRoot).reversed().thenComparing(Rank::sortKey);
   }
 
   /** The span that represents the trace. Ties are broken independently of arrival order. */
@@ -97,7 +98,7 @@ final class SummaryBuilder {
   private final TraceId traceId;
   private final NumberRange selfTimeNanos;
   private final Map<Bytes, Share> shares = new HashMap<>();
-  private final TreeSet<Place> firstMatched = new TreeSet<>();
+  private final TreeSet<SortKey> firstMatched = new TreeSet<>();
   private final OrphanCounter orphans = new OrphanCounter();
 
   /** All spans, with a bit for each filter match. Empty without a self time condition. */
@@ -160,9 +161,9 @@ final class SummaryBuilder {
       matched.set(timed.size(), page.matched.contains(row));
       timed.add(spanId, parentSpanId, start, end, kind, share.number);
     } else if (page.matched.contains(row)) {
-      match(new Place(start, spanId));
+      match(new SortKey(start, spanId));
     }
-    lead(page, row, new Rank(parentSpanId == 0, new Place(start, spanId)));
+    lead(page, row, new Rank(parentSpanId == 0, new SortKey(start, spanId)));
   }
 
   private void lead(PageSpans page, int row, Rank rank) {
@@ -173,11 +174,11 @@ final class SummaryBuilder {
     }
   }
 
-  private void match(Place place) {
+  private void match(SortKey sortKey) {
     matchedCount++;
-    if (firstMatched.removeIf(other -> other.isLaterOfSameSpan(place))
-        || firstMatched.stream().noneMatch(other -> other.spanId() == place.spanId())) {
-      firstMatched.add(place);
+    if (firstMatched.removeIf(other -> other.isLaterOfSameSpan(sortKey))
+        || firstMatched.stream().noneMatch(other -> other.spanId() == sortKey.spanId())) {
+      firstMatched.add(sortKey);
     }
     if (firstMatched.size() > TraceSummary.MATCHED_SPANS_MAX) {
       firstMatched.removeLast();
@@ -189,7 +190,7 @@ final class SummaryBuilder {
     long[] selfTimes = timed.selfTimes();
     for (int span = matched.nextSetBit(0); span >= 0; span = matched.nextSetBit(span + 1)) {
       if (selfTimeNanos.contains(selfTimes[span])) {
-        match(new Place(timed.start(span), timed.spanId(span)));
+        match(new SortKey(timed.start(span), timed.spanId(span)));
       }
     }
   }
@@ -210,7 +211,7 @@ final class SummaryBuilder {
         orphans.count(),
         services(),
         matchedCount,
-        firstMatched.stream().map(place -> new SpanId(place.spanId())).toList());
+        firstMatched.stream().map(sortKey -> new SpanId(sortKey.spanId())).toList());
   }
 
   private List<ServiceShare> services() {

@@ -84,8 +84,8 @@ final class TimedSpans implements SpanParents.Spans {
   }
 
   @Override
-  public int byStart(int place) {
-    return order()[place];
+  public int byStart(int position) {
+    return order()[position];
   }
 
   /** Sorts the spans independently of arrival order, so results do not depend on page layout. */
@@ -119,9 +119,9 @@ final class TimedSpans implements SpanParents.Spans {
   long[] selfTimes() {
     int[] byStart = order();
     long[] selfTimes = SelfTimes.of(byStart, parents(), span -> starts[span], span -> ends[span]);
-    for (int place = 1; place < size; place++) {
-      if (compare(byStart[place - 1], byStart[place]) == 0) {
-        selfTimes[byStart[place]] = selfTimes[byStart[place - 1]];
+    for (int position = 1; position < size; position++) {
+      if (compare(byStart[position - 1], byStart[position]) == 0) {
+        selfTimes[byStart[position]] = selfTimes[byStart[position - 1]];
       }
     }
     return selfTimes;

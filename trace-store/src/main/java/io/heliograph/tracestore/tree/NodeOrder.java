@@ -69,10 +69,10 @@ final class NodeOrder {
   private void sortEqual(int[] order, int from, int to) {
     if (to - from > 1) {
       int[] nodes = Arrays.copyOfRange(order, from, to);
-      int[] places =
+      int[] positions =
           IndexSort.sorted(nodes.length, (left, right) -> compareTies(nodes[left], nodes[right]));
       for (int i = 0; i < nodes.length; i++) {
-        order[from + i] = nodes[places[i]];
+        order[from + i] = nodes[positions[i]];
       }
     }
   }

@@ -48,9 +48,9 @@ public final class SpanParents {
     /**
      * Returns the span at an index in order of start time. Called only if spans share an ID.
      *
-     * @param place zero-based index
+     * @param position zero-based index
      */
-    int byStart(int place);
+    int byStart(int position);
   }
 
   private final Spans spans;
@@ -59,7 +59,7 @@ public final class SpanParents {
   private final LongMap clients = new LongMap(0);
 
   /** The parent to use for each combination of shared parent ID and child's service. */
-  private final LongMap answers = new LongMap(0);
+  private final LongMap resolvedParents = new LongMap(0);
 
   private SpanParents(Spans spans) {
     this.spans = spans;
@@ -75,8 +75,8 @@ public final class SpanParents {
     boolean hasRepeatedIds = earliest.size() < size;
     if (hasRepeatedIds) {
       earliest = new LongMap(size);
-      for (int place = 0; place < size; place++) {
-        int span = spans.byStart(place);
+      for (int position = 0; position < size; position++) {
+        int span = spans.byStart(position);
         earliest.putIfAbsent(spans.spanId(span), span);
       }
     }
@@ -98,7 +98,7 @@ public final class SpanParents {
   public static void placeShared(Spans spans, int[] parents) {
     SpanParents shared = new SpanParents(spans);
     shared.find();
-    if (shared.answers.size() > 0) {
+    if (shared.resolvedParents.size() > 0) {
       for (int span = 0; span < spans.size(); span++) {
         parents[span] = shared.parent(span, parents[span]);
       }
@@ -106,18 +106,18 @@ public final class SpanParents {
   }
 
   private void find() {
-    for (int place = 0; place < spans.size(); place++) {
-      int span = spans.byStart(place);
+    for (int position = 0; position < spans.size(); position++) {
+      int span = spans.byStart(position);
       if (spans.kind(span) == CLIENT) {
         clients.putIfAbsent(spans.spanId(span), span);
       }
     }
-    for (int place = 0; place < spans.size(); place++) {
-      int span = spans.byStart(place);
+    for (int position = 0; position < spans.size(); position++) {
+      int span = spans.byStart(position);
       int caller = caller(span);
       if (caller != ABSENT) {
-        answers.putIfAbsent(key(caller, spans.service(span)), span);
-        answers.putIfAbsent(key(caller, OTHERS), caller);
+        resolvedParents.putIfAbsent(key(caller, spans.service(span)), span);
+        resolvedParents.putIfAbsent(key(caller, OTHERS), caller);
       }
     }
   }
@@ -140,8 +140,8 @@ public final class SpanParents {
       return caller;
     }
     int client = clients.get(spans.parentSpanId(span));
-    int result = answers.get(key(client, spans.service(span)));
-    int parent = result == ABSENT ? answers.get(key(client, OTHERS)) : result;
+    int result = resolvedParents.get(key(client, spans.service(span)));
+    int parent = result == ABSENT ? resolvedParents.get(key(client, OTHERS)) : result;
     return parent == ABSENT ? named : parent;
   }
 }

@@ -148,8 +148,8 @@ public final class SpanTable {
       }
 
       @Override
-      public int byStart(int place) {
-        return byStart[place];
+      public int byStart(int position) {
+        return byStart[position];
       }
     };
   }

@@ -15,7 +15,7 @@ class DurationBucketsTest {
     for (int i = 0; i < 100_000; i++) {
       long nanos = 1 + (random.nextLong() >>> (1 + random.nextInt(62)));
       int bucket = DurationBuckets.of(nanos);
-      // Doubles can't tell neighbouring durations apart above 2^53.
+      // Doubles cannot distinguish adjacent durations above 2^53.
       double slack = 1e-15 * nanos;
       assertThat((double) nanos)
           .isGreaterThan(Math.pow(2, bucket / 8.0) - slack)

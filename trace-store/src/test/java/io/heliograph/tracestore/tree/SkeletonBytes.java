@@ -13,7 +13,10 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a skeleton as docs/format/trace-skeleton.md describes it, apart from the writer's code. */
+/**
+ * Reads a skeleton as docs/format/trace-skeleton.md describes it, independently of the writer's
+ * code.
+ */
 public final class SkeletonBytes {
 
   /** Puts a skeleton's parts together. */

@@ -166,7 +166,10 @@ class TraceSkeletonTest {
         .contains("\"complete\":false,\"warnings\":[\"partial\"]");
   }
 
-  /** The bytes of version 1: whoever changes them changes the version and the format's page. */
+  /**
+   * The bytes of version 1. Changing them requires a new version and an update of the format's
+   * page.
+   */
   @Test
   void bytes_ofVersion1_areThoseOfTheGoldenFile() throws IOException {
     add(1, 0, 0, 5_000, 0, 0, SpanFlags.ofKind(2));

@@ -90,9 +90,9 @@ final class AccessTokens {
     String failure;
     try (HttpEndpoint endpoint = new HttpEndpoint(client.tokenUrl(), "", timeout, tls)) {
       HttpResponse<byte[]> response = endpoint.postForm(form);
-      DeliveryResult result = HttpEndpoint.answer(response);
+      DeliveryResult result = HttpEndpoint.classify(response);
       Map<String, String> fields = fields(response.body());
-      if (result.isTaken() && fields.getOrDefault("access_token", "").matches("[!-~]+")) {
+      if (result.isAccepted() && fields.getOrDefault("access_token", "").matches("[!-~]+")) {
         return fields;
       }
       String error = fields.getOrDefault("error", "");

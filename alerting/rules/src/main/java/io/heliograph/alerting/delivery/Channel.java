@@ -85,7 +85,7 @@ final class Channel implements AutoCloseable {
       if (next.isRetryable()) {
         return next;
       }
-      result = result.isTaken() ? next : result;
+      result = result.isAccepted() ? next : result;
     }
     return result;
   }

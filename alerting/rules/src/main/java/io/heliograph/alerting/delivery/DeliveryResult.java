@@ -19,13 +19,13 @@ import javax.net.ssl.SSLException;
 /**
  * The outcome of sending a message.
  *
- * @param isRetryable whether delivery should be retried; if {@code isTaken} is also true, only for
- *     some recipients
+ * @param isRetryable whether delivery should be retried; if {@code isAccepted} is also true, only
+ *     for some recipients
  * @param text a description for users and logs; it contains no secret and no text that the receiver
  *     sent
  * @param retryAfter the delay that the receiver requested before a retry
  */
-record DeliveryResult(boolean isTaken, boolean isRetryable, String text, Duration retryAfter) {
+record DeliveryResult(boolean isAccepted, boolean isRetryable, String text, Duration retryAfter) {
 
   /** Caps the retry delay that a receiver can request, because alerts are urgent. */
   static final Duration RETRY_AFTER_MAX = Duration.ofMinutes(5);
@@ -41,7 +41,7 @@ record DeliveryResult(boolean isTaken, boolean isRetryable, String text, Duratio
 
   /** Whether the message was delivered and needs no retry. */
   boolean isComplete() {
-    return isTaken && !isRetryable;
+    return isAccepted && !isRetryable;
   }
 
   /** A permanent failure: a retry would be rejected too. */
@@ -87,7 +87,7 @@ record DeliveryResult(boolean isTaken, boolean isRetryable, String text, Duratio
   DeliveryResult retryAfter(String header, Instant now) {
     Duration requested = Comparators.max(Duration.ZERO, pause(header.strip(), now));
     return new DeliveryResult(
-        isTaken, isRetryable, text, Comparators.min(requested, RETRY_AFTER_MAX));
+        isAccepted, isRetryable, text, Comparators.min(requested, RETRY_AFTER_MAX));
   }
 
   private static Duration pause(String header, Instant now) {

@@ -68,7 +68,7 @@ final class HttpEndpoint implements AutoCloseable {
       HttpResponse<InputStream> response =
           send(request("application/json", body), BodyHandlers.ofInputStream());
       response.body().close();
-      return answer(response);
+      return classify(response);
     } catch (IOException e) {
       return DeliveryResult.failed(e);
     }
@@ -133,7 +133,7 @@ final class HttpEndpoint implements AutoCloseable {
   }
 
   /** Classifies a response by its status. */
-  static DeliveryResult answer(HttpResponse<?> response) {
+  static DeliveryResult classify(HttpResponse<?> response) {
     int status = response.statusCode();
     String text = "status " + status + (status / 100 == 3 ? ": redirects are not followed" : "");
     if (status / 100 == 5 || status == TOO_MANY_REQUESTS || status == REQUEST_TIMEOUT) {

@@ -122,7 +122,7 @@ public final class Outbox<P extends PendingNotification<P>> implements AutoClose
     note(result);
     if (result.isComplete()) {
       sent.add(count(waiting.pendingNotification()));
-      waiting.pendingNotification().onTaken();
+      waiting.pendingNotification().onAccepted();
     }
     change(() -> {
       boolean isGivenUp = isClosing && !result.isComplete();

@@ -104,7 +104,7 @@ final class OutboxQueue<P extends PendingNotification<P>> {
       failures = Math.min(failures + 1, delivery.attempts());
       failedAt = now;
       retryAfter = result.retryAfter();
-      if (result.isTaken()) {
+      if (result.isAccepted()) {
         // Only some recipients failed: the other messages must not wait for them.
         arrivals = fresh.size();
       }
@@ -112,7 +112,7 @@ final class OutboxQueue<P extends PendingNotification<P>> {
       return;
     }
     failures = 0;
-    if (!result.isTaken()) {
+    if (!result.isAccepted()) {
       dropped.accept(tried.pendingNotification);
     }
   }

@@ -25,5 +25,5 @@ public interface PendingNotification<P> {
   default void onDiscarded() {}
 
   /** Called when the receiver has accepted the message. */
-  void onTaken();
+  void onAccepted();
 }

@@ -15,9 +15,9 @@ import javax.net.ssl.SSLContext;
  * The result of sending a test message to a receiver.
  *
  * @param isDelivered whether the receiver accepted the message
- * @param answer the status code, or the reason that there was no response
+ * @param response the status code, or the reason that there was no response
  */
-public record ReceiverTestResult(boolean isDelivered, String answer) {
+public record ReceiverTestResult(boolean isDelivered, String response) {
 
   /**
    * Sends a message once. At PagerDuty, the resulting alert is resolved immediately.
@@ -29,31 +29,31 @@ public record ReceiverTestResult(boolean isDelivered, String answer) {
       Destination destination, NotificationMessage test, Optional<SSLContext> tls, Duration timeout)
       throws InterruptedException {
     try (Channel channel = Channel.open(destination, timeout, tls)) {
-      FutureTask<DeliveryResult> answer = new FutureTask<>(() -> send(destination, channel, test));
-      Thread.ofVirtual().name("receiver-trial").start(answer);
-      return await(answer, timeout);
+      FutureTask<DeliveryResult> result = new FutureTask<>(() -> send(destination, channel, test));
+      Thread.ofVirtual().name("receiver-trial").start(result);
+      return await(result, timeout);
     }
   }
 
   private static DeliveryResult send(
       Destination destination, Channel channel, NotificationMessage test)
       throws InterruptedException {
-    DeliveryResult answer = channel.send(test);
-    if (answer.isTaken() && destination instanceof Destination.PagerDuty) {
+    DeliveryResult result = channel.send(test);
+    if (result.isAccepted() && destination instanceof Destination.PagerDuty) {
       DeliveryResult end = channel.send(test.with(List.of()));
-      return end.isTaken()
-          ? answer
+      return end.isAccepted()
+          ? result
           : DeliveryResult.rejected("triggered, but not resolved: " + end.text());
     }
-    return answer;
+    return result;
   }
 
   /** Applies the overall timeout; the clients only time out individual steps. */
   private static ReceiverTestResult await(Future<DeliveryResult> pending, Duration timeout)
       throws InterruptedException {
     try {
-      DeliveryResult answer = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      return new ReceiverTestResult(answer.isComplete(), answer.text());
+      DeliveryResult result = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return new ReceiverTestResult(result.isComplete(), result.text());
     } catch (TimeoutException e) {
       return new ReceiverTestResult(false, "no response within " + timeout.toSeconds() + " s");
     } catch (ExecutionException e) {

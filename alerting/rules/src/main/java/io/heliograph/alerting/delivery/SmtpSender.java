@@ -95,7 +95,7 @@ final class SmtpSender {
 
   /** The message counts as delivered even if the remaining recipients reject it. */
   private DeliveryResult afterPartialDelivery(DeliveryResult result) {
-    if (result.isTaken()) {
+    if (result.isAccepted()) {
       return result;
     }
     return result.isRetryable()

@@ -25,7 +25,7 @@ public record UserRule(RuleGroup group, boolean isPaused, String problem) {
    * @param document the unique name of the rule's document, such as {@code alert-rule/errors}
    * @param folder may be empty
    */
-  public record Place(String document, String folder, Duration interval) {
+  public record Placement(String document, String folder, Duration interval) {
 
     private RuleGroup group(Rule.Alerting rule) {
       return new RuleGroup(
@@ -39,17 +39,17 @@ public record UserRule(RuleGroup group, boolean isPaused, String problem) {
   }
 
   /** Parses a draft. An invalid draft yields a rule with a problem. */
-  public static UserRule of(RuleDraft draft, Place place, boolean isPaused) {
+  public static UserRule of(RuleDraft draft, Placement placement, boolean isPaused) {
     try {
-      return new UserRule(place.group(draft.rule()), isPaused, "");
+      return new UserRule(placement.group(draft.rule()), isPaused, "");
     } catch (IllegalArgumentException e) {
-      return broken(draft, place, String.valueOf(e.getMessage()));
+      return broken(draft, placement, String.valueOf(e.getMessage()));
     }
   }
 
   /** A rule that can't be evaluated, with the parts that can still be displayed. */
-  public static UserRule broken(RuleDraft draft, Place place, String problem) {
-    return new UserRule(place.group(draft.unread()), false, problem);
+  public static UserRule broken(RuleDraft draft, Placement placement, String problem) {
+    return new UserRule(placement.group(draft.unread()), false, problem);
   }
 
   public boolean isEvaluated() {

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the labels of an active alert when its series gains or loses the labels that tell replicas
- * apart. A query adds a label such as {@code k8s_pod_name} only while it sees several replicas.
+ * Keeps the labels of an active alert when its series gains or loses the labels that distinguish
+ * replicas. A query adds a label such as {@code k8s_pod_name} only while it sees several replicas.
  *
  * <p>When one series disappears and another with other label names appears, the query is repeated
  * with all those labels requested. That shows whether both are the same series. Confined to the

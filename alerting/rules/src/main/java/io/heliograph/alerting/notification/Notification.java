@@ -66,7 +66,7 @@ record Notification(
   }
 
   @Override
-  public void onTaken() {
-    alerts.forEach(NotificationLog::onTaken);
+  public void onAccepted() {
+    alerts.forEach(NotificationLog::onAccepted);
   }
 }

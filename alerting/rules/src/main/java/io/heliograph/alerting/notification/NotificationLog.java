@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /**
  * The notification log of one receiver for one subject in one epoch. Confined to one thread at a
- * time, except for {@link #onTaken} and {@link #onDiscarded}, which the outbox calls.
+ * time, except for {@link #onAccepted} and {@link #onDiscarded}, which the outbox calls.
  */
 final class NotificationLog {
 
@@ -190,7 +190,7 @@ final class NotificationLog {
   }
 
   /** Whether an alert has resolved that only this server knows was sent. */
-  boolean isOwnToResolve(AlertStatus status) {
+  boolean needsResolutionFromThisServer(AlertStatus status) {
     return status.alert().isResolved() && sentAsStandIn.contains(status.fingerprint());
   }
 
@@ -207,7 +207,7 @@ final class NotificationLog {
   }
 
   /** Records alerts that the receiver has accepted, and persists the receipt. */
-  void onTaken(Map<String, Receipt.Entry> alerts) {
+  void onAccepted(Map<String, Receipt.Entry> alerts) {
     taken = taken.with(alerts);
     keeping.accept(taken);
   }

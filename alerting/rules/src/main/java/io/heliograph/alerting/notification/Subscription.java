@@ -92,7 +92,7 @@ final class Subscription {
     boolean isResolvingOnly = tenant.receipts().role() == Receipts.Role.FORMER_STAND_IN;
     for (AlertStatus alert : notificationLog(subject).compare(subject, policy, now)) {
       if (alert.urgency() == Urgency.DUE
-          && (!isResolvingOnly || notificationLog(subject).isOwnToResolve(alert))) {
+          && (!isResolvingOnly || notificationLog(subject).needsResolutionFromThisServer(alert))) {
         due.computeIfAbsent(GroupMessage.id(subject, alert), _ -> new GroupMessage(subject, alert));
         spansSubjects |= !alert.group().isEmpty();
       } else if (alert.urgency() != Urgency.KNOWN) {

@@ -36,7 +36,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   /** The dispatcher for this server's own alert, which needs no lease. */
   private final NotificationDispatcher local;
 
-  /** By ID: open incidents that no caller passes to {@linkplain #tell tell} until they change. */
+  /** By ID: open incidents that no caller passes to {@link #sendNotification} until they change. */
   private final Map<String, IncidentNotice> followed = new ConcurrentHashMap<>();
 
   private volatile List<Silence> silences = List.of();
@@ -145,7 +145,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   }
 
   /** Notifies of an incident's current state. Must be called every few seconds while it is open. */
-  public void tell(IncidentNotice incident, long unixMillis) {
+  public void sendNotification(IncidentNotice incident, long unixMillis) {
     dispatcher.put(
         AlertSource.of(incident, pages, unixMillis, () -> causes.ofIncident(incident.id())));
   }
@@ -160,13 +160,16 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     local.put(AlertSource.of(outage, pages, unixMillis));
   }
 
-  /** Like {@link #tell}, for callers that call again only when the incident changes or closes. */
+  /**
+   * Like {@link #sendNotification}, for callers that call again only when the incident changes or
+   * closes.
+   */
   public void follow(IncidentNotice incident, long unixMillis) {
     followed.compute(incident.id(), (_, _) -> stillOpen(incident, unixMillis));
   }
 
   private @Nullable IncidentNotice stillOpen(IncidentNotice incident, long unixMillis) {
-    tell(incident, unixMillis);
+    sendNotification(incident, unixMillis);
     return incident.isClosed() ? null : incident;
   }
 

@@ -15,15 +15,15 @@ final class Problems {
     this.file = file;
   }
 
-  void report(FilePosition place, String problem) {
-    lines.add(file + ": " + place + ": " + problem);
+  void report(FilePosition position, String problem) {
+    lines.add(file + ": " + position + ": " + problem);
   }
 
   /**
    * @param where the location in the file, such as the rule
    */
   void report(String where, FileSyntaxException problem) {
-    report(problem.place(), where + problem.problem());
+    report(problem.position(), where + problem.problem());
   }
 
   int count() {

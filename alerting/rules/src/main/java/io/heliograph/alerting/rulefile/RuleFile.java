@@ -72,7 +72,7 @@ public final class RuleFile {
     for (KubernetesObject other : reader.others) {
       omitted.accept(
           "%s: %s: %s %s is skipped"
-              .formatted(file, other.fields().place(), other.kind(), other.name()));
+              .formatted(file, other.fields().position(), other.kind(), other.name()));
     }
     return groups;
   }
@@ -96,7 +96,7 @@ public final class RuleFile {
     if (groups.isEmpty() && !others.isEmpty()) {
       KubernetesObject first = others.getFirst();
       problems.report(
-          first.fields().place("kind"), "kind: " + first.kind() + " (expected: PrometheusRule)");
+          first.fields().position("kind"), "kind: " + first.kind() + " (expected: PrometheusRule)");
       problems.requireNone();
     }
     return groups;
@@ -134,13 +134,14 @@ public final class RuleFile {
   private RuleGroup group(String source, YamlMapping fields) {
     String name = fields.text("name");
     if (name.isEmpty()) {
-      problems.report(fields.place(), "groupname must not be empty");
+      problems.report(fields.position(), "groupname must not be empty");
     } else if (!groupKeys.add(source + ";" + name)) {
-      problems.report(fields.place(), "groupname: \"" + name + "\" is repeated in the same file");
+      problems.report(
+          fields.position(), "groupname: \"" + name + "\" is repeated in the same file");
     }
     SortedMap<String, String> labels = fields.pairs("labels");
     RuleParser.invalidLabels(labels)
-        .forEach(problem -> problems.report(fields.place("labels"), problem));
+        .forEach(problem -> problems.report(fields.position("labels"), problem));
     return new RuleGroup(
         source,
         name,

@@ -10,7 +10,7 @@ public final class RuleFileException extends RuntimeException {
   private final transient List<String> problems;
 
   /**
-   * @param problems one line each, with file, place, group and rule; at least one
+   * @param problems one line each, with file, position, group and rule; at least one
    */
   public RuleFileException(List<String> problems) {
     super(String.join("\n", problems));

@@ -42,7 +42,7 @@ final class RuleParser {
   }
 
   private void report(String field, String problem) {
-    problems.report(fields.place(field), where + problem);
+    problems.report(fields.position(field), where + problem);
   }
 
   /**

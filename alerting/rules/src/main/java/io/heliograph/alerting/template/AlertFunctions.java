@@ -76,7 +76,7 @@ final class AlertFunctions {
 
   private static Object query(Arguments arguments) {
     arguments.spend(STEPS_PER_QUERY);
-    return context(arguments).queries().ask(arguments.string(0)).stream()
+    return context(arguments).queries().evaluate(arguments.string(0)).stream()
         .map(TemplateSeries::of)
         .toList();
   }
@@ -90,8 +90,8 @@ final class AlertFunctions {
   /** The arguments as {@code arg0}, {@code arg1} and so on. */
   private static Object named(Arguments arguments) {
     Map<String, Object> named = new TreeMap<>();
-    for (int place = 0; place < arguments.count(); place++) {
-      named.put("arg" + place, arguments.value(place));
+    for (int position = 0; position < arguments.count(); position++) {
+      named.put("arg" + position, arguments.value(position));
     }
     return named;
   }

@@ -28,6 +28,6 @@ public record TemplateContext(
      *
      * @throws RuntimeException if the query fails
      */
-    List<VectorSample> ask(String expression);
+    List<VectorSample> evaluate(String expression);
   }
 }

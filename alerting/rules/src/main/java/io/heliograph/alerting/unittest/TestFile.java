@@ -123,7 +123,8 @@ record TestFile(
       requireOnly(fields, "eval_time", "alertname", "exp_alerts");
       if (fields.text("alertname").isEmpty()) {
         throw new IllegalArgumentException(
-            fields.place() + ": an item under alert_rule_test misses required attribute alertname");
+            fields.position()
+                + ": an item under alert_rule_test misses required attribute alertname");
       }
       return new AlertTest(
           time(fields),

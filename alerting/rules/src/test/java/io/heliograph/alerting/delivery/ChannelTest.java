@@ -71,7 +71,7 @@ class ChannelTest {
 
   private JsonTree sent(Destination destination, NotificationMessage message)
       throws InterruptedException {
-    assertThat(send(destination, message).isTaken()).isTrue();
+    assertThat(send(destination, message).isAccepted()).isTrue();
     AlertRequests.Request request = requests.next();
     assertThat(request.path()).isEqualTo("/S3CRET");
     assertThat(request.contentType()).isEqualTo("application/json");
@@ -250,7 +250,7 @@ class ChannelTest {
       secrets.put("${secret:url}", "T0KEN");
       assertThat(channel.send(TWO).text()).startsWith("invalid address").doesNotContain("T0KEN");
       secrets.put("${secret:url}", requests.address("/T0KEN") + "\n");
-      assertThat(channel.send(TWO).isTaken()).isTrue();
+      assertThat(channel.send(TWO).isAccepted()).isTrue();
       assertThat(requests.next().path()).isEqualTo("/T0KEN");
     }
   }

@@ -58,7 +58,8 @@ class HttpEndpointTest {
   @ValueSource(strings = {"/hook/", "/hook//", "/hook?next=/a/", "/a%2Fb/?k=%2F"})
   void webhookUrl_isRequestedExactly(String path) throws Exception {
     try (AlertRequests requests = new AlertRequests()) {
-      assertThat(send(new Destination.Webhook(address(requests.address(path)))).isTaken()).isTrue();
+      assertThat(send(new Destination.Webhook(address(requests.address(path)))).isAccepted())
+          .isTrue();
       assertThat(requests.next().path()).isEqualTo(path);
     }
   }
@@ -102,7 +103,7 @@ class HttpEndpointTest {
       var _ = reply(listener, response);
       DeliveryResult answer =
           send(new Destination.Webhook(address("http://127.0.0.1:" + listener.getLocalPort())));
-      assertThat(answer.isTaken()).isFalse();
+      assertThat(answer.isAccepted()).isFalse();
       assertThat(answer.text()).doesNotContainIgnoringCase("PRIVATE");
     }
   }
@@ -138,7 +139,8 @@ class HttpEndpointTest {
     try (ServerSocket listener = listen()) {
       FutureTask<String> request = reply(listener, "HTTP/1.1 200 OK\r\n\r\n");
       ReceiverAddress address = address("http://127.0.0.1:" + listener.getLocalPort());
-      assertThat(send(new Destination.Webhook(address.restrictedBy(policy))).isTaken()).isFalse();
+      assertThat(send(new Destination.Webhook(address.restrictedBy(policy))).isAccepted())
+          .isFalse();
       assertThat(request.get()).isEmpty();
     }
   }

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** JSON that a test looks into by paths such as {@code payload.summary}. */
+/** JSON with lookup by paths such as {@code payload.summary}. */
 public record JsonTree(Object value) {
 
   public static JsonTree read(String json) {

@@ -71,7 +71,7 @@ final class Mailboxes implements AutoCloseable {
     return commands;
   }
 
-  /** The lines of the e-mail that was taken. */
+  /** The lines of the accepted e-mail. */
   List<String> lines() throws InterruptedException {
     thread.join();
     return lines;
@@ -93,7 +93,7 @@ final class Mailboxes implements AutoCloseable {
     return context.getSocketFactory().createSocket(plain, null, true);
   }
 
-  /** Whether TLS is to begin. */
+  /** Whether the client requested STARTTLS. */
   private boolean talk(Socket socket) throws IOException {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));

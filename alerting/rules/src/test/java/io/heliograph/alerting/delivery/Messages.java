@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Messages for the tests of their forms. */
+/** Sample messages for the tests of payload formats. */
 final class Messages {
 
   static final UiLinks PAGES = new UiLinks(URI.create("https://here"), "shop");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The order and the times of parcels, with seconds that the test counts. */
+/** Tests the order and timing of pending notifications, on a simulated clock. */
 class OutboxQueueTest {
 
   private static final long SECOND = 1_000_000_000;
@@ -40,7 +40,7 @@ class OutboxQueueTest {
     }
 
     @Override
-    public void onTaken() {}
+    public void onAccepted() {}
   }
 
   private final List<String> dropped = new ArrayList<>();

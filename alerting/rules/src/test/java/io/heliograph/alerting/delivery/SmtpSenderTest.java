@@ -99,12 +99,12 @@ class SmtpSenderTest {
     "WR0NG, a@x, false, false, user or password not accepted: 535 5.7.3"
   })
   void rejection_isRepeatedOnlyIfItMayPass(
-      String password, String to, boolean isTaken, boolean isRepeated, String text)
+      String password, String to, boolean isAccepted, boolean isRepeated, String text)
       throws Exception {
     try (Mailboxes server = new Mailboxes(SERVER, Mailboxes.Tls.FIRST)) {
       assertThat(send(server, password, MESSAGE, to.split(" ")))
-          .isEqualTo(new DeliveryResult(isTaken, isRepeated, text, Duration.ZERO));
-      assertThat(server.lines().isEmpty()).isNotEqualTo(isTaken);
+          .isEqualTo(new DeliveryResult(isAccepted, isRepeated, text, Duration.ZERO));
+      assertThat(server.lines().isEmpty()).isNotEqualTo(isAccepted);
     }
   }
 
@@ -123,7 +123,7 @@ class SmtpSenderTest {
       throws Exception {
     try (Mailboxes server = new Mailboxes(context, tls)) {
       DeliveryResult answer = send(server, "S3CRET", MESSAGE, "a@x");
-      assertThat(answer.isTaken()).isFalse();
+      assertThat(answer.isAccepted()).isFalse();
       assertThat(answer.text()).contains(reason);
       assertThat(server.commands()).allMatch(command -> command.matches("EHLO .*|STARTTLS|QUIT"));
     }

@@ -46,7 +46,7 @@ class RuleDraftTest {
   }
 
   @Test
-  void whatIsUsual_isLeftToTheStore_andSaidInAComment() {
+  void baselineCondition_isLeftToTheStore_andNotedInAComment() {
     Optional<AlertCondition> outside =
         Optional.of(new AnomalyCondition(AnomalyCondition.Side.OUTSIDE));
     assertThat(read(Language.PROMQL, "jobs", outside)).isEqualTo("jobs # outside the baseline");
@@ -57,7 +57,7 @@ class RuleDraftTest {
   }
 
   @Test
-  void everythingWrong_isToldAtOnce() {
+  void allErrors_areReportedTogether() {
     RuleDraft nonsense =
         new RuleDraft(
             " ",

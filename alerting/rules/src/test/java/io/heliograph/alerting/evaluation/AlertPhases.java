@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** Lets an alert go through its phases, one evaluation after the other. */
+/** Moves an alert through its phases, one evaluation at a time. */
 public final class AlertPhases {
 
   private AlertPhases() {}

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Alerts that are held for 30 minutes go on after a restart. Times are minutes. */
+/** Alerts with a {@code for} of 30 minutes resume after a restart. Times are in minutes. */
 class AlertRestorationTest {
 
   private static final String RULES =

@@ -129,7 +129,7 @@ class GroupEvaluationTest {
   }
 
   @Test
-  void resolvedAlert_thatComesBack_beginsAnew() {
+  void resolvedAlert_thatFiresAgain_startsOver() {
     memory.put("up 0 0 1 0 0");
     GroupEvaluation group = group("rules:\n- {alert: Down, expr: up == 0, for: 1m}\n");
 
@@ -231,7 +231,7 @@ class GroupEvaluationTest {
   }
 
   @Test
-  void listener_isToldOfFiringAndResolvedAlerts() {
+  void listener_isNotifiedOfFiringAndResolvedAlerts() {
     memory.put("up 1 0 0 1");
     GroupEvaluation group = group("rules:\n- {alert: Down, expr: up == 0, for: 1m}\n");
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Ports that lead to series in memory, and remember what left through them. */
+/** Rule ports backed by in-memory series. They record their output. */
 public final class MemoryPorts implements ResultWriter {
 
   public static final RuleSettings SETTINGS =
@@ -31,14 +31,14 @@ public final class MemoryPorts implements ResultWriter {
   /** Samples that are written but not yet queryable. */
   private final List<RuleSample> pending = new ArrayList<>();
 
-  /** Why nothing can be written; empty while it can. */
+  /** The reason that writes fail; empty while they succeed. */
   private Optional<String> rejection = Optional.empty();
 
   public RulePorts ports() {
     return new RulePorts(SeriesAccess.of(series), this, () -> timeout -> apply(), told::add, clock);
   }
 
-  /** Groups of the text of a rule file. */
+  /** Parses the groups in a rule file's text. */
   public static List<RuleGroup> groups(String text) {
     return RuleFile.parse("rules.yml", text, new RuleFile.Options(Duration.ofMinutes(1), false));
   }
@@ -73,7 +73,7 @@ public final class MemoryPorts implements ResultWriter {
     return rejection;
   }
 
-  /** Lets everything that was written be found. */
+  /** Makes all written samples queryable. */
   public boolean apply() {
     for (RuleSample sample : pending) {
       if (sample.value() instanceof VectorSample.Value.FloatValue(double number)) {

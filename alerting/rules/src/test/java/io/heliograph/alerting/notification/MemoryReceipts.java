@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The receipts of a server that is alone. They outlast a notifier. */
+/** The receipts of a single server. They survive a restart of the notifier. */
 final class MemoryReceipts implements Receipts {
 
   private final Map<String, String> kept = new ConcurrentHashMap<>();

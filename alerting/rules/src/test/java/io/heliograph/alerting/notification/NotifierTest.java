@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** The receivers of the settings. */
+/** Tests the receivers that are configured in the settings. */
 class NotifierTest {
 
   private static final String RULES =

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Routes, groups, repetition and quiet hours, with two rules and a clock that the test turns. */
+/** Tests routes, groups, repetition and quiet hours, with two rules and a simulated clock. */
 @Timeout(60)
 class RouteTest {
 
@@ -48,7 +48,7 @@ class RouteTest {
           new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, 1, 100),
           Optional.empty());
 
-  /** From minute 2 to minute 5 of the tests, which begin on a Thursday at 09:00 in Tokyo. */
+  /** Covers minutes 2 to 5 of the tests, which begin on a Thursday at 09:00 in Tokyo. */
   private static final QuietHours QUIET =
       QuietHours.of("Asia/Tokyo", List.of("thursday"), "09:02", "09:05");
 
@@ -64,7 +64,7 @@ class RouteTest {
     start();
   }
 
-  /** As a server that knows nothing but the receipts. */
+  /** Simulates a server whose only state is the receipts. */
   private void start() {
     UiLinks pages = new UiLinks(CONFIG.externalUrl(), "");
     notifier = new TenantNotifier(Notifier.open(CONFIG), pages, receipts, (_, alert) -> alert);
@@ -116,7 +116,7 @@ class RouteTest {
     }
   }
 
-  /** Waits for so many requests, stops the notifier, and gives all that it has sent in short. */
+  /** Waits for a number of requests, stops the notifier, and summarizes all that it sent. */
   private List<String> told(int expected) throws InterruptedException {
     List<AlertRequests.Request> all = new ArrayList<>();
     while (all.size() < expected) {
@@ -150,7 +150,7 @@ class RouteTest {
   }
 
   @Test
-  void alert_goesWhereItsLabelsMatch_andToTheFallbackIfNobodyAsksForIt() throws Exception {
+  void alert_goesToMatchingRoutes_otherwiseToTheFallback() throws Exception {
     List.of("a", "b", "c").forEach(job -> memory.put("up{job=\"" + job + "\"} 0 0"));
     notifier.use(
         Map.of(
@@ -180,7 +180,7 @@ class RouteTest {
   }
 
   @Test
-  void quietHours_holdAll_andTellWhatStillFiresWhenTheyEnd() throws Exception {
+  void quietHours_muteAll_andNotifyOfFiringAlertsWhenTheyEnd() throws Exception {
     memory.put("up{job=\"before\"} 0 0 0 1 1 1");
     memory.put("up{job=\"within\"} 1 1 0 1 1 1");
     memory.put("up{job=\"lasting\"} 1 1 1 0 0 0");
@@ -192,7 +192,7 @@ class RouteTest {
   }
 
   @Test
-  void endOfAnIncident_isToldAfterAQuietWeekend() throws Exception {
+  void incidentResolution_isSentAfterAQuietWeekend() throws Exception {
     QuietHours weekend = QuietHours.of("UTC", List.of("friday", "saturday", "sunday"), "", "");
     notifier.use(Map.of("r", webhook("/", of(".*", weekend))));
     long day = Duration.ofDays(1).toMillis();
@@ -261,7 +261,7 @@ class RouteTest {
   }
 
   @Test
-  void changedRoute_tellsWhatItAdds_andNothingAgain() throws Exception {
+  void changedRoute_sendsOnlyNewlyMatchedAlerts() throws Exception {
     memory.put("up{job=\"a\"} 0x5");
     memory.put("heat{job=\"b\"} 1x5");
     notifier.use(Map.of("r", webhook("/", of("a"))));

@@ -145,7 +145,7 @@ class SharedNotifierTest {
     }
   }
 
-  /** The next message to the webhook, once its receipt is kept. */
+  /** The next message to the webhook, once its receipt is stored. */
   private String message() throws InterruptedException {
     receipts.acquire();
     return requests.next().body();
@@ -165,7 +165,7 @@ class SharedNotifierTest {
   }
 
   @Test
-  void serverThatIsAnEvaluationBehind_doesNotTellThatItFiresAgain() throws Exception {
+  void serverThatIsAnEvaluationBehind_doesNotNotifyAgain() throws Exception {
     memory.put("up 0 0 1 1");
     Server first = start(RULE);
     Server second = start(RULE);
@@ -202,7 +202,7 @@ class SharedNotifierTest {
   }
 
   @Test
-  void silence_holdsBackTheEndOfWhatWasTold_andHidesWhatWasNot() throws Exception {
+  void silence_delaysResolutionsOfSentAlerts_andHidesUnsentOnes() throws Exception {
     memory.put("up{job=\"told\"} 0 0 0 1 1 1 1");
     memory.put("up{job=\"hidden\"} 1 1 0 1 1 1 1");
     give(start(RULE), 1, 0);
@@ -228,7 +228,7 @@ class SharedNotifierTest {
   }
 
   @Test
-  void alertmanager_isToldByANewHolderAtOnce_thenEveryMinute() throws Exception {
+  void alertmanager_isNotifiedByANewLeaderAtOnce_thenEveryMinute() throws Exception {
     memory.put("up 0x10");
     Server server = start(RULE, Destination.Alertmanager::new);
     evaluate(1, 2);

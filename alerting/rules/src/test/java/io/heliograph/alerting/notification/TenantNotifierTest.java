@@ -102,7 +102,7 @@ class TenantNotifierTest {
   }
 
   @Test
-  void whatStillFiresAtTheEndOfASilence_isTold() throws Exception {
+  void alertStillFiringAtTheEndOfASilence_isSent() throws Exception {
     memory.put("up{job=\"a\"} 0 0 0 0 0 0 1 1");
     notifier.silence(List.of(silence("team", "shop", 0, 3)));
     evaluate(1, 2);
@@ -117,7 +117,7 @@ class TenantNotifierTest {
   }
 
   @Test
-  void alertThatWasToldBeforeTheSilence_isToldToBeResolvedAfterIt() throws Exception {
+  void alertSentBeforeTheSilence_isResolvedAfterIt() throws Exception {
     memory.put("up{job=\"a\"} 0 0 0 1 1 1 1 1");
     notifier.silence(List.of(silence("team", "shop", 2, 5)));
     evaluate(1, 2, 3, 4);
@@ -128,7 +128,7 @@ class TenantNotifierTest {
   }
 
   @Test
-  void alertOfTheSilenceAlone_isNeverTold() throws Exception {
+  void alertEntirelyWithinASilence_isNeverSent() throws Exception {
     memory.put("up{job=\"a\"} 1 1 0 1 1 1 0 1");
     notifier.silence(List.of(silence("team", "shop", 0, 5)));
     evaluate(1, 2, 3, 4, 5, 6);
@@ -136,7 +136,7 @@ class TenantNotifierTest {
   }
 
   @Test
-  void newReceiver_isToldOfWhatFires() throws Exception {
+  void newReceiver_isNotifiedOfFiringAlerts() throws Exception {
     memory.put("up{job=\"a\"} 0 0 0 0");
     evaluate(1);
     assertThat(message()).contains("\"status\":\"firing\"");
@@ -148,7 +148,7 @@ class TenantNotifierTest {
   }
 
   @Test
-  void incident_isToldWithItsAnswers_andAgainWhenItCloses() throws Exception {
+  void incident_isSentWithFeedbackLinks_andAgainWhenItCloses() throws Exception {
     IncidentNotice open = new IncidentNotice("i-1", "ledger", "high", "errors 4 %", "", MINUTE, 0);
     notifier.silence(List.of(silence("service", "ledger", 0, 2)));
     notifier.follow(open, MINUTE);
@@ -220,7 +220,7 @@ class TenantNotifierTest {
   }
 
   @Test
-  void incidentThatWasToldBeforeARestart_isNotToldAgain() throws Exception {
+  void incidentSentBeforeARestart_isNotSentAgain() throws Exception {
     IncidentNotice old = new IncidentNotice("i-1", "a", "high", "old", "", MINUTE, 0);
     notifier.follow(old, MINUTE);
     assertThat(message()).contains("old");

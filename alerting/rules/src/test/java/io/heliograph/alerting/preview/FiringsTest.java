@@ -22,7 +22,7 @@ class FiringsTest {
     assertThat(firings.of(new long[0])).isEmpty();
   }
 
-  /** Rules that are evaluated do the same. */
+  /** Live rule evaluation gives the same result. */
   @Test
   void firings_areThoseOfTheEvaluatedRule() {
     Random random = new Random(5);

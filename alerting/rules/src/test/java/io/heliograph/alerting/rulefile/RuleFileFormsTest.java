@@ -79,7 +79,7 @@ class RuleFileFormsTest {
         "&a {kind: List, items: [*a]} | recursive alias",
         "&a {<<: *a} | recursive alias"
       })
-  void mistakes_areToldWithTheirPlace(String lines, String problem) {
+  void errors_areReportedWithTheirPosition(String lines, String problem) {
     assertThatThrownBy(() -> read(lines.replace(';', '\n').getBytes(UTF_8)))
         .isInstanceOf(RuleFileException.class)
         .hasMessageContaining(problem);

@@ -122,7 +122,7 @@ class RuleFileTest {
   }
 
   @Test
-  void allProblems_areToldAtOnce() {
+  void allProblems_areReportedTogether() {
     RuleFileException error =
         catchThrowableOfType(
             RuleFileException.class,

@@ -21,7 +21,7 @@ class AlertTemplateTest {
 
   private static final long NOW = 1_353_755_652_000L;
 
-  /** Answers every query with two series. */
+  /** Returns two series for every query. */
   private static final TemplateContext CONTEXT =
       new TemplateContext(
           NOW,
@@ -232,7 +232,7 @@ class AlertTemplateTest {
         "{{ index (query \"up\") 2 }} => index 2 (expected: 0 to 1)",
         "{{ reReplaceAll \"(\" \"\" \"\" }} => regular expression ("
       })
-  void functionThatFails_isToldWithItsPlace(String template, String problem) {
+  void failingFunction_isReportedWithItsPosition(String template, String problem) {
     assertThatThrownBy(() -> expand(template))
         .isInstanceOf(TemplateException.class)
         .hasMessageContaining(problem);

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random rules on random series give what they give in Prometheus, where promtool is at hand. */
+/** Random rules on random series give the same results as Prometheus, if promtool is installed. */
 class PromtoolDifferenceTest {
 
   private static final int FILES = 20;

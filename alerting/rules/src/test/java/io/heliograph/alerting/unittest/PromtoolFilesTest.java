@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files that promtool is tested with pass where they pass there, and fail where they fail. */
+/** Each of promtool's own test files passes or fails as it does in promtool. */
 class PromtoolFilesTest {
 
   private static Result run(String file, String group) {
@@ -56,7 +56,7 @@ class PromtoolFilesTest {
   }
 
   @Test
-  void everyDifference_isTold() {
+  void everyDifference_isReported() {
     List<String> errors = run("failing.yml", "").errors();
 
     assertThat(errors).hasSize(4);

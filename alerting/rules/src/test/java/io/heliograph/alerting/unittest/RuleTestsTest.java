@@ -29,7 +29,7 @@ class RuleTestsTest {
     return RuleTests.run(file, new Options(name -> true, false)).errors();
   }
 
-  /** The order decides whether the sums see the parts of the same time. */
+  /** The order determines whether the sums include results of the same evaluation. */
   @Test
   void groups_areEvaluatedInTheirOrder() throws IOException {
     String test =
@@ -88,7 +88,7 @@ class RuleTestsTest {
         .containsExactly("no file match pattern " + directory.resolve("none.yml"));
   }
 
-  /** At each minute of an hour, though a rule that looks back compares with a time as bad. */
+  /** Holds at each minute of an hour, although the rule's comparison period is faulty too. */
   @Test
   void alert_firesAsLongAsAFaultGoesOn() throws IOException {
     Files.writeString(

@@ -218,7 +218,7 @@ public final class DetectionQueries implements Detection {
 
   @Override
   public GetExpectationResponse expectation(Call call, ExpectationQuery query) {
-    return running().expectations().answer(call, query);
+    return running().expectations().execute(call, query);
   }
 
   @Override

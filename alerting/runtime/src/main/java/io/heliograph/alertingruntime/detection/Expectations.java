@@ -56,7 +56,7 @@ final class Expectations {
     this.models = models;
   }
 
-  GetExpectationResponse answer(Call call, ExpectationQuery query) {
+  GetExpectationResponse execute(Call call, ExpectationQuery query) {
     Model model = models.of(call.tenant()).getLast();
     Learned learned =
         new Learned(query, model.settings().of(query.service()), calendars.of(call.tenant()));
@@ -66,7 +66,7 @@ final class Expectations {
     } catch (SearchBudgetExceededException e) {
       statistics.setComplete(false).addWarnings(String.valueOf(e.getMessage()));
     }
-    return learned.answer().setStatistics(statistics).build();
+    return learned.toResponse().setStatistics(statistics).build();
   }
 
   /** Selects the query's series. */
@@ -146,7 +146,7 @@ final class Expectations {
           && (query.operation().isEmpty() || operation.name().equals(query.operation()));
     }
 
-    GetExpectationResponse.Builder answer() {
+    GetExpectationResponse.Builder toResponse() {
       @Nullable ExpectedStep[] steps = new ExpectedStep[query.steps()];
       for (ExpectedStep step : expectation.steps()) {
         long number = (step.unixSeconds() - query.startUnixSeconds()) / query.stepSeconds();

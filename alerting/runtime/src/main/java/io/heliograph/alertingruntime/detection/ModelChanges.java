@@ -41,12 +41,12 @@ final class ModelChanges {
               .build();
       documents.add(tenant, choice, principal);
       Model after = Model.of(choice);
-      ChangeModelResponse.Builder answer =
+      ChangeModelResponse.Builder response =
           ChangeModelResponse.newBuilder().setEffect(effect(after));
       if (after.isTrial()) {
-        answer.setTrial(scores.trial(tenant, detection, after));
+        response.setTrial(scores.trial(tenant, detection, after));
       }
-      return answer.build();
+      return response.build();
     });
   }
 
@@ -126,8 +126,8 @@ final class ModelChanges {
     }
   }
 
-  private static StatusRuntimeException rejected(String why) {
-    return Status.FAILED_PRECONDITION.withDescription("model: " + why).asRuntimeException();
+  private static StatusRuntimeException rejected(String reason) {
+    return Status.FAILED_PRECONDITION.withDescription("model: " + reason).asRuntimeException();
   }
 
   private static String effect(Model model) {

@@ -58,7 +58,7 @@ final class ShadowScores {
                     || incident.getClosedUnixNano() >= model.unixSeconds() * NANOS)
             .toList();
     List<Labelled> labels = all.stream().map(ShadowScores::labelled).toList();
-    List<Shadow.Found> told =
+    List<Shadow.Found> notified =
         all.stream()
             .filter(incident -> !incident.hasRule())
             .filter(incident -> incident.getOpenedUnixNano() >= model.unixSeconds() * NANOS)
@@ -69,16 +69,16 @@ final class ShadowScores {
     if (model.hasShadow()) {
       double weeks = weeks(services, model, scored, service -> true);
       return new ModelComparison(
-          score(told, labels, weeks),
+          score(notified, labels, weeks),
           score(detection.lookAtAll(both -> both.shadowIncidents(model)), labels, weeks));
     }
     Predicate<String> isCandidates = ServiceSettings::isCandidates;
     return new ModelComparison(
         score(
-            of(told, isCandidates.negate()),
+            of(notified, isCandidates.negate()),
             labels,
             weeks(services, model, scored, isCandidates.negate())),
-        score(of(told, isCandidates), labels, weeks(services, model, scored, isCandidates)));
+        score(of(notified, isCandidates), labels, weeks(services, model, scored, isCandidates)));
   }
 
   ModelTrial trial(String tenant, TenantDetection detection, Model model) {

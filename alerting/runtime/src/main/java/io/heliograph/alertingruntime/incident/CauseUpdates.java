@@ -25,9 +25,9 @@ public final class CauseUpdates {
       return known;
     }
     Incident incident = old.toBuilder().setRootCause(cause).build();
-    boolean isNews =
+    boolean isNewCause =
         !cause.getWeak() && !(wasStrong && first(old.getRootCause()).equals(first(cause)));
-    return isNews
+    return isNewCause
         ? Incidents.with(known, incident, now, "likely root cause: " + first(cause), "")
         : known.toBuilder().setIncident(incident).build();
   }

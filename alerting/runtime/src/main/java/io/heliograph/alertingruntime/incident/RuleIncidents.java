@@ -175,7 +175,8 @@ public final class RuleIncidents implements IncidentRecorder, AutoCloseable {
       } catch (StatusRuntimeException e) {
         log.warn("storing incidents failed; will retry: {}", e.getMessage());
         synchronized (lock) {
-          all.subList(i, all.size()).forEach(told -> waiting.putIfAbsent(told.id(), told));
+          all.subList(i, all.size())
+              .forEach(notified -> waiting.putIfAbsent(notified.id(), notified));
         }
         return;
       }

@@ -43,7 +43,7 @@ public final class SharedRuleIncidents implements AutoCloseable {
   private final Thread writer = Thread.ofVirtual().name("incidents").unstarted(this::run);
 
   /** Open incidents without a local alert, and when that was first seen. Confined to the thread. */
-  private Map<String, Instant> unheardSince = Map.of();
+  private Map<String, Instant> withoutAlertSince = Map.of();
 
   private final Object lock = new Object();
 
@@ -174,7 +174,7 @@ public final class SharedRuleIncidents implements AutoCloseable {
     if (epoch != 0) {
       maintenance.look(now);
     } else {
-      unheardSince = Map.of();
+      withoutAlertSince = Map.of();
     }
   }
 
@@ -198,22 +198,22 @@ public final class SharedRuleIncidents implements AutoCloseable {
         due.put(incident.id(), incident);
       }
     });
-    Map<String, Instant> unheard = new HashMap<>();
+    Map<String, Instant> withoutAlert = new HashMap<>();
     written.forEach((key, all) -> {
       for (Incident incident : all) {
         String id = incident.getId();
         if (incident.getClosedUnixNano() != 0) {
           due.remove(id);
         } else if (!due.containsKey(id)) {
-          Instant since = unheardSince.getOrDefault(id, now);
-          unheard.put(id, since);
+          Instant since = withoutAlertSince.getOrDefault(id, now);
+          withoutAlert.put(id, since);
           if (RuleIncidents.deadline(incident.getRule(), since).isBefore(now)) {
             due.put(id, new RuleIncident(key.tenant(), id, incident.getRule(), since, now));
           }
         }
       }
     });
-    unheardSince = unheard;
+    withoutAlertSince = withoutAlert;
     return List.copyOf(due.values());
   }
 

@@ -87,7 +87,7 @@ final class AlertDocumentWatch implements AutoCloseable {
         }
       }
       do {
-        documents.tenants().forEach(this::look);
+        documents.tenants().forEach(this::poll);
         isFirst = false;
         repeat.run();
       } while (!closing.await(INTERVAL.toMillis(), MILLISECONDS));
@@ -96,7 +96,7 @@ final class AlertDocumentWatch implements AutoCloseable {
     }
   }
 
-  private void look(String tenant) {
+  private void poll(String tenant) {
     try {
       Map<DocumentKey, Long> found = new HashMap<>();
       documents

@@ -38,10 +38,11 @@ final class AlertMessages {
    * @param document the document name, such as {@code alert-rule/errors}
    */
   static UserRule rule(String document, AlertRule rule) {
-    UserRule.Place preset = new UserRule.Place(document, rule.getFolder(), PRESET_INTERVAL);
+    UserRule.Placement preset = new UserRule.Placement(document, rule.getFolder(), PRESET_INTERVAL);
     try {
-      UserRule.Place place = new UserRule.Place(document, rule.getFolder(), interval(rule));
-      return UserRule.of(draft(rule), place, rule.getPaused());
+      UserRule.Placement placement =
+          new UserRule.Placement(document, rule.getFolder(), interval(rule));
+      return UserRule.of(draft(rule), placement, rule.getPaused());
     } catch (IllegalArgumentException e) {
       return broken(preset, rule, String.valueOf(e.getMessage()));
     }
@@ -50,15 +51,15 @@ final class AlertMessages {
   /** A placeholder for a rule whose document cannot be parsed. */
   static UserRule unreadable(String document, String problem) {
     AlertRule rule = AlertRule.newBuilder().setTitle(document).build();
-    return broken(new UserRule.Place(document, "", PRESET_INTERVAL), rule, problem);
+    return broken(new UserRule.Placement(document, "", PRESET_INTERVAL), rule, problem);
   }
 
-  private static UserRule broken(UserRule.Place place, AlertRule rule, String problem) {
+  private static UserRule broken(UserRule.Placement placement, AlertRule rule, String problem) {
     StoreExpression expression =
         new StoreExpression(Language.PROMQL, rule.getExpression(), Optional.empty());
     RuleDraft draft =
         new RuleDraft(rule.getTitle(), expression, Duration.ZERO, new TreeMap<>(), new TreeMap<>());
-    return UserRule.broken(draft, place, problem);
+    return UserRule.broken(draft, placement, problem);
   }
 
   static RuleDraft draft(AlertRule rule) {

@@ -98,7 +98,7 @@ final class LeasedResults implements ResultWriter {
     }
   }
 
-  /** Whether the series has a sample at this time. One sample stands for its whole batch. */
+  /** Whether the series has a sample at this time. One sample represents its whole batch. */
   private boolean isStored(RuleSample sample) {
     List<LabelMatcher> matchers =
         sample.labels().toMap().entrySet().stream()

@@ -81,7 +81,7 @@ public final class RuleTrials implements AlertTester {
           ReceiverTestResult.run(draft.destination(), test, notifier.tls(), TIMEOUT);
       return TestReceiverResponse.newBuilder()
           .setDelivered(trial.isDelivered())
-          .setAnswer(trial.answer())
+          .setAnswer(trial.response())
           .setElapsedNanos(System.nanoTime() - start)
           .build();
     } catch (IllegalArgumentException e) {

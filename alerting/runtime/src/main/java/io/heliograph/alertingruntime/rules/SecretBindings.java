@@ -183,7 +183,7 @@ final class SecretBindings implements DocumentChanges {
       if (binding == null || use.isWholeUrl(name)) {
         continue;
       }
-      if (binding.targets().isEmpty() && !diverts(use, name, values)) {
+      if (binding.targets().isEmpty() && !changesDestination(use, name, values)) {
         unbound.add(binding);
       } else if (target.filter(binding.targets()::contains).isEmpty()) {
         throw ApiErrors.invalid("json", boundElsewhere(name));
@@ -197,9 +197,10 @@ final class SecretBindings implements DocumentChanges {
   }
 
   /** False while a secret can't be read, so that receivers can be saved before their secrets. */
-  private static boolean diverts(SecretUse use, String name, UnaryOperator<String> values) {
+  private static boolean changesDestination(
+      SecretUse use, String name, UnaryOperator<String> values) {
     try {
-      return use.diverts(name, values);
+      return use.changesDestination(name, values);
     } catch (IllegalStateException | IllegalArgumentException e) {
       return false;
     }

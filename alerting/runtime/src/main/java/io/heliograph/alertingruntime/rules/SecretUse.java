@@ -61,9 +61,7 @@ record SecretUse(String url, List<String> credentials, String tokenEndpoint) {
     return names;
   }
 
-  /**
-   * Whether a secret is the whole URL and nothing else, so that it decides itself where it goes.
-   */
+  /** Whether a secret is the whole URL, and therefore determines its own destination. */
   boolean isWholeUrl(String name) {
     return url.equals(reference(name))
         && credentials.stream().noneMatch(field -> field.contains(url));
@@ -73,7 +71,7 @@ record SecretUse(String url, List<String> credentials, String tokenEndpoint) {
    * Whether a secret that is a URL is used other than as the start of the URL, before a path or a
    * query.
    */
-  boolean diverts(String name, UnaryOperator<String> values) {
+  boolean changesDestination(String name, UnaryOperator<String> values) {
     Optional<String> own = origin(values.apply(name));
     String rest = url.startsWith(reference(name)) ? url.substring(reference(name).length()) : "";
     return own.isPresent() && !(url.startsWith(reference(name)) && rest.matches("(?s)([/?].*)?"));

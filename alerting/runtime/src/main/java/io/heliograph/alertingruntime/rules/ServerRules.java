@@ -101,7 +101,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   /** The previews of rules and the tests of receivers. */
-  public static AlertTester trials(RulesConfig settings, Dependencies dependencies) {
+  public static AlertTester tester(RulesConfig settings, Dependencies dependencies) {
     return new RuleTrials(
         dependencies.queries(), settings.notifier(), dependencies.receivers, dependencies.clock);
   }
@@ -194,11 +194,11 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   /** Notifies of an incident that anomaly detection has opened, changed or closed. */
-  public void tell(String tenant, IncidentNotice incident, long unixMillis) {
+  public void sendNotification(String tenant, IncidentNotice incident, long unixMillis) {
     TenantNotifier tenantNotifier = tenant(tenant).notifier();
     switch (dependencies.servers) {
       case Deployment.Single _ -> tenantNotifier.follow(incident, unixMillis);
-      case Deployment.Cluster _ -> tenantNotifier.tell(incident, unixMillis);
+      case Deployment.Cluster _ -> tenantNotifier.sendNotification(incident, unixMillis);
     }
   }
 

@@ -189,7 +189,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
   }
 
   @Override
-  public void tell(String tenant, Incident incident) {
+  public void sendNotification(String tenant, Incident incident) {
     told.add(incident);
   }
 

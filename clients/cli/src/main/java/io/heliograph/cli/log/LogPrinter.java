@@ -50,7 +50,7 @@ final class LogPrinter {
 
   /** Prints a batch and returns whether all its records fit within the limit. */
   boolean print(LogBatch batch) {
-    int available = room(batch.getEntriesCount());
+    int available = takeFromLimit(batch.getEntriesCount());
     List<LogEntry> entries = batch.getEntriesList().subList(0, available);
     if (output.format() == Format.OTLP) {
       if (available > 0) {
@@ -80,7 +80,7 @@ final class LogPrinter {
    * @param streams the streams that the lines refer to
    */
   boolean print(List<QueriedLine> lines, List<LogLabels> streams) {
-    int available = room(lines.size());
+    int available = takeFromLimit(lines.size());
     List<QueryLogsResponse> alone = new ArrayList<>();
     lines.subList(0, available).forEach(line -> alone.add(alone(line, streams)));
     output.print(
@@ -100,7 +100,7 @@ final class LogPrinter {
     output.print(series, page -> new QueriedValues(response.getMetrics()).print(page));
   }
 
-  private int room(int count) {
+  private int takeFromLimit(int count) {
     int available = (int) Math.min(limit - printed, count);
     printed += available;
     return available;

@@ -90,7 +90,7 @@ final class HandshakeServer {
   }
 
   /** Handles a request and returns the JSON-RPC response. */
-  Object answer(McpTransportContext context, JsonRpc.JSONRPCRequest request) {
+  Object handle(McpTransportContext context, JsonRpc.JSONRPCRequest request) {
     return requireNonNull(
         handler
             .handleRequest(

@@ -90,9 +90,9 @@ final class McpDispatcher {
       parts.add(take(json.writeValueAsString(message), caller, true));
     }
     return () -> {
-      List<Object> answers =
+      List<Object> responses =
           parts.stream().flatMap(part -> part.get().stream()).map(Reply::message).toList();
-      return answers.isEmpty() ? Optional.empty() : Optional.of(new Reply(Reply.OK, answers));
+      return responses.isEmpty() ? Optional.empty() : Optional.of(new Reply(Reply.OK, responses));
     };
   }
 
@@ -121,13 +121,13 @@ final class McpDispatcher {
   private Reply toResponse(JSONRPCRequest request, Caller caller) {
     McpTransportContext context = McpTransportContext.create(Map.of(CALLER, caller));
     if (!isVersioned(request, caller)) {
-      return new Reply(Reply.OK, handshakeServer.answer(context, request));
+      return new Reply(Reply.OK, handshakeServer.handle(context, request));
     }
     // A request without a version is rejected for that reason, regardless of its headers.
     return version(request)
         .flatMap(version -> caller.headers().flatMap(sent -> sent.mismatch(request, version)))
         .map(mismatch -> Reply.error(request.id(), ErrorCodes.HEADER_MISMATCH, mismatch))
-        .orElseGet(() -> Reply.of(versionedServer.answer(context, request)));
+        .orElseGet(() -> Reply.of(versionedServer.handle(context, request)));
   }
 
   private static Toolbox toolbox(McpTransportContext context) {

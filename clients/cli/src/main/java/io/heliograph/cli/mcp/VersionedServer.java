@@ -85,7 +85,7 @@ final class VersionedServer {
         });
   }
 
-  JsonRpc.JSONRPCResponse answer(McpTransportContext context, JsonRpc.JSONRPCRequest request) {
+  JsonRpc.JSONRPCResponse handle(McpTransportContext context, JsonRpc.JSONRPCRequest request) {
     McpTransportResponse response =
         requireNonNull(server.handleBlocking(context, request).block(), "response");
     return switch (response) {

@@ -110,10 +110,10 @@ public final class SlosCommand extends ServerCommand {
           .print("nothing to explain: the SLO has no service, or no retained bad requests");
       return ExitStatus.NOT_FOUND;
     }
-    ExplainResponse answer = client.explain(request.get());
-    output.print(List.of(answer), page -> ExplanationView.print(answer, page));
+    ExplainResponse response = client.explain(request.get());
+    output.print(List.of(response), page -> ExplanationView.print(response, page));
     output.notices().print(SloView.explained(report, request.get()));
-    output.notices().incomplete(answer.getStatistics());
-    return ExitStatus.found(answer.getAttributesCount() > 0);
+    output.notices().incomplete(response.getStatistics());
+    return ExitStatus.found(response.getAttributesCount() > 0);
   }
 }

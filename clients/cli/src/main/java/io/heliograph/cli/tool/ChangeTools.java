@@ -167,21 +167,22 @@ record ChangeTools(HeliographClient client, Links links) {
   }
 
   private void correlate(ToolArguments arguments, BoundedPage page) {
-    String what = arguments.requiredText("what");
-    switch (Correlated.of(what)) {
+    String subject = arguments.requiredText("what");
+    switch (Correlated.of(subject)) {
       case TRACE -> {
         CorrelateRequest request =
-            CorrelateRequest.newBuilder().setTraceId(what).setWithoutSpans(true).build();
+            CorrelateRequest.newBuilder().setTraceId(subject).setWithoutSpans(true).build();
         try (Parts<CorrelateResponse> parts = client.correlate(request)) {
           CorrelatedTrace trace = CorrelatedTrace.of(parts);
           trace.printRelated(page);
           page.incomplete(trace.summary().getStatistics());
         }
-        page.note("in the browser: " + links.trace(what));
+        page.note("in the browser: " + links.trace(subject));
       }
       case LOG_RECORD -> {
         CorrelateLogRecordResponse response =
-            client.correlateLogRecord(CorrelateLogRecordRequest.newBuilder().setId(what).build());
+            client.correlateLogRecord(
+                CorrelateLogRecordRequest.newBuilder().setId(subject).build());
         CorrelationViews.print(response, page);
         page.incomplete(response.getStatistics());
       }
@@ -189,7 +190,7 @@ record ChangeTools(HeliographClient client, Links links) {
         CorrelateSeriesResponse response =
             client.correlateSeries(
                 CorrelateSeriesRequest.newBuilder()
-                    .setSelector(what)
+                    .setSelector(subject)
                     .setRange(arguments.range(Duration.ofHours(1)))
                     .build());
         CorrelationViews.print(response, page);

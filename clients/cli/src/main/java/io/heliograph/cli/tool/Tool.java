@@ -21,6 +21,6 @@ public record Tool(
      * @throws BadArgumentException if an argument is invalid
      * @throws io.grpc.StatusRuntimeException if the call to the server fails
      */
-    void answer(ToolArguments arguments, BoundedPage page);
+    void handle(ToolArguments arguments, BoundedPage page);
   }
 }

@@ -84,7 +84,7 @@ public final class Toolbox {
           new BoundedPage(
               given.count(
                   ToolArguments.MAX_BYTES, BoundedPage.DEFAULT_BYTES, BoundedPage.MAX_BYTES));
-      tool.work().answer(given, page);
+      tool.work().handle(given, page);
       return new ToolResult(page.toString(), false);
     } catch (BadArgumentException e) {
       return new ToolResult(String.valueOf(e.getMessage()), true);

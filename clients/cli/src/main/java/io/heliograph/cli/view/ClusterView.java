@@ -103,13 +103,13 @@ public record ClusterView(ClusterStatus cluster) {
   }
 
   /** Returns whether a server is sending heartbeats. If not, its last status is stale. */
-  static boolean isHeard(ClusterServer server) {
+  static boolean hasRecentHeartbeat(ClusterServer server) {
     return server.getState() != ClusterServer.State.STATE_SILENT
         && server.getState() != ClusterServer.State.STATE_STOPPED;
   }
 
   private static String lag(ClusterServer server) {
-    if (!isHeard(server)) {
+    if (!hasRecentHeartbeat(server)) {
       return "";
     }
     return server.getLagNanos() == 0 ? "none" : Formats.duration(server.getLagNanos());
@@ -185,7 +185,7 @@ public record ClusterView(ClusterStatus cluster) {
             Formats.printable(store.getName()),
             Long.toString(store.getAppliedOffset()),
             Long.toString(store.getCheckpointedOffset()),
-            isHeard(server) ? backlog(store.getLagFrames()) : "",
+            hasRecentHeartbeat(server) ? backlog(store.getLagFrames()) : "",
             size(store.getSizeBytes()));
       }
     }

@@ -68,7 +68,7 @@ public record ShardStatusView(GetStatusResponse status) {
           servers.stream().filter(one -> one.getState() == ClusterServer.State.STATE_READY).count();
       long lagNanos =
           servers.stream()
-              .filter(ClusterView::isHeard)
+              .filter(ClusterView::hasRecentHeartbeat)
               .mapToLong(ClusterServer::getLagNanos)
               .max()
               .orElse(0);

@@ -151,7 +151,7 @@ public final class SloView {
     return table;
   }
 
-  /** Says which spans an explanation of a report compares. */
+  /** Describes the spans that a report's explanation compares. */
   public static String explained(SloReport report, ExplainRequest request) {
     TimeRange range = request.getSpans().getSelection().getRange();
     return "compared the %s requests with the others from %s to %s UTC"

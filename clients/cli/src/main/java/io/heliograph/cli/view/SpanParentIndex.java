@@ -28,7 +28,7 @@ final class SpanParentIndex {
   private final List<SpanTree.Node> spans;
   private final Map<ByteString, Integer> earliest = new HashMap<>();
   private final Map<ByteString, Integer> clients = new HashMap<>();
-  private final Map<SharedSpanKey, Integer> answers = new HashMap<>();
+  private final Map<SharedSpanKey, Integer> serverSpans = new HashMap<>();
 
   private SpanParentIndex(List<SpanTree.Node> spans) {
     this.spans = spans;
@@ -56,8 +56,8 @@ final class SpanParentIndex {
     for (int i = 0; i < spans.size(); i++) {
       Integer caller = caller(spans.get(i).span());
       if (caller != null) {
-        answers.putIfAbsent(new SharedSpanKey(caller, spans.get(i).service()), i);
-        answers.putIfAbsent(new SharedSpanKey(caller, OTHERS), caller);
+        serverSpans.putIfAbsent(new SharedSpanKey(caller, spans.get(i).service()), i);
+        serverSpans.putIfAbsent(new SharedSpanKey(caller, OTHERS), caller);
       }
     }
   }
@@ -75,10 +75,10 @@ final class SpanParentIndex {
     }
     ByteString id = node.span().getParentSpanId();
     int client = clients.getOrDefault(id, ABSENT);
-    Integer answer = answers.get(new SharedSpanKey(client, node.service()));
-    return answer != null
-        ? answer
-        : answers.getOrDefault(
+    Integer serverSpan = serverSpans.get(new SharedSpanKey(client, node.service()));
+    return serverSpan != null
+        ? serverSpan
+        : serverSpans.getOrDefault(
             new SharedSpanKey(client, OTHERS), earliest.getOrDefault(id, ABSENT));
   }
 }

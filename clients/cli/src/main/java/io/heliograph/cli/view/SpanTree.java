@@ -28,7 +28,7 @@ public final class SpanTree {
   /** A span with the service that sent it. */
   record Node(Span span, String service) {}
 
-  private record Place(int node, int depth) {}
+  private record Visit(int node, int depth) {}
 
   private static final Comparator<Node> BY_START =
       Comparator.<Node>comparingLong(node -> node.span().getStartTimeUnixNano())
@@ -78,7 +78,7 @@ public final class SpanTree {
     }
     walk(children.remove(SpanParentIndex.ABSENT));
     while (!children.isEmpty()) {
-      int first = firstOfCircle();
+      int first = firstOfCycle();
       children.computeIfPresent(
           parents[first],
           (parent, below) -> {
@@ -90,24 +90,24 @@ public final class SpanTree {
   }
 
   private void walk(@Nullable List<Integer> roots) {
-    Deque<Place> open = new ArrayDeque<>();
+    Deque<Visit> open = new ArrayDeque<>();
     push(open, roots, 0);
     while (!open.isEmpty()) {
-      Place place = open.pop();
-      Node node = nodes.get(place.node());
-      rows.add(new Row(node.span(), node.service(), place.depth()));
-      push(open, children.remove(place.node()), place.depth() + 1);
+      Visit visit = open.pop();
+      Node node = nodes.get(visit.node());
+      rows.add(new Row(node.span(), node.service(), visit.depth()));
+      push(open, children.remove(visit.node()), visit.depth() + 1);
     }
   }
 
-  private static void push(Deque<Place> open, @Nullable List<Integer> nodes, int depth) {
+  private static void push(Deque<Visit> open, @Nullable List<Integer> nodes, int depth) {
     if (nodes != null) {
-      nodes.reversed().forEach(node -> open.push(new Place(node, depth)));
+      nodes.reversed().forEach(node -> open.push(new Visit(node, depth)));
     }
   }
 
   /** Returns the earliest span in a cycle of parent references, which no root reaches. */
-  private int firstOfCircle() {
+  private int firstOfCycle() {
     int node = children.keySet().iterator().next();
     for (int step = 0; step < parents.length; step++) {
       node = parents[node];

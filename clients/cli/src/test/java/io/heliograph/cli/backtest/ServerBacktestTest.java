@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backtests of what a server has stored. */
+/** Tests backtests on a server's stored data. */
 class ServerBacktestTest {
 
   private static final long NANOS = 1_000_000_000L;
@@ -171,7 +171,7 @@ class ServerBacktestTest {
   }
 
   @Test
-  void storedSteps_getFaults_andTheTablesTellWhatWasFound() throws IOException {
+  void storedSteps_getFaults_andTheTablesListDetections() throws IOException {
     console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(answer(request)));
     Path page = directory.resolve("page.html");
 
@@ -206,7 +206,7 @@ class ServerBacktestTest {
   }
 
   @Test
-  void emptyServer_isSaidToBe() {
+  void emptyServer_isReported() {
     console.api.answer(MetricServiceGrpc.getQueryMethod(), QueryResponse.getDefaultInstance());
     assertThat(console.run("backtest")).isEqualTo(ExitStatus.NOT_FOUND);
     assertThat(console.err()).contains("no spans to train on");

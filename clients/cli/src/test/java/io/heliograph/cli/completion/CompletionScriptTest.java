@@ -23,10 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The scripts in their shells, with a program in place of heliograph; a shell that isn't there is
- * passed over.
- */
+/** Runs the scripts in their shells against a fake heliograph; missing shells are skipped. */
 @Timeout(60)
 class CompletionScriptTest {
 
@@ -80,7 +77,7 @@ class CompletionScriptTest {
       })
   void bash_completes_commands_options_and_what_the_server_knows(String line, String completed)
       throws Exception {
-    // Bash makes a word of the colon, too.
+    // Bash treats the colon as a separate word.
     String words = line.replace(":", " : ");
     String test =
         "source "

@@ -30,7 +30,7 @@ class LogsCommandTest {
     console.close();
   }
 
-  /** A page in two parts, as the server streams it, and always another one. */
+  /** Streams each page in two parts, as the server does, and always has a next page. */
   private static List<SearchLogsResponse> page(SearchLogsRequest request) {
     return List.of(
         SearchLogsResponse.newBuilder().setBatch(SampleTelemetry.logs(request.getLimit())).build(),
@@ -41,7 +41,7 @@ class LogsCommandTest {
   }
 
   @Test
-  void records_are_fetched_up_to_the_limit_and_more_are_told_of() {
+  void records_are_fetched_up_to_the_limit_and_truncation_is_reported() {
     console.api.answerBy(LogServiceGrpc.getSearchLogsMethod(), LogsCommandTest::page);
 
     for (int limit : new int[] {3, 10_000, 10_001}) {
@@ -52,7 +52,7 @@ class LogsCommandTest {
   }
 
   @Test
-  void nothing_found_is_said_and_returned() {
+  void empty_result_is_reported_and_sets_the_exit_status() {
     console.api.answer(
         LogServiceGrpc.getSearchLogsMethod(),
         SearchLogsResponse.newBuilder()
@@ -121,7 +121,7 @@ class LogsCommandTest {
   }
 
   @Test
-  void following_ends_with_the_limit_and_tells_what_was_left_out() throws InterruptedException {
+  void following_ends_with_the_limit_and_reports_dropped_records() throws InterruptedException {
     console.api.answerWithoutEnd(
         LogServiceGrpc.getTailLogsMethod(),
         TailLogsResponse.newBuilder().setBatch(SampleTelemetry.logs(5)).setDropped(9).build());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The process has a good token here, which nobody who comes over HTTP may get the use of. */
+/** The process has a valid token, which HTTP callers must not be able to use. */
 @Timeout(60)
 class CallersTest {
 
@@ -108,7 +108,7 @@ class CallersTest {
   }
 
   @Test
-  void request_ofWhomTheServerTakesForNobody_is401() throws Exception {
+  void request_thatTheServerCannotAuthenticate_is401() throws Exception {
     api.answer(AccessServiceGrpc.getGetIdentityMethod(), NOBODY);
 
     assertThat(post(search(""), TOKEN).statusCode()).isEqualTo(401);
@@ -119,7 +119,7 @@ class CallersTest {
   void tool_overHttp_asksWithTheCallersToken(String meta) throws Exception {
     assertThat(post(search(meta), TOKEN).body()).contains("shop POST /orders");
 
-    // Where the server does not tell who somebody is, it still decides about the tool's call.
+    // If the server does not report the caller's identity, it still authorizes the tool call.
     api.forget(AccessServiceGrpc.getGetIdentityMethod());
     assertThat(post(search(meta), "wrong").body())
         .contains(Status.Code.UNAUTHENTICATED.name())

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class HandshakeClientTest {
 
-  /** The first answer of a process waits for its JVM to start; the SDK would allow 20 s. */
+  /** The first response waits for the JVM to start; the SDK would allow only 20 s. */
   private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
   private static McpSchema.CallToolResult call(

@@ -11,7 +11,7 @@ import io.heliograph.client.HeliographClient;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A process that serves the tools on its standard input and output, on an API of its own. */
+/** A process that serves the tools on standard input and output, backed by a fake API. */
 final class StdioProcess {
 
   private StdioProcess() {}
@@ -34,7 +34,7 @@ final class StdioProcess {
     return new McpDispatcher(tools(client));
   }
 
-  /** The answer to one message of the process's own caller. */
+  /** The response to one message from the parent process. */
   static Optional<String> answer(McpDispatcher dispatcher, String message) {
     return dispatcher.take(message, dispatcher.ownCaller()).get().map(Reply::json);
   }

@@ -67,7 +67,7 @@ class TransportRulesTest {
   }
 
   /**
-   * @param mirrored version, method and name, as far as they are given
+   * @param mirrored version, method and name, if given
    */
   private HttpRequest.Builder posting(String body, String... mirrored) {
     HttpRequest.Builder request =

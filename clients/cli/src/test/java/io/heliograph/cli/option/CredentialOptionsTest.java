@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Commands against a port with TLS and a token, and what they say where one is not as it must be.
+ * Tests commands against a port with TLS and a token, and their errors if either is misconfigured.
  */
 @Timeout(60)
 class CredentialOptionsTest {
@@ -78,7 +78,7 @@ class CredentialOptionsTest {
   }
 
   @Test
-  void token_missingWrongOrWeak_isToldApart() {
+  void token_missingWrongOrInsufficient_hasDistinctErrors() {
     console.api.fail(
         AccessServiceGrpc.getGetIdentityMethod(),
         Status.PERMISSION_DENIED.withDescription("no read"));

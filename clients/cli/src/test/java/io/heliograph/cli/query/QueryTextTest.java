@@ -74,7 +74,7 @@ class QueryTextTest {
     "up, SERIES",
     "{job=\"0-4711-3\"}, SERIES"
   })
-  void correlation_begins_with_what_the_form_tells(String text, Correlated kind) {
+  void correlation_selects_its_start_by_the_form_of_the_argument(String text, Correlated kind) {
     assertThat(Correlated.of(text)).isEqualTo(kind);
   }
 

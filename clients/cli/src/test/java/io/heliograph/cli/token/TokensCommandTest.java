@@ -72,7 +72,8 @@ class TokensCommandTest {
 
   @ParameterizedTest
   @CsvSource({"--strong,default", "--tenant=shop,shop", "--all-tenants,"})
-  void create_isForAllTenantsOnlyIfTold(String option, String tenant) throws InterruptedException {
+  void create_isForAllTenantsOnlyOnRequest(String option, String tenant)
+      throws InterruptedException {
     assertThat(run("tokens create agent --rights read " + option)).isZero();
 
     CreateTokenRequest request = (CreateTokenRequest) console.api.takeRequest();
@@ -100,7 +101,7 @@ class TokensCommandTest {
   }
 
   @Test
-  void list_tellsWhichHaveEnded() {
+  void list_marksExpiredTokens() {
     console.api.answer(
         AccessServiceGrpc.getListTokensMethod(),
         ListTokensResponse.newBuilder()
@@ -124,7 +125,7 @@ class TokensCommandTest {
   }
 
   @Test
-  void whoami_failsForNobody() {
+  void whoami_failsIfUnauthenticated() {
     GetIdentityResponse nobody =
         GetIdentityResponse.newBuilder().setRequiresAuthentication(true).build();
     console.api.answer(AccessServiceGrpc.getGetIdentityMethod(), nobody);

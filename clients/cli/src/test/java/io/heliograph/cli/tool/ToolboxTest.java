@@ -132,7 +132,7 @@ class ToolboxTest {
     assertThat(call("get_changes", Map.of()).text()).containsSubsequence("1. risk", "p99");
   }
 
-  /** Every tool, with answers whose every text would end the mark around telemetry. */
+  /** Tests every tool with responses whose strings try to close the telemetry tag. */
   @Test
   void no_answer_of_the_server_escapes_the_mark_around_telemetry() {
     for (int variant = 0; variant < 7; variant++) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class TraceDigestTest {
 
   @Test
-  void digest_of_a_trace_tells_what_failed_what_took_long_and_folds_repeated_calls() {
+  void digest_of_a_trace_lists_errors_and_slow_spans_and_folds_repeated_calls() {
     BoundedPage page = new BoundedPage(BoundedPage.DEFAULT_BYTES);
 
     new TraceDigest(SpanTree.rows(SampleTelemetry.spans()))
@@ -33,14 +33,14 @@ class TraceDigestTest {
         .hasSizeLessThan(40);
   }
 
-  /** Children that overlap are not taken off twice, and those that outlast their parent in part. */
+  /** Overlapping children are subtracted once, and only for the time within their parent. */
   @Test
   void own_time_is_without_the_time_that_children_took() {
     List<SpanTree.Row> rows = SpanTree.rows(SampleTelemetry.spans());
 
     long[] own = SpanSelfTimes.nanos(rows);
 
-    // 500 ms without 50 of the cache and 400 of the ledger.
+    // 500 ms minus 50 for the cache and 400 for the ledger.
     assertThat(own[0]).isEqualTo(50_000_000);
     assertThat(own[1]).isEqualTo(1_000_000);
     assertThat(own[own.length - 1]).isEqualTo(400_000_000);

@@ -14,7 +14,7 @@ class SpanParentIndexRandomizedTest {
 
   private static final int TRACES = 2_000;
 
-  /** Few IDs, so that clients and servers share them, and spans name each other in circles. */
+  /** Few IDs, so that clients and servers share them, and parents form cycles. */
   private static SpanTree.Node node(SplittableRandom random, int start) {
     Span span =
         Span.newBuilder()

@@ -92,10 +92,10 @@ public final class Database {
     if (!statement.table().isEmpty()) {
       operation.with(Semconv.DB_COLLECTION_NAME, statement.table());
     }
-    operation.run(() -> answer(statement));
+    operation.run(() -> respond(statement));
   }
 
-  private void answer(Statement statement) {
+  private void respond(Statement statement) {
     long startUnixNanos = client.simulation().clock().now();
     client.work(statement.latency());
     boolean isFailed = client.chance(statement.failureChance());

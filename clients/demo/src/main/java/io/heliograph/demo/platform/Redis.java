@@ -38,10 +38,10 @@ public final class Redis {
         .with(Semconv.DB_QUERY_TEXT, command + " " + key)
         .with(Semconv.SERVER_ADDRESS, HOST)
         .with(Semconv.SERVER_PORT, PORT)
-        .run(() -> answer(command));
+        .run(() -> respond(command));
   }
 
-  private void answer(String command) {
+  private void respond(String command) {
     long startUnixNanos = client.simulation().clock().now();
     boolean isLost = client.chance(TIMEOUT_CHANCE);
     client.work(isLost ? TIMEOUT : ANSWER);

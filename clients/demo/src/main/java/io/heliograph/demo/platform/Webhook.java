@@ -39,10 +39,10 @@ public final class Webhook {
         .with(Semconv.URL_FULL, "https://" + host + path)
         .with(Semconv.SERVER_ADDRESS, host)
         .with(Semconv.SERVER_PORT, 443L)
-        .run(this::answer);
+        .run(this::respond);
   }
 
-  private void answer() {
+  private void respond() {
     long startUnixNanos = client.simulation().clock().now();
     boolean isLost = client.chance(TIMEOUT_CHANCE);
     client.work(isLost ? TIMEOUT : ANSWER);

@@ -27,7 +27,7 @@ public final class SampledTraces implements IdGenerator, Sampler {
   /**
    * The number of high bits of the threshold that the trace state encodes. The other bits are 0.
    */
-  private static final int TOLD_BITS = 16;
+  private static final int ENCODED_BITS = 16;
 
   private final RandomGenerator random;
   private final long threshold;
@@ -38,13 +38,13 @@ public final class SampledTraces implements IdGenerator, Sampler {
    */
   public SampledTraces(RandomGenerator random, double share) {
     this.random = random;
-    long told = Math.min((1 << TOLD_BITS) - 1, Math.round((1 - share) * (1 << TOLD_BITS)));
-    this.threshold = told << (RANDOM_BITS - TOLD_BITS);
+    long encoded = Math.min((1 << ENCODED_BITS) - 1, Math.round((1 - share) * (1 << ENCODED_BITS)));
+    this.threshold = encoded << (RANDOM_BITS - ENCODED_BITS);
     this.state =
-        told == 0
+        encoded == 0
             ? TraceState.getDefault()
             : TraceState.builder()
-                .put("ot", "th:" + "%04x".formatted(told).replaceFirst("0+$", ""))
+                .put("ot", "th:" + "%04x".formatted(encoded).replaceFirst("0+$", ""))
                 .build();
   }
 

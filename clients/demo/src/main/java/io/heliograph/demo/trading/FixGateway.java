@@ -65,13 +65,13 @@ final class FixGateway {
           .with(Semconv.QUANTITY, order.terms().quantity())
           .with(Semconv.PRICE, order.terms().price())
           .with(Semconv.ORDER_ID, order.id())
-          .run(() -> answer(order));
+          .run(() -> respond(order));
     } catch (OperationFailedException e) {
       logFailure(order, e);
     }
   }
 
-  private void answer(Order order) {
+  private void respond(Order order) {
     long startUnixNanos = service.simulation().clock().now();
     service
         .log(Severity.DEBUG, order.fixMessage())

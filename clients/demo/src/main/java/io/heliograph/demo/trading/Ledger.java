@@ -118,7 +118,7 @@ final class Ledger {
     commit("settlement of %s/%s".formatted(account, symbol));
   }
 
-  private void commit(String what) {
+  private void commit(String operation) {
     for (int attempt = 1; ; attempt++) {
       try {
         database.transaction(List.of(INSERT_ENTRY, updateBalance));
@@ -127,12 +127,12 @@ final class Ledger {
         if (!e.isRetriable() || attempt == ATTEMPTS_MAX) {
           throw e;
         }
-        backOff(what, attempt, e);
+        backOff(operation, attempt, e);
       }
     }
   }
 
-  private void backOff(String what, int attempt, DatabaseException failure) {
+  private void backOff(String operation, int attempt, DatabaseException failure) {
     long backoffNanos = BACKOFF_NANOS << (attempt - 1);
     retries.add(1, Attributes.of(Semconv.ERROR_TYPE, failure.errorType()));
     Span.current()
@@ -146,7 +146,7 @@ final class Ledger {
         .log(
             Severity.WARN,
             "attempt %d of %s failed, next in %d ms: %s"
-                .formatted(attempt, what, backoffNanos / 1_000_000, failure.getMessage()))
+                .formatted(attempt, operation, backoffNanos / 1_000_000, failure.getMessage()))
         .setAttribute(Semconv.ATTEMPT, (long) attempt)
         .emit();
     service.simulation().pause(backoffNanos);

@@ -143,11 +143,11 @@ final class Settlement {
         });
   }
 
-  private void logEnd(String what, int accounts, int failures) {
+  private void logEnd(String operation, int accounts, int failures) {
     service
         .log(
             failures == 0 ? Severity.INFO : Severity.ERROR,
-            "%s of %d accounts done, %d failed".formatted(what, accounts, failures))
+            "%s of %d accounts done, %d failed".formatted(operation, accounts, failures))
         .emit();
   }
 }

@@ -78,7 +78,7 @@ public final class TradingSystem {
     TradingSystem system = new TradingSystem(platform, scenarios, demand);
     system.flow.start();
     if (demand.share() == 1) {
-      system.simulation.startInBackground("settlement-schedule", system::settleForEver);
+      system.simulation.startInBackground("settlement-schedule", system::settlePeriodically);
     }
     return system;
   }
@@ -125,7 +125,7 @@ public final class TradingSystem {
     return simulation.processCount() == 0;
   }
 
-  private void settleForEver() {
+  private void settlePeriodically() {
     for (int run = 0; ; run++) {
       simulation.pause(SETTLEMENT_INTERVAL.toNanos());
       simulation.start(

@@ -26,7 +26,7 @@ class RealTimePaceTest {
     assertThat(pace.reach(START + MILLI)).isEqualTo(START + 3_000 * MILLI);
   }
 
-  /** The clock moves at each look, so a pace that did not look again would not end. */
+  /** The clock advances on each read, so a pace that did not reread it would never finish. */
   @Test
   void reach_timeInTheFuture_returnsWhenRealTimeIsThere() {
     RealTimePace moving = new RealTimePace(START, () -> nanoTime.addAndGet(MILLI / 2));

@@ -23,13 +23,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Counts spans by operation and ten seconds, as a server does for its detection, and hands over
- * each step when the next one begins. Confined to the simulation's threads.
+ * Counts spans by operation in ten-second steps, as the server does for anomaly detection, and
+ * emits each step when the next begins. Confined to the simulation's threads.
  */
 public final class CountedSpans implements TelemetryDestination {
   private static final Set<SpanKind> ENTRIES = Set.of(SpanKind.SERVER, SpanKind.CONSUMER);
 
-  /** The one service that nobody calls. */
+  /** The only service without callers. */
   private static final String SETTLEMENT = "settlement";
 
   private final Consumer<Step> steps;
@@ -45,7 +45,7 @@ public final class CountedSpans implements TelemetryDestination {
     this.steps = steps;
   }
 
-  /** Has each span that comes from now on count so often. */
+  /** Sets the weight of all later spans. */
   public void weigh(long spans) {
     weight = spans;
   }

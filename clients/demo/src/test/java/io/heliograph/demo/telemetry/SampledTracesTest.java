@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SampledTracesTest {
 
   @Test
-  void share_isToldAsAThreshold_thatTraceIdsReach() {
+  void share_isEncodedAsAThreshold_thatTraceIdsReach() {
     SampledTraces twentieth = new SampledTraces(new SplittableRandom(1), 0.05);
 
     assertThat(state(twentieth).get("ot")).isEqualTo("th:f333");

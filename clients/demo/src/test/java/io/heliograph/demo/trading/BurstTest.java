@@ -12,15 +12,15 @@ import java.util.stream.Collectors;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 
-/** More comes in, and nothing else changes. */
+/** Traffic increases, and nothing else changes. */
 class BurstTest {
-  /** Ends before the first burst that comes by itself. */
+  /** Ends before the first spontaneous burst. */
   private static final Duration TIME = Duration.ofSeconds(55);
 
   private static final int CALLS_MIN = 500;
 
   @Test
-  void burst_isTenTimesTheTraffic_atUsualDurationsAndErrors() {
+  void burst_isTenTimesTheTraffic_atNormalDurationsAndErrors() {
     SimulatedMarket usual = new SimulatedMarket(5, false).trade(TIME).close();
     SimulatedMarket market = new SimulatedMarket(5, false);
     market.scenarios.burst().turn(true);
@@ -49,7 +49,7 @@ class BurstTest {
         / spans.size();
   }
 
-  /** By operation that is called often: the mean of the logarithm of its duration. */
+  /** The mean logarithm of the duration of each frequently called operation. */
   private static Map<String, Double> meanLogNanos(SimulatedMarket market) {
     Map<String, List<SpanData>> operations =
         market.spans().stream()

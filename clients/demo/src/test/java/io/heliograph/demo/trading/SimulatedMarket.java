@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The trading system without a network, as fast as it computes, with all it has sent. */
+/** Runs the trading system without a network or delays, and records its telemetry. */
 final class SimulatedMarket {
   private static final long START_UNIX_NANOS = 1_790_000_000_000_000_000L;
   private static final double TRACES_PER_SECOND = 20;
@@ -35,7 +35,7 @@ final class SimulatedMarket {
     return this;
   }
 
-  /** Lets no more in and waits until everything has ended. */
+  /** Stops new orders and waits for those in progress. */
   SimulatedMarket close() {
     system.stop();
     while (!system.isIdle()) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Two quiet minutes and a reconciliation, looked at from all sides. */
+/** Checks the telemetry of two quiet minutes and a reconciliation. */
 class TradingSystemTest {
   private static SimulatedMarket market;
   private static List<SpanData> spans;

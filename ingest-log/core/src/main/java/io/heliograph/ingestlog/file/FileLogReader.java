@@ -134,7 +134,7 @@ final class FileLogReader implements LogReader {
             return entry;
           }
         }
-        case DAMAGE -> {
+        case CORRUPTION -> {
           if (nextOffset < chain.startOffset()) {
             // The segment was deleted concurrently, and its file may have been reused.
             return next();

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 final class FreeSpace {
 
   /** How long the value is cached while there is plenty of space. */
-  static final long BELIEVED_NANOS = 20_000_000L;
+  static final long CACHE_NANOS = 20_000_000L;
 
   /** More than can be written to a disk while the value is cached. */
   static final long SAFE_MARGIN_BYTES = 1L << 30;
@@ -38,7 +38,7 @@ final class FreeSpace {
   /** The free bytes above the reserve; negative if free space is below the reserve. */
   long availableBytes() {
     long now = nanoTime.getAsLong();
-    if (availableBytes < SAFE_MARGIN_BYTES || now - checkedNanos >= BELIEVED_NANOS) {
+    if (availableBytes < SAFE_MARGIN_BYTES || now - checkedNanos >= CACHE_NANOS) {
       availableBytes = usableBytes.getAsLong() - reserveBytes;
       checkedNanos = now;
     }

@@ -371,7 +371,7 @@ final class LogWriter implements Runnable {
       try {
         open.addMark(segment.endOffset());
         open.force();
-        open.cutRest();
+        open.truncateAfterLastFrame();
       } catch (IOException e) {
         LOG.warn("cannot write ingest log segment {}", segment.path(), e);
       }

@@ -159,7 +159,7 @@ final class SegmentWriter implements AutoCloseable {
   }
 
   /** Truncates the file after the last frame, removing old content and the last page's padding. */
-  void cutRest() throws IOException {
+  void truncateAfterLastFrame() throws IOException {
     if (position < channel.size()) {
       channel.truncate(position);
     }

@@ -80,7 +80,7 @@ final class TailScan {
           }
           add(cursor);
         }
-        case DAMAGE -> corruptionStart = cursor.corruptionStart();
+        case CORRUPTION -> corruptionStart = cursor.corruptionStart();
         case END -> {
           if (corruptionStart >= 0) {
             corruptions.add(

@@ -30,7 +30,7 @@ class DeadLetterDirectoryTest {
   private static final long FIRST = TestFrames.ALL_KINDS;
   private static final int FRAMES = 6;
 
-  /** Somebody who is past so many of the frames. */
+  /** A consumer that has read a number of the frames. */
   private static LogConsumer past(long frames) {
     return new FragileConsumer("traces", frames);
   }
@@ -76,7 +76,7 @@ class DeadLetterDirectoryTest {
     return ids;
   }
 
-  /** All but the deletion, which would hit rows that came since. */
+  /** All are retried except the deletion, which would remove newer rows. */
   private static List<Long> given() {
     List<Long> ids = new ArrayList<>();
     for (long id = FIRST; id < FIRST + FRAMES; id++) {
@@ -112,7 +112,9 @@ class DeadLetterDirectoryTest {
     }
   }
 
-  /** The store returned to a checkpoint before them: they come from where they were. */
+  /**
+   * The store rolled back to a checkpoint before them, so it reads them at their original offsets.
+   */
   @Test
   void frames_thatComeAnyway_areNotAppended() {
     FaultFileSystem disk = allSetAside();

@@ -23,7 +23,10 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-/** Holds excerpts to the golden file: a frame of each kind that a single server writes. */
+/**
+ * Compares excerpts with the golden file, which has a frame of each kind that a single server
+ * writes.
+ */
 class ExcerptFormatTest {
 
   private static final String VERSION_1 = "/format/v1/shipped-log.bin";

@@ -67,7 +67,7 @@ class FileIngestLogCrashTest {
       log.truncateBefore(0, truncatedBefore);
     }
 
-    /** Everything the log holds must agree with what is known; what is read becomes known. */
+    /** The log's content must match the known state, to which newly read frames are added. */
     void check(FileIngestLog log) {
       LogContents contents = LogContents.read(log, log.startOffset(0));
       assertThat(contents.gaps()).isEmpty();

@@ -14,12 +14,12 @@ class FreeSpaceTest {
   private final FreeSpace space = new FreeSpace(usable::get, RESERVE, nanos::get);
 
   @Test
-  void plenty_isBelievedForAMoment() {
+  void plentyOfSpace_isCachedBriefly() {
     usable.set(RESERVE + FreeSpace.SAFE_MARGIN_BYTES);
     assertThat(space.availableBytes()).isEqualTo(FreeSpace.SAFE_MARGIN_BYTES);
 
     usable.set(0);
-    nanos.set(FreeSpace.BELIEVED_NANOS - 1);
+    nanos.set(FreeSpace.CACHE_NANOS - 1);
     assertThat(space.availableBytes()).isEqualTo(FreeSpace.SAFE_MARGIN_BYTES);
     nanos.incrementAndGet();
     assertThat(space.availableBytes()).isEqualTo(-RESERVE);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the format to the golden files: frames and the closing mark. */
+/** Compares the format with the golden files: frames and the closing mark. */
 class SegmentFormatTest {
 
   /** Frames 0 to 3, all of them exports. */

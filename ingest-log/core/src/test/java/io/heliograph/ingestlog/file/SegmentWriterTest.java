@@ -33,7 +33,7 @@ class SegmentWriterTest {
         writer.addMark(0);
         writer.force();
       }
-      writer.cutRest();
+      writer.truncateAfterLastFrame();
       assertThat(writer.path()).hasSize(writer.position());
     }
   }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log whose frames hold no more than those of other kinds of logs do. */
+/** Tests a log with the same frame size limit as other log implementations. */
 class SmallFramesContractTest extends IngestLogContractTest {
 
   private static final FileIngestLogConfig CONFIG =

@@ -33,7 +33,7 @@ public final class EvictedAnswers {
     this.random = random;
   }
 
-  /** Asks a question now, and again in each check. */
+  /** Runs a query now, and again in each check. */
   public void ask(String what, Supplier<Answer> question) {
     String name = queries.size() + ": " + what;
     Answer answer = question.get();
@@ -58,7 +58,7 @@ public final class EvictedAnswers {
   }
 
   /**
-   * Asks each question while reads fail, from the first one on or a later one, and then without.
+   * Runs each query while reads fail, from the first read or a later one, and then without faults.
    */
   public void check() {
     int incomplete = 0;

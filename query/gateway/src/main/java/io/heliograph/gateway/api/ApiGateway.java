@@ -69,7 +69,7 @@ public final class ApiGateway implements HttpService {
     String name = context.mappedPath().replaceFirst("^/", "");
     MethodDescriptor<Message, Message> method = methods.get(name);
     if (method == null) {
-      return GrpcErrors.answer(
+      return GrpcErrors.toResponse(
           Status.NOT_FOUND.withDescription(
               "unknown API method: " + name + " (expected: Service/Method)"));
     }
@@ -119,7 +119,7 @@ public final class ApiGateway implements HttpService {
 
   private static HttpResponse rejected(String description) {
     StatusRuntimeException error = ApiErrors.invalid("request", description);
-    return GrpcErrors.answer(error.getStatus(), error.getTrailers());
+    return GrpcErrors.toResponse(error.getStatus(), error.getTrailers());
   }
 
   /** The parser's message, without the JSON library's exception class name. */

@@ -25,7 +25,7 @@ final class DetectionPaths {
         .unary(
             "/incidents/{id}",
             DetectionServiceGrpc.getGetIncidentMethod(),
-            asked -> GetIncidentRequest.newBuilder().setId(asked.path("id")).build())
+            restRequest -> GetIncidentRequest.newBuilder().setId(restRequest.path("id")).build())
         .unary(
             "/expectations",
             DetectionServiceGrpc.getGetExpectationMethod(),
@@ -37,38 +37,38 @@ final class DetectionPaths {
         .unary(
             "/calendar",
             DetectionServiceGrpc.getGetCalendarMethod(),
-            asked -> GetCalendarRequest.getDefaultInstance())
+            restRequest -> GetCalendarRequest.getDefaultInstance())
         .unary(
             "/detection",
             DetectionServiceGrpc.getGetDetectionHealthMethod(),
-            asked -> GetDetectionHealthRequest.getDefaultInstance());
+            restRequest -> GetDetectionHealthRequest.getDefaultInstance());
   }
 
-  private static ListIncidentsRequest list(RestRequest asked) {
+  private static ListIncidentsRequest list(RestRequest restRequest) {
     ListIncidentsRequest.Builder request =
         ListIncidentsRequest.newBuilder()
-            .setService(asked.query().text("service"))
-            .setOpen(asked.query().flag("open"))
-            .setLimit(asked.query().count("limit"));
-    asked.rangeIfGiven().ifPresent(request::setRange);
+            .setService(restRequest.query().text("service"))
+            .setOpen(restRequest.query().flag("open"))
+            .setLimit(restRequest.query().count("limit"));
+    restRequest.rangeIfGiven().ifPresent(request::setRange);
     return request.build();
   }
 
-  private static GetExpectationRequest expectation(RestRequest asked) {
+  private static GetExpectationRequest expectation(RestRequest restRequest) {
     return GetExpectationRequest.newBuilder()
-        .setService(asked.query().text("service"))
-        .setOperation(asked.query().text("operation"))
-        .setKind(kind(asked.query().text("kind")))
-        .setRange(asked.query().range())
-        .setStepNanos(asked.query().number("step_nanos"))
+        .setService(restRequest.query().text("service"))
+        .setOperation(restRequest.query().text("operation"))
+        .setKind(kind(restRequest.query().text("kind")))
+        .setRange(restRequest.query().range())
+        .setStepNanos(restRequest.query().number("step_nanos"))
         .build();
   }
 
-  private static GetSeriesExpectationRequest seriesExpectation(RestRequest asked) {
+  private static GetSeriesExpectationRequest seriesExpectation(RestRequest restRequest) {
     return GetSeriesExpectationRequest.newBuilder()
-        .setQuery(asked.query().text("query"))
-        .setRange(asked.query().range())
-        .setStepNanos(asked.query().number("step_nanos"))
+        .setQuery(restRequest.query().text("query"))
+        .setRange(restRequest.query().range())
+        .setStepNanos(restRequest.query().number("step_nanos"))
         .build();
   }
 

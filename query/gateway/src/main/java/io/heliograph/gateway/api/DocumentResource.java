@@ -75,7 +75,7 @@ final class DocumentResource implements HttpService {
   private static HttpResponse document(GetDocumentResponse found, boolean isKnown) {
     DocumentInfo info = found.getInfo();
     if (info.getDeleted()) {
-      return GrpcErrors.answer(
+      return GrpcErrors.toResponse(
           Status.NOT_FOUND.withDescription(
               "the document was deleted in version " + info.getVersion()));
     }

@@ -60,12 +60,12 @@ final class NoteResource {
   private static HttpResponse withForm(
       ServiceRequestContext context,
       HttpRequest request,
-      Function<RestRequest, HttpResponse> answer) {
+      Function<RestRequest, HttpResponse> handler) {
     context.setMaxRequestLength(BODY_BYTES_MAX);
     return HttpResponse.of(
         request
             .aggregate()
-            .thenApply(body -> checked(() -> answer.apply(form(context, body.contentUtf8())))));
+            .thenApply(body -> checked(() -> handler.apply(form(context, body.contentUtf8())))));
   }
 
   private static RestRequest form(ServiceRequestContext context, String body) {

@@ -64,13 +64,13 @@ final class RestRoutes {
     return message;
   }
 
-  private RestRoutes get(String path, Function<RestRequest, HttpResponse> answer) {
+  private RestRoutes get(String path, Function<RestRequest, HttpResponse> handler) {
     HttpService service =
         (context, request) -> {
           if (request.method() != HttpMethod.GET) {
             return GrpcErrors.methodNotAllowed(HttpMethod.GET);
           }
-          return GrpcErrors.checked(() -> answer.apply(RestRequest.of(context)));
+          return GrpcErrors.checked(() -> handler.apply(RestRequest.of(context)));
         };
     builder.route().path(ROOT + path).build(service);
     return this;

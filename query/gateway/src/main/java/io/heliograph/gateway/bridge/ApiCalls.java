@@ -39,7 +39,7 @@ public final class ApiCalls {
   /** Builds an HTTP response from several calls. */
   @FunctionalInterface
   public interface Body {
-    HttpResponse answer(ApiCalls calls);
+    HttpResponse handle(ApiCalls calls);
   }
 
   /**
@@ -47,7 +47,7 @@ public final class ApiCalls {
    *
    * @param failure builds the response if a call fails
    */
-  public static HttpResponse answer(
+  public static HttpResponse respond(
       Channel channel,
       ServiceRequestContext request,
       Body body,
@@ -58,7 +58,7 @@ public final class ApiCalls {
         request,
         calls -> {
           try {
-            reply.complete(body.answer(calls));
+            reply.complete(body.handle(calls));
           } catch (StatusRuntimeException e) {
             reply.complete(failure.apply(e));
           } catch (RuntimeException | Error e) {

@@ -59,11 +59,11 @@ public final class CallBridge {
   /** Converts the result of a unary call to an HTTP response. */
   public interface UnaryFormat<RespT extends Message> {
 
-    HttpResponse answer(RespT message);
+    HttpResponse toResponse(RespT message);
 
     /** Defaults to the native API's error format. */
     default HttpResponse failure(Status status, Metadata trailers) {
-      return GrpcErrors.answer(status, trailers);
+      return GrpcErrors.toResponse(status, trailers);
     }
   }
 
@@ -179,7 +179,7 @@ public final class CallBridge {
       RespT received = message;
       response.complete(
           status.isOk() && received != null
-              ? format.answer(received)
+              ? format.toResponse(received)
               : format.failure(status, trailers));
     }
   }

@@ -51,12 +51,12 @@ public final class GrpcErrors {
   }
 
   /** An error response in the native API's format. */
-  public static HttpResponse answer(Status status) {
-    return answer(status, null);
+  public static HttpResponse toResponse(Status status) {
+    return toResponse(status, null);
   }
 
   /** An error response in the native API's format, with details from the trailers. */
-  public static HttpResponse answer(Status status, @Nullable Metadata trailers) {
+  public static HttpResponse toResponse(Status status, @Nullable Metadata trailers) {
     return HttpResponse.of(
         httpStatus(status), MediaType.JSON_UTF_8, HttpData.ofUtf8(json(status, trailers)));
   }
@@ -66,7 +66,7 @@ public final class GrpcErrors {
     try {
       return response.get();
     } catch (StatusRuntimeException e) {
-      return answer(e.getStatus(), e.getTrailers());
+      return toResponse(e.getStatus(), e.getTrailers());
     }
   }
 

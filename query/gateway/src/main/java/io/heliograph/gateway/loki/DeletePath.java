@@ -49,7 +49,7 @@ final class DeletePath implements HttpService {
   private HttpResponse toResponse(ServiceRequestContext context, String form) {
     QueryParams given =
         QueryParams.fromQueryString(form).toBuilder().add(context.queryParams()).build();
-    return ApiCalls.answer(channel, context, calls -> delete(calls, given), GrpcErrors::text);
+    return ApiCalls.respond(channel, context, calls -> delete(calls, given), GrpcErrors::text);
   }
 
   private HttpResponse delete(ApiCalls calls, QueryParams given) {

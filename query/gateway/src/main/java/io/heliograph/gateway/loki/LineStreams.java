@@ -60,7 +60,7 @@ final class LineStreams {
         .setElapsedNanos(statistics.getElapsedNanos() + cost.getElapsedNanos());
   }
 
-  HttpResponse answer() {
+  HttpResponse toResponse() {
     return LokiJson.success(
         statistics.getWarningsList().stream().distinct().toList(),
         out -> {

@@ -45,7 +45,7 @@ public final class LokiPaths {
   /** A route handler, which builds a response from API calls. */
   @FunctionalInterface
   private interface Path {
-    HttpResponse answer(ApiCalls calls, LokiParameters parameters);
+    HttpResponse handle(ApiCalls calls, LokiParameters parameters);
   }
 
   /** Adds the routes to a server. */
@@ -99,15 +99,15 @@ public final class LokiPaths {
                 request
                     .aggregate()
                     .thenApply(body ->
-                        answer(path, context, QueryParams.fromQueryString(body.contentUtf8()))))
-            : answer(path, context, QueryParams.of());
+                        respond(path, context, QueryParams.fromQueryString(body.contentUtf8()))))
+            : respond(path, context, QueryParams.of());
   }
 
-  private HttpResponse answer(Path path, ServiceRequestContext context, QueryParams posted) {
+  private HttpResponse respond(Path path, ServiceRequestContext context, QueryParams posted) {
     CacheBypass.readForm(context, posted);
     LokiParameters parameters = parameters(context, posted);
-    return ApiCalls.answer(
-        channel, context, calls -> path.answer(calls, parameters), GrpcErrors::text);
+    return ApiCalls.respond(
+        channel, context, calls -> path.handle(calls, parameters), GrpcErrors::text);
   }
 
   private LokiParameters parameters(ServiceRequestContext context, QueryParams posted) {

@@ -88,7 +88,7 @@ final class LokiQueryPaths {
             .build(),
         parameters.duration("interval").orElse(0L),
         streams);
-    return streams.answer();
+    return streams.toResponse();
   }
 
   /** Pretty-prints a query. */

@@ -65,7 +65,7 @@ final class Federation {
    * @param newest the series, each with one sample
    * @param accepted the scraper's formats, the best first
    */
-  static HttpResponse answer(List<QueriedSeries> newest, List<MediaType> accepted) {
+  static HttpResponse toResponse(List<QueriedSeries> newest, List<MediaType> accepted) {
     Map<Family, List<QueriedSeries>> families = new TreeMap<>(Family.ORDER);
     for (QueriedSeries series : newest) {
       if (series.getValuesCount() > 0

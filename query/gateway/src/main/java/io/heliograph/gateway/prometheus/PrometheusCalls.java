@@ -49,7 +49,7 @@ final class PrometheusCalls {
   /** A route handler. A gRPC status that it throws becomes an error response. */
   @FunctionalInterface
   interface Path {
-    HttpResponse answer(ServiceRequestContext context, PrometheusParameters parameters);
+    HttpResponse handle(ServiceRequestContext context, PrometheusParameters parameters);
   }
 
   /** Parameters may be in the URL, a posted form, or both. */
@@ -60,20 +60,20 @@ final class PrometheusCalls {
                 request
                     .aggregate()
                     .thenApply(body ->
-                        answer(
+                        respond(
                             path,
                             context,
                             QueryParams.fromQueryString(body.contentUtf8()).toBuilder()
                                 .add(context.queryParams())
                                 .build())))
-            : answer(path, context, context.queryParams());
+            : respond(path, context, context.queryParams());
   }
 
-  private static HttpResponse answer(
+  private static HttpResponse respond(
       Path path, ServiceRequestContext context, QueryParams parameters) {
     CacheBypass.readForm(context, parameters);
     try {
-      return path.answer(context, new PrometheusParameters(parameters));
+      return path.handle(context, new PrometheusParameters(parameters));
     } catch (StatusRuntimeException e) {
       Metadata trailers = e.getTrailers();
       return failure(e.getStatus(), trailers == null ? new Metadata() : trailers);
@@ -110,7 +110,7 @@ final class PrometheusCalls {
         options,
         new CallBridge.UnaryFormat<>() {
           @Override
-          public HttpResponse answer(RespT message) {
+          public HttpResponse toResponse(RespT message) {
             return response.apply(message);
           }
 

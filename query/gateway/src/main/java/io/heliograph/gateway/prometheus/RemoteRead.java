@@ -48,7 +48,7 @@ final class RemoteRead {
 
   private RemoteRead() {}
 
-  static HttpResponse answer(ApiCalls calls, byte[] body) {
+  static HttpResponse handle(ApiCalls calls, byte[] body) {
     WireWriter out = new WireWriter();
     for (ReadSamplesRequest query : queries(body)) {
       out.begin(nested(1));

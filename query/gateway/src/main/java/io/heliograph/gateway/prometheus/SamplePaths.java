@@ -40,10 +40,10 @@ final class SamplePaths {
         request
             .aggregate()
             .thenApply(body ->
-                ApiCalls.answer(
+                ApiCalls.respond(
                     channel,
                     context,
-                    calls -> RemoteRead.answer(calls, body.content().array()),
+                    calls -> RemoteRead.handle(calls, body.content().array()),
                     GrpcErrors::text)));
   }
 
@@ -58,11 +58,11 @@ final class SamplePaths {
                     .setEndUnixNano(MILLISECONDS.toNanos(nowMillis + 1)))
             .setNewestOnly(true)
             .build();
-    return ApiCalls.answer(
+    return ApiCalls.respond(
         channel,
         context,
         calls ->
-            Federation.answer(
+            Federation.toResponse(
                 newest.getSelectorsCount() == 0 ? List.of() : read(calls, newest),
                 request.headers().accept()),
         GrpcErrors::text);

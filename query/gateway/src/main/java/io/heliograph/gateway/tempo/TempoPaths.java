@@ -63,7 +63,7 @@ public final class TempoPaths {
   /** A route handler, which builds a response from API calls. */
   @FunctionalInterface
   private interface Path {
-    Message answer(ApiCalls calls, TempoParameters parameters);
+    Message handle(ApiCalls calls, TempoParameters parameters);
   }
 
   /** Adds the routes to a server. */
@@ -139,10 +139,10 @@ public final class TempoPaths {
           TempoParameters parameters =
               new TempoParameters(context.queryParams(), context.pathParams());
           boolean isProtobuf = acceptsProtobuf(request);
-          return ApiCalls.answer(
+          return ApiCalls.respond(
               channel,
               context,
-              calls -> answer(work.answer(calls, parameters), calls.warnings(), isProtobuf),
+              calls -> toResponse(work.handle(calls, parameters), calls.warnings(), isProtobuf),
               GrpcErrors::text);
         });
   }
@@ -151,7 +151,8 @@ public final class TempoPaths {
     return request.headers().get(HttpHeaderNames.ACCEPT, "").contains("application/protobuf");
   }
 
-  private static HttpResponse answer(Message message, Set<String> warnings, boolean isProtobuf) {
+  private static HttpResponse toResponse(
+      Message message, Set<String> warnings, boolean isProtobuf) {
     return HttpResponse.of(
         ResponseHeaders.builder(HttpStatus.OK)
             .contentType(isProtobuf ? MediaType.PROTOBUF : MediaType.JSON)
@@ -188,7 +189,7 @@ public final class TempoPaths {
 
   /** Ready unless the trace store has failed. */
   private HttpResponse ready(ServiceRequestContext context) {
-    return ApiCalls.answer(
+    return ApiCalls.respond(
         channel,
         context,
         calls ->

@@ -53,7 +53,7 @@ final class ZipkinCallTree {
   private record SharedSpanKey(String id, String service) {}
 
   private final Map<String, Node> byId = new HashMap<>();
-  private final Map<SharedSpanKey, Node> answers = new HashMap<>();
+  private final Map<SharedSpanKey, Node> serverSpans = new HashMap<>();
   private final List<Node> orphans = new ArrayList<>();
   private @Nullable Node root;
 
@@ -72,13 +72,13 @@ final class ZipkinCallTree {
             .filter(span -> span.kind() == ZipkinKind.CLIENT)
             .map(CallSpan::id)
             .collect(toSet());
-    List<Node> answering = new ArrayList<>();
+    List<Node> sharedServers = new ArrayList<>();
     List<Node> others = new ArrayList<>();
     for (CallSpan span : trace) {
       Node node = new Node(span);
       if (span.isShared() || (span.kind() == ZipkinKind.SERVER && clients.contains(span.id()))) {
-        answering.add(node);
-        answers.putIfAbsent(new SharedSpanKey(span.id(), span.service()), node);
+        sharedServers.add(node);
+        serverSpans.putIfAbsent(new SharedSpanKey(span.id(), span.service()), node);
       } else {
         others.add(node);
         // A span may be reported in several pieces; prefer the one that has a kind.
@@ -86,11 +86,11 @@ final class ZipkinCallTree {
       }
     }
     others.forEach(node -> place(node, parent(node.span)));
-    answering.forEach(node -> place(node, byId.get(node.span.id())));
+    sharedServers.forEach(node -> place(node, byId.get(node.span.id())));
   }
 
   private @Nullable Node parent(CallSpan span) {
-    Node result = answers.get(new SharedSpanKey(span.parentId(), span.service()));
+    Node result = serverSpans.get(new SharedSpanKey(span.parentId(), span.service()));
     return result == null ? byId.get(span.parentId()) : result;
   }
 

@@ -51,7 +51,7 @@ public final class ZipkinPaths {
   /** A route handler, which writes a response from API calls. */
   @FunctionalInterface
   private interface Path {
-    void answer(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
+    void handle(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
         throws IOException;
   }
 
@@ -115,8 +115,8 @@ public final class ZipkinPaths {
         .build();
   }
 
-  private void add(ServerBuilder builder, String path, Path answers) {
-    builder.route().path(path).methods(HttpMethod.GET).build(service(answers));
+  private void add(ServerBuilder builder, String path, Path handler) {
+    builder.route().path(path).methods(HttpMethod.GET).build(service(handler));
   }
 
   private HttpService service(Path path) {
@@ -132,7 +132,7 @@ public final class ZipkinPaths {
           context,
           MediaType.PLAIN_TEXT_UTF_8,
           GrpcErrors::description,
-          (calls, response) -> path.answer(calls, parameters, response));
+          (calls, response) -> path.handle(calls, parameters, response));
     };
   }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which call a short form makes, with which request. */
+/** Tests the RPC and request that each short form produces. */
 @Timeout(60)
 class ApiPathsTest {
 
@@ -39,7 +39,7 @@ class ApiPathsTest {
 
   private static Server server;
 
-  /** Notes calls and fails them. */
+  /** Records calls and fails them. */
   private static final class NotingChannel extends Channel {
 
     @Override

@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A request that Grafana was seen to make, and what must hold of the answer so that Grafana can
- * show it: a file of the third-party data. Immutable.
+ * A request captured from Grafana, with the conditions that its response must meet: a file of the
+ * third-party data. Immutable.
  *
  * @param request its method, path, parameters ({@code query}) and headers
- * @param expected the answer's status, who reads it ({@code decode}), and what must hold of it
- *     whatever the data is ({@code wire}), and of the data that a test sends ({@code data})
+ * @param expected the response's status, its decoder ({@code decode}), and the conditions for any
+ *     data ({@code wire}) and for the test's data ({@code data})
  */
 record CapturedRequest(String name, Map<?, ?> request, Map<?, ?> expected) {
 
@@ -44,7 +44,7 @@ record CapturedRequest(String name, Map<?, ?> request, Map<?, ?> expected) {
   @FunctionalInterface
   interface Answer {
     /**
-     * Fails if something does not hold, or is not known.
+     * Fails if a condition is violated or unknown.
      *
      * @param argument the text after the colon; empty if there is none
      */
@@ -75,7 +75,7 @@ record CapturedRequest(String name, Map<?, ?> request, Map<?, ?> expected) {
   }
 
   /**
-   * Makes the request and checks the answer.
+   * Makes the request and checks the response.
    *
    * @param root the path that Grafana has for the data source's address
    * @param places the values of placeholders such as {@code START_UNIX}

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * An answer of Loki's API as Grafana reads it. Immutable.
+ * A Loki API response, as Grafana reads it. Immutable.
  *
  * @param members the members of the object that contains the result, or of the whole response if it
  *     has no envelope
@@ -34,7 +34,7 @@ record LokiAnswer(Map<?, ?> members) implements CapturedRequest.Answer {
     };
   }
 
-  /** Grafana expects as many elements of each line as the flags say, and no others. */
+  /** Grafana expects exactly the elements per line that the flags declare. */
   private void readLines() {
     boolean hasCategories = flags().contains(CATEGORIES);
     for (List<?> line : lines()) {

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Grafana's requests to Loki, about lines with durations in several units, of which one is none.
- */
+/** Grafana's Loki requests, on lines with durations in several units, one of them invalid. */
 class LokiRequestsTest {
 
   private static final long SECOND = 1_000_000_000;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * An answer of Prometheus's API as Grafana reads it. Immutable.
+ * A Prometheus API response, as Grafana reads it. Immutable.
  *
  * @param data the data member of the envelope: a result, or a list of names, series or metrics
  */

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An answer of Tempo's API as Grafana reads it: as a message of Tempo, which refuses what it does
- * not know. Immutable.
+ * A Tempo API response, as Grafana reads it: as a Tempo message, rejecting unknown fields.
+ * Immutable.
  *
  * @param members the members of a JSON response; some Grafana components read them unchanged
  */

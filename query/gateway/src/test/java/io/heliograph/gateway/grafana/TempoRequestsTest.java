@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Grafana's requests to a Tempo, about traces some of which failed. */
+/** Grafana's Tempo requests, on traces of which some failed. */
 class TempoRequestsTest {
 
   private static final long START = Telemetry.START.getEpochSecond();

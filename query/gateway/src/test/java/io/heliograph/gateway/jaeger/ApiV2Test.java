@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jaeger's client for Java, as it is on Maven Central, reads what is here. */
+/** Jaeger's Java client from Maven Central can read the stored traces. */
 @Timeout(60)
 class ApiV2Test {
 

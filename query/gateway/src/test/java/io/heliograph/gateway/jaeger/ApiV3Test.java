@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Jaeger's stable API as its clients speak it. */
+/** Tests Jaeger's stable API as its clients use it. */
 @Timeout(60)
 class ApiV3Test {
 
@@ -70,7 +70,7 @@ class ApiV3Test {
     fixture.close();
   }
 
-  /** Grafana has the former names, and leaves the plus of an offset as it is. */
+  /** Grafana uses the old parameter names, and does not encode the plus sign of a zone offset. */
   @ParameterizedTest
   @CsvSource({
     "query.startTimeMin=2026-10-01T12:00:01Z&query.startTimeMax=2026-10-01T12:00:01.000000001Z,"

@@ -26,7 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** Jaeger's APIs on the query service's port, for which it is an hour after {@link #START}. */
+/** Jaeger's APIs on the query port, whose clock is an hour after {@link #START}. */
 public final class JaegerFixture extends QueryFixture {
 
   /** When trace 0 begins; each begins a second after the one before. */
@@ -56,7 +56,7 @@ public final class JaegerFixture extends QueryFixture {
     send(Signal.TRACES, TENANT, trace);
   }
 
-  /** Asks below {@code /jaeger}. */
+  /** Requests a path below {@code /jaeger}. */
   public HttpResponse<String> get(String path, String... headers)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The monitor of Jaeger's web page: spans of a service second by second. */
+/** Tests the Monitor tab of Jaeger UI, with a service's spans per second. */
 @Timeout(60)
 class MetricsTest {
 
@@ -118,7 +118,7 @@ class MetricsTest {
   }
 
   @Test
-  void operations_may_be_told_apart_and_kinds_chosen() throws Exception {
+  void operations_can_be_grouped_and_kinds_selected() throws Exception {
     String response = fixture.get("/api/metrics/calls?groupByOperation=true&" + WINDOWS).body();
 
     assertThat(response)

@@ -9,7 +9,7 @@ import io.opentelemetry.proto.trace.v1.TracesData;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A span with what is around it: how messages divide the spans of a trace says nothing. */
+/** A span with its resource and scope, so that the grouping of spans into messages is ignored. */
 record SpanInPlace(Resource resource, InstrumentationScope scope, Span span) {
 
   static List<SpanInPlace> of(Iterable<TracesData> chunks) {

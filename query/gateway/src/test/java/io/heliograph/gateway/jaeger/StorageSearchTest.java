@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The searches of Jaeger in a remote storage. */
+/** Tests Jaeger's searches through the remote storage API. */
 @Timeout(60)
 class StorageSearchTest {
 
@@ -148,7 +148,7 @@ class StorageSearchTest {
         .isEqualTo(expected);
   }
 
-  /** Ten traces, each with something to be found by in another place. */
+  /** Ten traces, each with a searchable value in a different field. */
   private static void storePlaces() {
     AnyValue.Builder value = AnyValue.newBuilder();
     store(

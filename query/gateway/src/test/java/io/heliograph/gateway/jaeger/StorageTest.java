@@ -94,7 +94,7 @@ class StorageTest {
   }
 
   @Test
-  void operations_are_told_apart_by_kind_and_filtered_by_it() {
+  void operations_are_distinguished_and_filtered_by_kind() {
     store(
         spans(
             "kinds",

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The JSON of Jaeger's web page. */
+/** Tests the JSON API of Jaeger UI. */
 @Timeout(60)
 class UiTest {
 
@@ -86,7 +86,7 @@ class UiTest {
                 .replace("EVENT", Long.toString(START / 1_000 + 5)));
   }
 
-  /** Grafana takes the first trace without looking whether there is one. */
+  /** Grafana reads the first trace without checking that there is one. */
   @Test
   void trace_that_is_not_there_is_not_found() throws Exception {
     for (String path : new String[] {"/api/traces/", "/api/traces?traceID="}) {

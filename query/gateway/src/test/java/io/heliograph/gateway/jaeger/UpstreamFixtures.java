@@ -35,7 +35,7 @@ final class UpstreamFixtures {
     return new UpstreamFixtures(directory);
   }
 
-  /** By the name that queries have for them. */
+  /** Keyed by the names that the queries use. */
   Map<String, TracesData> traces() throws IOException {
     Map<String, TracesData> traces = new TreeMap<>();
     try (Stream<Path> files = Files.list(directory.resolve("traces"))) {

@@ -35,13 +35,13 @@ class LokiApiTest {
   private static final long START_SECONDS = START / SECOND;
   private static final int LINES = 10;
 
-  /** Of the ten seconds of lines. */
+  /** The time range of the ten seconds of lines. */
   private static final String RANGE = "start=" + START + "&end=" + (START + LINES * SECOND);
 
   private static final String SHOP =
       "\"host_name\":\"host-shop\",\"service_instance_id\":\"shop-1\",\"service_name\":\"shop\"";
 
-  /** A tenant with more lines, one each millisecond, than are read at once to leave some out. */
+  /** A tenant with one line per millisecond, more than one batch of a filtered read. */
   private static final String BUSY = "busy";
 
   @TempDir static Path directory;
@@ -117,7 +117,7 @@ class LokiApiTest {
   }
 
   @Test
-  void query_thatMakesNoSense_isToldWhere() throws Exception {
+  void invalidQuery_isReportedWithItsPosition() throws Exception {
     HttpResponse<String> response = get("/loki/api/v1/query_range?query=%7Ba%3D");
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(response.body()).startsWith("query: parse error at line 1, col 4");
@@ -276,7 +276,7 @@ class LokiApiTest {
   }
 
   @Test
-  void volume_isToldByTheLabelsOfTheSelector() throws Exception {
+  void volume_isGroupedByTheLabelsOfTheSelector() throws Exception {
     long end = START_SECONDS + LINES;
     assertThat(body("/index/volume?" + RANGE + "&query=" + encoded("{service_name=~\".+\"}")))
         .isEqualTo(
@@ -287,7 +287,7 @@ class LokiApiTest {
   }
 
   @Test
-  void volume_ofSteps_isToldAtTheirEnds() throws Exception {
+  void volume_ofSteps_isTimestampedAtTheirEnds() throws Exception {
     assertThat(
             body(
                 "/index/volume_range?step=5&targetLabels=host_name&"
@@ -302,7 +302,7 @@ class LokiApiTest {
   }
 
   @Test
-  void volume_byLabels_isToldOfEachName() throws Exception {
+  void volume_byLabels_isReportedForEachName() throws Exception {
     assertThat(
             body("/index/volume?limit=1&aggregateBy=labels&" + RANGE + "&query=" + encoded("{}")))
         .contains("\"result\":[{\"metric\":{\"host_name\":\"\"},\"value\":[")
@@ -310,7 +310,7 @@ class LokiApiTest {
   }
 
   @Test
-  void detectedLabels_areThoseWithTellingValues() throws Exception {
+  void detectedLabels_areThoseWithUsefulValues() throws Exception {
     assertThat(body("/detected_labels?" + RANGE))
         .isEqualTo(
             "{\"detectedLabels\":[{\"label\":\"host_name\",\"cardinality\":2},"
@@ -380,7 +380,7 @@ class LokiApiTest {
   }
 
   @Test
-  void formatQuery_writesItAnew() throws Exception {
+  void formatQuery_reformatsIt() throws Exception {
     assertThat(body("/format_query?query=" + encoded("{a=\"b\"}|json")))
         .isEqualTo("{\"status\":\"success\",\"data\":\"{a=\\\"b\\\"} | json\"}");
     HttpResponse<String> wrong = get("/loki/api/v1/format_query?query=%7B");
@@ -390,7 +390,7 @@ class LokiApiTest {
   }
 
   @Test
-  void server_tellsWhatItIs() throws Exception {
+  void server_reportsItsBuildInfo() throws Exception {
     assertThat(body("/status/buildinfo")).startsWith("{\"version\":\"3.");
     assertThat(body("/drilldown-limits")).contains("\"volume_enabled\":true");
     assertThat(get("/ready").body()).isEqualTo("ready");

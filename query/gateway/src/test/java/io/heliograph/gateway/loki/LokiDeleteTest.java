@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A deletion takes the lines that the same query shows, and no others. */
+/** A deletion removes exactly the lines that the same query returns. */
 @Timeout(120)
 class LokiDeleteTest {
 
@@ -55,7 +55,7 @@ class LokiDeleteTest {
     gateway.close();
   }
 
-  /** Lines of two services. Some have a host_name, which their stream's hides. */
+  /** Lines of two services. Some have a host_name that the stream label shadows. */
   @BeforeEach
   void send() {
     for (String service : List.of("shop", "bank")) {

@@ -61,7 +61,7 @@ class ExpressionTreeTest {
   }
 
   @Test
-  void function_tellsItsArguments() {
+  void function_listsItsArguments() {
     assertThat(tree("time()"))
         .isEqualTo(
             "{'args':[],'func':{'argTypes':[],'name':'time','returnType':'scalar','variadic':0},"

@@ -11,7 +11,7 @@ class RoundStepsTest {
 
   @ParameterizedTest
   @CsvSource({"PT1S, PT1S", "PT5M, PT5S", "PT1H, PT15S", "P1D, PT10M", "P30D, PT3H", "P999D, P1D"})
-  void step_givesAsManyValuesAsPeopleCanTellApart(Duration range, Duration step) {
+  void step_givesAReadableNumberOfValues(Duration range, Duration step) {
     assertThat(RoundSteps.of(range.toNanos())).isEqualTo(step.toNanos());
   }
 }

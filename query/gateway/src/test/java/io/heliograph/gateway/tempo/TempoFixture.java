@@ -45,7 +45,7 @@ final class TempoFixture extends QueryFixture {
     Telemetry.send(this);
   }
 
-  /** Asks below {@code /tempo}. */
+  /** Requests a path below {@code /tempo}. */
   HttpResponse<byte[]> get(String path, String... headers)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Searches over HTTP: by TraceQL, and by tags as before it. */
+/** Tests searches over HTTP, by TraceQL and by legacy tags. */
 class TempoSearchTest {
 
   @TempDir static Path directory;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Series that TraceQL makes of spans. */
+/** Tests TraceQL metrics queries. */
 class TempoSeriesTest {
 
   private static final String HALF_MINUTE = "&start=" + START + "&end=" + (START + 30);
@@ -121,7 +121,7 @@ class TempoSeriesTest {
     assertThat(found.stream().mapToInt(TimeSeries::getExemplarsCount).sum()).isEqualTo(count);
   }
 
-  /** Without a range the last hour is meant, which has a value for each 15 seconds. */
+  /** The default range is the last hour, with one value per 15 seconds. */
   @Test
   void rangeAndStep_haveDefaults() throws Exception {
     assertThat(series("{} | count_over_time()", "").getFirst().getSamplesList())

@@ -54,7 +54,7 @@ final class HttpStorage extends StorageComponent
     autocompleteKeys = builder.autocompleteKeys;
   }
 
-  /** Has those of a store's settings that are a client's matter. */
+  /** Keeps the storage settings that a client implements. */
   static final class Builder extends StorageComponent.Builder {
     private final ZipkinServer server;
     private boolean isStrict = true;
@@ -246,7 +246,7 @@ final class HttpStorage extends StorageComponent
     return ask(path + "?" + query);
   }
 
-  /** Asks in the way that the storage was built for; spans are sent in one way only. */
+  /** Queries in the format that the storage was built for; spans are always sent in one format. */
   private HttpResponse<String> ask(String path) throws IOException {
     return send(isStrict ? path : "/short-trace-ids" + path, HttpRequest.newBuilder());
   }
@@ -277,7 +277,7 @@ final class HttpStorage extends StorageComponent
     return "HttpStorage{" + tenant + "}";
   }
 
-  /** A request that is made when the call is. */
+  /** A request that is sent when the call is executed. */
   private static final class HttpCall<V> extends Call.Base<V> {
 
     private interface Exchange<V> {

@@ -155,7 +155,7 @@ class ResponseSpanTest {
         .endsWith("\"tags\":{\"otel.status_code\":\"OK\"}}");
   }
 
-  /** Zipkin takes any span with this tag for failed. */
+  /** Zipkin treats any span with this tag as failed. */
   @Test
   void errorAttribute_isATagOnlyIfItIsTrue() throws IOException {
     assertThat(

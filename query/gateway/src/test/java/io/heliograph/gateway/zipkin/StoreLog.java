@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An ingest log without a memory: spans are in the store, and found, before they are acknowledged.
+ * An ingest log that stores nothing: spans are searchable before they are acknowledged.
  * Thread-safe.
  */
 final class StoreLog implements IngestLog {

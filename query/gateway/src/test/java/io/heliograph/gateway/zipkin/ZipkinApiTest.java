@@ -253,7 +253,7 @@ class ZipkinApiTest {
   }
 
   /**
-   * Of whole traces, an orphan would be linked to the trace's root; the service graph knows none.
+   * With whole traces, an orphan would be linked to the root; the service graph has no such link.
    */
   @Test
   void dependencies_ofMoreSpansThanAreRead_areThoseOfTheServiceGraph() throws IOException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zipkin2.Span;
 
-/** Spans of Zipkin's clients come back as they were sent, whatever they say. */
+/** Spans from Zipkin clients are returned as they were sent, for any content. */
 class ZipkinRandomizedTest {
 
   private static final int SPANS = 500;

@@ -34,43 +34,43 @@ final class Pushdown {
   }
 
   Expr of(Expr part) {
-    SourceRange place = part.place();
+    SourceRange location = part.location();
     return switch (part) {
-      case Expr.VectorSelector selector -> of(query.aggregation(selector), place);
+      case Expr.VectorSelector selector -> of(query.aggregation(selector), location);
       case Expr.Aggregation aggregation ->
           new Expr.Aggregation(
               aggregation.aggregator(),
               aggregation.parameter(),
               seriesOf(aggregation),
               aggregation.grouping(),
-              place);
+              location);
       case Expr.Call(var function, var arguments, _) when function.equals(MetricExpr.APPROX_TOPK) ->
           new Expr.Aggregation(
               Aggregator.TOPK,
               Optional.of(arguments.getFirst()),
               of(arguments.getLast()),
               Optional.empty(),
-              place);
+              location);
       case Expr.Call(var function, var arguments, _) ->
-          new Expr.Call(function, arguments.stream().map(this::of).toList(), place);
+          new Expr.Call(function, arguments.stream().map(this::of).toList(), location);
       case Expr.Binary(var left, var operator, var isBool, var matching, var right, var type, _) ->
-          new Expr.Binary(of(left), operator, isBool, matching, of(right), type, place);
-      case Expr.Parentheses(var inner, _) -> new Expr.Parentheses(of(inner), place);
+          new Expr.Binary(of(left), operator, isBool, matching, of(right), type, location);
+      case Expr.Parentheses(var inner, _) -> new Expr.Parentheses(of(inner), location);
       default -> part;
     };
   }
 
-  private Expr of(RangeAggregation range, SourceRange place) {
+  private Expr of(RangeAggregation range, SourceRange location) {
     if (range.operation() != RangeOperation.ABSENT_OVER_TIME) {
-      return selector(range, List.of(), place);
+      return selector(range, List.of(), location);
     }
     // The result takes its labels from the selector, not from the lines.
-    Expr present = selector(range.grouped(Grouping.NONE), range.query().labelMatchers(), place);
-    return new Expr.Call(PromqlFunction.of("absent").orElseThrow(), List.of(present), place);
+    Expr present = selector(range.grouped(Grouping.NONE), range.query().labelMatchers(), location);
+    return new Expr.Call(PromqlFunction.of("absent").orElseThrow(), List.of(present), location);
   }
 
-  private Expr selector(RangeAggregation range, List<LabelMatcher> matchers, SourceRange place) {
-    Expr.VectorSelector selector = range.selector(matchers, place);
+  private Expr selector(RangeAggregation range, List<LabelMatcher> matchers, SourceRange location) {
+    Expr.VectorSelector selector = range.selector(matchers, location);
     aggregations.put(selector.name(), range);
     return selector;
   }
@@ -80,7 +80,7 @@ final class Pushdown {
     if (series instanceof Expr.VectorSelector selector) {
       RangeAggregation range = query.aggregation(selector);
       if (range.grouping().isEmpty() && isSame(aggregation.aggregator(), range.operation())) {
-        return of(range.grouped(aggregation.grouping().orElse(Grouping.NONE)), series.place());
+        return of(range.grouped(aggregation.grouping().orElse(Grouping.NONE)), series.location());
       }
     }
     return of(series);

@@ -54,35 +54,35 @@ final class JsonPathParser implements Action {
     return true;
   }
 
-  /** Consumes a value, and records the match for the path steps from {@code place} on. */
-  private void find(List<JsonPath.Step> steps, int place) {
-    if (place == steps.size()) {
+  /** Consumes a value, and records the match for the path steps from {@code position} on. */
+  private void find(List<JsonPath.Step> steps, int position) {
+    if (position == steps.size()) {
       take();
       return;
     }
-    switch (steps.get(place)) {
+    switch (steps.get(position)) {
       case JsonPath.Key(Bytes name) when cursor.kind() == Kind.OBJECT -> {
         boolean isFound = false;
         cursor.enter();
         while (cursor.nextKey()) {
           boolean isNext = !isFound && isKey(name);
           isFound |= isNext;
-          findOrSkip(isNext, steps, place + 1);
+          findOrSkip(isNext, steps, position + 1);
         }
       }
       case JsonPath.Index(int number) when cursor.kind() == Kind.ARRAY -> {
         cursor.enter();
         for (int index = 0; cursor.nextElement(); index++) {
-          findOrSkip(index == number, steps, place + 1);
+          findOrSkip(index == number, steps, position + 1);
         }
       }
       default -> cursor.skip();
     }
   }
 
-  private void findOrSkip(boolean isNext, List<JsonPath.Step> steps, int place) {
+  private void findOrSkip(boolean isNext, List<JsonPath.Step> steps, int position) {
     if (isNext) {
-      find(steps, place);
+      find(steps, position);
     } else {
       cursor.skip();
     }

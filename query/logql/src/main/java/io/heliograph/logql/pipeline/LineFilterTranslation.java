@@ -14,12 +14,12 @@ public final class LineFilterTranslation {
   private LineFilterTranslation() {}
 
   /**
-   * Returns the filter for string bodies that match {@code sought}, ignoring any negation in {@code
-   * match}. Empty if the storage engine has no such filter.
+   * Returns the filter for string bodies that match {@code operand}, ignoring any negation in
+   * {@code match}. Empty if the storage engine has no such filter.
    */
-  public static Optional<Filter> of(Stage.LineMatch match, Stage.Operand sought) {
-    String text = sought.text();
-    if (sought.isAddress() || text.isEmpty()) {
+  public static Optional<Filter> of(Stage.LineMatch match, Stage.Operand operand) {
+    String text = operand.text();
+    if (operand.isAddress() || text.isEmpty()) {
       return Optional.empty();
     }
     return switch (match) {

@@ -31,20 +31,20 @@ final class LineMatcher {
     this.filter = filter;
     this.budget = budget;
     this.alternatives =
-        filter.sought().stream()
-            .map(sought -> test(filter.match(), sought, budget))
+        filter.operands().stream()
+            .map(operand -> test(filter.match(), operand, budget))
             .toArray(TextPredicate[]::new);
   }
 
   private static TextPredicate test(
-      Stage.LineMatch match, Stage.Operand sought, SearchBudget budget) {
-    if (sought.isAddress()) {
-      return IpRange.parse(sought.text());
+      Stage.LineMatch match, Stage.Operand operand, SearchBudget budget) {
+    if (operand.isAddress()) {
+      return IpRange.parse(operand.text());
     }
     return switch (match) {
-      case CONTAINS, NOT_CONTAINS -> containment(sought.text());
-      case REGEX, NOT_REGEX -> TextRegex.anywhere(sought.text()).test(budget);
-      case PATTERN, NOT_PATTERN -> LinePattern.withoutLabels(sought.text());
+      case CONTAINS, NOT_CONTAINS -> containment(operand.text());
+      case REGEX, NOT_REGEX -> TextRegex.anywhere(operand.text()).test(budget);
+      case PATTERN, NOT_PATTERN -> LinePattern.withoutLabels(operand.text());
     };
   }
 
@@ -89,23 +89,23 @@ final class LineMatcher {
     return new LineTest(
         alternatives[alternative],
         lines -> column.texts(lines, budget),
-        requirement(filter.sought().get(alternative)));
+        requirement(filter.operands().get(alternative)));
   }
 
-  private Requirement requirement(Stage.Operand sought) {
-    if (sought.isAddress()) {
+  private Requirement requirement(Stage.Operand operand) {
+    if (operand.isAddress()) {
       return Requirement.NOTHING;
     }
     return switch (filter.match()) {
-      case CONTAINS, NOT_CONTAINS -> new Requirement.Text(sought.text(), false);
-      case REGEX, NOT_REGEX -> TextRegex.anywhere(sought.text()).requirement();
+      case CONTAINS, NOT_CONTAINS -> new Requirement.Text(operand.text(), false);
+      case REGEX, NOT_REGEX -> TextRegex.anywhere(operand.text()).requirement();
       case PATTERN, NOT_PATTERN -> Requirement.NOTHING;
     };
   }
 
   /** The storage engine searches a column in one pass; other tests run on each entry. */
   private ValuePredicate columnTest(int alternative) {
-    return LineFilterTranslation.of(filter.match(), filter.sought().get(alternative))
+    return LineFilterTranslation.of(filter.match(), filter.operands().get(alternative))
         .map(PageFilter::valuePredicate)
         .orElseGet(() -> eachEntry(alternatives[alternative]));
   }

@@ -85,8 +85,8 @@ final class LogfmtParser implements Action {
     return false;
   }
 
-  private boolean isSpaceAt(int place) {
-    return text[place] >= 0 && text[place] <= ' ';
+  private boolean isSpaceAt(int position) {
+    return text[position] >= 0 && text[position] <= ' ';
   }
 
   /** Advances to the next pair. Returns false at the end of the line. */

@@ -39,7 +39,7 @@ record ConditionParser(Tokens tokens) {
         parts = new ArrayList<>(List.of(combined(parts, areAlternatives)));
         if (++changes > CHANGES_MAX) {
           throw tokens.error(
-              tokens.peek().place(),
+              tokens.peek().location(),
               "more than " + CHANGES_MAX + " alternations between 'and' and 'or'");
         }
       }
@@ -116,7 +116,7 @@ record ConditionParser(Tokens tokens) {
         "comparison " + comparison.text() + " with a string (expected: =, !=, =~ or !~)";
     LabelMatcher.Kind kind =
         LabelMatcher.Kind.of(comparison)
-            .orElseThrow(() -> tokens.error(comparison.place(), problem));
+            .orElseThrow(() -> tokens.error(comparison.location(), problem));
     String value =
         switch (kind) {
           case EQUAL, NOT_EQUAL -> tokens.string(where);
@@ -129,7 +129,7 @@ record ConditionParser(Tokens tokens) {
   private LabelCondition address(String label, Token comparison) {
     if (!comparison.is("=") && !comparison.is("!=")) {
       throw tokens.error(
-          comparison.place(),
+          comparison.location(),
           "comparison " + comparison.text() + " with an address (expected: = or !=)");
     }
     return new LabelCondition.Address(label, comparison.is("!="), address(WHERE));

@@ -51,17 +51,17 @@ final class LogQueryParser {
 
   /** Parses a log query, which must not have a range. */
   LogQuery lines() {
-    SourceRange first = tokens.peek().place();
+    SourceRange first = tokens.peek().location();
     Draft draft = draft();
-    SourceRange place = tokens.since(first);
+    SourceRange location = tokens.since(first);
     if (draft.rangeNanos != 0) {
       throw tokens.error(
-          place, "a log range is allowed only in a function such as count_over_time");
+          location, "a log range is allowed only in a function such as count_over_time");
     }
     for (Stage stage : draft.stages) {
       if (stage instanceof Stage.Unwrap unwrap) {
         throw tokens.error(
-            unwrap.place(), "unwrap without a range (expected: a range such as [5m])");
+            unwrap.location(), "unwrap without a range (expected: a range such as [5m])");
       }
     }
     return draft.query();
@@ -91,7 +91,7 @@ final class LogQueryParser {
     for (Stage stage : query.stages()) {
       if (hasValues && !(stage instanceof Stage.LabelFilter)) {
         throw tokens.error(
-            stage.place(), "this stage cannot follow unwrap (expected: label filters only)");
+            stage.location(), "this stage cannot follow unwrap (expected: label filters only)");
       }
       hasValues |= stage instanceof Stage.Unwrap;
     }
@@ -134,7 +134,7 @@ final class LogQueryParser {
   }
 
   private LabelMatcher matcher(String where) {
-    SourceRange name = tokens.peek().place();
+    SourceRange name = tokens.peek().location();
     LabelMatcher matcher = conditions.matcher(where);
     if (matcher.name().equals(LogQuery.SEARCH) && !LogQuery.isSearch(matcher)) {
       throw tokens.error(name, "unsupported operator after " + LogQuery.SEARCH + " (expected: =)");
@@ -145,12 +145,12 @@ final class LogQueryParser {
   private void range(Draft draft) {
     Token open = tokens.next();
     if (draft.rangeNanos != 0) {
-      throw tokens.error(open.place(), "duplicate range");
+      throw tokens.error(open.location(), "duplicate range");
     }
     draft.rangeNanos = duration("range");
     tokens.expect("]", "range");
     if (draft.rangeNanos <= 0) {
-      throw tokens.error(open.place(), "range: 0s (expected: > 0)");
+      throw tokens.error(open.location(), "range: 0s (expected: > 0)");
     }
     if (tokens.takeWord("offset")) {
       boolean isNegative = tokens.take("-");

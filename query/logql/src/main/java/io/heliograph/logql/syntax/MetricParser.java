@@ -66,7 +66,7 @@ final class MetricParser {
 
   /** Parses the next operator and its right operand, and checks the operand types. */
   private Expr binary(Expr left, BinaryOperator operator) {
-    SourceRange written = tokens.operator().place();
+    SourceRange written = tokens.operator().location();
     boolean isBool = tokens.takeWord("bool");
     VectorMatching matching =
         VectorMatching.read(tokens, () -> labels("list of labels"), this::areLabelsNext);
@@ -112,7 +112,7 @@ final class MetricParser {
     }
     if (first.is("(")) {
       Expr inner = tokens.inParentheses("parentheses", () -> tokens.nested(() -> expression(0)));
-      return new Expr.Parentheses(inner, tokens.since(first.place()));
+      return new Expr.Parentheses(inner, tokens.since(first.location()));
     }
     if (first.kind() != Kind.WORD) {
       throw tokens.unexpected(WHERE, "a number or a call such as rate");
@@ -121,13 +121,13 @@ final class MetricParser {
   }
 
   private Expr.NumberLiteral number(String where) {
-    SourceRange first = tokens.peek().place();
+    SourceRange first = tokens.peek().location();
     boolean isNegative = tokens.takeMinus();
     Token number = tokens.expect(Kind.NUMBER, where, "a number");
     double value = Decimal.parse(number.text()).orElseThrow();
     if (Double.isInfinite(value)) {
       throw tokens.error(
-          number.place(), "number is too large: " + number.text() + " (expected: < 1.8e308)");
+          number.location(), "number is too large: " + number.text() + " (expected: < 1.8e308)");
     }
     return new Expr.NumberLiteral(isNegative ? -value : value, false, tokens.since(first));
   }
@@ -137,20 +137,20 @@ final class MetricParser {
     String name = word.text().toLowerCase(Locale.ROOT);
     Optional<RangeOperation> ofRange = RangeOperation.of(name);
     if (ofRange.isPresent()) {
-      return rangeAggregation(ofRange.get(), word.place());
+      return rangeAggregation(ofRange.get(), word.location());
     }
     if (AGGREGATIONS.matcher(name).matches()) {
-      return aggregation(name, word.place());
+      return aggregation(name, word.location());
     }
     if (!name.equals("vector") && !name.equals("label_replace")) {
       throw tokens.error(
-          word.place(),
+          word.location(),
           "unknown function '" + word.text() + "' (expected: a function such as rate or sum)");
     }
     List<Expr> arguments =
         tokens.inParentheses(
             name, () -> name.equals("vector") ? List.of(number(name)) : replacement(name));
-    return call(name, arguments, word.place());
+    return call(name, arguments, word.location());
   }
 
   private Expr call(String name, List<Expr> arguments, SourceRange first) {
@@ -164,12 +164,12 @@ final class MetricParser {
     List<Expr> arguments = new ArrayList<>(List.of(series(where)));
     for (int text = 1; text <= 4; text++) {
       tokens.expect(",", where);
-      SourceRange place = tokens.peek().place();
+      SourceRange location = tokens.peek().location();
       String value =
           text < 4
               ? tokens.string(where)
               : tokens.regex(where, regex -> TextRegex.pattern(regex, 0));
-      arguments.add(new Expr.StringLiteral(value, place));
+      arguments.add(new Expr.StringLiteral(value, location));
     }
     return arguments;
   }
@@ -179,7 +179,7 @@ final class MetricParser {
     Expr expression = expression(0);
     if (expression.type() == ExprType.SCALAR) {
       throw tokens.error(
-          expression.place(), "a scalar is not allowed in " + where + " (expected: series)");
+          expression.location(), "a scalar is not allowed in " + where + " (expected: series)");
     }
     return expression;
   }
@@ -221,7 +221,7 @@ final class MetricParser {
     double count = number.value();
     if (count < 1 || count > Integer.MAX_VALUE || count != Math.rint(count)) {
       throw tokens.error(
-          token.place(), "invalid number of series: " + token.text() + " (expected: >= 1)");
+          token.location(), "invalid number of series: " + token.text() + " (expected: >= 1)");
     }
     tokens.expect(",", where);
     return number;
@@ -231,7 +231,7 @@ final class MetricParser {
     Token keyword = tokens.peek();
     if (!isPossible && (keyword.isWord("by") || keyword.isWord("without"))) {
       throw tokens.error(
-          keyword.place(),
+          keyword.location(),
           keyword.text() + " is not allowed with " + where + " (expected: no grouping)");
     }
     return Grouping.read(tokens, () -> labels(where));

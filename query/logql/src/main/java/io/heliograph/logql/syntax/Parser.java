@@ -44,7 +44,7 @@ public final class Parser {
   /**
    * Reads a selector, such as <code>{app="api"}</code>.
    *
-   * @throws SyntaxException if it is something else
+   * @throws SyntaxException if the query is of another kind
    */
   public static List<LabelMatcher> parseSelector(String text) {
     return read(text, parser -> parser.queries.selector());

@@ -36,10 +36,10 @@ public record RangeAggregation(
    *
    * @param matchers matchers in addition to the name's
    */
-  public VectorSelector selector(List<LabelMatcher> matchers, SourceRange place) {
+  public VectorSelector selector(List<LabelMatcher> matchers, SourceRange location) {
     String name = Printer.print(this);
     List<LabelMatcher> all = new ArrayList<>(matchers);
     all.add(new LabelMatcher(LabelMatcher.METRIC_NAME, LabelMatcher.Kind.EQUAL, name));
-    return new VectorSelector(name, all, TimeShift.NONE, RangeEnds.PLAIN, place);
+    return new VectorSelector(name, all, TimeShift.NONE, RangeEnds.PLAIN, location);
   }
 }

@@ -15,7 +15,7 @@ public sealed interface Stage {
   String ERROR_DETAILS = "__error_details__";
 
   /** The stage's location in the query. */
-  SourceRange place();
+  SourceRange location();
 
   /** The operator of a line filter. */
   enum LineMatch {
@@ -55,16 +55,17 @@ public sealed interface Stage {
   /**
    * Keeps lines that match any operand or, if negated, none.
    *
-   * @param sought the operands to search for; must not be empty
+   * @param operands the operands to search for; must not be empty
    */
-  record LineFilter(LineMatch match, List<Operand> sought, SourceRange place) implements Stage {
+  record LineFilter(LineMatch match, List<Operand> operands, SourceRange location)
+      implements Stage {
     public LineFilter {
-      sought = List.copyOf(sought);
+      operands = List.copyOf(operands);
     }
   }
 
   /** Keeps lines whose labels meet a condition. */
-  record LabelFilter(LabelCondition condition, SourceRange place) implements Stage {}
+  record LabelFilter(LabelCondition condition, SourceRange location) implements Stage {}
 
   /**
    * A label that a parser extracts from a line.
@@ -78,7 +79,7 @@ public sealed interface Stage {
    *
    * @param extractions the labels to extract; all if empty
    */
-  record Json(List<Extraction> extractions, SourceRange place) implements Stage {
+  record Json(List<Extraction> extractions, SourceRange location) implements Stage {
     public Json {
       extractions = List.copyOf(extractions);
     }
@@ -92,7 +93,7 @@ public sealed interface Stage {
    * @param extractions the labels to extract; all if empty
    */
   record Logfmt(
-      boolean isStrict, boolean keepsEmpty, List<Extraction> extractions, SourceRange place)
+      boolean isStrict, boolean keepsEmpty, List<Extraction> extractions, SourceRange location)
       implements Stage {
     public Logfmt {
       extractions = List.copyOf(extractions);
@@ -100,19 +101,19 @@ public sealed interface Stage {
   }
 
   /** Extracts labels with a line pattern. */
-  record Pattern(String pattern, SourceRange place) implements Stage {}
+  record Pattern(String pattern, SourceRange location) implements Stage {}
 
   /** Extracts labels from the named groups of a regular expression. */
-  record Regexp(String expression, SourceRange place) implements Stage {}
+  record Regexp(String expression, SourceRange location) implements Stage {}
 
   /** Undoes Promtail's {@code pack}: JSON with labels and the line. */
-  record Unpack(SourceRange place) implements Stage {}
+  record Unpack(SourceRange location) implements Stage {}
 
   /** Removes ANSI colour codes from the line. */
-  record Decolorize(SourceRange place) implements Stage {}
+  record Decolorize(SourceRange location) implements Stage {}
 
   /** Rewrites the line with a template. */
-  record LineFormat(String template, SourceRange place) implements Stage {}
+  record LineFormat(String template, SourceRange location) implements Stage {}
 
   /**
    * A label with a new value.
@@ -122,7 +123,7 @@ public sealed interface Stage {
   record Format(String label, boolean isRenamed, String source) {}
 
   /** Sets labels to new values, all computed from the old values. */
-  record LabelFormat(List<Format> formats, SourceRange place) implements Stage {
+  record LabelFormat(List<Format> formats, SourceRange location) implements Stage {
     public LabelFormat {
       formats = List.copyOf(formats);
     }
@@ -136,28 +137,28 @@ public sealed interface Stage {
   record Choice(String label, Optional<LabelMatcher> condition) {}
 
   /** Removes all labels except the selected ones. */
-  record Keep(List<Choice> choices, SourceRange place) implements Stage {
+  record Keep(List<Choice> choices, SourceRange location) implements Stage {
     public Keep {
       choices = List.copyOf(choices);
     }
   }
 
   /** Removes labels. */
-  record Drop(List<Choice> choices, SourceRange place) implements Stage {
+  record Drop(List<Choice> choices, SourceRange location) implements Stage {
     public Drop {
       choices = List.copyOf(choices);
     }
   }
 
   /** Keeps the first line for each combination of the given labels' values. */
-  record Distinct(List<String> labels, SourceRange place) implements Stage {
+  record Distinct(List<String> labels, SourceRange location) implements Stage {
     public Distinct {
       labels = List.copyOf(labels);
     }
   }
 
   /** Uses a label's value as the line's sample value. Durations are converted to seconds. */
-  record Unwrap(String label, LabelCondition.Unit unit, SourceRange place) implements Stage {
+  record Unwrap(String label, LabelCondition.Unit unit, SourceRange location) implements Stage {
 
     /** The value of {@code __error__} for a line whose label is not a number. */
     public static final String FAILURE = "SampleExtractionErr";

@@ -56,23 +56,23 @@ final class StageParser {
   Stage stage() {
     Token first = tokens.next();
     LineMatch match = LINE_MATCHES.get(first.text());
-    return match == null ? piped(first.place()) : lineFilter(first.place(), match);
+    return match == null ? piped(first.location()) : lineFilter(first.location(), match);
   }
 
   private Stage lineFilter(SourceRange first, LineMatch match) {
-    List<Operand> sought = new ArrayList<>();
+    List<Operand> operands = new ArrayList<>();
     do {
-      sought.add(sought(match));
+      operands.add(operand(match));
     } while (tokens.takeWord("or"));
-    return new Stage.LineFilter(match, sought, tokens.since(first));
+    return new Stage.LineFilter(match, operands, tokens.since(first));
   }
 
-  private Operand sought(LineMatch match) {
+  private Operand operand(LineMatch match) {
     String where = "line filter";
     if (tokens.peek().isWord("ip")) {
       if (match != LineMatch.CONTAINS && match != LineMatch.NOT_CONTAINS) {
         throw tokens.error(
-            tokens.peek().place(), "ip() cannot follow " + match.text() + " (expected: |=)");
+            tokens.peek().location(), "ip() cannot follow " + match.text() + " (expected: |=)");
       }
       return new Operand(conditions.address(where), true);
     }
@@ -167,7 +167,7 @@ final class StageParser {
       Token flag = tokens.next();
       if (!Set.of(STRICT, KEEP_EMPTY).contains(flag.text()) || !flags.add(flag.text())) {
         throw tokens.error(
-            flag.place(),
+            flag.location(),
             "invalid flag %s (expected: %s or %s, each once)"
                 .formatted(flag.text(), STRICT, KEEP_EMPTY));
       }
@@ -186,7 +186,8 @@ final class StageParser {
       Token label = tokens.peek();
       Stage.Format format = format();
       if (!labels.add(format.label())) {
-        throw tokens.error(label.place(), "label " + format.label() + " is set twice in one stage");
+        throw tokens.error(
+            label.location(), "label " + format.label() + " is set twice in one stage");
       }
       return format;
     });
@@ -207,7 +208,7 @@ final class StageParser {
     Token token = tokens.peek();
     String label = conditions.label(where);
     if (label.equals(Stage.ERROR) || label.equals(Stage.ERROR_DETAILS)) {
-      throw tokens.error(token.place(), "label " + label + " is reserved and cannot be changed");
+      throw tokens.error(token.location(), "label " + label + " is reserved and cannot be changed");
     }
     return label;
   }
@@ -242,7 +243,7 @@ final class StageParser {
       case "bytes" -> Unit.BYTE;
       default ->
           throw tokens.error(
-              name.place(),
+              name.location(),
               "unknown conversion "
                   + name.text()
                   + " (expected: duration, duration_seconds or bytes)");

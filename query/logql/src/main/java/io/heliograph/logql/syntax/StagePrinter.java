@@ -15,7 +15,7 @@ final class StagePrinter {
   static String print(Stage stage) {
     return switch (stage) {
       case Stage.LineFilter filter ->
-          filter.match().text() + " " + listed(filter.sought(), StagePrinter::sought, " or ");
+          filter.match().text() + " " + listed(filter.operands(), StagePrinter::operand, " or ");
       case Stage.LabelFilter filter -> "| " + condition(filter.condition(), false);
       case Stage.Json json -> "| json" + extractions(json.extractions());
       case Stage.Logfmt logfmt ->
@@ -46,9 +46,9 @@ final class StagePrinter {
     return items.stream().map(print).collect(Collectors.joining(separator));
   }
 
-  private static String sought(Stage.Operand sought) {
-    String text = Literals.quoted(sought.text());
-    return sought.isAddress() ? "ip(" + text + ")" : text;
+  private static String operand(Stage.Operand operand) {
+    String text = Literals.quoted(operand.text());
+    return operand.isAddress() ? "ip(" + text + ")" : text;
   }
 
   private static String extractions(List<Extraction> extractions) {

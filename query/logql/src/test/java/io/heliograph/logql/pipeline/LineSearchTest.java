@@ -161,7 +161,7 @@ class LineSearchTest {
     assertThat(logs.shown()).isEqualTo(3);
   }
 
-  /** Filters that see something else than what was stored must not reach the store. */
+  /** Filters on modified lines or labels must not be pushed down to the store. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '→',

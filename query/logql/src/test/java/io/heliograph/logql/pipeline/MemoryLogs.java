@@ -86,7 +86,7 @@ public final class MemoryLogs implements LogSource {
     return shown;
   }
 
-  /** What bounds nothing, long ago. */
+  /** An execution without limits, whose current time is far in the past. */
   public static PipelineExecution execution() {
     return new PipelineExecution(
         SearchBudget.unlimited(new MemoryBudget(1L << 30), System::nanoTime),

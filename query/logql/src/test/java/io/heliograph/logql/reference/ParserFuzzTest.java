@@ -82,7 +82,7 @@ class ParserFuzzTest {
   }
 
   @Test
-  void query_damaged_isReadOrRejectedWithItsPlace() {
+  void corruptQuery_isParsedOrRejectedWithItsPosition() {
     for (int round = 0; round < ROUNDS; round++) {
       String text = query();
       for (int change = random.nextInt(1, 4); change > 0; change--) {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** Applies one stage after the other to strings and maps. */
 final class PlainPipeline {
 
-  /** A line that is left, and what was unwrapped of it. */
+  /** A line that passed the pipeline, with its unwrapped value. */
   record Result(long unixNanos, String text, PlainLabels labels, double value) {}
 
   private static final String SPACE = "[\\x00-\\x20]";
@@ -75,7 +75,7 @@ final class PlainPipeline {
   private boolean apply(Stage stage, PlainLabels labels) {
     switch (stage) {
       case Stage.LineFilter filter -> {
-        return filter.sought().stream().anyMatch(sought -> isThere(filter.match(), sought))
+        return filter.operands().stream().anyMatch(sought -> isThere(filter.match(), sought))
             != filter.match().isNegative();
       }
       case Stage.LabelFilter filter -> {
@@ -102,9 +102,9 @@ final class PlainPipeline {
       case Stage.Keep keep -> labels.keep(chosen(keep.choices(), labels));
       case Stage.Drop drop -> chosen(drop.choices(), labels).forEach(labels::remove);
       case Stage.Distinct distinct -> {
-        // Each stage has seen other lines.
+        // Each stage has its own set of seen lines.
         return seen.add(
-            distinct.place() + distinct.labels().stream().map(labels::get).toList().toString());
+            distinct.location() + distinct.labels().stream().map(labels::get).toList().toString());
       }
       case Stage.Unwrap unwrap -> {
         return unwrap(unwrap, labels);

@@ -54,7 +54,7 @@ class LineTemplateTest {
     return LineTemplate.parse(template).apply(SCOPE);
   }
 
-  /** The examples of Loki's documentation, and what lies beside them. */
+  /** The examples from Loki's documentation, and related cases. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '→',
@@ -154,7 +154,7 @@ class LineTemplateTest {
         .hasMessage(problem);
   }
 
-  /** A line must neither take all memory nor all time, whatever a template says. */
+  /** No template can use unbounded memory or time for a line. */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -46,7 +46,7 @@ public record Aggregations(
       case SUM, AVG, COUNT, GROUP, MIN, MAX, STDVAR, STDDEV -> reduce(input).give(sink);
       case QUANTILE -> {
         double[] shares = scalars.apply(parameter());
-        Quantiles.check(shares, context.notes(parameter().place()));
+        Quantiles.check(shares, context.notes(parameter().location()));
         Runnable ignore = ignoreHistogram(notes());
         groups(
                 labels -> new Reduction<>(labels, new Quantile(shares, context.budget(), ignore)),
@@ -151,7 +151,7 @@ public record Aggregations(
   }
 
   private AnnotationReporter notes() {
-    return context.notes(aggregation.expression().place());
+    return context.notes(aggregation.expression().location());
   }
 
   private UnaryOperator<Labels> grouping() {
@@ -175,7 +175,7 @@ public record Aggregations(
 
   private Runnable ignoreHistogram(AnnotationReporter notes) {
     return () ->
-        notes.inform("ignored histogram in " + aggregation.aggregator().text() + " aggregation");
+        notes.info("ignored histogram in " + aggregation.aggregator().text() + " aggregation");
   }
 
   private Expr parameter() {
@@ -183,12 +183,12 @@ public record Aggregations(
   }
 
   private SeriesSelectionAggregation selection(double[] parameter) {
-    Runnable ignore = ignoreHistogram(context.notes(aggregation.place()));
+    Runnable ignore = ignoreHistogram(context.notes(aggregation.location()));
     return switch (aggregation.aggregator()) {
       case TOPK -> SeriesSelectionAggregation.best(parameter, 1, ignore);
       case BOTTOMK -> SeriesSelectionAggregation.best(parameter, -1, ignore);
       case LIMITK -> SeriesSelectionAggregation.first(parameter);
-      default -> SeriesSelectionAggregation.ratio(parameter, context.notes(parameter().place()));
+      default -> SeriesSelectionAggregation.ratio(parameter, context.notes(parameter().location()));
     };
   }
 
@@ -196,9 +196,10 @@ public record Aggregations(
   private void countValues(Consumer<SeriesSink> input, Consumer<SeriesValues> sink) {
     String label = parameter().string();
     if (!Labels.isName(label)) {
-      SourceRange place = parameter().place();
+      SourceRange location = parameter().location();
       throw new EvaluationException(
-          "invalid label name " + context.query().text().substring(place.start(), place.end()));
+          "invalid label name "
+              + context.query().text().substring(location.start(), location.end()));
     }
     List<String> names = new ArrayList<>(aggregation.labels());
     if (!aggregation.isWithout()) {

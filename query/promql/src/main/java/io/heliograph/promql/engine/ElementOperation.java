@@ -63,7 +63,7 @@ record ElementOperation(BinaryOperator operator, boolean isBool, AnnotationRepor
   }
 
   private void reject(String left, String right) {
-    notes.inform(
+    notes.info(
         "incompatible sample types encountered for binary operator \"%s\": %s %s %s"
             .formatted(operator.text(), left, operator.text(), right));
   }

@@ -170,7 +170,7 @@ final class Evaluator {
       return;
     }
     ElementOperation operation =
-        new ElementOperation(binary.operator(), binary.isBool(), context.notes(binary.place()));
+        new ElementOperation(binary.operator(), binary.isBool(), context.notes(binary.location()));
     boolean isScalarLeft = binary.left().type() == ExprType.SCALAR;
     if (isScalarLeft || binary.right().type() == ExprType.SCALAR) {
       Expr vector = isScalarLeft ? binary.right() : binary.left();

@@ -33,7 +33,7 @@ final class HistogramCall {
   HistogramCall(Invocation call) {
     this.call = call;
     this.steps = call.steps();
-    this.notes = call.context().notes(call.vector().place());
+    this.notes = call.context().notes(call.vector().location());
   }
 
   void evaluate(Consumer<SeriesValues> sink) {
@@ -50,7 +50,7 @@ final class HistogramCall {
     SeriesMerger merger = new SeriesMerger(call.context());
     for (int i = 0; i < numbers.size(); i++) {
       double[] shares = numbers.get(i);
-      Quantiles.check(shares, call.context().notes(scalars.get(i).place()));
+      Quantiles.check(shares, call.context().notes(scalars.get(i).location()));
       for (HistogramSeriesGroup distribution : distributions.values()) {
         StepValues values = quantile(distribution, shares);
         if (call.name().equals("histogram_quantile")) {

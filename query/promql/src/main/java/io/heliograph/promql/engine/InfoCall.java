@@ -85,7 +85,7 @@ final class InfoCall {
     List<LabelMatcher> matchers =
         Stream.concat(nameMatchers.stream(), dataMatchers.stream()).toList();
     VectorSelector selector =
-        new VectorSelector("", matchers, TimeShift.NONE, RangeEnds.PLAIN, call.vector().place());
+        new VectorSelector("", matchers, TimeShift.NONE, RangeEnds.PLAIN, call.vector().location());
     ReferenceTime reference = reference(call.vector()).orElse(context.reference(TimeShift.NONE));
     VectorSelection selection = new VectorSelection(context, selector, reference, steps);
     selection.values(InfoCall::requireFloats);

@@ -37,7 +37,7 @@ public final class QueryEvaluation {
   public static PromqlResult evaluate(PromqlQuery query) {
     QueryEvaluation evaluation = new QueryEvaluation(query);
     PromqlResult.Value value = evaluation.value();
-    return evaluation.context.answer(value, evaluation.evaluator.parts());
+    return evaluation.context.toResult(value, evaluation.evaluator.parts());
   }
 
   private PromqlResult.Value value() {

@@ -62,18 +62,21 @@ final class RangeSelection {
         switch (this.expression) {
           case MatrixSelector matrix ->
               bounds(
-                  matrix.series().shift(), matrix.range(), matrix.series().ends(), matrix.place());
+                  matrix.series().shift(),
+                  matrix.range(),
+                  matrix.series().ends(),
+                  matrix.location());
           case Subquery subquery ->
-              bounds(subquery.shift(), subquery.range(), RangeEnds.PLAIN, subquery.place());
+              bounds(subquery.shift(), subquery.range(), RangeEnds.PLAIN, subquery.location());
           default -> throw new IllegalStateException("not a matrix: " + expression);
         };
   }
 
   private RangeBounds bounds(
-      TimeShift shift, DurationExpr range, RangeEnds ends, SourceRange place) {
+      TimeShift shift, DurationExpr range, RangeEnds ends, SourceRange location) {
     return new RangeBounds(
         context.reference(shift),
-        context.positiveMillis(range, place),
+        context.positiveMillis(range, location),
         ends,
         context.query().settings().lookbackMillis());
   }
@@ -140,7 +143,7 @@ final class RangeSelection {
     long interval =
         subquery
             .step()
-            .map(step -> context.positiveMillis(step, subquery.place()))
+            .map(step -> context.positiveMillis(step, subquery.location()))
             .orElse(context.query().settings().subqueryStepMillis());
     long start = Math.floorDiv(before(), interval) * interval + interval;
     if (start <= end()) {

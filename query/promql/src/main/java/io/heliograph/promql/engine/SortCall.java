@@ -32,7 +32,7 @@ record SortCall(Invocation call) {
       all.sort(isByLabel ? byLabels() : byValue(name.endsWith("_desc")));
     } else {
       call.context()
-          .notes(call.expression().place())
+          .notes(call.expression().location())
           .warn("sort is ineffective for range queries since results are always ordered by labels");
     }
     all.forEach(sink);

@@ -108,7 +108,7 @@ final class VectorSelection {
 
   private StepValues smoothed(StoredSeries series) {
     StepValues values = new StepValues(steps.count());
-    Smoothing smoothing = new Smoothing(context.notes(selector.place()), series, lookback);
+    Smoothing smoothing = new Smoothing(context.notes(selector.location()), series, lookback);
     for (int step = 0; step < steps.count(); step++) {
       smoothing.value(reference.of(steps.time(step)), step, values);
     }
@@ -184,7 +184,7 @@ final class VectorSelection {
 
     private final Function<StoredSeries, StepValues> evaluation;
     private final boolean addsUp;
-    private final AnnotationReporter notes = context.notes(selector.place());
+    private final AnnotationReporter notes = context.notes(selector.location());
     private final SampleTally tally = context.tally(steps);
 
     Operator(Function<StoredSeries, StepValues> evaluation, boolean addsUp) {

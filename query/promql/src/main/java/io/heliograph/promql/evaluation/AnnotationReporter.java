@@ -9,14 +9,14 @@ import io.heliograph.syntax.SourceRange;
 public final class AnnotationReporter {
 
   private final Annotations annotations;
-  private final SourceRange place;
+  private final SourceRange location;
 
   /**
-   * @param place the position of the annotated expression
+   * @param location the position of the annotated expression
    */
-  AnnotationReporter(Annotations annotations, SourceRange place) {
+  AnnotationReporter(Annotations annotations, SourceRange location) {
     this.annotations = annotations;
-    this.place = place;
+    this.location = location;
   }
 
   private static String named(String text, Labels labels) {
@@ -29,11 +29,11 @@ public final class AnnotationReporter {
   }
 
   public void warn(String text) {
-    annotations.add(true, place, text, Annotations.Occurrences.UNCOUNTED);
+    annotations.add(true, location, text, Annotations.Occurrences.UNCOUNTED);
   }
 
-  public void inform(String text) {
-    annotations.add(false, place, text, Annotations.Occurrences.UNCOUNTED);
+  public void info(String text) {
+    annotations.add(false, location, text, Annotations.Occurrences.UNCOUNTED);
   }
 
   /** Appends the metric's name if there is one. */
@@ -43,7 +43,7 @@ public final class AnnotationReporter {
 
   /** Appends the metric's name if there is one. */
   public void addInfo(Labels labels, String text) {
-    inform(named(text, labels));
+    info(named(text, labels));
   }
 
   public void mixedKinds(Labels labels) {
@@ -68,7 +68,7 @@ public final class AnnotationReporter {
   }
 
   public void ignoredHistograms(Labels labels) {
-    inform(
+    info(
         "ignored histograms in a range containing both floats and histograms for metric name "
             + quoted(labels.metricName()));
   }
@@ -76,7 +76,7 @@ public final class AnnotationReporter {
   public void overlappingStart(Labels labels) {
     annotations.add(
         true,
-        place,
+        location,
         "sample has start time that overlaps with previous sample timestamp for metric "
             + quoted(labels.metricName()),
         new Annotations.Occurrences(1));
@@ -90,7 +90,7 @@ public final class AnnotationReporter {
   public void repaired(Labels labels, MonotonicityRepair repair, long time) {
     annotations.add(
         false,
-        place,
+        location,
         named(
             "input to histogram_quantile needed to be fixed for monotonicity (see"
                 + " https://prometheus.io/docs/prometheus/latest/querying/functions/"
@@ -103,7 +103,7 @@ public final class AnnotationReporter {
    * @param operation the operation's name, such as addition
    */
   public void reconciledBounds(String operation) {
-    inform("mismatched custom buckets were reconciled during " + operation);
+    info("mismatched custom buckets were reconciled during " + operation);
   }
 
   /**

@@ -26,7 +26,7 @@ public final class Annotations {
     String text();
   }
 
-  /** How often something occurred. */
+  /** The occurrences of an annotation. */
   record Occurrences(int count) implements Details {
 
     /** For notes that do not report a count. */
@@ -85,10 +85,10 @@ public final class Annotations {
   /**
    * @param isWarning true if the result may be wrong; false if it is correct but may be surprising
    */
-  synchronized void add(boolean isWarning, SourceRange place, String text, Details details) {
+  synchronized void add(boolean isWarning, SourceRange location, String text, Details details) {
     notes.merge(
         text,
-        new Note(isWarning, text, place, details),
+        new Note(isWarning, text, location, details),
         (known, later) ->
             new Note(isWarning, text, later.place, known.details.with(later.details)));
   }

@@ -47,7 +47,7 @@ public final class QueryContext {
     return counts.tally(steps);
   }
 
-  public PromqlResult answer(PromqlResult.Value value, List<EvaluatedPart> parts) {
+  public PromqlResult toResult(PromqlResult.Value value, List<EvaluatedPart> parts) {
     return new PromqlResult(value, annotations, counts.statistics(), parts);
   }
 
@@ -85,8 +85,8 @@ public final class QueryContext {
     return series;
   }
 
-  public AnnotationReporter notes(SourceRange place) {
-    return new AnnotationReporter(annotations, place);
+  public AnnotationReporter notes(SourceRange location) {
+    return new AnnotationReporter(annotations, location);
   }
 
   /** The step and range of the whole query, for duration expressions. */
@@ -102,11 +102,11 @@ public final class QueryContext {
   }
 
   /** A range or a step in milliseconds, which must be positive. */
-  public long positiveMillis(DurationExpr duration, SourceRange place) {
+  public long positiveMillis(DurationExpr duration, SourceRange location) {
     long millis = millis(duration);
     if (millis <= 0) {
       throw new EvaluationException(
-          "duration must be greater than 0 (" + place.start() + "): " + millis + " ms");
+          "duration must be greater than 0 (" + location.start() + "): " + millis + " ms");
     }
     return millis;
   }

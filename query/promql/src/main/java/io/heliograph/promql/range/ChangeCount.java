@@ -26,7 +26,7 @@ record ChangeCount(boolean countsResets) implements RangeFunction {
       nextFloat = floats > 0 && isFloatAnchor ? floats - 1 : floats;
       nextHistogram = histograms > 0 && !isFloatAnchor ? histograms - 1 : histograms;
     }
-    window.answer(count(window, nextFloat, nextHistogram));
+    window.setResult(count(window, nextFloat, nextHistogram));
   }
 
   private static int upToStart(Window window, int count, boolean areFloats) {

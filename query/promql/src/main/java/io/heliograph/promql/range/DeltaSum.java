@@ -44,7 +44,7 @@ record DeltaSum(boolean isPerSecond) implements RangeFunction {
   }
 
   private void set(Window window, double sum) {
-    window.answer(isPerSecond ? sum / window.rangeSeconds() : sum);
+    window.setResult(isPerSecond ? sum / window.rangeSeconds() : sum);
   }
 
   private void histograms(Window window) {
@@ -65,7 +65,7 @@ record DeltaSum(boolean isPerSecond) implements RangeFunction {
     }
     if (sum != null) {
       FloatHistogram all = sum.total();
-      window.answer(
+      window.setResult(
           (isPerSecond ? all.dividedBy(window.rangeSeconds()) : all)
               .withResetHint(CounterResetHint.GAUGE));
     }

@@ -55,7 +55,7 @@ record FloatRate(boolean isCounter, boolean isPerSecond) implements RangeFunctio
     double change = changeOfSamples + (extrapolation.beganInside() ? first : 0);
     boolean isRising = isCounter && change > 0 && first >= 0;
     double factor = extrapolation.factor(isRising ? first / change : Double.POSITIVE_INFINITY);
-    window.answer(change * (isPerSecond ? factor / window.rangeSeconds() : factor));
+    window.setResult(change * (isPerSecond ? factor / window.rangeSeconds() : factor));
   }
 
   /** Computes the change between the values at the range's boundaries, without extrapolation. */
@@ -83,7 +83,7 @@ record FloatRate(boolean isCounter, boolean isPerSecond) implements RangeFunctio
       int to = window.floatTime(last) >= window.end() ? last - 1 : last;
       change += lostBetween(window, left, from, to, right);
     }
-    window.answer(isPerSecond ? change / window.rangeSeconds() : change);
+    window.setResult(isPerSecond ? change / window.rangeSeconds() : change);
   }
 
   private static double lostBetween(Window window, double left, int from, int to, double right) {

@@ -19,7 +19,7 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
     Optional<FloatHistogram> change =
         window.ends() == RangeEnds.PLAIN ? extrapolated(window) : exact(window);
     change.ifPresent(histogram ->
-        window.answer(
+        window.setResult(
             (isPerSecond ? histogram.dividedBy(window.rangeSeconds()) : histogram)
                 .withResetHint(CounterResetHint.GAUGE)));
   }

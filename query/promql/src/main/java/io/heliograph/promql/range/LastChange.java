@@ -33,7 +33,7 @@ record LastChange(boolean isCounter) implements RangeFunction {
       window.notes().mixedKinds(window.labels());
     } else if (last.isFloat) {
       double change = change(window, previous.index, last.index);
-      window.answer(isCounter ? change / seconds : change);
+      window.setResult(isCounter ? change / seconds : change);
     } else {
       histograms(window, previous.index, last.index, seconds);
     }
@@ -73,7 +73,7 @@ record LastChange(boolean isCounter) implements RangeFunction {
     }
     FloatHistogram change =
         isReset ? after : new HistogramArithmetic(window.notes()).subtract(after, before);
-    window.answer(
+    window.setResult(
         (isCounter ? change.dividedBy(seconds) : change).withResetHint(CounterResetHint.GAUGE));
   }
 }

@@ -14,15 +14,15 @@ final class OverTime {
 
   static void first(Window window) {
     if (isFloatFirst(window)) {
-      window.answer(window.floatAt(0));
+      window.setResult(window.floatAt(0));
     } else {
-      window.answer(window.histogramAt(0));
+      window.setResult(window.histogramAt(0));
     }
   }
 
   /** The timestamp of the first sample, in Unix seconds. */
   static void timeOfFirst(Window window) {
-    window.answer((isFloatFirst(window) ? window.floatTime(0) : window.histogramTime(0)) / 1e3);
+    window.setResult((isFloatFirst(window) ? window.floatTime(0) : window.histogramTime(0)) / 1e3);
   }
 
   private static boolean isFloatFirst(Window window) {
@@ -32,9 +32,9 @@ final class OverTime {
 
   static void last(Window window) {
     if (isFloatLast(window)) {
-      window.answer(window.floatAt(window.floatCount() - 1));
+      window.setResult(window.floatAt(window.floatCount() - 1));
     } else {
-      window.answer(window.histogramAt(window.histogramCount() - 1));
+      window.setResult(window.histogramAt(window.histogramCount() - 1));
     }
   }
 
@@ -44,7 +44,7 @@ final class OverTime {
         isFloatLast(window)
             ? window.floatTime(window.floatCount() - 1)
             : window.histogramTime(window.histogramCount() - 1);
-    window.answer(millis / 1e3);
+    window.setResult(millis / 1e3);
   }
 
   private static boolean isFloatLast(Window window) {
@@ -68,7 +68,7 @@ final class OverTime {
         window.notes().ignoredHistograms(window.labels());
       }
       if (window.floatCount() >= atLeast) {
-        window.answer(function.applyAsDouble(window));
+        window.setResult(function.applyAsDouble(window));
       }
     };
   }
@@ -139,7 +139,7 @@ final class OverTime {
     if (window.isMixed()) {
       window.notes().mixedKinds(window.labels());
     } else if (window.floatCount() > 0) {
-      window.answer(isAverage ? mean(window) : sum(window));
+      window.setResult(isAverage ? mean(window) : sum(window));
     } else {
       histograms(window, isAverage);
     }
@@ -172,6 +172,6 @@ final class OverTime {
       sum.add(histogram);
     }
     window.notes().summed(sum, "aggregation");
-    window.answer(isAverage ? sum.average() : sum.total());
+    window.setResult(isAverage ? sum.average() : sum.total());
   }
 }

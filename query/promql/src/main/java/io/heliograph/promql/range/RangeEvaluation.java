@@ -51,9 +51,9 @@ public final class RangeEvaluation {
     this.name = call.function().name();
     this.bounds = bounds;
     this.steps = steps;
-    this.notes = context.notes(call.arguments(ExprType.MATRIX).getFirst().place());
+    this.notes = context.notes(call.arguments(ExprType.MATRIX).getFirst().location());
     RangeFunctions.check(name, bounds.ends());
-    AnnotationReporter ofFirst = context.notes(call.arguments().getFirst().place());
+    AnnotationReporter ofFirst = context.notes(call.arguments().getFirst().location());
     this.scalars = scalars.get();
     this.function = RangeFunctions.of(name, this.scalars, ofFirst);
     this.ofSummaries = SummaryFunctions.of(name);
@@ -144,7 +144,7 @@ public final class RangeEvaluation {
       }
     }
     tally.add(samples);
-    return window.answers();
+    return window.results();
   }
 
   /** Returns the number of samples in the window's range. */
@@ -159,7 +159,7 @@ public final class RangeEvaluation {
     if (isOfCounters()
         && !metric.isEmpty()
         && COUNTER_SUFFIXES.stream().noneMatch(metric::endsWith)) {
-      notes.inform(
+      notes.info(
           "metric might not be a counter, name does not end in _total/_sum/_count/_bucket: "
               + AnnotationReporter.quoted(metric));
     }

@@ -61,8 +61,8 @@ final class RangeFunctions {
       case "idelta" -> new LastChange(false);
       case "changes" -> new ChangeCount(false);
       case "resets" -> new ChangeCount(true);
-      case "count_over_time" -> w -> w.answer(w.floatCount() + w.histogramCount());
-      case "present_over_time", "absent_over_time" -> w -> w.answer(1);
+      case "count_over_time" -> w -> w.setResult(w.floatCount() + w.histogramCount());
+      case "present_over_time", "absent_over_time" -> w -> w.setResult(1);
       case "sum_over_time" -> w -> OverTime.total(w, false);
       case "avg_over_time" -> w -> OverTime.total(w, true);
       case "first_over_time" -> OverTime::first;

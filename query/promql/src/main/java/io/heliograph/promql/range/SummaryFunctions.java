@@ -48,7 +48,7 @@ final class SummaryFunctions {
   }
 
   private static Optional<SummaryFunction> value(ToDoubleFunction<SampleSummary> value) {
-    return Optional.of((window, all) -> window.answer(value.applyAsDouble(all)));
+    return Optional.of((window, all) -> window.setResult(value.applyAsDouble(all)));
   }
 
   /**

@@ -27,7 +27,7 @@ final class Window {
   private @Nullable ResetPositions resets;
   private final double rangeSeconds;
   private final EvaluationSteps steps;
-  private final StepValues answers;
+  private final StepValues results;
   private int step;
   private long end;
   private int firstFloat;
@@ -37,7 +37,7 @@ final class Window {
 
   Window(RangeSeries series, RangeBounds bounds, EvaluationSteps steps, AnnotationReporter notes) {
     this.steps = steps;
-    this.answers = new StepValues(steps.count());
+    this.results = new StepValues(steps.count());
     this.series = series;
     this.bounds = bounds;
     this.notes = notes;
@@ -72,16 +72,16 @@ final class Window {
   }
 
   /** Sets the function's value at this step. */
-  void answer(double value) {
-    answers.set(step, value);
+  void setResult(double value) {
+    results.set(step, value);
   }
 
-  void answer(FloatHistogram value) {
-    answers.set(step, value);
+  void setResult(FloatHistogram value) {
+    results.set(step, value);
   }
 
-  StepValues answers() {
-    return answers;
+  StepValues results() {
+    return results;
   }
 
   /** The exclusive start of the range, in Unix milliseconds. */

@@ -20,7 +20,7 @@ record DurationParser(Tokens tokens, ToDoubleFunction<Token> seconds) {
     Token first = tokens.peek();
     DurationExpr duration = duration(0);
     if (duration instanceof DurationExpr.Literal(double length, boolean ignored) && length <= 0) {
-      throw tokens.error(first.place(), "invalid duration: " + length + " s (expected: > 0)");
+      throw tokens.error(first.location(), "invalid duration: " + length + " s (expected: > 0)");
     }
     return duration;
   }
@@ -44,7 +44,7 @@ record DurationParser(Tokens tokens, ToDoubleFunction<Token> seconds) {
       if ((operator == BinaryOperator.DIVIDE || operator == BinaryOperator.MODULO)
           && right instanceof DurationExpr.Literal(double length, boolean ignored)
           && length == 0) {
-        throw tokens.error(written.place(), "duration divided by 0");
+        throw tokens.error(written.location(), "duration divided by 0");
       }
       left = new DurationExpr.Binary(left, operator, right);
     }
@@ -83,7 +83,8 @@ record DurationParser(Tokens tokens, ToDoubleFunction<Token> seconds) {
       double length = seconds.applyAsDouble(tokens.next());
       if (!Modifiers.isInRange(length)) {
         throw tokens.error(
-            token.place(), "duration is too long: " + token.text() + " (expected: <= 292 years)");
+            token.location(),
+            "duration is too long: " + token.text() + " (expected: <= 292 years)");
       }
       return new DurationExpr.Literal(length, token.kind() == Kind.DURATION);
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public sealed interface Expr {
 
   /** The expression's position in the query. */
-  SourceRange place();
+  SourceRange location();
 
   /** The type that it evaluates to. */
   ExprType type();
@@ -56,14 +56,14 @@ public sealed interface Expr {
    *
    * @param isDuration whether it was written as a duration, which counts in seconds
    */
-  record NumberLiteral(double value, boolean isDuration, SourceRange place) implements Expr {
+  record NumberLiteral(double value, boolean isDuration, SourceRange location) implements Expr {
     @Override
     public ExprType type() {
       return ExprType.SCALAR;
     }
   }
 
-  record StringLiteral(String value, SourceRange place) implements Expr {
+  record StringLiteral(String value, SourceRange location) implements Expr {
     @Override
     public ExprType type() {
       return ExprType.STRING;
@@ -87,7 +87,11 @@ public sealed interface Expr {
    * @param matchers all label matchers, including that on the metric name
    */
   record VectorSelector(
-      String name, List<LabelMatcher> matchers, TimeShift shift, RangeEnds ends, SourceRange place)
+      String name,
+      List<LabelMatcher> matchers,
+      TimeShift shift,
+      RangeEnds ends,
+      SourceRange location)
       implements Expr {
     public VectorSelector {
       matchers = List.copyOf(matchers);
@@ -100,7 +104,7 @@ public sealed interface Expr {
   }
 
   /** A range vector selector. */
-  record MatrixSelector(VectorSelector series, DurationExpr range, SourceRange place)
+  record MatrixSelector(VectorSelector series, DurationExpr range, SourceRange location)
       implements Expr {
     @Override
     public ExprType type() {
@@ -118,7 +122,7 @@ public sealed interface Expr {
       DurationExpr range,
       Optional<DurationExpr> step,
       TimeShift shift,
-      SourceRange place)
+      SourceRange location)
       implements Expr {
     @Override
     public ExprType type() {
@@ -126,7 +130,7 @@ public sealed interface Expr {
     }
   }
 
-  record Call(PromqlFunction function, List<Expr> arguments, SourceRange place) implements Expr {
+  record Call(PromqlFunction function, List<Expr> arguments, SourceRange location) implements Expr {
     public Call {
       arguments = List.copyOf(arguments);
     }
@@ -148,7 +152,7 @@ public sealed interface Expr {
       Optional<Expr> parameter,
       Expr expression,
       Optional<Grouping> grouping,
-      SourceRange place)
+      SourceRange location)
       implements Expr {
 
     /** The labels of the grouping. */
@@ -179,7 +183,7 @@ public sealed interface Expr {
       Optional<VectorMatching> matching,
       Expr right,
       ExprType type,
-      SourceRange place)
+      SourceRange location)
       implements Expr {
 
     /** Creates a binary expression from scalar or vector operands and the matching as written. */
@@ -190,19 +194,20 @@ public sealed interface Expr {
       Optional<VectorMatching> used =
           areVectors ? Optional.of(isSet ? matching.ofSets() : matching) : Optional.empty();
       ExprType type = left.type() == ExprType.SCALAR ? right.type() : ExprType.VECTOR;
-      return new Binary(left, operator, isBool, used, right, type, left.place().to(right.place()));
+      return new Binary(
+          left, operator, isBool, used, right, type, left.location().to(right.location()));
     }
   }
 
   /** A unary plus or minus. */
-  record Signed(boolean isNegative, Expr expression, SourceRange place) implements Expr {
+  record Signed(boolean isNegative, Expr expression, SourceRange location) implements Expr {
     @Override
     public ExprType type() {
       return expression.type();
     }
   }
 
-  record Parentheses(Expr expression, SourceRange place) implements Expr {
+  record Parentheses(Expr expression, SourceRange location) implements Expr {
     @Override
     public ExprType type() {
       return expression.type();

@@ -12,7 +12,7 @@ record MatchingParser(Tokens tokens, SelectorParser selectors, Modifiers modifie
 
   /** Parses the next operator and its right operand, and checks the operand types. */
   Expr binary(Expr left, BinaryOperator operator, Supplier<Expr> rightSide) {
-    SourceRange written = tokens.operator().place();
+    SourceRange written = tokens.operator().location();
     boolean isBool = tokens.takeWord("bool");
     VectorMatching matching = matching();
     Expr right = rightSide.get();
@@ -70,7 +70,7 @@ record MatchingParser(Tokens tokens, SelectorParser selectors, Modifiers modifie
     for (Expr side : List.of(left, right)) {
       if (side.type() != ExprType.SCALAR && side.type() != ExprType.VECTOR) {
         throw tokens.error(
-            side.place(),
+            side.location(),
             "invalid operand type: " + side.type() + " (expected: scalar or instant vector)");
       }
     }

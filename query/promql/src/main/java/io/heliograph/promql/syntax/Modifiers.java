@@ -55,20 +55,20 @@ final class Modifiers {
       Optional<DurationExpr> step =
           tokens.peek().is("]") ? Optional.empty() : Optional.of(durations.positive());
       tokens.expect("]", "subquery");
-      return new Subquery(expression, range, step, TimeShift.NONE, placeOf(expression));
+      return new Subquery(expression, range, step, TimeShift.NONE, locationOf(expression));
     }
     tokens.expect("]", "range");
     if (!(expression instanceof VectorSelector series)) {
-      throw tokens.error(placeOf(expression), "ranges are allowed only for vector selectors");
+      throw tokens.error(locationOf(expression), "ranges are allowed only for vector selectors");
     }
     if (!series.shift().equals(TimeShift.NONE)) {
-      throw tokens.error(placeOf(expression), "the range must come before @ or offset");
+      throw tokens.error(locationOf(expression), "the range must come before @ or offset");
     }
-    return new MatrixSelector(series, range, placeOf(expression));
+    return new MatrixSelector(series, range, locationOf(expression));
   }
 
-  private SourceRange placeOf(Expr expression) {
-    return tokens.since(expression.place());
+  private SourceRange locationOf(Expr expression) {
+    return tokens.since(expression.location());
   }
 
   private Expr at(Expr expression) {
@@ -77,7 +77,7 @@ final class Modifiers {
         expression,
         shift -> {
           if (shift.at().isPresent()) {
-            throw tokens.error(placeOf(expression), "@ may not be set multiple times");
+            throw tokens.error(locationOf(expression), "@ may not be set multiple times");
           }
           return shift.at(time);
         });
@@ -95,7 +95,7 @@ final class Modifiers {
     double seconds = seconds(number);
     if (Double.isNaN(seconds) || Math.abs(seconds) >= Long.MAX_VALUE) {
       throw tokens.error(
-          number.place(), "invalid @ timestamp: " + seconds + " (expected: unix seconds)");
+          number.location(), "invalid @ timestamp: " + seconds + " (expected: unix seconds)");
     }
     return new TimeShift.At.Time(Math.round((isNegative ? -seconds : seconds) * 1e3));
   }
@@ -106,52 +106,54 @@ final class Modifiers {
         expression,
         shift -> {
           if (shift.offset().isPresent()) {
-            throw tokens.error(placeOf(expression), "offset may not be set multiple times");
+            throw tokens.error(locationOf(expression), "offset may not be set multiple times");
           }
           return shift.by(offset);
         });
   }
 
   private Expr shifted(Expr expression, UnaryOperator<TimeShift> change) {
-    SourceRange place = placeOf(expression);
+    SourceRange location = locationOf(expression);
     return switch (expression) {
-      case VectorSelector series -> shifted(series, change, place);
+      case VectorSelector series -> shifted(series, change, location);
       case MatrixSelector matrix ->
           new MatrixSelector(
-              shifted(matrix.series(), change, matrix.series().place()), matrix.range(), place);
+              shifted(matrix.series(), change, matrix.series().location()),
+              matrix.range(),
+              location);
       case Subquery subquery ->
           new Subquery(
               subquery.expression(),
               subquery.range(),
               subquery.step(),
               change.apply(subquery.shift()),
-              place);
-      default -> throw tokens.error(place, "@ and offset must follow a selector or subquery");
+              location);
+      default -> throw tokens.error(location, "@ and offset must follow a selector or subquery");
     };
   }
 
   private static VectorSelector shifted(
-      VectorSelector series, UnaryOperator<TimeShift> change, SourceRange place) {
+      VectorSelector series, UnaryOperator<TimeShift> change, SourceRange location) {
     return new VectorSelector(
-        series.name(), series.matchers(), change.apply(series.shift()), series.ends(), place);
+        series.name(), series.matchers(), change.apply(series.shift()), series.ends(), location);
   }
 
   private Expr ends(Expr expression, RangeEnds ends) {
-    SourceRange place = placeOf(expression);
+    SourceRange location = locationOf(expression);
     return switch (expression) {
-      case VectorSelector series -> ends(series, ends, place);
+      case VectorSelector series -> ends(series, ends, location);
       case MatrixSelector matrix ->
           new MatrixSelector(
-              ends(matrix.series(), ends, matrix.series().place()), matrix.range(), place);
-      default -> throw tokens.error(place, "anchored and smoothed must follow a selector");
+              ends(matrix.series(), ends, matrix.series().location()), matrix.range(), location);
+      default -> throw tokens.error(location, "anchored and smoothed must follow a selector");
     };
   }
 
-  private VectorSelector ends(VectorSelector series, RangeEnds ends, SourceRange place) {
+  private VectorSelector ends(VectorSelector series, RangeEnds ends, SourceRange location) {
     if (series.ends() != RangeEnds.PLAIN) {
-      throw tokens.error(place, "anchored and smoothed cannot be used together");
+      throw tokens.error(location, "anchored and smoothed cannot be used together");
     }
-    return new VectorSelector(series.name(), series.matchers(), series.shift(), ends, place);
+    return new VectorSelector(series.name(), series.matchers(), series.shift(), ends, location);
   }
 
   /** The value of a number, or of a duration in seconds. */
@@ -160,7 +162,8 @@ final class Modifiers {
       return Durations.millis(token.text())
               .orElseThrow(() ->
                   tokens.error(
-                      token.place(), "invalid duration '" + token.text() + "' (for example 1h30m)"))
+                      token.location(),
+                      "invalid duration '" + token.text() + "' (for example 1h30m)"))
           / 1e3;
     }
     if (token.isWord("inf") || token.isWord("nan")) {
@@ -171,7 +174,7 @@ final class Modifiers {
         .flatMap(number -> Literals.number(number.text()))
         .orElseThrow(() ->
             tokens.error(
-                token.place(), "unexpected " + token.described() + " (expected: a number)"));
+                token.location(), "unexpected " + token.described() + " (expected: a number)"));
   }
 
   /** Whether a duration's nanoseconds fit into a long. */

@@ -94,11 +94,11 @@ public final class Parser {
     tokens.next();
     boolean isNegative = sign.is("-");
     Expr expression = expression(BinaryOperator.SIGN_PRECEDENCE + 1);
-    SourceRange place = sign.place().to(expression.place());
+    SourceRange location = sign.location().to(expression.location());
     return expression
             instanceof Expr.NumberLiteral(double value, boolean isDuration, SourceRange ignored)
-        ? new Expr.NumberLiteral(isNegative ? -value : value, isDuration, place)
-        : new Expr.Signed(isNegative, expression, place);
+        ? new Expr.NumberLiteral(isNegative ? -value : value, isDuration, location)
+        : new Expr.Signed(isNegative, expression, location);
   }
 
   private Expr operand() {
@@ -107,9 +107,9 @@ public final class Parser {
       case NUMBER, DURATION -> {
         tokens.next();
         yield new Expr.NumberLiteral(
-            modifiers.seconds(token), token.kind() == Kind.DURATION, token.place());
+            modifiers.seconds(token), token.kind() == Kind.DURATION, token.location());
       }
-      case STRING -> new Expr.StringLiteral(tokens.string("expression"), token.place());
+      case STRING -> new Expr.StringLiteral(tokens.string("expression"), token.location());
       case WORD -> word();
       case SIGN -> token.is("(") ? parentheses() : selectors.selector();
       default -> throw tokens.unexpected("expression", "an operand");
@@ -120,14 +120,14 @@ public final class Parser {
     Token open = tokens.next();
     Expr inner = expression(0);
     tokens.expect(")", "parentheses");
-    return new Expr.Parentheses(inner, tokens.since(open.place()));
+    return new Expr.Parentheses(inner, tokens.since(open.location()));
   }
 
   private Expr word() {
     Token word = tokens.peek();
     Token behind = tokens.peek(1);
     if (word.isWord("inf") || word.isWord("nan")) {
-      return new Expr.NumberLiteral(modifiers.seconds(tokens.next()), false, word.place());
+      return new Expr.NumberLiteral(modifiers.seconds(tokens.next()), false, word.location());
     }
     Optional<Aggregator> aggregator = Aggregator.of(word.text());
     boolean isCalled = behind.is("(");
@@ -149,9 +149,9 @@ public final class Parser {
     PromqlFunction function =
         PromqlFunction.of(name.text())
             .orElseThrow(
-                () -> tokens.error(name.place(), "unknown function '" + name.text() + "'"));
+                () -> tokens.error(name.location(), "unknown function '" + name.text() + "'"));
     List<Expr> arguments = arguments("call of " + function.name());
-    return new Expr.Call(function, arguments, tokens.since(name.place()));
+    return new Expr.Call(function, arguments, tokens.since(name.location()));
   }
 
   private List<Expr> arguments(String where) {
@@ -173,18 +173,18 @@ public final class Parser {
     Optional<Grouping> before = Grouping.read(tokens, selectors::labels);
     List<Expr> arguments = arguments(where);
     Optional<Grouping> grouping = before.or(() -> Grouping.read(tokens, selectors::labels));
-    SourceRange place = tokens.since(name.place());
+    SourceRange location = tokens.since(name.location());
     int expected = aggregator.parameter().isPresent() ? 2 : 1;
     if (arguments.size() != expected) {
       String problem =
           "wrong number of arguments for " + aggregator.text() + ": " + arguments.size();
-      throw tokens.error(place, problem + " (expected: " + expected + ")");
+      throw tokens.error(location, problem + " (expected: " + expected + ")");
     }
     return new Expr.Aggregation(
         aggregator,
         expected == 2 ? Optional.of(arguments.getFirst()) : Optional.empty(),
         arguments.getLast(),
         grouping.filter(by -> !by.equals(Grouping.NONE)),
-        place);
+        location);
   }
 }

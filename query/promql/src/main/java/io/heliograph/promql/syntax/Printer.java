@@ -44,8 +44,8 @@ public final class Printer {
 
   private static StringBuilder arguments(List<Expr> arguments, StringBuilder out) {
     out.append('(');
-    for (int place = 0; place < arguments.size(); place++) {
-      write(arguments.get(place), out.append(place == 0 ? "" : ", "));
+    for (int position = 0; position < arguments.size(); position++) {
+      write(arguments.get(position), out.append(position == 0 ? "" : ", "));
     }
     return out.append(')');
   }

@@ -114,7 +114,7 @@ public record PromqlFunction(
   }
 
   /** The type of the argument at a zero-based index. */
-  ExprType parameter(int place) {
-    return parameters.get(Math.min(place, parameters.size() - 1));
+  ExprType parameter(int position) {
+    return parameters.get(Math.min(position, parameters.size() - 1));
   }
 }

@@ -29,7 +29,7 @@ record SelectorParser(Tokens tokens) {
       matchers.add(new LabelMatcher(LabelMatcher.METRIC_NAME, LabelMatcher.Kind.EQUAL, name));
     }
     return new Expr.VectorSelector(
-        name, matchers, TimeShift.NONE, Expr.RangeEnds.PLAIN, tokens.since(first.place()));
+        name, matchers, TimeShift.NONE, Expr.RangeEnds.PLAIN, tokens.since(first.location()));
   }
 
   private LabelMatcher matcher() {
@@ -52,7 +52,7 @@ record SelectorParser(Tokens tokens) {
     if (token.kind() == Kind.STRING) {
       String name = tokens.string(where);
       if (name.isEmpty()) {
-        throw tokens.error(token.place(), "empty label name");
+        throw tokens.error(token.location(), "empty label name");
       }
       return name;
     }

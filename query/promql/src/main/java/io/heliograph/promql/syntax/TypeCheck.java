@@ -56,16 +56,16 @@ record TypeCheck(Tokens tokens) {
     int count = call.arguments().size();
     if (count < function.argumentsMin() || count > function.argumentsMax()) {
       String problem = "wrong number of arguments for " + function.name() + ": " + count;
-      throw tokens.error(call.place(), problem + " (expected: " + expected(function) + ")");
+      throw tokens.error(call.location(), problem + " (expected: " + expected(function) + ")");
     }
-    for (int place = 0; place < count; place++) {
-      Expr argument = call.arguments().get(place);
-      if (place == 1 && function.name().equals(INFO)) {
+    for (int position = 0; position < count; position++) {
+      Expr argument = call.arguments().get(position);
+      if (position == 1 && function.name().equals(INFO)) {
         labels(argument);
       } else {
         check(argument);
       }
-      require(argument, function.parameter(place), "argument of " + function.name());
+      require(argument, function.parameter(position), "argument of " + function.name());
     }
     if (function.name().equals("label_replace")) {
       countRegex(call.arguments().getLast());
@@ -73,8 +73,8 @@ record TypeCheck(Tokens tokens) {
   }
 
   private void countRegex(Expr string) {
-    if (string instanceof Expr.StringLiteral(String regex, SourceRange place)) {
-      tokens.countRegex(regex, place);
+    if (string instanceof Expr.StringLiteral(String regex, SourceRange location)) {
+      tokens.countRegex(regex, location);
     } else if (string instanceof Expr.Parentheses parentheses) {
       countRegex(parentheses.expression());
     }
@@ -93,7 +93,7 @@ record TypeCheck(Tokens tokens) {
   private void labels(Expr argument) {
     if (!(argument instanceof Expr.VectorSelector series) || !series.name().isEmpty()) {
       throw tokens.error(
-          argument.place(), "invalid second argument of info (expected: labels in braces)");
+          argument.location(), "invalid second argument of info (expected: labels in braces)");
     }
     series(series, true);
   }
@@ -106,7 +106,7 @@ record TypeCheck(Tokens tokens) {
 
   private SyntaxException wrong(Expr expression, String detail, ExprType expected) {
     return tokens.error(
-        expression.place(), detail + " " + expression.type() + " (expected: " + expected + ")");
+        expression.location(), detail + " " + expression.type() + " (expected: " + expected + ")");
   }
 
   /**
@@ -116,10 +116,10 @@ record TypeCheck(Tokens tokens) {
     List<LabelMatcher> matchers = series.matchers();
     boolean isSelective = mayMatchAll;
     for (LabelMatcher matcher : matchers) {
-      isSelective |= !matchesMissing(matcher, series.place());
+      isSelective |= !matchesMissing(matcher, series.location());
       if (matcher.kind() == LabelMatcher.Kind.REGEX
           || matcher.kind() == LabelMatcher.Kind.NOT_REGEX) {
-        tokens.countRegex(matcher.value(), series.place());
+        tokens.countRegex(matcher.value(), series.location());
       }
     }
     long names =
@@ -127,19 +127,19 @@ record TypeCheck(Tokens tokens) {
             .filter(matcher -> matcher.name().equals(LabelMatcher.METRIC_NAME))
             .count();
     if (!series.name().isEmpty() && names > 1) {
-      throw tokens.error(series.place(), "metric name must not be set twice");
+      throw tokens.error(series.location(), "metric name must not be set twice");
     }
     if (!isSelective) {
       throw tokens.error(
-          series.place(), "vector selector must contain at least one non-empty matcher");
+          series.location(), "vector selector must contain at least one non-empty matcher");
     }
   }
 
-  private boolean matchesMissing(LabelMatcher matcher, SourceRange place) {
+  private boolean matchesMissing(LabelMatcher matcher, SourceRange location) {
     try {
       return matcher.condition().test("");
     } catch (IllegalArgumentException e) {
-      throw tokens.error(place, String.valueOf(e.getMessage()));
+      throw tokens.error(location, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -39,7 +39,7 @@ class QueryEvaluationTest {
         }
       };
 
-  /** Counts what is reserved, and ends the evaluation after some. */
+  /** Counts reservations, and ends the evaluation after a number of them. */
   private static final class Budget implements EvaluationBudget {
 
     private final long limit;

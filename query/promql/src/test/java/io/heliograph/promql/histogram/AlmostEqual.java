@@ -1,6 +1,6 @@
 package io.heliograph.promql.histogram;
 
-/** The comparison of values in Prometheus's test files: equal but for the last of their digits. */
+/** The comparison of values in Prometheus's test files: equal except for their last digits. */
 public final class AlmostEqual {
 
   private static final double TOLERANCE = 1e-6;

@@ -158,7 +158,7 @@ class HistogramSumTest {
     assertThat(sum.average().sum()).isEqualTo(8.3 / 5);
   }
 
-  /** Merging buckets on the way to a coarser schema must not drop what was kept aside. */
+  /** Merging buckets to a coarser schema must not drop the compensation terms. */
   @Test
   void total_coarserSchemaAfterGreatNumbers_keepsSmallOnes() {
     HistogramSum sum =

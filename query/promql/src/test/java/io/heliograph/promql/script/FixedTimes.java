@@ -12,7 +12,7 @@ import io.heliograph.promql.syntax.Expr.VectorSelector;
 import io.heliograph.promql.syntax.TimeShift;
 import java.util.Optional;
 
-/** Makes an expression look at one time, whenever it is evaluated: {@code up} to {@code up @ 5}. */
+/** Pins an expression to one evaluation time: {@code up} becomes {@code up @ 5}. */
 final class FixedTimes {
 
   private FixedTimes() {}
@@ -57,7 +57,7 @@ final class FixedTimes {
         selector.matchers(),
         at(unixMillis, selector.shift()),
         selector.ends(),
-        selector.place());
+        selector.location());
   }
 
   private static TimeShift at(long unixMillis, TimeShift shift) {

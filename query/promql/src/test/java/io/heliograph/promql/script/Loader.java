@@ -27,7 +27,7 @@ final class Loader {
   private final MemorySeries series;
   private final Script.Command.Load load;
 
-  /** Native histograms in the making, by labels and time. */
+  /** Native histograms under construction, by labels and time. */
   private final Map<Labels, TreeMap<Long, Classic>> classics = new TreeMap<>();
 
   private static final class Classic {
@@ -117,7 +117,7 @@ final class Loader {
         try {
           classic.buckets.put(HistogramLiteral.parseNumber(labels.get("le")), value);
         } catch (NumberFormatException e) {
-          // A bucket without a bound is none.
+          // A series without a bound is not a bucket.
         }
       }
     }

@@ -52,7 +52,7 @@ public final class ScriptRunner {
     this.source = view.apply(series);
   }
 
-  /** Queries that did not give what is expected, with their places. */
+  /** Queries with unexpected results, with their file and line. */
   public List<String> failures() {
     return failures;
   }

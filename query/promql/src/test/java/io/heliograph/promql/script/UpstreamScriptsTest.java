@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The evaluations in Prometheus's own tests give what they expect. */
 class UpstreamScriptsTest {
 
-  @SuppressWarnings("SystemOut") // the counts are of interest
+  @SuppressWarnings("SystemOut") // prints the counts for the developer
   @Test
   void evaluations_giveWhatIsExpected() throws IOException {
     ScriptRunner runner = new ScriptRunner(UnaryOperator.identity());

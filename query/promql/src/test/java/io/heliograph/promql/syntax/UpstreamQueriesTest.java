@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every query of Prometheus's own tests is read, and what is printed of it is read as the same. */
+/** Every query in Prometheus's own tests parses, and its printed form parses to the same tree. */
 class UpstreamQueriesTest {
 
   private static final Pattern EVALUATION =
@@ -24,7 +24,7 @@ class UpstreamQueriesTest {
   /** A query, and whether the test expects it to fail, be it here or later. */
   private record Case(String file, String query, boolean mayFail) {}
 
-  @SuppressWarnings("SystemOut") // how many there are is of interest
+  @SuppressWarnings("SystemOut") // prints the count for the developer
   private static List<Case> cases() throws IOException {
     Path directory = ThirdPartyData.resolve("conformance/promql");
     List<Case> cases = new ArrayList<>();

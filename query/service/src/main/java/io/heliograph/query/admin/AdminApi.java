@@ -78,7 +78,7 @@ public final class AdminApi implements BindableService {
             (tenant, request) -> onShards(tenant, ShardProgress::watermark))
         .subscription(
             AdminServiceGrpc.getWatchIngestMethod(),
-            (tenant, request, answers) -> watch(tenant, request.getRecent(), answers))
+            (tenant, request, responses) -> watch(tenant, request.getRecent(), responses))
         .awaited(
             AdminServiceGrpc.getFlushMethod(),
             (tenant, request) -> onShards(tenant, ShardProgress::flush))
@@ -104,13 +104,13 @@ public final class AdminApi implements BindableService {
     }
   }
 
-  private void watch(String tenant, int wanted, ResponseStream<IngestEvent> answers)
+  private void watch(String tenant, int wanted, ResponseStream<IngestEvent> responses)
       throws InterruptedException {
     int recent = ApiErrors.limit("recent", wanted, DEFAULT_RECENT_EVENTS, MAX_RECENT_EVENTS);
     try (IngestFeed.Subscription subscription = feed.subscribe(tenant, recent)) {
-      while (!answers.isCancelled()) {
+      while (!responses.isCancelled()) {
         for (IngestEvent event : subscription.next(POLL)) {
-          answers.send(event);
+          responses.send(event);
         }
       }
     }
@@ -124,12 +124,12 @@ public final class AdminApi implements BindableService {
   }
 
   private void deleteSpans(
-      String tenant, DeleteSpansRequest request, ResponseStream<DeleteSpansResponse> answers)
+      String tenant, DeleteSpansRequest request, ResponseStream<DeleteSpansResponse> responses)
       throws InterruptedException {
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SPAN, "filter");
-    answers.send(
-        deletions.spans(tenant, filter, DeletionChecks.range(request.getRange()), answers));
+    responses.send(
+        deletions.spans(tenant, filter, DeletionChecks.range(request.getRange()), responses));
   }
 
   private void deleteLogRecords(
@@ -138,22 +138,23 @@ public final class AdminApi implements BindableService {
     if (request.getLogql().isEmpty()) {
       calls.subscription(
           observer,
-          (tenant, answers) -> answers.send(records.delete(tenant, request, answers::isCancelled)));
+          (tenant, responses) ->
+              responses.send(records.delete(tenant, request, responses::isCancelled)));
     } else {
-      calls.stream(observer, (call, answers) -> answers.send(records.delete(call, request)));
+      calls.stream(observer, (call, responses) -> responses.send(records.delete(call, request)));
     }
   }
 
   private void deleteDataPoints(
       String tenant,
       DeleteDataPointsRequest request,
-      ResponseStream<DeleteDataPointsResponse> answers)
+      ResponseStream<DeleteDataPointsResponse> responses)
       throws InterruptedException {
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SERIES, "filter");
     DeletedSeries deleted =
-        deletions.dataPoints(tenant, filter, DeletionChecks.range(request.getRange()), answers);
-    answers.send(
+        deletions.dataPoints(tenant, filter, DeletionChecks.range(request.getRange()), responses);
+    responses.send(
         DeleteDataPointsResponse.newBuilder()
             .setSeriesCount(deleted.count())
             .addAllWarnings(deleted.unread())

@@ -27,20 +27,21 @@ public final class DeletionRequests {
 
   /** Deletes spans, and the span metrics with label values that only those spans had. */
   DeleteSpansResponse spans(
-      String tenant, Filter filter, TimeRange range, ResponseStream<?> answers)
+      String tenant, Filter filter, TimeRange range, ResponseStream<?> responses)
       throws InterruptedException {
     check(filter);
-    return spans.delete(tenant, filter, range, answers::isCancelled);
+    return spans.delete(tenant, filter, range, responses::isCancelled);
   }
 
   RecordDeletions logRecords() {
     return records;
   }
 
-  DeletedSeries dataPoints(String tenant, Filter filter, TimeRange range, ResponseStream<?> answers)
+  DeletedSeries dataPoints(
+      String tenant, Filter filter, TimeRange range, ResponseStream<?> responses)
       throws InterruptedException {
     check(filter);
-    return points.delete(tenant, filter, range, answers::isCancelled);
+    return points.delete(tenant, filter, range, responses::isCancelled);
   }
 
   static void check(Filter filter) {

@@ -19,7 +19,7 @@ public interface RowDeletions {
   /**
    * Deletes the spans that match.
    *
-   * @param range in which the spans start
+   * @param range the range of the spans' start times
    */
   CompletableFuture<DeletedRows> spans(String tenant, Filter filter, TimeRange range);
 

@@ -22,12 +22,12 @@ public final class AlertApi implements BindableService {
 
   private static final Duration RANGE_MAX = Duration.ofDays(31);
 
-  private final AlertTester trials;
+  private final AlertTester tester;
   private final DocumentStore documents;
   private final CallRunner calls;
 
-  public AlertApi(AlertTester trials, DocumentStore documents, CallRunner calls) {
-    this.trials = trials;
+  public AlertApi(AlertTester tester, DocumentStore documents, CallRunner calls) {
+    this.tester = tester;
     this.documents = documents;
     this.calls = calls;
   }
@@ -38,7 +38,7 @@ public final class AlertApi implements BindableService {
         .unary(AlertServiceGrpc.getPreviewRuleMethod(), this::preview)
         .awaited(
             AlertServiceGrpc.getTestReceiverMethod(),
-            (tenant, request) -> trials.test(tenant, receiver(tenant, request)))
+            (tenant, request) -> tester.test(tenant, receiver(tenant, request)))
         .build();
   }
 
@@ -47,7 +47,7 @@ public final class AlertApi implements BindableService {
     if (range.endUnixNanos() - range.startUnixNanos() > RANGE_MAX.toNanos()) {
       throw ApiErrors.invalid("range", "too long (expected: at most 31 days)");
     }
-    return trials.preview(call, request.getRule(), range);
+    return tester.preview(call, request.getRule(), range);
   }
 
   private AlertReceiver receiver(String tenant, TestReceiverRequest request) {

@@ -1,9 +1,9 @@
 package io.heliograph.query.cache;
 
 import com.google.common.collect.Range;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.LogHistogram.Bucket;
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.LogHistogram.Bucket;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.log.shard.Logs;

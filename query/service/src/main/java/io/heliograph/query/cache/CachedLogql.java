@@ -29,15 +29,16 @@ public final class CachedLogql {
     this.queries = queries;
   }
 
-  /** The same as {@link LogqlQueries#answer}; statistics count only what this call evaluated. */
-  public void answer(Call call, QueryLogsRequest request, ResponseStream<QueryLogsResponse> answers)
+  /** The same as {@link LogqlQueries#execute}; statistics count only what this call evaluated. */
+  public void execute(
+      Call call, QueryLogsRequest request, ResponseStream<QueryLogsResponse> responses)
       throws InterruptedException {
     if (!cache.isBypassed(call)
         && LogqlQueries.parse("query", request.getQuery()) instanceof MetricExpr metric
         && !readsClock(metric)) {
-      answers.send(metrics(call, request, metric));
+      responses.send(metrics(call, request, metric));
     } else {
-      queries.answer(call, request, answers);
+      queries.execute(call, request, responses);
     }
   }
 

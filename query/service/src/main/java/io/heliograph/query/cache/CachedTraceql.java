@@ -30,15 +30,15 @@ public final class CachedTraceql {
     this.shards = shards;
   }
 
-  /** The same as {@link TraceMetrics#answer}; statistics count only what this call evaluated. */
-  public QueryTraceMetricsResponse answer(Call call, QueryTraceMetricsRequest request) {
+  /** The same as {@link TraceMetrics#execute}; statistics count only what this call evaluated. */
+  public QueryTraceMetricsResponse execute(Call call, QueryTraceMetricsRequest request) {
     TraceMetrics metrics = new TraceMetrics(shards);
     return cache.isBypassed(call)
-        ? metrics.answer(call, request)
+        ? metrics.execute(call, request)
         : ResultCache.withFallback(
             call,
             () -> TraceMetrics.response(call, find(call, request)),
-            () -> metrics.answer(call, request));
+            () -> metrics.execute(call, request));
   }
 
   private Found find(Call call, QueryTraceMetricsRequest request) {

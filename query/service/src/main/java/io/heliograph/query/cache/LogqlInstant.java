@@ -65,14 +65,14 @@ final class LogqlInstant {
       windows.add(window.get());
       LabelMatcher byName = new LabelMatcher(Labels.METRIC_NAME, LabelMatcher.Kind.EQUAL, name);
       return new Expr.VectorSelector(
-          name, List.of(byName), TimeShift.NONE, Expr.RangeEnds.PLAIN, part.place());
+          name, List.of(byName), TimeShift.NONE, Expr.RangeEnds.PLAIN, part.location());
     }
     return switch (part) {
-      case Expr.Aggregation(var aggregator, var parameter, var inner, var grouping, var place) ->
-          new Expr.Aggregation(aggregator, parameter, replaceWindows(inner), grouping, place);
-      case Expr.Call(var function, var arguments, var place)
+      case Expr.Aggregation(var aggregator, var parameter, var inner, var grouping, var location) ->
+          new Expr.Aggregation(aggregator, parameter, replaceWindows(inner), grouping, location);
+      case Expr.Call(var function, var arguments, var location)
           when !function.equals(MetricExpr.APPROX_TOPK) ->
-          new Expr.Call(function, arguments.stream().map(this::replaceWindows).toList(), place);
+          new Expr.Call(function, arguments.stream().map(this::replaceWindows).toList(), location);
       case Expr.Binary(
               var left,
               var operator,
@@ -80,11 +80,17 @@ final class LogqlInstant {
               var matching,
               var right,
               var type,
-              var place) ->
+              var location) ->
           new Expr.Binary(
-              replaceWindows(left), operator, isBool, matching, replaceWindows(right), type, place);
-      case Expr.Parentheses(var inner, var place) ->
-          new Expr.Parentheses(replaceWindows(inner), place);
+              replaceWindows(left),
+              operator,
+              isBool,
+              matching,
+              replaceWindows(right),
+              type,
+              location);
+      case Expr.Parentheses(var inner, var location) ->
+          new Expr.Parentheses(replaceWindows(inner), location);
       default -> {
         isSupported &= part instanceof Expr.NumberLiteral || part instanceof Expr.StringLiteral;
         yield part;

@@ -100,7 +100,7 @@ final class LogqlSteps implements SteppedQuery<LogqlSteps.Result> {
             .setRange(range)
             .setStepNanos(part.intervalNanos())
             .build();
-    QueryLogsResponse response = queries.answer(call, request, expression);
+    QueryLogsResponse response = queries.execute(call, request, expression);
     statistics.add(response.getMetrics().getStatistics());
     return new Result(
         response.getMetrics().toBuilder().clearStatistics().build(),

@@ -125,10 +125,10 @@ record LogqlWindow(
       return Printer.print(part);
     }
     Expr.Aggregation around = outer.get();
-    Expr.VectorSelector selector = part.selector(List.of(), around.place());
+    Expr.VectorSelector selector = part.selector(List.of(), around.location());
     Expr tree =
         new Expr.Aggregation(
-            combiner, Optional.empty(), selector, around.grouping(), around.place());
+            combiner, Optional.empty(), selector, around.grouping(), around.location());
     return Printer.print(new MetricExpr(tree, Map.of(selector.name(), part)));
   }
 }

@@ -132,7 +132,7 @@ final class PromqlShape {
 
   private long millis(DurationExpr duration, Expr owner) {
     isSplittable &= !usesRange(duration);
-    return context.positiveMillis(duration, owner.place());
+    return context.positiveMillis(duration, owner.location());
   }
 
   private boolean usesRange(DurationExpr duration) {

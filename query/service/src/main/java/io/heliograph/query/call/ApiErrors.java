@@ -61,8 +61,8 @@ public final class ApiErrors {
   }
 
   /** The error for a resource that does not exist. */
-  public static StatusRuntimeException notFound(String what) {
-    return io.grpc.Status.NOT_FOUND.withDescription(what).asRuntimeException();
+  public static StatusRuntimeException notFound(String subject) {
+    return io.grpc.Status.NOT_FOUND.withDescription(subject).asRuntimeException();
   }
 
   /**
@@ -71,12 +71,14 @@ public final class ApiErrors {
    *
    * @param warnings why the resource may exist after all; empty if all data was searched
    */
-  public static StatusRuntimeException notFound(String what, List<String> warnings) {
+  public static StatusRuntimeException notFound(String subject, List<String> warnings) {
     return warnings.isEmpty()
-        ? notFound(what)
+        ? notFound(subject)
         : io.grpc.Status.UNAVAILABLE
             .withDescription(
-                what + " was found, but the search was incomplete: " + String.join("; ", warnings))
+                subject
+                    + " was found, but the search was incomplete: "
+                    + String.join("; ", warnings))
             .asRuntimeException();
   }
 

@@ -50,9 +50,9 @@ public final class CallRunner implements AutoCloseable {
    * Timeouts before a call starts.
    *
    * @param stores how long a strong read waits for the stores to catch up
-   * @param turn how long a call waits for a query slot
+   * @param slot how long a call waits for a query slot
    */
-  public record Timeouts(Duration stores, Duration turn) {}
+  public record Timeouts(Duration stores, Duration slot) {}
 
   /**
    * @param budgets creates the budgets for calls that take a query slot
@@ -87,25 +87,25 @@ public final class CallRunner implements AutoCloseable {
   /** A call with a single response. */
   @FunctionalInterface
   public interface UnaryBody<T> {
-    T answer(Call call) throws InterruptedException;
+    T handle(Call call) throws InterruptedException;
   }
 
   /** A call with a streaming response. */
   @FunctionalInterface
   public interface StreamBody<T> {
-    void answer(Call call, ResponseStream<T> answers) throws InterruptedException;
+    void handle(Call call, ResponseStream<T> responses) throws InterruptedException;
   }
 
   /** A call that streams responses until its client disconnects. */
   @FunctionalInterface
   public interface SubscriptionBody<T> {
-    void answer(String tenant, ResponseStream<T> answers) throws InterruptedException;
+    void handle(String tenant, ResponseStream<T> responses) throws InterruptedException;
   }
 
   /** A call with negligible cost. */
   @FunctionalInterface
   public interface LightBody<T> {
-    T answer(String tenant);
+    T handle(String tenant);
   }
 
   /** The load on the query slots. Calls that wait for the stores count as waiting. */
@@ -133,7 +133,7 @@ public final class CallRunner implements AutoCloseable {
   }
 
   private interface Work<T> {
-    void run(CallContext context, ResponseStream<T> answers) throws InterruptedException;
+    void run(CallContext context, ResponseStream<T> responses) throws InterruptedException;
   }
 
   /** Runs a unary query once {@code precondition} holds, with the timeout of a strong read. */
@@ -141,12 +141,12 @@ public final class CallRunner implements AutoCloseable {
     stream(
         observer,
         precondition,
-        (call, answers) -> {
-          T result = body.answer(call);
+        (call, responses) -> {
+          T result = body.handle(call);
           if (result instanceof MessageLite message) {
             call.budget().reserve(MEMORY_PER_BYTE * message.getSerializedSize());
           }
-          answers.send(result);
+          responses.send(result);
         });
   }
 
@@ -160,10 +160,10 @@ public final class CallRunner implements AutoCloseable {
       StreamObserver<T> observer, Precondition precondition, StreamBody<T> body) {
     start(
         observer,
-        (context, answers) -> {
+        (context, responses) -> {
           try {
             rates.admit(context.tenant());
-            slotLoad(context, answers, precondition, body);
+            slotLoad(context, responses, precondition, body);
           } catch (RetryableRejection e) {
             rates.rejected(context.tenant());
             throw e;
@@ -188,10 +188,10 @@ public final class CallRunner implements AutoCloseable {
     }
     start(
         observer,
-        (context, answers) -> {
-          try (QuerySlots.Slot turn = take(subscriptions, context, answers, Duration.ZERO)) {
+        (context, responses) -> {
+          try (QuerySlots.Slot slot = take(subscriptions, context, responses, Duration.ZERO)) {
             precondition.await(context.tenant(), watermark, timeout.stores());
-            body.answer(context.tenant(), answers);
+            body.handle(context.tenant(), responses);
           }
         });
   }
@@ -200,16 +200,16 @@ public final class CallRunner implements AutoCloseable {
   public <T> void light(StreamObserver<T> observer, LightBody<T> body) {
     start(
         observer,
-        (context, answers) -> {
+        (context, responses) -> {
           awaitStores(context);
-          answers.send(body.answer(context.tenant()));
+          responses.send(body.handle(context.tenant()));
         });
   }
 
   private <T> void start(StreamObserver<T> observer, Work<T> work) {
-    ResponseStream<T> answers = new ResponseStream<>((ServerCallStreamObserver<T>) observer);
+    ResponseStream<T> responses = new ResponseStream<>((ServerCallStreamObserver<T>) observer);
     CallContext context = CallContext.current();
-    Runnable call = () -> answers.end(failure(() -> work.run(context, answers)));
+    Runnable call = () -> responses.end(failure(() -> work.run(context, responses)));
     threads.newThread(Context.current().wrap(call)).start();
   }
 
@@ -223,20 +223,23 @@ public final class CallRunner implements AutoCloseable {
   }
 
   private <T> void slotLoad(
-      CallContext context, ResponseStream<T> answers, Precondition precondition, StreamBody<T> body)
+      CallContext context,
+      ResponseStream<T> responses,
+      Precondition precondition,
+      StreamBody<T> body)
       throws InterruptedException {
     long arrivedNanos = budgets.nanoTime().getAsLong();
     if (context.strong() || !precondition.equals(Precondition.NONE)) {
       // Wait without a query slot: while Kafka is down, these calls would occupy all slots.
-      try (QuerySlots.Slot wait = take(storeWaits, context, answers, Duration.ZERO)) {
+      try (QuerySlots.Slot wait = take(storeWaits, context, responses, Duration.ZERO)) {
         awaitStores(context);
         precondition.await(context.tenant(), watermark, timeout.stores());
       }
     }
-    try (QuerySlots.Slot turn = take(slots, context, answers, timeout.turn())) {
+    try (QuerySlots.Slot slot = take(slots, context, responses, timeout.slot())) {
       long waitedNanos = budgets.nanoTime().getAsLong() - arrivedNanos;
-      Budgets ofTenant = budgets.within(turn.memory());
-      workers.run(() -> compute(context, answers, body, ofTenant, Duration.ofNanos(waitedNanos)));
+      Budgets ofTenant = budgets.within(slot.memory());
+      workers.run(() -> compute(context, responses, body, ofTenant, Duration.ofNanos(waitedNanos)));
     }
   }
 
@@ -263,16 +266,16 @@ public final class CallRunner implements AutoCloseable {
    */
   private <T> void compute(
       CallContext context,
-      ResponseStream<T> answers,
+      ResponseStream<T> responses,
       StreamBody<T> body,
       Budgets ofTenant,
       Duration waited) {
-    try (SearchBudget budget = ofTenant.begin(answers::isCancelled)) {
+    try (SearchBudget budget = ofTenant.begin(responses::isCancelled)) {
       Optional<StatusRuntimeException> failure =
           failure(() ->
-              body.answer(
+              body.handle(
                   new Call(context.tenant(), budget, context.mayUseCache(), context.shards()),
-                  answers));
+                  responses));
       listener.ended(
           new CompletedCall(
               context.tenant(),
@@ -282,7 +285,7 @@ public final class CallRunner implements AutoCloseable {
               failure.map(StatusRuntimeException::getStatus).orElse(Status.OK),
               budget.exceeded(),
               budget.statistics()));
-      answers.end(failure);
+      responses.end(failure);
     }
   }
 }

@@ -146,12 +146,12 @@ public final class CallShards {
     }
   }
 
-  /** The name of the replica to ask; empty for any. */
+  /** The name of the replica to query; empty for any. */
   public synchronized String replica(int shard) {
     return replicas.getOrDefault(shard, preferred.getOrDefault(shard, ""));
   }
 
-  /** Suggests a replica, for a shard that the call has not asked yet. */
+  /** Suggests a replica, for a shard that the call has not queried yet. */
   public synchronized void prefer(int shard, String replica) {
     preferred.put(shard, replica);
   }

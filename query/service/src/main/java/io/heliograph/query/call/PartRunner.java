@@ -74,7 +74,7 @@ public final class PartRunner {
    */
   public void run(Call call, ResponseStream<?> caller, Slot slot, Part part)
       throws InterruptedException {
-    Duration wait = Comparators.min(timeout.turn(), call.budget().timeLeft());
+    Duration wait = Comparators.min(timeout.slot(), call.budget().timeLeft());
     try (QuerySlots.Slot held =
         (slot == Slot.QUERY ? slots : unqueued).take(call.tenant(), 0, caller, wait)) {
       switch (slot) {

@@ -38,7 +38,7 @@ final class QuerySlots {
 
     final String name;
     final MemoryBudget memory;
-    final Deque<Place> line = new ArrayDeque<>();
+    final Deque<Waiter> line = new ArrayDeque<>();
     int running;
 
     Tenant(String name, MemoryBudget memory) {
@@ -48,12 +48,12 @@ final class QuerySlots {
   }
 
   /** A queued call. */
-  private static final class Place {
+  private static final class Waiter {
 
     final Condition changed;
     boolean isReached;
 
-    Place(Condition changed) {
+    Waiter(Condition changed) {
       this.changed = changed;
     }
   }
@@ -189,28 +189,28 @@ final class QuerySlots {
     if (tenant.line.size() >= SHARE * (waitingMax - waiting)) {
       throw exhausted("concurrency limit reached");
     }
-    Place place = new Place(lock.newCondition());
-    tenant.line.add(place);
+    Waiter waiter = new Waiter(lock.newCondition());
+    tenant.line.add(waiter);
     waiting++;
     try {
-      client.onCancel(() -> wake(place));
+      client.onCancel(() -> wake(waiter));
       long leftNanos = timeout.toNanos();
-      while (!place.isReached && !client.isCancelled() && leftNanos > 0) {
-        leftNanos = place.changed.awaitNanos(leftNanos);
+      while (!waiter.isReached && !client.isCancelled() && leftNanos > 0) {
+        leftNanos = waiter.changed.awaitNanos(leftNanos);
       }
     } catch (InterruptedException e) {
-      if (place.isReached) {
+      if (waiter.isReached) {
         end(tenant);
       }
       throw e;
     } finally {
       // A call that was granted a slot has already been dequeued.
-      if (!place.isReached) {
-        tenant.line.remove(place);
+      if (!waiter.isReached) {
+        tenant.line.remove(waiter);
         waiting--;
       }
     }
-    if (!place.isReached) {
+    if (!waiter.isReached) {
       throw client.isCancelled()
           ? Status.CANCELLED.withDescription("client disconnected").asRuntimeException()
           : exhausted("no free slot within " + GoDuration.text(timeout.toNanos()));
@@ -234,10 +234,10 @@ final class QuerySlots {
     }
   }
 
-  private void wake(Place place) {
+  private void wake(Waiter waiter) {
     lock.lock();
     try {
-      place.changed.signal();
+      waiter.changed.signal();
     } finally {
       lock.unlock();
     }
@@ -249,7 +249,7 @@ final class QuerySlots {
       Tenant tenant = next.get();
       begin(tenant);
       waiting--;
-      Place first = tenant.line.remove();
+      Waiter first = tenant.line.remove();
       first.isReached = true;
       first.changed.signal();
       tenants.remove(tenant.name);

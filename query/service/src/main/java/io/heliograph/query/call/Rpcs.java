@@ -44,13 +44,13 @@ public final class Rpcs {
   /** Returns a single response. */
   @FunctionalInterface
   public interface Unary<C, Q, A> {
-    A answer(C caller, Q request) throws InterruptedException;
+    A handle(C caller, Q request) throws InterruptedException;
   }
 
   /** Streams responses. */
   @FunctionalInterface
   public interface Streaming<C, Q, A> {
-    void answer(C caller, Q request, ResponseStream<A> answers) throws InterruptedException;
+    void handle(C caller, Q request, ResponseStream<A> responses) throws InterruptedException;
   }
 
   private final CallRunner calls;
@@ -81,7 +81,7 @@ public final class Rpcs {
     return add(
         method,
         (request, observer) ->
-            calls.unary(observer, first.apply(request), call -> body.answer(call, request)));
+            calls.unary(observer, first.apply(request), call -> body.handle(call, request)));
   }
 
   /** Adds a streaming query, which waits for a query slot. */
@@ -98,7 +98,7 @@ public final class Rpcs {
             calls.stream(
                 observer,
                 first.apply(request),
-                (call, answers) -> body.answer(call, request, answers)));
+                (call, responses) -> body.handle(call, request, responses)));
   }
 
   /**
@@ -120,13 +120,13 @@ public final class Rpcs {
             calls.subscription(
                 observer,
                 first.apply(request),
-                (tenant, answers) -> body.answer(tenant, request, answers)));
+                (tenant, responses) -> body.handle(tenant, request, responses)));
   }
 
   /** Adds a subscription with a single response, for updates and other calls that mostly wait. */
   public <Q, A> Rpcs awaited(MethodDescriptor<Q, A> method, Unary<String, Q, A> body) {
     return subscription(
-        method, (tenant, request, answers) -> answers.send(body.answer(tenant, request)));
+        method, (tenant, request, responses) -> responses.send(body.handle(tenant, request)));
   }
 
   /** Adds a call with negligible cost, which takes no query slot. */

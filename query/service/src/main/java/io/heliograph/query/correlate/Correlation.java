@@ -9,8 +9,8 @@ import io.heliograph.api.v1.CorrelatedExemplars;
 import io.heliograph.api.v1.CorrelationSummary;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.LogBatch;
-import io.heliograph.logindex.answer.LogSearchResult;
+import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.metricstore.ExemplarList;
 import io.heliograph.metricstore.ExemplarQuery;
 import io.heliograph.metricstore.ResourceSeriesQuery;
@@ -75,7 +75,7 @@ final class Correlation {
   private final Call call;
   private final TraceId traceId;
   private final CorrelateRequest request;
-  private final ResponseStream<ByteString> answers;
+  private final ResponseStream<ByteString> responses;
   private final TraceExtent extent = new TraceExtent();
 
   /** The series with an exemplar of the trace. */
@@ -88,14 +88,14 @@ final class Correlation {
       Call call,
       TraceId traceId,
       CorrelateRequest request,
-      ResponseStream<ByteString> answers) {
+      ResponseStream<ByteString> responses) {
     this.traces = traces;
     this.logs = logs;
     this.metrics = metrics;
     this.call = call;
     this.traceId = traceId;
     this.request = request;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   /**
@@ -134,7 +134,7 @@ final class Correlation {
   }
 
   private void send(CorrelateResponse.Builder message) {
-    answers.sendWhileReading(message.build().toByteString());
+    responses.sendWhileReading(message.build().toByteString());
   }
 
   private void spans(ParallelParts parts) {
@@ -148,7 +148,8 @@ final class Correlation {
     if (!request.getWithoutSpans()) {
       WireWriter message = new WireWriter(length + SPANS_HEADER_BYTES_MAX);
       message.bytes(SPANS_TAG, source, offset, length);
-      answers.sendWhileReading(UnsafeByteOperations.unsafeWrap(message.array(), 0, message.size()));
+      responses.sendWhileReading(
+          UnsafeByteOperations.unsafeWrap(message.array(), 0, message.size()));
     }
   }
 
@@ -174,14 +175,14 @@ final class Correlation {
   }
 
   private void logs(LogSearchResult first, ParallelParts parts) {
-    LogSearchResult answer = first;
-    logs(answer.batch());
-    while (withoutGaps(answer.statistics().warnings()).isEmpty()
-        && !answer.nextCursor().isEmpty()) {
-      answer = records(answer.nextCursor());
-      List<String> warnings = withoutGaps(answer.statistics().warnings());
+    LogSearchResult response = first;
+    logs(response.batch());
+    while (withoutGaps(response.statistics().warnings()).isEmpty()
+        && !response.nextCursor().isEmpty()) {
+      response = records(response.nextCursor());
+      List<String> warnings = withoutGaps(response.statistics().warnings());
       parts.add(LOGS, warnings.isEmpty(), warnings);
-      logs(answer.batch());
+      logs(response.batch());
     }
   }
 
@@ -236,7 +237,7 @@ final class Correlation {
             window.getStartUnixNano(),
             window.getEndUnixNano(),
             seriesPerResource);
-    ParticipantMetrics sent = new ParticipantMetrics(participants, answers);
+    ParticipantMetrics sent = new ParticipantMetrics(participants, responses);
     ReadStatistics statistics = metrics.readSeriesOfResources(call, query, sent);
     parts.add(METRICS, statistics.complete(), statistics.warnings());
     return sent.seriesCount();

@@ -59,16 +59,16 @@ public final class CorrelationApi implements BindableService {
             .unary(
                 CorrelationServiceGrpc.getCorrelateLogRecordMethod(),
                 request -> LogContexts.hasArrived(logs, request.getId()),
-                new RecordCorrelation(traces, logs)::answer)
+                new RecordCorrelation(traces, logs)::execute)
             .unary(
                 CorrelationServiceGrpc.getCorrelateSeriesMethod(),
-                new SeriesCorrelation(traces, logs, metrics)::answer)
+                new SeriesCorrelation(traces, logs, metrics)::execute)
             .unary(CorrelationServiceGrpc.getGetChangesMethod(), this::changes)
             .unary(CorrelationServiceGrpc.getFindRootCauseMethod(), causes::find)
-            .unary(CorrelationServiceGrpc.getExplainMethod(), new Explanations(shards)::answer)
+            .unary(CorrelationServiceGrpc.getExplainMethod(), new Explanations(shards)::execute)
             .unary(
                 CorrelationServiceGrpc.getFindTextMethod(),
-                new TextSearch(traces, logs, metrics)::answer)
+                new TextSearch(traces, logs, metrics)::execute)
             .build();
   }
 
@@ -86,7 +86,7 @@ public final class CorrelationApi implements BindableService {
   }
 
   private void correlation(
-      Call call, CorrelateRequest request, ResponseStream<ByteString> answers) {
+      Call call, CorrelateRequest request, ResponseStream<ByteString> responses) {
     TraceId traceId = TraceIdText.find(traces, call, "trace_id", request.getTraceId());
     int series =
         ApiErrors.limit(
@@ -99,6 +99,6 @@ public final class CorrelationApi implements BindableService {
               + Long.MAX_VALUE
               + ")");
     }
-    new Correlation(traces, logs, metrics, call, traceId, request, answers).run(series);
+    new Correlation(traces, logs, metrics, call, traceId, request, responses).run(series);
   }
 }

@@ -27,13 +27,13 @@ final class ParticipantMetrics implements ResourceSeriesVisitor {
       CorrelatedMetrics.SERIES_LEFT_OUT_FIELD_NUMBER << WireType.BITS | WireType.VARINT;
 
   private final List<Participant> participants;
-  private final ResponseStream<ByteString> answers;
+  private final ResponseStream<ByteString> responses;
   private OtlpSeriesWriter ofParticipant = new OtlpSeriesWriter(RESOURCE_METRICS);
   private long seriesCount;
 
-  ParticipantMetrics(List<Participant> participants, ResponseStream<ByteString> answers) {
+  ParticipantMetrics(List<Participant> participants, ResponseStream<ByteString> responses) {
     this.participants = participants;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   private static int message(int field) {
@@ -62,7 +62,8 @@ final class ParticipantMetrics implements ResourceSeriesVisitor {
       message.raw(metrics, 0, metrics.length);
       message.varintUnlessDefault(SERIES_LEFT_OUT, seriesOmitted);
       message.end();
-      answers.sendWhileReading(UnsafeByteOperations.unsafeWrap(message.array(), 0, message.size()));
+      responses.sendWhileReading(
+          UnsafeByteOperations.unsafeWrap(message.array(), 0, message.size()));
       ofParticipant = new OtlpSeriesWriter(RESOURCE_METRICS);
     }
   }

@@ -7,7 +7,7 @@ import io.heliograph.api.v1.FoundSpan;
 import io.heliograph.api.v1.LogBatch;
 import io.heliograph.api.v1.LogEntry;
 import io.heliograph.api.v1.TraceSummary;
-import io.heliograph.logindex.answer.LogContext;
+import io.heliograph.logindex.result.LogContext;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.call.ParallelParts.Found;
@@ -38,7 +38,7 @@ final class RecordCorrelation {
     this.logs = logs;
   }
 
-  CorrelateLogRecordResponse answer(Call call, CorrelateLogRecordRequest request) {
+  CorrelateLogRecordResponse execute(Call call, CorrelateLogRecordRequest request) {
     LogContext context =
         LogContexts.find(logs, call, request.getId(), request.getBefore(), request.getAfter());
     LogBatch batch = LogMessages.batch(context.batch());

@@ -8,7 +8,7 @@ import io.heliograph.api.v1.LogBatch;
 import io.heliograph.api.v1.SeriesExemplar;
 import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.LogSearchResult;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.metricstore.ExemplarList;
 import io.heliograph.metricstore.ExemplarQuery;
 import io.heliograph.metricstore.read.ReadStatistics;
@@ -66,17 +66,17 @@ final class SeriesCorrelation {
     static final Exemplars NONE = new Exemplars(List.of(), List.of());
   }
 
-  CorrelateSeriesResponse answer(Call call, CorrelateSeriesRequest request) {
+  CorrelateSeriesResponse execute(Call call, CorrelateSeriesRequest request) {
     SeriesSelection selection = SeriesSelection.parse("selector", request.getSelector());
     TimeRange range = ApiConversions.boundedRange(request.getRange(), "range");
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_LIMIT, MAX_LIMIT);
     try (ParallelParts parts = new ParallelParts(call.budget()::fork)) {
       Selected selected = select(call, selection, range, parts);
-      return answer(call, selected, range, limit, parts);
+      return execute(call, selected, range, limit, parts);
     }
   }
 
-  private CorrelateSeriesResponse answer(
+  private CorrelateSeriesResponse execute(
       Call call, Selected selected, TimeRange range, int limit, ParallelParts parts) {
     List<Participant> resources = selected.resources();
     Filter ofResources = new Filter.Or(resources.stream().map(Participant::filter).toList());

@@ -17,12 +17,12 @@ import io.heliograph.api.v1.LabelRootCauseResponse;
 import io.heliograph.api.v1.ListIncidentsRequest;
 import io.heliograph.api.v1.ListIncidentsResponse;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.baseline.SeriesExpectations;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.call.Rpcs;
-import io.heliograph.query.usual.SeriesExpectations;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +84,7 @@ public final class DetectionApi implements BindableService {
             (tenant, request) ->
                 detection.setCalendar(
                     tenant, request, request.getIcalendar().toByteArray(), Principal.current()))
-        .unary(DetectionServiceGrpc.getGetSeriesExpectationMethod(), series::answer)
+        .unary(DetectionServiceGrpc.getGetSeriesExpectationMethod(), series::execute)
         .awaited(
             DetectionServiceGrpc.getChangeModelMethod(),
             (tenant, request) ->

@@ -159,15 +159,15 @@ public final class DocumentApi implements BindableService {
   }
 
   private void watch(
-      String tenant, WatchDocumentsRequest request, ResponseStream<DocumentInfo> answers)
+      String tenant, WatchDocumentsRequest request, ResponseStream<DocumentInfo> responses)
       throws InterruptedException {
     DocumentSearch search = DocumentSearch.of(request.getKind(), request.getOwner(), "");
     try (DocumentSubscription subscription = store.subscribe(tenant)) {
-      answers.send(DocumentInfo.getDefaultInstance());
-      while (!answers.isCancelled()) {
+      responses.send(DocumentInfo.getDefaultInstance());
+      while (!responses.isCancelled()) {
         for (DocumentVersion changed : subscription.next(POLL)) {
           if (search.finds(changed)) {
-            answers.send(DocumentMessages.info(changed));
+            responses.send(DocumentMessages.info(changed));
           }
         }
       }

@@ -54,7 +54,7 @@ public final class Notes {
     return store
         .notes(tenant)
         .flatMap(version -> StoredNote.of(version).stream())
-        .filter(note -> note.overlaps(request.getRange()) && note.concerns(services))
+        .filter(note -> note.overlaps(request.getRange()) && note.appliesTo(services))
         .sorted(LATEST_FIRST)
         .toList();
   }

@@ -55,7 +55,7 @@ record StoredNote(DocumentVersion version, long startUnixNanos, long endUnixNano
   }
 
   /** Whether the note applies to one of the services, or to all. An empty set matches any note. */
-  boolean concerns(Set<String> services) {
+  boolean appliesTo(Set<String> services) {
     return services.isEmpty() || service().isEmpty() || services.contains(service());
   }
 

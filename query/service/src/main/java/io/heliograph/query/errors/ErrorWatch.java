@@ -131,10 +131,10 @@ public final class ErrorWatch {
     old.retainAll(recent);
     Set<String> candidates = new TreeSet<>(recent);
     candidates.removeIf(id -> old.contains(id) || states.containsKey(id));
-    long room =
+    long remaining =
         NEW_GROUPS_MAX
             - states.values().stream().filter(it -> it.getChangedUnixNano() == 0).count();
-    if (candidates.isEmpty() || room <= 0) {
+    if (candidates.isEmpty() || remaining <= 0) {
       return;
     }
     TimeRange range = new TimeRange(now - RECENT_NANOS, Long.MAX_VALUE);
@@ -147,7 +147,7 @@ public final class ErrorWatch {
       } else if (history != null
           && counts.warnings().isEmpty()
           && isSettled(counts.occurrences().getOrDefault(id, List.of()), now)
-          && room-- > 0) {
+          && remaining-- > 0) {
         ErrorAlert alert = alert(history.last(), now).build();
         change(
             call.tenant(),

@@ -30,7 +30,7 @@ public final class Explanations {
   }
 
   /** Compares the two sets that a request names. */
-  public ExplainResponse answer(Call call, ExplainRequest request) {
+  public ExplainResponse execute(Call call, ExplainRequest request) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_FIELDS, LIMIT_MAX);
     int valuesMax =
         ApiErrors.limit("value_limit", request.getValueLimit(), DEFAULT_VALUES, LIMIT_MAX);

@@ -3,8 +3,8 @@ package io.heliograph.query.host;
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.QueryTraceMetricsResponse;
 import io.heliograph.api.v1.TraceMetricSeries;
-import io.heliograph.logindex.answer.LogStream;
-import io.heliograph.logindex.answer.LogStreams;
+import io.heliograph.logindex.result.LogStream;
+import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.Call;
@@ -51,7 +51,7 @@ final class Placements {
     TimeRange range = new TimeRange(Math.max(1, minute - WINDOW_NANOS), minute + STEP_NANOS);
     NavigableSet<Placement> found = new TreeSet<>(Placement.ORDER);
 
-    QueryTraceMetricsResponse counts = spans.answer(call, spanCounts(range, environment));
+    QueryTraceMetricsResponse counts = spans.execute(call, spanCounts(range, environment));
     warnings.addAll(counts.getStatistics().getWarningsList());
     counts.getSeriesList().forEach(series -> found.add(placement(series)));
 

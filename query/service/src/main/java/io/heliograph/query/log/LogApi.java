@@ -18,11 +18,11 @@ import io.heliograph.api.v1.QueryReading;
 import io.heliograph.api.v1.SearchLogsRequest;
 import io.heliograph.api.v1.SearchLogsResponse;
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.LogContext;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.LogKeys;
-import io.heliograph.logindex.answer.LogSearchResult;
 import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.result.LogContext;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.LogKeys;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.query.cache.CachedLogHistogram;
@@ -85,7 +85,7 @@ public final class LogApi implements BindableService {
   @Override
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, LogServiceGrpc.getServiceDescriptor())
-        .stream(LogServiceGrpc.getQueryLogsMethod(), cachedLogql::answer)
+        .stream(LogServiceGrpc.getQueryLogsMethod(), cachedLogql::execute)
             .unary(LogServiceGrpc.getListLogStreamsMethod(), logql::streams)
             .stream(
                 LogServiceGrpc.getSearchLogsMethod(),
@@ -112,7 +112,7 @@ public final class LogApi implements BindableService {
   }
 
   private void search(
-      Call call, SearchLogsRequest request, ResponseStream<SearchLogsResponse> answers)
+      Call call, SearchLogsRequest request, ResponseStream<SearchLogsResponse> responses)
       throws InterruptedException {
     Predicate<String> isKey = logs.seenKeys(call);
     Filter filter = LogFilters.of(request.getFilter(), request.getQuery(), isKey);
@@ -140,14 +140,14 @@ public final class LogApi implements BindableService {
         if (request.getCursor().isEmpty() && left == limit) {
           addReading(request.getQuery(), isKey, response);
         }
-        answers.send(
+        responses.send(
             response
                 .setNextCursor(cursor)
                 .setStatistics(LogMessages.statistics(result.statistics()))
                 .build());
         return;
       }
-      answers.send(response.build());
+      responses.send(response.build());
     }
   }
 

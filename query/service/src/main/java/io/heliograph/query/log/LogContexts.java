@@ -1,7 +1,7 @@
 package io.heliograph.query.log;
 
-import io.heliograph.logindex.answer.LogContext;
-import io.heliograph.logindex.answer.LogRecordId;
+import io.heliograph.logindex.result.LogContext;
+import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Precondition;

@@ -8,8 +8,8 @@ import io.heliograph.api.v1.LogFacet;
 import io.heliograph.api.v1.LogResource;
 import io.heliograph.api.v1.LogScope;
 import io.heliograph.api.v1.QueryStatistics;
-import io.heliograph.logindex.answer.ResultStatistics;
 import io.heliograph.logindex.facet.FieldFacet;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.query.filter.AttributeKeyMessages;
@@ -32,7 +32,7 @@ public final class LogMessages {
   private LogMessages() {}
 
   /** Records with their resources and scopes. */
-  public static LogBatch batch(io.heliograph.logindex.answer.LogBatch batch) {
+  public static LogBatch batch(io.heliograph.logindex.result.LogBatch batch) {
     LogBatch.Builder message = LogBatch.newBuilder();
     for (var entry : batch.entries()) {
       message.addEntries(entry(entry));
@@ -53,7 +53,7 @@ public final class LogMessages {
     return message.build();
   }
 
-  private static LogEntry entry(io.heliograph.logindex.answer.LogResultEntry entry) {
+  private static LogEntry entry(io.heliograph.logindex.result.LogResultEntry entry) {
     LogRecord record = StoredOtlp.parse(LogRecord.parser(), entry.message().unsafeArray());
     LogEntry.Builder message =
         LogEntry.newBuilder()

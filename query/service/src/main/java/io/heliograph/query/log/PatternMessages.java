@@ -2,9 +2,9 @@ package io.heliograph.query.log;
 
 import io.heliograph.api.v1.GetLogPatternsResponse;
 import io.heliograph.api.v1.LogPattern;
-import io.heliograph.logindex.answer.LogRecordId;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
+import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.search.RecordKey;
 
 /** Converts log patterns to API messages. */

@@ -45,14 +45,14 @@ final class Tails {
     T next(SearchBudget budget) throws InterruptedException;
   }
 
-  void records(String tenant, TailLogsRequest request, ResponseStream<TailLogsResponse> answers)
+  void records(String tenant, TailLogsRequest request, ResponseStream<TailLogsResponse> responses)
       throws InterruptedException {
-    try (RecordTail tail = open(tenant, answers, call -> recordTail(call, request))) {
+    try (RecordTail tail = open(tenant, responses, call -> recordTail(call, request))) {
       if (request.getHeartbeats()) {
-        answers.send(TailLogsResponse.newBuilder().setCursor(tail.cursor()).build());
+        responses.send(TailLogsResponse.newBuilder().setCursor(tail.cursor()).build());
       }
       send(
-          answers,
+          responses,
           _ -> next(tail),
           arrived ->
               arrived.getBatch().getEntriesCount() > 0
@@ -63,8 +63,8 @@ final class Tails {
   }
 
   /** A tail opens while shards are missing, and reports them itself. */
-  private <T> T open(String tenant, ResponseStream<?> answers, Function<Call, T> opening) {
-    try (SearchBudget budget = budgets.begin(answers::isCancelled)) {
+  private <T> T open(String tenant, ResponseStream<?> responses, Function<Call, T> opening) {
+    try (SearchBudget budget = budgets.begin(responses::isCancelled)) {
       return opening.apply(
           new Call(tenant, budget, false, new CallShards(CallShards.Policy.PARTIAL)));
     }
@@ -86,12 +86,12 @@ final class Tails {
   }
 
   void lines(
-      String tenant, TailLogLinesRequest request, ResponseStream<TailLogLinesResponse> answers)
+      String tenant, TailLogLinesRequest request, ResponseStream<TailLogLinesResponse> responses)
       throws InterruptedException {
-    try (LineTail tail = open(tenant, answers, call -> logql.tail(call, request, CAPACITY))) {
-      answers.send(TailLogLinesResponse.newBuilder().setCursor(tail.cursor()).build());
+    try (LineTail tail = open(tenant, responses, call -> logql.tail(call, request, CAPACITY))) {
+      responses.send(TailLogLinesResponse.newBuilder().setCursor(tail.cursor()).build());
       send(
-          answers,
+          responses,
           budget -> tail.next(POLL, budget),
           arrived ->
               arrived.getLinesCount() > 0
@@ -102,18 +102,18 @@ final class Tails {
   }
 
   private <T> void send(
-      ResponseStream<T> answers, Poll<T> poll, Predicate<T> hasChanges, boolean hasHeartbeats)
+      ResponseStream<T> responses, Poll<T> poll, Predicate<T> hasChanges, boolean hasHeartbeats)
       throws InterruptedException {
     long sentNanos = budgets.nanoTime().getAsLong();
-    while (!answers.isCancelled()) {
+    while (!responses.isCancelled()) {
       T arrived;
-      try (SearchBudget budget = budgets.begin(answers::isCancelled)) {
+      try (SearchBudget budget = budgets.begin(responses::isCancelled)) {
         arrived = poll.next(budget);
       }
       long nowNanos = budgets.nanoTime().getAsLong();
       if (hasChanges.test(arrived)
           || (hasHeartbeats && nowNanos - sentNanos >= HEARTBEAT.toNanos())) {
-        answers.send(arrived);
+        responses.send(arrived);
         sentNanos = nowNanos;
       }
     }

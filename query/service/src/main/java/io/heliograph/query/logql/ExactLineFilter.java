@@ -1,9 +1,9 @@
 package io.heliograph.query.logql;
 
 import io.grpc.Status;
-import io.heliograph.logindex.answer.LogKeys;
-import io.heliograph.logindex.answer.LogStreams;
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.LogKeys;
+import io.heliograph.logindex.result.LogStreams;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logql.syntax.LabelCondition;
 import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.logql.syntax.Stage;
@@ -98,11 +98,11 @@ public final class ExactLineFilter {
 
   private static Filter line(Stage.LineFilter filter) {
     List<Filter> either = new ArrayList<>();
-    for (Stage.Operand sought : filter.sought()) {
-      if (sought.isAddress()) {
+    for (Stage.Operand operand : filter.operands()) {
+      if (operand.isAddress()) {
         throw rejection("ip()", "a string or a regular expression");
       }
-      String text = sought.text();
+      String text = operand.text();
       if (text.isEmpty()) {
         throw rejection(
             "an empty line filter", "a string, or no line filter to delete whole streams");

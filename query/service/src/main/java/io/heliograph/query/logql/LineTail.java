@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.api.v1.TailLogLinesResponse;
 import io.heliograph.logindex.LogTail;
-import io.heliograph.logindex.answer.LogBatch;
+import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logql.pipeline.LogLine;
 import io.heliograph.logql.pipeline.LogqlEntry;
 import io.heliograph.logql.pipeline.Pipeline;
@@ -63,7 +63,7 @@ public final class LineTail implements AutoCloseable {
       LogBatch batch = arrived.batch();
       List<Labels> streams =
           batch.resources().stream().map(of -> RecordLabels.stream(of.message())).toList();
-      for (io.heliograph.logindex.answer.LogResultEntry entry : batch.entries()) {
+      for (io.heliograph.logindex.result.LogResultEntry entry : batch.entries()) {
         Bytes scope = batch.scopes().get(entry.scope()).message();
         if (pipeline.process(line(entry, streams.get(entry.resource()), scope))) {
           lines.add(pipeline.entry());
@@ -117,7 +117,7 @@ public final class LineTail implements AutoCloseable {
   }
 
   private static LogLine line(
-      io.heliograph.logindex.answer.LogResultEntry entry, Labels stream, Bytes scope) {
+      io.heliograph.logindex.result.LogResultEntry entry, Labels stream, Bytes scope) {
     LogRecord record = record(entry);
     return new LogLine(
         entry.orderUnixNanos(),
@@ -126,7 +126,7 @@ public final class LineTail implements AutoCloseable {
         RecordLabels.own(record, entry.foundSeverity(), scope));
   }
 
-  private static LogRecord record(io.heliograph.logindex.answer.LogResultEntry entry) {
+  private static LogRecord record(io.heliograph.logindex.result.LogResultEntry entry) {
     return StoredOtlp.parse(LogRecord.parser(), entry.message().toArray());
   }
 }

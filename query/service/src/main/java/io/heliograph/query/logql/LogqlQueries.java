@@ -12,7 +12,7 @@ import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.api.v1.TailLogLinesRequest;
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.LogStreams;
+import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.logql.metric.MetricSearch;
 import io.heliograph.logql.pipeline.LineSearch;
 import io.heliograph.logql.pipeline.LogqlEntry;
@@ -74,14 +74,15 @@ public final class LogqlQueries {
   }
 
   /** Runs a log query or a metric query. */
-  public void answer(Call call, QueryLogsRequest request, ResponseStream<QueryLogsResponse> answers)
+  public void execute(
+      Call call, QueryLogsRequest request, ResponseStream<QueryLogsResponse> responses)
       throws InterruptedException {
     switch (parse(FIELD, request.getQuery())) {
       case LogQuery lines -> {
         ShardLines source = logs.lines(call, clock.instant());
-        send(source.search(search(request, lines)), source, call, answers);
+        send(source.search(search(request, lines)), source, call, responses);
       }
-      case MetricExpr metric -> answers.send(answer(call, request, metric));
+      case MetricExpr metric -> responses.send(execute(call, request, metric));
     }
   }
 
@@ -90,7 +91,7 @@ public final class LogqlQueries {
    *
    * @param metric parsed from the request
    */
-  public QueryLogsResponse answer(Call call, QueryLogsRequest request, MetricExpr metric) {
+  public QueryLogsResponse execute(Call call, QueryLogsRequest request, MetricExpr metric) {
     ShardLines source = logs.lines(call, clock.instant());
     QueryResponse response = metrics(request, metric, source, call.budget());
     return QueryLogsResponse.newBuilder()
@@ -162,7 +163,7 @@ public final class LogqlQueries {
       List<LogqlEntry> found,
       ShardLines source,
       Call call,
-      ResponseStream<QueryLogsResponse> answers)
+      ResponseStream<QueryLogsResponse> responses)
       throws InterruptedException {
     int from = 0;
     do {
@@ -172,7 +173,7 @@ public final class LogqlQueries {
         response.setStatistics(
             ApiConversions.statistics(source.warnings(), call.budget().statistics()));
       }
-      answers.send(response.build());
+      responses.send(response.build());
       from = to;
     } while (from < found.size());
   }
@@ -278,7 +279,7 @@ public final class LogqlQueries {
         .streams()
         .forEach(stream -> {
           Labels labels = RecordLabels.stream(stream.resource().message());
-          if (query.labelMatchers().stream().allMatch(matcher -> isMet(matcher, labels))) {
+          if (query.labelMatchers().stream().allMatch(matcher -> matches(matcher, labels))) {
             response.addStreams(
                 LogStream.newBuilder()
                     .putAllLabels(labels.toMap())
@@ -318,7 +319,7 @@ public final class LogqlQueries {
   }
 
   /** A label that the stream lacks may be a label of its lines, which the index has filtered. */
-  private static boolean isMet(LabelMatcher matcher, Labels stream) {
+  private static boolean matches(LabelMatcher matcher, Labels stream) {
     String text = stream.get(matcher.name());
     return text.isEmpty() || matcher.condition().test(text);
   }

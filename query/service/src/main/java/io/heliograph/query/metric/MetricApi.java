@@ -130,7 +130,7 @@ public final class MetricApi implements BindableService {
   }
 
   private void series(
-      Call call, GetSeriesRequest request, ResponseStream<GetSeriesResponse> answers)
+      Call call, GetSeriesRequest request, ResponseStream<GetSeriesResponse> responses)
       throws InterruptedException {
     TimeRange range = ApiConversions.range(request.getRange(), "range");
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_SERIES, LIMIT_MAX);
@@ -140,13 +140,13 @@ public final class MetricApi implements BindableService {
             call,
             query,
             (series, points) -> {
-              answers.sendWhileReading(
+              responses.sendWhileReading(
                   GetSeriesResponse.newBuilder()
                       .addAllResourceMetrics(MetricMessages.series(series, points))
                       .build());
               return true;
             });
-    answers.send(
+    responses.send(
         GetSeriesResponse.newBuilder()
             .setSeriesLeftOut(result.seriesOmitted())
             .setStatistics(MetricMessages.statistics(result.statistics()))

@@ -79,7 +79,8 @@ public record SeriesOwners(Periods points, Gathered gathered) {
       return holder;
     }
     List<Integer> homes = points.homes(ShardKeys.ofTarget(tenant, resource));
-    // Rule results are in shard 0 whatever their target, and no home would ask for them there.
+    // Rule results are in shard 0 whatever their target, and the target's home shard would not
+    // request them.
     return homes.contains(holder) ? homes.getFirst() : holder;
   }
 

@@ -90,14 +90,14 @@ public final class TraceApi implements BindableService {
             .unary(TraceServiceGrpc.getListAttributeValuesMethod(), lists::attributeValues)
             .unary(TraceServiceGrpc.getGetOperationMetricsMethod(), red::operations)
             .unary(TraceServiceGrpc.getGetServiceGraphMethod(), red::graph)
-            .unary(TraceServiceGrpc.getQueryTraceMetricsMethod(), metrics::answer)
+            .unary(TraceServiceGrpc.getQueryTraceMetricsMethod(), metrics::execute)
             .build();
   }
 
-  private void trace(Call call, GetTraceRequest request, ResponseStream<ByteString> answers)
+  private void trace(Call call, GetTraceRequest request, ResponseStream<ByteString> responses)
       throws InterruptedException {
     TraceId traceId = traceId(call, request.getTraceId());
-    TraceResponseSender reply = new TraceResponseSender(answers);
+    TraceResponseSender reply = new TraceResponseSender(responses);
     TraceRead read = traces.trace(call, traceId, reply);
     if (read.spanCount() == 0 && isFinal(call, traceId, read)) {
       throw notFound(call, traceId, read);
@@ -108,7 +108,7 @@ public final class TraceApi implements BindableService {
   private void skeleton(
       Call call,
       GetTraceSkeletonRequest request,
-      ResponseStream<GetTraceSkeletonResponse> answers) {
+      ResponseStream<GetTraceSkeletonResponse> responses) {
     TraceId traceId = traceId(call, request.getTraceId());
     TraceRead read =
         traces.skeleton(
@@ -116,7 +116,7 @@ public final class TraceApi implements BindableService {
             traceId,
             !request.getWithoutSpanIds(),
             part ->
-                answers.sendWhileReading(
+                responses.sendWhileReading(
                     GetTraceSkeletonResponse.newBuilder()
                         .setChunk(UnsafeByteOperations.unsafeWrap(part))
                         .build()));

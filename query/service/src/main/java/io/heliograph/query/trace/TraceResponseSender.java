@@ -13,17 +13,17 @@ import io.heliograph.tracestore.read.TraceParts;
  */
 final class TraceResponseSender implements TraceParts {
 
-  private final ResponseStream<ByteString> answers;
+  private final ResponseStream<ByteString> responses;
   private ByteString waiting = ByteString.EMPTY;
 
-  TraceResponseSender(ResponseStream<ByteString> answers) {
-    this.answers = answers;
+  TraceResponseSender(ResponseStream<ByteString> responses) {
+    this.responses = responses;
   }
 
   @Override
   public void part(byte[] source, int offset, int length) {
     if (!waiting.isEmpty()) {
-      answers.sendWhileReading(waiting);
+      responses.sendWhileReading(waiting);
     }
     waiting = ByteString.copyFrom(source, offset, length);
   }
@@ -31,6 +31,6 @@ final class TraceResponseSender implements TraceParts {
   /** Sends the last part. */
   void end(QueryStatistics statistics) throws InterruptedException {
     GetTraceResponse rest = GetTraceResponse.newBuilder().setStatistics(statistics).build();
-    answers.send(waiting.concat(rest.toByteString()));
+    responses.send(waiting.concat(rest.toByteString()));
   }
 }

@@ -38,7 +38,10 @@ final class SpanAccumulator implements Accumulator<SpanRows, SpanAccumulator> {
     return partial.addTotals(TimeRange.of(page.summary()), () -> totals(page));
   }
 
-  /** Empty if the page has no tally, or one that cannot tell a missing service name from a name. */
+  /**
+   * Empty if the page has no tally, or one that cannot distinguish a missing service name from a
+   * real one.
+   */
   private static Optional<List<SpanTotal>> totals(ScannedPage page) {
     RowCounts tally = page.tally();
     Map<Bytes, Long> spans = tally.rowsByKey();

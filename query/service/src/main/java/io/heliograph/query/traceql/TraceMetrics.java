@@ -69,7 +69,7 @@ public final class TraceMetrics {
   public record Found(MetricSteps steps, List<SpanMetricSeries> series, List<String> warnings) {}
 
   /** Evaluates a query. */
-  public QueryTraceMetricsResponse answer(Call call, QueryTraceMetricsRequest request) {
+  public QueryTraceMetricsResponse execute(Call call, QueryTraceMetricsRequest request) {
     MetricSteps steps = steps(request);
     Query.Metrics metrics = Queries.metrics(request.getQuery());
     // The last step includes its end.

@@ -147,8 +147,8 @@ public final class ShardUsage {
   private static Totals totals(LocalShard shard, String tenant) {
     MetricStoreStatistics points = shard.metrics().statistics(tenant);
     return new Totals(
-        shard.traces().holdings(tenant),
-        shard.logs().holdings(tenant),
+        shard.traces().storageTotals(tenant),
+        shard.logs().storageTotals(tenant),
         new SeriesUsage.Amount(
             shard.metrics().activeSeries(tenant),
             points.blockPoints() + points.headPoints(),

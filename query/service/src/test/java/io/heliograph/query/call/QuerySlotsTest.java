@@ -54,7 +54,7 @@ class QuerySlotsTest {
     return turns.take(tenant, 1, new Asker(), Duration.ZERO);
   }
 
-  /** Begins to wait for a turn; returns when it does. */
+  /** Requests a query slot, and returns once the request is queued. */
   private CompletableFuture<QuerySlots.Slot> await(String tenant, Asker asker) {
     CompletableFuture<QuerySlots.Slot> turn = new CompletableFuture<>();
     Thread.ofVirtual()
@@ -155,7 +155,7 @@ class QuerySlotsTest {
     assertThat(turns.load().waiting()).isEqualTo(7);
   }
 
-  /** Small messages within each other take twenty times the memory of their bytes. */
+  /** Small nested messages take twenty times their encoded size in memory. */
   @Test
   void requests_take_memory_while_they_wait_but_not_that_of_other_tenants()
       throws InterruptedException {

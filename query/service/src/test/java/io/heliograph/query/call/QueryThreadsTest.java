@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class QueryThreadsTest {
 
-  /** A thread that gives way to all others can't become an ordinary one again. */
+  /** A thread at the lowest priority cannot return to normal priority. */
   @Test
   void thread_ofLongCall_runsNoOther() throws InterruptedException {
     List<Thread> seen = new ArrayList<>();

@@ -45,7 +45,7 @@ class ExplainRandomizedTest {
   @TempDir private Path directory;
 
   /**
-   * One of the two sets, as a request has it and as a test.
+   * One of the two sets, as a query and as a predicate.
    *
    * @param query the query, in the span or log query language
    */

@@ -104,7 +104,7 @@ class ItemSamplerTest {
     public void close() {}
   }
 
-  /** Remembers the pages that count, with how many items do. */
+  /** Records the sampled pages and their item counts. */
   private static final class Pages implements ItemCount<String> {
     final List<String> counted = new ArrayList<>();
 
@@ -140,7 +140,7 @@ class ItemSamplerTest {
     assertThat(reading.size().share()).isEqualTo(0.1);
   }
 
-  /** Else a few failures among very many items would not be found. */
+  /** Otherwise a few failures among very many items would be missed. */
   @Test
   void rareSet_isReadUntilItHasEnough() {
     ItemSampler<Page, String> reading = new ItemSampler<>(selected(2), new Pages());

@@ -207,7 +207,7 @@ final class ReferenceExplanation {
         .isCloseTo(difference(groups, items.having), ROUNDING);
   }
 
-  /** Half the sum of the differences of shares, without what chance makes of it. */
+  /** Half the sum of the differences in shares, minus its expected value by chance. */
   private double difference(Iterable<Counts> values, Counts having) {
     List<Counts> groups = new ArrayList<>();
     values.forEach(groups::add);

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A span or a log record that was sent, as what it has of each field.
+ * A span or a log record that was sent, as its values by field.
  *
  * @param fields the values, keyed by level and key, such as {@code ITEM/http.route}; fields that
  *     are not attributes have no level

@@ -33,7 +33,7 @@ class FilterTranslatorTest {
           + "filters { condition { attribute: 'a' comparison: COMPARISON_EXISTS } } ".repeat(1_001)
           + "}";
 
-  /** A filter, what it is of, the path of what is wrong in it, a part of what is said of that. */
+  /** A filter, its signal, the path of its invalid field, and a part of the error message. */
   static Stream<Arguments> badFilters() {
     return Stream.of(
         bad("condition { comparison: COMPARISON_EXISTS }", "filter.condition", "no field"),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Counters and histograms of functions and browsers, which send what they counted since. */
+/** Tests delta counters and histograms, as serverless functions and browsers send them. */
 class DeltaQueriesTest {
 
   private final MetricQueries queries = new MetricQueries();
@@ -57,7 +57,7 @@ class DeltaQueriesTest {
     assertThat(queries.ask("increase(mails_total[1m])")).isEmpty();
   }
 
-  /** A delta that the start of a range cuts ends in it, and in no other one. */
+  /** A delta that straddles the start of a range counts only in the range where it ends. */
   @Test
   void neighbouringRanges_addUp() {
     queries.send(attributes(), deltas("mails", point(90, 30, 6), point(30, 0, 1)));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Lists and exemplars have the labels of queries, also where several senders look like one. */
+/** Lists and exemplars have the same labels as queries, even for colliding exporters. */
 class ListedIdentityTest {
 
   private static final TimeRange RANGE =
@@ -65,7 +65,7 @@ class ListedIdentityTest {
   }
 
   @Test
-  void series_haveTheLabelsThatTellThemApart() {
+  void series_haveDistinguishingLabels() {
     assertThat(
             lists
                 .series(

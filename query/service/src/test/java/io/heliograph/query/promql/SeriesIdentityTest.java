@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Series that Prometheus would take for one are shown as what they are. */
+/** Series that would collide in Prometheus stay distinct. */
 class SeriesIdentityTest {
 
   private final MetricQueries queries = new MetricQueries();
@@ -40,7 +40,7 @@ class SeriesIdentityTest {
   }
 
   @Test
-  void replicasWithoutInstance_haveTheLabelThatTellsThemApart() {
+  void replicasWithoutInstance_haveADistinguishingLabel() {
     queries.send(pod("a"), counter("paid", rising(9000, 0, 970, 3)));
     queries.send(pod("b"), counter("paid", rising(5000, 0, 480, 2)));
 
@@ -69,7 +69,7 @@ class SeriesIdentityTest {
   }
 
   @Test
-  void scopes_areToldApartByTheirName() {
+  void scopes_areDistinguishedByName() {
     List<KeyValue> process = attributes("service.name", "shop", "service.instance.id", "1");
     for (String library : List.of("netty", "spring")) {
       queries.send(

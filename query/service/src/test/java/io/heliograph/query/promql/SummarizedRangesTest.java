@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Functions of long ranges give the same from summaries as from every sample. */
+/** Functions over long ranges give the same results from summaries as from all samples. */
 class SummarizedRangesTest {
 
   private static final Instant NOW = Instant.parse("2026-03-04T00:30:00Z");
@@ -88,7 +88,7 @@ class SummarizedRangesTest {
         apply(Metric.newBuilder().setName("load").setGauge(gauge));
       }
     }
-    // Two hours later the first checkpoint seals what came: the hours get their summaries.
+    // Two hours later, the first checkpoint seals the data and writes its hourly summaries.
     STORE.checkpoint();
     CLOCK.advance(Duration.ofHours(2));
     apply(

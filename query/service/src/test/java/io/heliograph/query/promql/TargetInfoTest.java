@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Deployments change a service's resource; joins with it go on. */
+/** Deployments change a service's resource; joins with it keep working. */
 class TargetInfoTest {
 
   private static final String BY_VERSION =

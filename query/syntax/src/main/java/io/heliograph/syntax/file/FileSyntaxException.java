@@ -5,17 +5,17 @@ public final class FileSyntaxException extends IllegalArgumentException {
 
   private static final long serialVersionUID = 1L;
 
-  private final transient FilePosition place;
+  private final transient FilePosition position;
   private final String problem;
 
-  public FileSyntaxException(FilePosition place, String problem) {
-    super(place + ": " + problem);
-    this.place = place;
+  public FileSyntaxException(FilePosition position, String problem) {
+    super(position + ": " + problem);
+    this.position = position;
     this.problem = problem;
   }
 
-  public FilePosition place() {
-    return place;
+  public FilePosition position() {
+    return position;
   }
 
   /** The message without the position. */

@@ -26,15 +26,15 @@ public final class YamlMapping {
   /**
    * A key and its value.
    *
-   * @param place the position of the key
+   * @param position the position of the key
    */
-  public record Field(String name, FilePosition place, YamlValue value) {}
+  public record Field(String name, FilePosition position, YamlValue value) {}
 
-  private final FilePosition place;
+  private final FilePosition position;
   private final Map<String, Field> fields;
 
   YamlMapping(YamlValue value) {
-    this.place = value.place();
+    this.position = value.position();
     this.fields = value.isNull() ? Map.of() : mergedFields(value);
   }
 
@@ -47,7 +47,7 @@ public final class YamlMapping {
     List<YamlMapping> documents = parseAll(text);
     if (documents.size() > 1) {
       throw new FileSyntaxException(
-          documents.get(1).place, "more than one YAML document (expected: one)");
+          documents.get(1).position, "more than one YAML document (expected: one)");
     }
     return documents.isEmpty() ? new YamlMapping(new FilePosition(1, 1)) : documents.getFirst();
   }
@@ -61,8 +61,8 @@ public final class YamlMapping {
     return YamlValue.parseAll(text).stream().map(YamlMapping::new).toList();
   }
 
-  private YamlMapping(FilePosition place) {
-    this.place = place;
+  private YamlMapping(FilePosition position) {
+    this.position = position;
     this.fields = Map.of();
   }
 
@@ -97,7 +97,7 @@ public final class YamlMapping {
     Map<String, Field> fields = new LinkedHashMap<>();
     for (NodeTuple tuple : mapping.getValue()) {
       YamlValue key = new YamlValue(tuple.getKeyNode());
-      Field field = new Field(key.text(), key.place(), new YamlValue(tuple.getValueNode()));
+      Field field = new Field(key.text(), key.position(), new YamlValue(tuple.getValueNode()));
       if (field.name.equals(MERGE)) {
         merged.addAll(field.value.items());
         continue;
@@ -106,7 +106,7 @@ public final class YamlMapping {
       if (first != null) {
         throw key.error(
             "duplicate key: %s, first on line %d (expected: unique keys)"
-                .formatted(field.name, first.place.line()));
+                .formatted(field.name, first.position.line()));
       }
     }
     return fields;
@@ -118,13 +118,13 @@ public final class YamlMapping {
   }
 
   /** Where the mapping begins. */
-  public FilePosition place() {
-    return place;
+  public FilePosition position() {
+    return position;
   }
 
   /** The position of a field's value; that of the mapping if there is no value. */
-  public FilePosition place(String field) {
-    return value(field).map(YamlValue::place).orElse(place);
+  public FilePosition position(String field) {
+    return value(field).map(YamlValue::position).orElse(position);
   }
 
   /**
@@ -136,7 +136,7 @@ public final class YamlMapping {
     fields.forEach((name, field) -> {
       if (!names.contains(name)) {
         throw new FileSyntaxException(
-            field.place,
+            field.position,
             "unknown field " + name + " (expected: one of " + String.join(", ", names) + ")");
       }
     });
@@ -192,7 +192,7 @@ public final class YamlMapping {
 
   /** A nested mapping. */
   public YamlMapping mapping(String field) {
-    return value(field).map(YamlMapping::new).orElseGet(() -> new YamlMapping(place));
+    return value(field).map(YamlMapping::new).orElseGet(() -> new YamlMapping(position));
   }
 
   /** A list of mappings. */
@@ -218,6 +218,6 @@ public final class YamlMapping {
 
   private FileSyntaxException error(String field, String text, String expected) {
     return new FileSyntaxException(
-        place(field), field + ": '" + text + "' (expected: " + expected + ")");
+        position(field), field + ": '" + text + "' (expected: " + expected + ")");
   }
 }

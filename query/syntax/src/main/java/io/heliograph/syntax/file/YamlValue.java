@@ -39,7 +39,7 @@ public final class YamlValue {
   }
 
   /** Where the value begins. */
-  public FilePosition place() {
+  public FilePosition position() {
     return FilePosition.of(node.getStartMark());
   }
 
@@ -102,6 +102,6 @@ public final class YamlValue {
 
   /** Creates an error at the position of this value. */
   public FileSyntaxException error(String problem) {
-    return new FileSyntaxException(place(), problem);
+    return new FileSyntaxException(position(), problem);
   }
 }

@@ -22,7 +22,7 @@ public final class CandidateFilter {
 
   public static Filter of(FieldExpr condition) {
     return switch (condition) {
-      case FieldExpr.Literal(FieldValue value, var place) ->
+      case FieldExpr.Literal(FieldValue value, var location) ->
           value.equals(new FieldValue.Bool(true)) ? Filter.ALL : Filter.NONE;
       case FieldExpr.Field field ->
           comparison(field, FieldOperator.EQUAL, new FieldValue.Bool(true));
@@ -39,11 +39,11 @@ public final class CandidateFilter {
 
   private static Filter comparison(FieldOperator operator, FieldExpr left, FieldExpr right) {
     if (left instanceof FieldExpr.Field field
-        && right instanceof FieldExpr.Literal(FieldValue constant, var place)) {
+        && right instanceof FieldExpr.Literal(FieldValue constant, var location)) {
       return comparison(field, operator, constant);
     }
     if (right instanceof FieldExpr.Field field
-        && left instanceof FieldExpr.Literal(FieldValue constant, var place)) {
+        && left instanceof FieldExpr.Literal(FieldValue constant, var location)) {
       return comparison(field, operator.mirrored(), constant);
     }
     boolean isAboutNil = isNil(left) || isNil(right);
@@ -51,7 +51,7 @@ public final class CandidateFilter {
   }
 
   private static boolean isNil(FieldExpr expression) {
-    return expression instanceof FieldExpr.Literal(FieldValue.Nil nil, var place);
+    return expression instanceof FieldExpr.Literal(FieldValue.Nil nil, var location);
   }
 
   private static Filter comparison(
@@ -82,7 +82,7 @@ public final class CandidateFilter {
     return switch (value) {
       case FieldExpr.Attribute attribute ->
           StoredField.of(attribute).map(Filter::exists).orElse(Filter.ALL);
-      case FieldExpr.Binary(FieldOperator operator, var left, var right, var place)
+      case FieldExpr.Binary(FieldOperator operator, var left, var right, var location)
           when operator.sort() == Sort.ARITHMETIC ->
           and(presence(left), presence(right));
       default -> Filter.ALL;

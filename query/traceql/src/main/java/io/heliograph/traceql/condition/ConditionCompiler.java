@@ -62,7 +62,8 @@ public final class ConditionCompiler {
   private Filter logic(FieldExpr.Binary binary) {
     List<Filter> parts = new ArrayList<>();
     FieldExpr left = binary;
-    while (left instanceof FieldExpr.Binary(FieldOperator operator, var first, var last, var place)
+    while (left
+            instanceof FieldExpr.Binary(FieldOperator operator, var first, var last, var location)
         && operator == binary.operator()) {
       parts.addFirst(condition(last));
       left = first;
@@ -73,10 +74,10 @@ public final class ConditionCompiler {
 
   private Filter comparison(FieldExpr.Binary binary) {
     FieldOperator operator = binary.operator();
-    if (binary.right() instanceof FieldExpr.Literal(FieldValue constant, var place)) {
+    if (binary.right() instanceof FieldExpr.Literal(FieldValue constant, var location)) {
       return comparison(binary.left(), operator, constant);
     }
-    if (binary.left() instanceof FieldExpr.Literal(FieldValue constant, var place)) {
+    if (binary.left() instanceof FieldExpr.Literal(FieldValue constant, var location)) {
       return comparison(binary.right(), operator.mirrored(), constant);
     }
     Operand left = operand(binary.left());
@@ -128,7 +129,7 @@ public final class ConditionCompiler {
           return row -> Arithmetic.negate(column.at(row));
         };
       }
-      case FieldExpr.Binary(FieldOperator operator, var left, var right, var place)
+      case FieldExpr.Binary(FieldOperator operator, var left, var right, var location)
           when operator.sort() == Sort.ARITHMETIC ->
           calculation(operator, operand(left), operand(right));
       case FieldExpr.Binary binary -> truth(binary);

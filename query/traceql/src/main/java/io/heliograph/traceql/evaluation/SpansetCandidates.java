@@ -13,7 +13,7 @@ public final class SpansetCandidates {
   public static Filter ofTrace(SpansetExpr expression) {
     Filter own =
         switch (expression) {
-          case SpansetExpr.Logical(boolean isAnd, var left, var right, var place) ->
+          case SpansetExpr.Logical(boolean isAnd, var left, var right, var location) ->
               isAnd
                   ? CandidateFilter.rarer(ofTrace(left), ofTrace(right))
                   : CandidateFilter.or(ofTrace(left), ofTrace(right));

@@ -66,7 +66,7 @@ public final class WholeTraceAnalysis {
     return switch (value) {
       case FieldExpr.Literal literal -> false;
       case FieldExpr.Attribute attribute -> attribute.ofParent();
-      case FieldExpr.Intrinsic(IntrinsicField field, var isScoped, var place) ->
+      case FieldExpr.Intrinsic(IntrinsicField field, var isScoped, var location) ->
           StoredField.of(field).isEmpty();
       case FieldExpr.Not not -> needs(not.condition());
       case FieldExpr.Negative negative -> needs(negative.number());

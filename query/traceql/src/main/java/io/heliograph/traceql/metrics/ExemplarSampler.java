@@ -91,8 +91,8 @@ final class ExemplarSampler {
     return (int) ((long) step * placeCount / stepCount);
   }
 
-  private int slot(int series, int place) {
-    int slot = slots.number(series, place);
+  private int slot(int series, int position) {
+    int slot = slots.number(series, position);
     grow();
     return slot;
   }

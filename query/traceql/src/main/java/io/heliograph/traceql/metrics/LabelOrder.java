@@ -41,8 +41,10 @@ final class LabelOrder {
 
     @Override
     public int compareTo(Key other) {
-      for (int place = 0; place < Math.min(printed.length, other.printed.length); place++) {
-        int order = compare(place, other);
+      for (int position = 0;
+          position < Math.min(printed.length, other.printed.length);
+          position++) {
+        int order = compare(position, other);
         if (order != 0) {
           return order;
         }
@@ -50,12 +52,12 @@ final class LabelOrder {
       return Integer.compare(printed.length, other.printed.length);
     }
 
-    private int compare(int place, Key other) {
-      Label own = series.labels().get(place);
-      Label theirs = other.series.labels().get(place);
+    private int compare(int position, Key other) {
+      Label own = series.labels().get(position);
+      Label theirs = other.series.labels().get(position);
       int order = own.name().compareTo(theirs.name());
       order = order != 0 ? order : NUMBERS_FIRST.compare(own.value(), theirs.value());
-      order = order != 0 ? order : printed(place).compareTo(other.printed(place));
+      order = order != 0 ? order : printed(position).compareTo(other.printed(position));
       // Bytes can print like a value of another type.
       return order != 0 ? order : Boolean.compare(isOpaque(own), isOpaque(theirs));
     }
@@ -64,11 +66,11 @@ final class LabelOrder {
       return label.value() instanceof FieldValue.Opaque;
     }
 
-    private String printed(int place) {
-      String text = printed[place];
+    private String printed(int position) {
+      String text = printed[position];
       if (text == null) {
-        text = Printer.print(series.labels().get(place).value());
-        printed[place] = text;
+        text = Printer.print(series.labels().get(position).value());
+        printed[position] = text;
       }
       return text;
     }

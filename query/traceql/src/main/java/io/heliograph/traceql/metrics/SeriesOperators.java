@@ -60,11 +60,11 @@ record SeriesOperators(
 
   private Stream<SpanMetricSeries> calculation(MetricExpr.Calculation calculation) {
     FieldOperator operator = calculation.operator();
-    if (calculation.left() instanceof MetricExpr.Constant(FieldValue number, var place)) {
+    if (calculation.left() instanceof MetricExpr.Constant(FieldValue number, var location)) {
       double left = number.toDouble();
       return mapped(calculation.right(), value -> Arithmetic.calculate(operator, left, value));
     }
-    if (calculation.right() instanceof MetricExpr.Constant(FieldValue number, var place)) {
+    if (calculation.right() instanceof MetricExpr.Constant(FieldValue number, var location)) {
       double right = number.toDouble();
       return mapped(calculation.left(), value -> Arithmetic.calculate(operator, value, right));
     }

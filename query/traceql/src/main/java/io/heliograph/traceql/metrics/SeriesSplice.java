@@ -111,8 +111,9 @@ public final class SeriesSplice {
     for (SpanMetricSeries one : series) {
       long[] least = leastHashes.computeIfAbsent(group(one), _ -> noHashes(places));
       for (Exemplar exemplar : one.exemplars()) {
-        int place = place(exemplar, places);
-        least[place] = Math.min(least[place], ExemplarSampler.hash(exemplar.startUnixNanos()));
+        int position = place(exemplar, places);
+        least[position] =
+            Math.min(least[position], ExemplarSampler.hash(exemplar.startUnixNanos()));
       }
     }
     List<SpanMetricSeries> chosen = new ArrayList<>();

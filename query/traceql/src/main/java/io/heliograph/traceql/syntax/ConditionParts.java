@@ -61,11 +61,11 @@ public final class ConditionParts {
     if (end < tokens.size()) {
       add(operator, start, end);
     }
-    return tokens.getFirst().is("{") && isAlone(end + 1);
+    return tokens.getFirst().is("{") && isLastCondition(end + 1);
   }
 
   /** Whether only pipeline stages follow the condition. */
-  private boolean isAlone(int behind) {
+  private boolean isLastCondition(int behind) {
     return behind >= tokens.size() - 1 || tokens.get(behind).is("|");
   }
 
@@ -80,12 +80,12 @@ public final class ConditionParts {
         next.kind() == Token.Kind.END
             && start < end
             && tokens.get(end - 1).kind() != Token.Kind.STRING
-            && tokens.get(end - 1).place().end() == query.length();
+            && tokens.get(end - 1).location().end() == query.length();
     if (start == end || mayGoOn) {
       return Optional.empty();
     }
     List<Token> own = new ArrayList<>(tokens.subList(start, end));
-    own.add(new Token(Token.Kind.END, "", "", next.place()));
+    own.add(new Token(Token.Kind.END, "", "", next.location()));
     try {
       Tokens reader = new Tokens(query, own, Parser.OPERATORS_MAX, regexes);
       FieldExpr condition = new FieldParser(reader).condition();

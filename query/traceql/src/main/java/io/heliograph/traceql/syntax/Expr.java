@@ -6,5 +6,5 @@ import io.heliograph.syntax.SourceRange;
 public sealed interface Expr permits SpansetExpr, ScalarExpr, MetricExpr {
 
   /** The expression's location in the query. */
-  SourceRange place();
+  SourceRange location();
 }

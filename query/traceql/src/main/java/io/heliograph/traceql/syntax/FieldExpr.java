@@ -6,13 +6,13 @@ import io.heliograph.syntax.SourceRange;
 public sealed interface FieldExpr {
 
   /** The expression's location in the query. */
-  SourceRange place();
+  SourceRange location();
 
   /** The static type of the expression's value. */
   FieldType type();
 
   /** A constant. */
-  record Literal(FieldValue value, SourceRange place) implements FieldExpr {
+  record Literal(FieldValue value, SourceRange location) implements FieldExpr {
     @Override
     public FieldType type() {
       return FieldType.of(value);
@@ -27,7 +27,8 @@ public sealed interface FieldExpr {
    *
    * @param ofParent whether it refers to the parent span's attribute
    */
-  record Attribute(Scope scope, String name, boolean ofParent, SourceRange place) implements Field {
+  record Attribute(Scope scope, String name, boolean ofParent, SourceRange location)
+      implements Field {
     @Override
     public FieldType type() {
       return FieldType.ANY;
@@ -39,7 +40,7 @@ public sealed interface FieldExpr {
    *
    * @param isScoped whether it is written with its scope, such as {@code span:name}
    */
-  record Intrinsic(IntrinsicField field, boolean isScoped, SourceRange place) implements Field {
+  record Intrinsic(IntrinsicField field, boolean isScoped, SourceRange location) implements Field {
     @Override
     public FieldType type() {
       return field.type();
@@ -47,7 +48,7 @@ public sealed interface FieldExpr {
   }
 
   /** A logical negation. */
-  record Not(FieldExpr condition, SourceRange place) implements FieldExpr {
+  record Not(FieldExpr condition, SourceRange location) implements FieldExpr {
     @Override
     public FieldType type() {
       return FieldType.BOOLEAN;
@@ -55,14 +56,14 @@ public sealed interface FieldExpr {
   }
 
   /** An arithmetic negation. */
-  record Negative(FieldExpr number, SourceRange place) implements FieldExpr {
+  record Negative(FieldExpr number, SourceRange location) implements FieldExpr {
     @Override
     public FieldType type() {
       return number.type() == FieldType.DURATION ? FieldType.DURATION : FieldType.NUMBER;
     }
   }
 
-  record Binary(FieldOperator operator, FieldExpr left, FieldExpr right, SourceRange place)
+  record Binary(FieldOperator operator, FieldExpr left, FieldExpr right, SourceRange location)
       implements FieldExpr {
     @Override
     public FieldType type() {

@@ -38,10 +38,10 @@ final class FieldParser {
     }
     FieldExpr condition =
         tokens.peek().is("}")
-            ? new FieldExpr.Literal(new FieldValue.Bool(true), open.place())
+            ? new FieldExpr.Literal(new FieldValue.Bool(true), open.location())
             : condition();
     tokens.expect("}", "condition");
-    return new SpansetExpr.Filter(condition, tokens.since(open.place()));
+    return new SpansetExpr.Filter(condition, tokens.since(open.location()));
   }
 
   /** Parses a boolean expression. */
@@ -80,7 +80,7 @@ final class FieldParser {
     if (literal instanceof FieldExpr.Literal constant) {
       return constant;
     }
-    throw tokens.error(literal.place(), "expected a constant");
+    throw tokens.error(literal.location(), "expected a constant");
   }
 
   /**
@@ -118,16 +118,16 @@ final class FieldParser {
 
   /** Builds a binary expression, folding constant arithmetic. */
   private static FieldExpr binary(FieldOperator operator, FieldExpr left, FieldExpr right) {
-    SourceRange place = left.place().to(right.place());
+    SourceRange location = left.location().to(right.location());
     if (operator.sort() == Sort.ARITHMETIC
         && left instanceof FieldExpr.Literal first
         && right instanceof FieldExpr.Literal second) {
       FieldValue result = Arithmetic.calculate(operator, first.value(), second.value());
       if (Double.isFinite(result.toDouble())) {
-        return new FieldExpr.Literal(result, place);
+        return new FieldExpr.Literal(result, location);
       }
     }
-    return new FieldExpr.Binary(operator, left, right, place);
+    return new FieldExpr.Binary(operator, left, right, location);
   }
 
   private FieldExpr signed() {
@@ -138,18 +138,19 @@ final class FieldParser {
     tokens.next();
     if (sign.is("-") && tokens.peek().text().equals(MIN_DIGITS)) {
       tokens.next();
-      return new FieldExpr.Literal(new FieldValue.Int(Long.MIN_VALUE), tokens.since(sign.place()));
+      return new FieldExpr.Literal(
+          new FieldValue.Int(Long.MIN_VALUE), tokens.since(sign.location()));
     }
     FieldExpr operand = expression(FieldOperator.SIGNED_PRECEDENCE);
-    SourceRange place = tokens.since(sign.place());
+    SourceRange location = tokens.since(sign.location());
     if (sign.is("!")) {
       types.requireBoolean(operand, "operand of !");
-      return new FieldExpr.Not(operand, place);
+      return new FieldExpr.Not(operand, location);
     }
     types.requireNumber(operand, "operand of -");
     return operand instanceof FieldExpr.Literal literal
-        ? new FieldExpr.Literal(Arithmetic.negate(literal.value()), place)
-        : new FieldExpr.Negative(operand, place);
+        ? new FieldExpr.Literal(Arithmetic.negate(literal.value()), location)
+        : new FieldExpr.Negative(operand, location);
   }
 
   private FieldExpr operand() {
@@ -173,7 +174,7 @@ final class FieldParser {
   }
 
   private static FieldExpr.Literal literal(Token token, FieldValue value) {
-    return new FieldExpr.Literal(value, token.place());
+    return new FieldExpr.Literal(value, token.location());
   }
 
   private FieldValue constant(Token token) {
@@ -186,13 +187,15 @@ final class FieldParser {
           ? new FieldValue.Int(Long.parseLong(text))
           : real(token, Double.parseDouble(text));
     } catch (NumberFormatException e) {
-      throw tokens.error(token.place(), "number too large (expected: <= " + Long.MAX_VALUE + ")");
+      throw tokens.error(
+          token.location(), "number too large (expected: <= " + Long.MAX_VALUE + ")");
     }
   }
 
   private FieldValue real(Token token, double number) {
     if (Double.isInfinite(number)) {
-      throw tokens.error(token.place(), "number too large (expected: <= " + Double.MAX_VALUE + ")");
+      throw tokens.error(
+          token.location(), "number too large (expected: <= " + Double.MAX_VALUE + ")");
     }
     return new FieldValue.Real(number);
   }
@@ -201,7 +204,7 @@ final class FieldParser {
     String text = token.text();
     boolean ofParent = text.startsWith(PARENT);
     Scope scope = Scope.of(text, ofParent ? PARENT.length() : 0);
-    return new FieldExpr.Attribute(scope, token.content(), ofParent, token.place());
+    return new FieldExpr.Attribute(scope, token.content(), ofParent, token.location());
   }
 
   private FieldExpr word(Token token) {
@@ -213,7 +216,7 @@ final class FieldParser {
         IntrinsicField.of(token.text())
             .orElseThrow(() -> tokens.unexpected(WHERE, "a field such as span:name, or a value"));
     boolean isScoped = token.text().equals(field.text(true));
-    return new FieldExpr.Intrinsic(field, isScoped, tokens.next().place());
+    return new FieldExpr.Intrinsic(field, isScoped, tokens.next().location());
   }
 
   private static Map<String, FieldValue> constants() {

@@ -16,7 +16,7 @@ final class FieldPrinter {
   static String filter(SpansetExpr.Filter filter) {
     boolean isAll =
         filter.condition()
-                instanceof FieldExpr.Literal(FieldValue.Bool(boolean flag), SourceRange place)
+                instanceof FieldExpr.Literal(FieldValue.Bool(boolean flag), SourceRange location)
             && flag;
     return isAll ? "{ }" : "{ " + print(filter.condition()) + " }";
   }

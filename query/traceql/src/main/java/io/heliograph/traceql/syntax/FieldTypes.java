@@ -19,7 +19,8 @@ record FieldTypes(Tokens tokens) {
   private void require(boolean isRight, FieldExpr expression, String subject, String expected) {
     if (!isRight) {
       throw tokens.error(
-          expression.place(), subject + ": " + expression.type() + " (expected: " + expected + ")");
+          expression.location(),
+          subject + ": " + expression.type() + " (expected: " + expected + ")");
     }
   }
 
@@ -49,21 +50,22 @@ record FieldTypes(Tokens tokens) {
     if (!left.mayEqual(right) || (!isEquality && !(left.hasOrder() && right.hasOrder()))) {
       String problem = left + " " + operator.text() + " " + right;
       String expected = isEquality ? "values of one type" : "two numbers or two strings";
-      throw tokens.error(written.place(), problem + " (expected: " + expected + ")");
+      throw tokens.error(written.location(), problem + " (expected: " + expected + ")");
     }
   }
 
   private void regex(FieldExpr left, FieldExpr right, String side) {
     FieldType type = left.type();
     require(type == FieldType.ANY || type == FieldType.TEXT, left, side, "a string");
-    if (!(right instanceof FieldExpr.Literal(FieldValue.Text(String pattern), SourceRange place))) {
-      throw tokens.error(right.place(), side + " (expected: a regular expression in quotes)");
+    if (!(right
+        instanceof FieldExpr.Literal(FieldValue.Text(String pattern), SourceRange location))) {
+      throw tokens.error(right.location(), side + " (expected: a regular expression in quotes)");
     }
     try {
       Regex.compileWithAnyDot(pattern);
     } catch (IllegalArgumentException e) {
-      throw tokens.error(place, "invalid regular expression: " + e.getMessage());
+      throw tokens.error(location, "invalid regular expression: " + e.getMessage());
     }
-    tokens.countRegex(pattern, place);
+    tokens.countRegex(pattern, location);
   }
 }

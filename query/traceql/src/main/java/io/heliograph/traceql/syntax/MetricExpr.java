@@ -58,7 +58,7 @@ public sealed interface MetricExpr extends Expr {
       Optional<FieldExpr> field,
       List<Double> quantiles,
       List<FieldExpr> by,
-      SourceRange place)
+      SourceRange location)
       implements OfSpans {
     public OverTime {
       quantiles = List.copyOf(quantiles);
@@ -78,7 +78,7 @@ public sealed interface MetricExpr extends Expr {
       SpansetExpr.Filter selection,
       int valuesMax,
       Optional<Window> window,
-      SourceRange place)
+      SourceRange location)
       implements OfSpans {
 
     static final int VALUES_DEFAULT = 10;
@@ -88,9 +88,10 @@ public sealed interface MetricExpr extends Expr {
   record Window(long startUnixNanos, long endUnixNanos) {}
 
   /** A constant. */
-  record Constant(FieldValue value, SourceRange place) implements MetricExpr {}
+  record Constant(FieldValue value, SourceRange location) implements MetricExpr {}
 
-  record Calculation(FieldOperator operator, MetricExpr left, MetricExpr right, SourceRange place)
+  record Calculation(
+      FieldOperator operator, MetricExpr left, MetricExpr right, SourceRange location)
       implements MetricExpr {}
 
   /**
@@ -99,10 +100,10 @@ public sealed interface MetricExpr extends Expr {
    * @param number an integer, a real or a duration
    */
   record Threshold(
-      MetricExpr series, FieldOperator comparison, FieldValue number, SourceRange place)
+      MetricExpr series, FieldOperator comparison, FieldValue number, SourceRange location)
       implements MetricExpr {}
 
   /** Keeps the greatest or smallest values of each step. */
-  record Ranking(MetricExpr series, boolean isTop, int count, SourceRange place)
+  record Ranking(MetricExpr series, boolean isTop, int count, SourceRange location)
       implements MetricExpr {}
 }

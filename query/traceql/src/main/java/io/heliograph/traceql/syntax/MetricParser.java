@@ -46,8 +46,8 @@ record MetricParser(Tokens tokens, FieldParser fields) {
     }
     tokens.expect(")", function.text());
     List<FieldExpr> by = tokens.takeWord("by") ? tokens.list("by", fields::expression) : List.of();
-    SourceRange place = tokens.since(spans.place());
-    return new MetricExpr.OverTime(spans, function, field, quantiles, by, place);
+    SourceRange location = tokens.since(spans.location());
+    return new MetricExpr.OverTime(spans, function, field, quantiles, by, location);
   }
 
   private double quantile() {
@@ -55,7 +55,7 @@ record MetricParser(Tokens tokens, FieldParser fields) {
     FieldValue quantile = fields.signedNumber();
     double value = quantile.toDouble();
     if (quantile instanceof FieldValue.Duration || value < 0 || value > 1) {
-      throw tokens.error(written.place(), "invalid quantile: " + value + " (expected: 0 to 1)");
+      throw tokens.error(written.location(), "invalid quantile: " + value + " (expected: 0 to 1)");
     }
     return value;
   }
@@ -71,8 +71,8 @@ record MetricParser(Tokens tokens, FieldParser fields) {
       window = Optional.of(new MetricExpr.Window(start, whole(COMPARE, Long.MAX_VALUE)));
     }
     tokens.expect(")", COMPARE);
-    SourceRange place = tokens.since(spans.place());
-    return new MetricExpr.Comparison(spans, selection, valuesMax, window, place);
+    SourceRange location = tokens.since(spans.location());
+    return new MetricExpr.Comparison(spans, selection, valuesMax, window, location);
   }
 
   private long whole(String where, long max) {
@@ -83,7 +83,7 @@ record MetricParser(Tokens tokens, FieldParser fields) {
       return number;
     }
     throw tokens.error(
-        written.place(),
+        written.location(),
         "invalid argument of " + where + " (expected: an integer from 1 to " + max + ")");
   }
 
@@ -110,19 +110,19 @@ record MetricParser(Tokens tokens, FieldParser fields) {
     FieldOperator comparison = comparison().orElseThrow();
     Token written = tokens.operator();
     FieldValue number = fields.signedNumber();
-    SourceRange place = series.place().to(tokens.since(written.place()));
-    return new MetricExpr.Threshold(series, comparison, number, place);
+    SourceRange location = series.location().to(tokens.since(written.location()));
+    return new MetricExpr.Threshold(series, comparison, number, location);
   }
 
   private MetricExpr ranking(MetricExpr series) {
     Token name = tokens.operator();
     if (!name.isWord("topk") && !name.isWord("bottomk")) {
       throw tokens.error(
-          name.place(), "unexpected " + name.described() + " (expected: topk or bottomk)");
+          name.location(), "unexpected " + name.described() + " (expected: topk or bottomk)");
     }
     int count =
         tokens.inParentheses(name.text(), () -> (int) whole(name.text(), Integer.MAX_VALUE));
     return new MetricExpr.Ranking(
-        series, name.isWord("topk"), count, series.place().to(tokens.since(name.place())));
+        series, name.isWord("topk"), count, series.location().to(tokens.since(name.location())));
   }
 }

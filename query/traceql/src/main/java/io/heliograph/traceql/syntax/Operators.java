@@ -14,45 +14,45 @@ import java.util.Optional;
 record Operators(Tokens tokens) {
 
   Expr combine(Token operator, Expr left, Expr right) {
-    SourceRange place = left.place().to(right.place());
+    SourceRange location = left.location().to(right.location());
     if (left instanceof SpansetExpr first && right instanceof SpansetExpr second) {
-      return spans(operator, first, second, place);
+      return spans(operator, first, second, location);
     }
     if (left instanceof ScalarExpr first && right instanceof ScalarExpr second) {
-      return numbers(operator, first, second, place);
+      return numbers(operator, first, second, location);
     }
     if (left instanceof SpansetExpr || right instanceof SpansetExpr) {
       throw wrong(operator, "two numbers, or spans on both sides");
     }
-    return series(operator, left, right, place);
+    return series(operator, left, right, location);
   }
 
   private SyntaxException wrong(Token operator, String expected) {
     return tokens.error(
-        operator.place(),
+        operator.location(),
         "invalid operands of " + operator.text() + " (expected: " + expected + ")");
   }
 
   private SpansetExpr spans(
-      Token operator, SpansetExpr left, SpansetExpr right, SourceRange place) {
+      Token operator, SpansetExpr left, SpansetExpr right, SourceRange location) {
     String text = operator.text();
     if (text.equals("&&") || text.equals("||")) {
-      return new SpansetExpr.Logical(text.equals("&&"), left, right, place);
+      return new SpansetExpr.Logical(text.equals("&&"), left, right, location);
     }
     for (SpansetExpr.Form form : SpansetExpr.Form.values()) {
       for (Relation relation : Relation.values()) {
         if (text.equals(form.sign() + relation.text())) {
-          return new SpansetExpr.Structural(relation, form, left, right, place);
+          return new SpansetExpr.Structural(relation, form, left, right, location);
         }
       }
     }
     throw wrong(operator, "numbers");
   }
 
-  private Expr numbers(Token written, ScalarExpr left, ScalarExpr right, SourceRange place) {
+  private Expr numbers(Token written, ScalarExpr left, ScalarExpr right, SourceRange location) {
     FieldOperator operator = fieldOperator(written, "spans");
     if (operator.sort() == Sort.COMPARISON) {
-      return new SpansetExpr.ScalarFilter(operator, left, right, place);
+      return new SpansetExpr.ScalarFilter(operator, left, right, location);
     }
     if (left instanceof ScalarExpr.Constant(FieldValue first, SourceRange ignored)
         && right instanceof ScalarExpr.Constant(FieldValue second, SourceRange alsoIgnored)) {
@@ -60,9 +60,9 @@ record Operators(Tokens tokens) {
       if (!Double.isFinite(result.toDouble())) {
         throw wrong(written, "a finite result");
       }
-      return new ScalarExpr.Constant(result, place);
+      return new ScalarExpr.Constant(result, location);
     }
-    return new ScalarExpr.Calculation(operator, left, right, place);
+    return new ScalarExpr.Calculation(operator, left, right, location);
   }
 
   /** Returns the arithmetic or comparison operator for a token, and fails for any other. */
@@ -73,7 +73,7 @@ record Operators(Tokens tokens) {
     return operator.orElseThrow(() -> wrong(written, otherwise));
   }
 
-  private Expr series(Token written, Expr left, Expr right, SourceRange place) {
+  private Expr series(Token written, Expr left, Expr right, SourceRange location) {
     FieldOperator operator = fieldOperator(written, "spans");
     MetricExpr first = series(written, left);
     MetricExpr second = series(written, right);
@@ -82,12 +82,12 @@ record Operators(Tokens tokens) {
           || !(right instanceof ScalarExpr.Constant(FieldValue number, SourceRange ignored))) {
         throw wrong(written, "series and then a number");
       }
-      return new MetricExpr.Threshold(first, operator, number, place);
+      return new MetricExpr.Threshold(first, operator, number, location);
     }
     if (isDuration(left) || isDuration(right)) {
       throw wrong(written, "series, or a number without a unit");
     }
-    return new MetricExpr.Calculation(operator, first, second, place);
+    return new MetricExpr.Calculation(operator, first, second, location);
   }
 
   private MetricExpr series(Token written, Expr side) {
@@ -95,13 +95,13 @@ record Operators(Tokens tokens) {
       case MetricExpr.Comparison comparison ->
           throw wrong(written, "series that are not from compare()");
       case MetricExpr series -> series;
-      case ScalarExpr.Constant(FieldValue value, SourceRange place) ->
-          new MetricExpr.Constant(value, place);
+      case ScalarExpr.Constant(FieldValue value, SourceRange location) ->
+          new MetricExpr.Constant(value, location);
       default -> throw wrong(written, "series, or a number");
     };
   }
 
   private static boolean isDuration(Expr side) {
-    return side instanceof ScalarExpr.Constant(FieldValue.Duration duration, SourceRange place);
+    return side instanceof ScalarExpr.Constant(FieldValue.Duration duration, SourceRange location);
   }
 }

@@ -55,7 +55,7 @@ public final class Parser {
       case MetricExpr series -> new Query.Metrics(series, hints);
       case ScalarExpr number ->
           throw tokens.error(
-              number.place(), "a number is not a query (expected: spans, or a comparison)");
+              number.location(), "a number is not a query (expected: spans, or a comparison)");
     };
   }
 
@@ -90,23 +90,24 @@ public final class Parser {
       return stages.isEmpty() ? number : numberOf(joined(stages), number);
     }
     throw tokens.error(
-        next.place(),
+        next.location(),
         "unexpected metrics expression after a spanset (expected: a function of the spans)");
   }
 
   private ScalarExpr numberOf(SpansetExpr spans, ScalarExpr number) {
     if (number instanceof ScalarExpr.Constant constant) {
       throw tokens.error(
-          constant.place(),
+          constant.location(),
           "unexpected constant after a spanset (expected: an aggregate such as count())");
     }
-    return new ScalarExpr.OfSpans(spans, number, spans.place().to(number.place()));
+    return new ScalarExpr.OfSpans(spans, number, spans.location().to(number.location()));
   }
 
   private static SpansetExpr joined(List<SpansetExpr> stages) {
     return stages.size() == 1
         ? stages.getFirst()
-        : new SpansetExpr.Pipeline(stages, stages.getFirst().place().to(stages.getLast().place()));
+        : new SpansetExpr.Pipeline(
+            stages, stages.getFirst().location().to(stages.getLast().location()));
   }
 
   /** Parses up to the first operator that binds less tightly than {@code precedence}. */
@@ -147,7 +148,7 @@ public final class Parser {
   }
 
   private ScalarExpr number(Token first) {
-    return new ScalarExpr.Constant(fields.signedNumber(), tokens.since(first.place()));
+    return new ScalarExpr.Constant(fields.signedNumber(), tokens.since(first.location()));
   }
 
   private Expr word(Token word) {
@@ -155,11 +156,11 @@ public final class Parser {
       throw tokens.unexpected(WHERE, "{ or a function");
     }
     return switch (word.text()) {
-      case "by" -> new SpansetExpr.GroupBy(arguments(), tokens.since(word.place()));
-      case "select" -> new SpansetExpr.Select(arguments(), tokens.since(word.place()));
+      case "by" -> new SpansetExpr.GroupBy(arguments(), tokens.since(word.location()));
+      case "select" -> new SpansetExpr.Select(arguments(), tokens.since(word.location()));
       case "coalesce" -> {
         tokens.expectNoArguments(tokens.next().text());
-        yield new SpansetExpr.Coalesce(tokens.since(word.place()));
+        yield new SpansetExpr.Coalesce(tokens.since(word.location()));
       }
       default -> aggregate(word);
     };
@@ -176,9 +177,9 @@ public final class Parser {
             .orElseThrow(() -> tokens.unexpected(WHERE, "{ or a function of spans"));
     if (function == ScalarExpr.Function.COUNT) {
       tokens.expectNoArguments(tokens.next().text());
-      return new ScalarExpr.Aggregate(function, Optional.empty(), tokens.since(word.place()));
+      return new ScalarExpr.Aggregate(function, Optional.empty(), tokens.since(word.location()));
     }
     FieldExpr field = tokens.inParentheses(tokens.next().text(), fields::number);
-    return new ScalarExpr.Aggregate(function, Optional.of(field), tokens.since(word.place()));
+    return new ScalarExpr.Aggregate(function, Optional.of(field), tokens.since(word.location()));
   }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public sealed interface ScalarExpr extends Expr {
 
   /** A constant: an integer, a real or a duration. */
-  record Constant(FieldValue value, SourceRange place) implements ScalarExpr {}
+  record Constant(FieldValue value, SourceRange location) implements ScalarExpr {}
 
   /** Aggregate functions over a spanset. */
   enum Function {
@@ -39,12 +39,13 @@ public sealed interface ScalarExpr extends Expr {
    *
    * @param field the field to aggregate; empty for the count
    */
-  record Aggregate(Function function, Optional<FieldExpr> field, SourceRange place)
+  record Aggregate(Function function, Optional<FieldExpr> field, SourceRange location)
       implements ScalarExpr {}
 
-  record Calculation(FieldOperator operator, ScalarExpr left, ScalarExpr right, SourceRange place)
+  record Calculation(
+      FieldOperator operator, ScalarExpr left, ScalarExpr right, SourceRange location)
       implements ScalarExpr {}
 
   /** A number computed from the spans that a pipeline selects from the set. */
-  record OfSpans(SpansetExpr spans, ScalarExpr value, SourceRange place) implements ScalarExpr {}
+  record OfSpans(SpansetExpr spans, ScalarExpr value, SourceRange location) implements ScalarExpr {}
 }

@@ -7,10 +7,10 @@ import java.util.List;
 public sealed interface SpansetExpr extends Expr {
 
   /** The spans for which a condition holds. */
-  record Filter(FieldExpr condition, SourceRange place) implements SpansetExpr {}
+  record Filter(FieldExpr condition, SourceRange location) implements SpansetExpr {}
 
   /** The spans of both operands, provided that both match (and) or either matches (or). */
-  record Logical(boolean isAnd, SpansetExpr left, SpansetExpr right, SourceRange place)
+  record Logical(boolean isAnd, SpansetExpr left, SpansetExpr right, SourceRange location)
       implements SpansetExpr {}
 
   /** Determines which spans a structural operator returns. */
@@ -36,33 +36,33 @@ public sealed interface SpansetExpr extends Expr {
 
   /** Selects spans by their relation in the trace tree. */
   record Structural(
-      Relation relation, Form form, SpansetExpr left, SpansetExpr right, SourceRange place)
+      Relation relation, Form form, SpansetExpr left, SpansetExpr right, SourceRange location)
       implements SpansetExpr {}
 
   /** The sets for which a comparison of numbers holds. */
   record ScalarFilter(
-      FieldOperator comparison, ScalarExpr left, ScalarExpr right, SourceRange place)
+      FieldOperator comparison, ScalarExpr left, ScalarExpr right, SourceRange location)
       implements SpansetExpr {}
 
   /** Splits each set by the values of fields. */
-  record GroupBy(List<FieldExpr> fields, SourceRange place) implements SpansetExpr {
+  record GroupBy(List<FieldExpr> fields, SourceRange location) implements SpansetExpr {
     public GroupBy {
       fields = List.copyOf(fields);
     }
   }
 
   /** Merges the sets into one per trace. */
-  record Coalesce(SourceRange place) implements SpansetExpr {}
+  record Coalesce(SourceRange location) implements SpansetExpr {}
 
   /** Leaves the sets unchanged, and adds fields to the result. */
-  record Select(List<FieldExpr> fields, SourceRange place) implements SpansetExpr {
+  record Select(List<FieldExpr> fields, SourceRange location) implements SpansetExpr {
     public Select {
       fields = List.copyOf(fields);
     }
   }
 
   /** A sequence of stages, each of which receives the output of the previous one. */
-  record Pipeline(List<SpansetExpr> stages, SourceRange place) implements SpansetExpr {
+  record Pipeline(List<SpansetExpr> stages, SourceRange location) implements SpansetExpr {
     public Pipeline {
       stages = List.copyOf(stages);
     }

@@ -27,8 +27,8 @@ public final class Forest {
    */
   static Forest of(int[] parents, int[] rows) {
     Forest forest = new Forest(parents);
-    for (int place = rows.length - 1; place >= 0; place--) {
-      forest.addFirst(rows[place]);
+    for (int position = rows.length - 1; position >= 0; position--) {
+      forest.addFirst(rows[position]);
     }
     return forest;
   }

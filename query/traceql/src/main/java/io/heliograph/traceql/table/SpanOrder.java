@@ -16,10 +16,11 @@ public record SpanOrder(SpanColumnTable spans) {
 
   /** The rows in order. */
   public int[] sorted(int[] rows) {
-    int[] places = IndexSort.sorted(rows.length, (left, right) -> compare(rows[left], rows[right]));
+    int[] positions =
+        IndexSort.sorted(rows.length, (left, right) -> compare(rows[left], rows[right]));
     int[] sorted = new int[rows.length];
-    for (int place = 0; place < sorted.length; place++) {
-      sorted[place] = rows[places[place]];
+    for (int position = 0; position < sorted.length; position++) {
+      sorted[position] = rows[positions[position]];
     }
     return sorted;
   }

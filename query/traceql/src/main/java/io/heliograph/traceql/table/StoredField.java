@@ -19,7 +19,7 @@ public final class StoredField {
   /** The stored field with the same values; empty if they are computed. */
   public static Optional<Field> of(FieldExpr.Field field) {
     return switch (field) {
-      case FieldExpr.Attribute(Scope scope, String name, boolean ofParent, var place) ->
+      case FieldExpr.Attribute(Scope scope, String name, boolean ofParent, var location) ->
           ofParent ? Optional.empty() : Optional.of(new Field.Attribute(levels(scope), name));
       case FieldExpr.Intrinsic intrinsic -> of(intrinsic.field());
     };

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The queries that Grafana was seen to send. */
+/** Queries captured from Grafana. */
 class GrafanaQueriesTest {
 
   private static final Pattern QUERY = Pattern.compile("\"q\": \"((?:[^\"\\\\]|\\\\.)*)\"");

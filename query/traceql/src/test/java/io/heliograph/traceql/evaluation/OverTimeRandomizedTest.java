@@ -239,7 +239,7 @@ class OverTimeRandomizedTest {
     return (Query.Metrics) Parser.parse(text);
   }
 
-  /** Deals the tables to three accumulators, and merges those in random order. */
+  /** Distributes the tables over three accumulators, and merges those in random order. */
   private List<SpanMetricSeries> series(
       String text, MetricSteps steps, int exemplars, List<MemorySpanTable> tables) {
     SpanSeriesQuery query = SpanSeriesQuery.compile(parse(text), steps, exemplars);

@@ -54,7 +54,7 @@ class PartialQueryTest {
         "{ status = ok } && { kind = server }",
         "status"
       })
-  void everything_isMeantWhereNothingIsSaid(String query) {
+  void omittedValues_matchEverything(String query) {
     assertThat(PartialQuery.conditions(query)).isEqualTo(Filter.ALL);
   }
 

@@ -115,14 +115,14 @@ public final class RandomQueries {
     return items.toString();
   }
 
-  /** Something that chooses spans, and needs no parentheses on either side of an operator. */
+  /** A spanset expression that needs no parentheses as an operand. */
   private String operand(int depth) {
     return depth > 0 && random.nextInt(3) == 0
         ? "(" + spans(depth - 1) + ")"
         : "{ " + (random.nextInt(5) == 0 ? "" : condition(1)) + " }";
   }
 
-  /** Something that chooses spans. */
+  /** A spanset expression. */
   String spans(int depth) {
     return switch (random.nextInt(depth > 0 ? 8 : 2)) {
       case 0 -> "{ " + condition(2) + " }";

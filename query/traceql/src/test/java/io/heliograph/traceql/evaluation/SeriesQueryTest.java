@@ -131,7 +131,7 @@ class SeriesQueryTest {
         .isInstanceOf(CapacityExceededException.class);
   }
 
-  /** A span takes little, but its value has a series with as many values as there are steps. */
+  /** A span needs little memory, but its value creates a series with one cell per step. */
   @Test
   void values_beyondTheBudget_areRejected() {
     ReferenceSpan[] spans =

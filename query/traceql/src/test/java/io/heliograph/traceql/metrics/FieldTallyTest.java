@@ -47,7 +47,7 @@ class FieldTallyTest {
     return series.stream().map(one -> one.labels() + " " + one.values()[0]).sorted().toList();
   }
 
-  /** Of too many values a part is counted: the same one whatever the order is. */
+  /** With too many values, a subset is counted that does not depend on their order. */
   @Test
   void countedValues_dontDependOnOrder() {
     List<Integer> values = new ArrayList<>(IntStream.range(0, VALUES).boxed().toList());

@@ -13,7 +13,7 @@ class MetricStepsTest {
     assertThat(MetricSteps.aligned(25, 41, 10)).isEqualTo(new MetricSteps(20, 10, 3));
   }
 
-  /** Each value stands at the end of what it says. */
+  /** Each value has the timestamp of its step's end. */
   @Test
   void time_isInTheStepBeforeItsValue() {
     MetricSteps steps = new MetricSteps(20, 10, 3);

@@ -69,7 +69,7 @@ final class ReferenceConditions {
         };
   }
 
-  /** Zeros at the begin of an ID may be missing, and letters may be capitals. */
+  /** Leading zeros of an ID may be omitted, and letters may be upper case. */
   private static FieldValue id(FieldOperator operator, FieldValue constant, FieldValue value) {
     boolean isEquality = operator == FieldOperator.EQUAL || operator == FieldOperator.NOT_EQUAL;
     if (!isEquality
@@ -98,7 +98,7 @@ final class ReferenceConditions {
     };
   }
 
-  /** Any element of an array will do, except for what is negative: that no element may break. */
+  /** One matching array element is enough; a negated condition must hold for all elements. */
   private static boolean compare(FieldOperator operator, FieldValue left, FieldValue right) {
     if (left instanceof FieldValue.Nil || right instanceof FieldValue.Nil) {
       return false;
@@ -118,7 +118,7 @@ final class ReferenceConditions {
     return compareSingle(operator, left, right);
   }
 
-  /** Arrays within arrays are like nothing. */
+  /** Nested arrays match nothing. */
   private static boolean compareSingle(FieldOperator operator, FieldValue left, FieldValue right) {
     return switch (operator) {
       case EQUAL -> isComparable(left, right) && order(left, right) == 0;

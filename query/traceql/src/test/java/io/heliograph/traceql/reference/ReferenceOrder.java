@@ -4,7 +4,7 @@ import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.Printer;
 import java.util.Map;
 
-/** Which of two series comes first: the one with the lesser value at the first difference. */
+/** Orders series by the first label value in which they differ. */
 final class ReferenceOrder {
 
   private ReferenceOrder() {}

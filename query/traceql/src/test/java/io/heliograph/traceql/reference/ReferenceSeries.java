@@ -45,7 +45,7 @@ public record ReferenceSeries(
     return series;
   }
 
-  /** The end of a step belongs to it, and its begin to the one before, if there is one. */
+  /** A step includes its end; its start belongs to the previous step, if any. */
   private int step(ReferenceSpan span) {
     for (int step = 0; step < stepCount; step++) {
       long begin = startUnixNanos + step * stepNanos;
@@ -58,7 +58,7 @@ public record ReferenceSeries(
     return -1;
   }
 
-  /** The labels of a span's series, and what the span brings. */
+  /** The labels of a span's series, and the span's value. */
   private record Sample(Map<String, FieldValue> labels, int step, FieldValue value) {}
 
   private List<Sample> samples(MetricExpr.OverTime function) {

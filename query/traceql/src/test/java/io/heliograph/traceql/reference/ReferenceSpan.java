@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * A span as it was sent, with all that belongs to it. Immutable.
  *
- * @param number tells spans from each other that are the same otherwise
+ * @param number distinguishes otherwise equal spans
  * @param traceId 32 hexadecimal digits
  * @param parentId 0 if none was sent
  * @param statusMessage empty if none was sent
@@ -31,7 +31,7 @@ public record ReferenceSpan(
     List<Event> events,
     List<Link> links) {
 
-  /** By start, then by ID. */
+  /** Orders by start time, then by ID. */
   public static final Comparator<ReferenceSpan> BY_START =
       Comparator.comparingLong(ReferenceSpan::startUnixNanos)
           .thenComparing(ReferenceSpan::spanId, Long::compareUnsigned);
@@ -52,7 +52,7 @@ public record ReferenceSpan(
   /** A link; IDs are hexadecimal. */
   public record Link(String traceId, String spanId, List<Attribute> attributes) {}
 
-  /** As its resource names it. */
+  /** The service name from its resource. */
   public String service() {
     return resource.stream()
         .filter(attribute -> attribute.key().equals("service.name"))

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The spans of a trace and their family. */
+/** The spans of a trace and their parent-child relations. */
 public final class ReferenceTrace {
 
   private final List<ReferenceSpan> spans;
@@ -22,8 +22,8 @@ public final class ReferenceTrace {
   }
 
   /**
-   * The span that a span is below by its IDs: the earliest that has its parent's. But a server's
-   * span with the ID of a client's is below that one, and has the children of its service.
+   * A span's parent by ID: the earliest span with its parent ID. A server span that shares a client
+   * span's ID is that span's child, and is the parent of the children in its own service.
    */
   public Optional<ReferenceSpan> named(ReferenceSpan span) {
     Optional<ReferenceSpan> caller = earliest(span.spanId(), SpanKind.CLIENT);
@@ -52,7 +52,7 @@ public final class ReferenceTrace {
   /** The parent; of a cycle the earliest span has none. */
   Optional<ReferenceSpan> parent(ReferenceSpan span) {
     List<ReferenceSpan> cycle = cycleOf(span);
-    // By the trace's order: a client's and a server's span may have the same ID and start.
+    // Uses the trace's order, because a client and a server span may have the same ID and start.
     boolean isFirst = spans.stream().filter(cycle::contains).findFirst().equals(Optional.of(span));
     return isFirst ? Optional.empty() : named(span);
   }
@@ -92,7 +92,7 @@ public final class ReferenceTrace {
     return end - spans.getFirst().startUnixNanos();
   }
 
-  /** Where numbers are written down as a pen goes round the trees: once down, once up. */
+  /** The nested set numbering: a depth-first traversal numbers each span on entry and on exit. */
   private List<ReferenceSpan> outline() {
     List<ReferenceSpan> outline = new ArrayList<>();
     roots().forEach(root -> goRound(root, outline));

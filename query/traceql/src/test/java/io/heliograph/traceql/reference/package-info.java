@@ -1,5 +1,5 @@
 /**
- * The language once more, each operator written in the most obvious way, to judge the real one.
+ * A simple reference implementation of TraceQL, for testing the real one.
  *
  * <p>Starting points: {@link io.heliograph.traceql.reference.ReferenceSpan} is a span, {@link
  * io.heliograph.traceql.reference.ReferenceSpansets} finds sets of them, {@link

@@ -39,13 +39,13 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
   }
 
   private interface Body<T> {
-    T answer(Identity caller) throws InterruptedException;
+    T handle(Identity caller) throws InterruptedException;
   }
 
   private Optional<Identity> caller() {
     return server.getRequiresAuthentication()
         ? Optional.ofNullable(Identity.OF_CALL.get())
-        : Optional.of(Identity.ANYBODY);
+        : Optional.of(Identity.ANONYMOUS);
   }
 
   @Override
@@ -73,7 +73,7 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
   @Override
   public void createToken(
       CreateTokenRequest request, StreamObserver<CreateTokenResponse> observer) {
-    answer(observer, caller -> create(caller, request));
+    respond(observer, caller -> create(caller, request));
   }
 
   private CreateTokenResponse create(Identity caller, CreateTokenRequest request)
@@ -100,7 +100,7 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
   public void listTokens(ListTokensRequest request, StreamObserver<ListTokensResponse> observer) {
     Comparator<Token> order =
         Comparator.comparing(Token::getName).thenComparingLong(Token::getCreatedUnixNano);
-    answer(
+    respond(
         observer,
         caller ->
             ListTokensResponse.newBuilder()
@@ -117,7 +117,7 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
   @Override
   public void revokeToken(
       RevokeTokenRequest request, StreamObserver<RevokeTokenResponse> observer) {
-    answer(observer, caller -> revoke(caller, request.getId()));
+    respond(observer, caller -> revoke(caller, request.getId()));
   }
 
   /** Tokens that the caller does not administer get the same response as nonexistent ones. */
@@ -134,13 +134,13 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
   }
 
   /** Responds on a new thread, because the call blocks on the store. */
-  private <T> void answer(StreamObserver<T> observer, Body<T> body) {
+  private <T> void respond(StreamObserver<T> observer, Body<T> body) {
     Identity caller = caller().orElseThrow(Status.UNAUTHENTICATED::asRuntimeException);
     Thread.ofVirtual()
         .name("tokens")
         .start(() -> {
           try {
-            observer.onNext(body.answer(caller));
+            observer.onNext(body.handle(caller));
             observer.onCompleted();
           } catch (InterruptedException e) {
             observer.onError(

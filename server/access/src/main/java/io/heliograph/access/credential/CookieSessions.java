@@ -75,13 +75,13 @@ public final class CookieSessions implements Sessions {
         .build((context, request) -> toResponse(() -> logOut(context)));
   }
 
-  private static HttpResponse toResponse(ResponseFactory answer) {
+  private static HttpResponse toResponse(ResponseFactory handler) {
     CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     Thread.ofVirtual()
         .name("session")
         .start(() -> {
           try {
-            response.complete(HttpResponse.of(answer.make()));
+            response.complete(HttpResponse.of(handler.make()));
           } catch (StatusRuntimeException | InterruptedException e) {
             response.complete(
                 HttpResponse.of(

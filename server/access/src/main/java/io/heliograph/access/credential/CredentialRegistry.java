@@ -58,13 +58,13 @@ public final class CredentialRegistry {
     return store
         .find(TokenFormat.idOf(secret))
         .filter(found -> found.kind() == kind && TokenFormat.isSame(hash, found.hash()))
-        .filter(this::holds)
+        .filter(this::isValid)
         .map(Credential::identity);
   }
 
   /** Whether a verified credential has neither expired nor been revoked since. */
   public boolean isStillValid(Identity identity) {
-    return holds(identity.credentialId());
+    return isValid(identity.credentialId());
   }
 
   /**
@@ -79,15 +79,15 @@ public final class CredentialRegistry {
     return admin != null && admin.id().equals(id);
   }
 
-  private boolean holds(String id) {
-    return isAdmin(id) || store.find(id).filter(this::holds).isPresent();
+  private boolean isValid(String id) {
+    return isAdmin(id) || store.find(id).filter(this::isValid).isPresent();
   }
 
-  private boolean holds(Credential credential) {
+  private boolean isValid(Credential credential) {
     return !credential.hasEnded(clock.instant())
         && (credential.kind() == Credential.Kind.TOKEN
             || credential.origin().isEmpty()
-            || holds(credential.origin()));
+            || isValid(credential.origin()));
   }
 
   /** All tokens, including expired ones. */
@@ -124,17 +124,17 @@ public final class CredentialRegistry {
 
   /** A few expired sessions, plus the oldest ones that would exceed a limit. */
   private Set<Credential> sessionsToRemove(String principal) {
-    Map<Boolean, List<Credential>> byHolding =
+    Map<Boolean, List<Credential>> byValidity =
         store
             .all()
             .filter(credential -> credential.kind() == Credential.Kind.SESSION)
             .sorted(Comparator.comparing(Credential::created))
-            .collect(Collectors.partitioningBy(this::holds));
-    List<Credential> running = byHolding.getOrDefault(true, List.of());
+            .collect(Collectors.partitioningBy(this::isValid));
+    List<Credential> running = byValidity.getOrDefault(true, List.of());
     List<Credential> own =
         running.stream().filter(each -> each.identity().principal().equals(principal)).toList();
     return Stream.of(
-            byHolding.getOrDefault(false, List.of()).stream().limit(REMOVED_AT_ONCE),
+            byValidity.getOrDefault(false, List.of()).stream().limit(REMOVED_AT_ONCE),
             own.stream().limit(Math.max(0, own.size() + 1 - SESSIONS_PER_PRINCIPAL_MAX)),
             running.stream().limit(Math.max(0, running.size() + 1 - SESSIONS_MAX)))
         .flatMap(Function.identity())

@@ -127,7 +127,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
   public void sendMessage(RespT message) {
     // A change gets its response even if it revoked the caller's own token.
     if (kind == AuditEvent.Kind.QUERY) {
-      gate.checkStillHolds(admitted.identity());
+      gate.checkStillValid(admitted.identity());
     }
     super.sendMessage(MessageRules.shownTo(admitted.identity(), admitted.tenant(), message));
   }

@@ -61,7 +61,7 @@ public final class ClusterToken {
         return route.serve(context, request);
       }
       request.abort();
-      return HttpRejections.answer(REJECTED, headers, pattern);
+      return HttpRejections.toResponse(REJECTED, headers, pattern);
     };
   }
 }

@@ -171,7 +171,7 @@ public final class Gate {
    *
    * @throws StatusRuntimeException if the credential has since expired or been revoked
    */
-  void checkStillHolds(Identity identity) {
+  void checkStillValid(Identity identity) {
     if (!credentials.isStillValid(identity)) {
       throw Status.UNAUTHENTICATED
           .withDescription(

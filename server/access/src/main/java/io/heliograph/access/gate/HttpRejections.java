@@ -30,7 +30,7 @@ final class HttpRejections {
     return request.method() == HttpMethod.POST && isGrpc(request) && pattern.contains(".");
   }
 
-  static HttpResponse answer(Status status, RequestHeaders request, String pattern) {
+  static HttpResponse toResponse(Status status, RequestHeaders request, String pattern) {
     String message = String.valueOf(status.getDescription());
     if (isGrpcCall(request, pattern)) {
       return HttpResponse.of(

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects requests that a page of another site makes a browser send, directly or after DNS
- * rebinding. It stands in front of the {@link Gate}, and is also there without authentication.
- * Thread-safe.
+ * rebinding. It runs before the {@link Gate}, even if authentication is off. Thread-safe.
  */
 public final class SiteGate implements DecoratingHttpServiceFunction, ServerInterceptor {
 
@@ -111,7 +110,7 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
     gate.ifPresent(
         present -> present.noteRejection(rejected(status), action, present.peer(context)));
     request.abort();
-    return HttpRejections.answer(status, request.headers(), pattern);
+    return HttpRejections.toResponse(status, request.headers(), pattern);
   }
 
   private static AccessDecision.Rejected rejected(Status status) {

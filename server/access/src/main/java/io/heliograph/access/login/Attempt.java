@@ -80,7 +80,7 @@ record Attempt(String secret, Instant started, String next) {
         + BASE64.encodeToString(next.getBytes(US_ASCII));
   }
 
-  boolean isOver(Instant now) {
+  boolean isExpired(Instant now) {
     return Duration.between(started, now).abs().compareTo(LIFETIME) > 0;
   }
 

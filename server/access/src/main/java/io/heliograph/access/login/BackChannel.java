@@ -25,7 +25,7 @@ import javax.net.ssl.SSLException;
 final class BackChannel {
 
   /** Large enough for tokens with thousands of groups. */
-  static final int ANSWER_BYTES_MAX = 1 << 20;
+  static final int RESPONSE_BYTES_MAX = 1 << 20;
 
   private final SSLContext tls;
   private final Duration timeout;
@@ -49,7 +49,7 @@ final class BackChannel {
           client
               .sendAsync(
                   convert(request),
-                  BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), ANSWER_BYTES_MAX))
+                  BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), RESPONSE_BYTES_MAX))
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       throw LoginException.ofProvider(
@@ -74,7 +74,7 @@ final class BackChannel {
         return "connection failed";
       }
     }
-    return "response is truncated, not HTTP or larger than " + (ANSWER_BYTES_MAX >> 20) + " MiB";
+    return "response is truncated, not HTTP or larger than " + (RESPONSE_BYTES_MAX >> 20) + " MiB";
   }
 
   private static HttpRequest convert(HTTPRequest request) {

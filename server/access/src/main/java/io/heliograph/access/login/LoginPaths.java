@@ -57,7 +57,7 @@ public final class LoginPaths {
   private final InstantSource clock;
   private final Provider provider;
   private final AttemptCookies attempts;
-  private final Semaphore places = new Semaphore(REQUESTS_MAX);
+  private final Semaphore permits = new Semaphore(REQUESTS_MAX);
   private final AtomicReference<Instant> nextWarning = new AtomicReference<>(Instant.MIN);
 
   /** Does not contact the provider yet. */
@@ -87,7 +87,7 @@ public final class LoginPaths {
         headers
             .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
             .set(HttpHeaderNames.REFERRER_POLICY, "no-referrer"));
-    if (!places.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       return unavailable("too many concurrent logins");
     }
     request.setRequestTimeout(
@@ -112,7 +112,7 @@ public final class LoginPaths {
       String reason = "invalid response: " + e.getClass().getName();
       return reject(LoginException.ofProvider(reason), request, List.of());
     } finally {
-      places.release();
+      permits.release();
     }
   }
 
@@ -154,7 +154,7 @@ public final class LoginPaths {
   }
 
   private String code(QueryParams query, Attempt attempt) throws LoginException {
-    if (attempt.isOver(clock.instant())) {
+    if (attempt.isExpired(clock.instant())) {
       throw new LoginException(Kind.EXPIRED, "callback: the login attempt has expired");
     }
     String error = query.get("error");

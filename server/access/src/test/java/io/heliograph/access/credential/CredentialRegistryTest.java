@@ -90,7 +90,7 @@ class CredentialRegistryTest {
   }
 
   @Test
-  void one_principal_loses_his_oldest_session_and_nobody_elses() throws Exception {
+  void principal_loses_only_its_own_oldest_session() throws Exception {
     String others = session("other", Duration.ofHours(1));
     String oldest = session("busy", Duration.ofHours(1));
     for (int i = 1; i < CredentialRegistry.SESSIONS_PER_PRINCIPAL_MAX; i++) {
@@ -132,7 +132,7 @@ class CredentialRegistryTest {
   }
 
   @Test
-  void administrators_file_is_read_as_people_save_it(@TempDir Path directory) throws IOException {
+  void admin_token_file_is_read_as_editors_save_it(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("admin.token");
     String secret = "0123456789abcdef".repeat(2);
     for (var charset : List.of(UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {

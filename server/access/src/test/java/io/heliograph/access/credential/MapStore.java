@@ -12,7 +12,7 @@ public final class MapStore implements CredentialStore {
   final Map<String, String> stored = new ConcurrentHashMap<>();
   public volatile boolean isReady = true;
 
-  /** The secret of a new token without an end. */
+  /** The secret of a new token that never expires. */
   public static String token(CredentialRegistry credentials, Grant grant)
       throws InterruptedException {
     return credentials.makeToken("test", grant, Optional.empty(), "").secret();

@@ -35,7 +35,7 @@ class GateTest {
   }
 
   @Test
-  void while_tokens_are_read_after_a_start_nobody_is_told_that_his_is_wrong(@TempDir Path directory)
+  void while_tokens_load_after_a_start_none_is_rejected_as_invalid(@TempDir Path directory)
       throws Exception {
     MapStore store = new MapStore();
     AdminToken admin = AdminToken.make(directory.resolve("admin.token"), new SecureRandom());
@@ -94,7 +94,7 @@ class GateTest {
   }
 
   @Test
-  void what_nobody_has_listed_is_closed() {
+  void unlisted_routes_are_restricted() {
     assertThat(AccessRequirements.ofMethod("heliograph.v1.TraceService/New"))
         .isEqualTo(AccessRequirement.ADMINISTER_ALL);
     assertThat(AccessRequirements.ofRoute(HttpMethod.GET, "/new"))

@@ -81,7 +81,7 @@ class AttemptTest {
           .ifPresent(attempt -> {
             assertThat(attempt.next()).matches("/([^/\\\\].*)?");
             assertThat(attempt.verifier().getValue()).hasSize(43);
-            assertThat(attempt.isOver(attempt.started())).isFalse();
+            assertThat(attempt.isExpired(attempt.started())).isFalse();
           });
     }
   }

@@ -72,7 +72,7 @@ class LoginPathsTest {
   private Browser browser;
   private LoginServer server;
 
-  // What the next server is started with.
+  // The settings of the next server.
   private URI issuer;
   private String secret = SECRET;
   private String externalUrl = "http://127.0.0.1";
@@ -394,7 +394,7 @@ class LoginPathsTest {
   }
 
   static Stream<Arguments> badAnswers() {
-    String tooLong = "{" + " ".repeat(BackChannel.ANSWER_BYTES_MAX) + "}";
+    String tooLong = "{" + " ".repeat(BackChannel.RESPONSE_BYTES_MAX) + "}";
     return Stream.of(
         badAnswer(
             "discovery failed with HTTP status 503", mock -> mock.replace(DISCOVERY, 503, "")),
@@ -518,7 +518,7 @@ class LoginPathsTest {
   }
 
   @Test
-  void session_that_cannot_be_stored_is_told_as_unavailable() {
+  void session_that_cannot_be_stored_is_reported_as_unavailable() {
     server.canStore = false;
 
     assertThat(browser.get(server.uri(callback(STAFF))).statusCode()).isEqualTo(503);
@@ -552,7 +552,7 @@ class LoginPathsTest {
     return browser.signIn(browser.visit(server.uri("/auth/login")), claims);
   }
 
-  /** Returns where the browser ends. */
+  /** Returns the browser's final URL. */
   private String logIn(String claims) {
     String page = browser.visit(server.uri("/auth/login"));
     return page.startsWith(FAILED) ? page : browser.visit(server.uri(browser.signIn(page, claims)));
@@ -566,7 +566,7 @@ class LoginPathsTest {
     return QueryParams.fromQueryString(tokenRequest().getBody());
   }
 
-  /** The reason goes to the logs: codes, states and tokens would be long words in it. */
+  /** The reason is logged, so it must not contain codes, states or tokens, which are long words. */
   private void assertRejected(String location, String error, String reason) {
     assertThat(location).isEqualTo(FAILED + error);
     assertThat(server.sessions).isEmpty();

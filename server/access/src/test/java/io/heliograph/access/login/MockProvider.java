@@ -86,7 +86,7 @@ final class MockProvider implements AutoCloseable {
     requests.clear();
   }
 
-  /** Goes on with a new key under the old key's ID. */
+  /** Rotates the key but keeps its ID. */
   void rotateKey(String algorithm) {
     keys = new KeyProvider(List.of(), algorithm);
     routes = routes(keys, http);

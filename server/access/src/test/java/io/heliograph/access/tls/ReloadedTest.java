@@ -29,7 +29,7 @@ final class ReloadedTest {
               return texts.getFirst().certificates();
             });
 
-    // A bundle that is being written can look whole.
+    // A partly written bundle can look complete.
     Files.writeString(file, second.certificatePem());
     reloaded.poll();
     assertThat(reloaded.current()).containsExactly(first.certificate());

@@ -218,16 +218,16 @@ public final class Access implements AutoCloseable {
   }
 
   /**
-   * @param mayMake false in a cluster, where each server would create a different token
+   * @param mayCreate false in a cluster, where each server would create a different token
    */
-  private static AdminToken adminToken(Settings settings, boolean mayMake) {
+  private static AdminToken adminToken(Settings settings, boolean mayCreate) {
     ConfigKey key = ConfigKey.AUTH_ADMIN_TOKEN_FILE;
     Path file = Path.of(settings.text(ConfigKey.DATA_DIR)).resolve(settings.text(key));
     try {
       if (Files.exists(file)) {
         return AdminToken.read(file);
       }
-      if (!mayMake) {
+      if (!mayCreate) {
         throw new ConfigException(
             "%s: '%s' does not exist (expected: the same file on all servers, generated with openssl rand -hex 32)"
                 .formatted(key.key(), file));

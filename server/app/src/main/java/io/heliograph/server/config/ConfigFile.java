@@ -39,7 +39,7 @@ final class ConfigFile {
     } catch (FileSyntaxException e) {
       throw new ConfigException(
           "config: '%s', line %d: %s"
-              .formatted(file, e.place().line(), e.problem().replaceAll("\\s+", " ")));
+              .formatted(file, e.position().line(), e.problem().replaceAll("\\s+", " ")));
     }
     return reader.values;
   }
@@ -56,12 +56,12 @@ final class ConfigFile {
         flatten(name + ".", value.mapping());
         continue;
       }
-      String origin = "'" + file + "', line " + field.place().line();
+      String origin = "'" + file + "', line " + field.position().line();
       SettingValue setting =
           key.map(known -> setting(known, value, origin))
               .orElseGet(() -> new SettingValue("", List.of(), origin));
       if (values.putIfAbsent(name, setting) != null) {
-        throw new FileSyntaxException(field.place(), "'" + name + "' is defined twice");
+        throw new FileSyntaxException(field.position(), "'" + name + "' is defined twice");
       }
     }
   }

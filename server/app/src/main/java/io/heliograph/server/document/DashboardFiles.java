@@ -92,7 +92,7 @@ public final class DashboardFiles implements AutoCloseable {
       Duration pause;
       do {
         if (isReady.getAsBoolean()) {
-          look();
+          poll();
           pause = INTERVAL;
         } else {
           pause = UNREADY_INTERVAL;
@@ -103,7 +103,7 @@ public final class DashboardFiles implements AutoCloseable {
     }
   }
 
-  private void look() throws InterruptedException {
+  private void poll() throws InterruptedException {
     Map<Path, Seen> found = new HashMap<>();
     Map<String, Path> names = new HashMap<>();
     for (String pattern : patterns) {

@@ -55,17 +55,17 @@ public final class SnapshotPaths {
   }
 
   private void route(
-      ServerBuilder builder, HttpMethod method, String path, ResponseFactory answer) {
+      ServerBuilder builder, HttpMethod method, String path, ResponseFactory handler) {
     builder
         .route()
         .methods(method)
         .path(SnapshotProtocol.PATH + path)
-        .build((context, request) -> serve(context, answer));
+        .build((context, request) -> serve(context, handler));
   }
 
   // No stage that is chained to the response can fail.
   @SuppressWarnings("FutureReturnValueIgnored")
-  private HttpResponse serve(ServiceRequestContext context, ResponseFactory answer) {
+  private HttpResponse serve(ServiceRequestContext context, ResponseFactory handler) {
     if (!requests.tryAcquire()) {
       return text(
           HttpStatus.SERVICE_UNAVAILABLE,
@@ -73,15 +73,15 @@ public final class SnapshotPaths {
     }
     context.setRequestTimeout(TimeoutMode.SET_FROM_NOW, TIMEOUT);
     CompletableFuture<HttpResponse> response =
-        CompletableFuture.supplyAsync(() -> make(context, answer), context.blockingTaskExecutor());
+        CompletableFuture.supplyAsync(() -> make(context, handler), context.blockingTaskExecutor());
     CompletableFuture.allOf(response, context.log().whenComplete())
         .whenComplete((done, error) -> requests.release());
     return HttpResponse.of(response);
   }
 
-  private static HttpResponse make(ServiceRequestContext context, ResponseFactory answer) {
+  private static HttpResponse make(ServiceRequestContext context, ResponseFactory handler) {
     try {
-      return answer.make(context);
+      return handler.make(context);
     } catch (IllegalArgumentException e) {
       return text(HttpStatus.BAD_REQUEST, String.valueOf(e.getMessage()));
     } catch (IOException e) {

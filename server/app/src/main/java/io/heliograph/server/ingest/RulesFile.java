@@ -57,14 +57,14 @@ final class RulesFile {
       throw new ConfigException(prefix + ": cannot be read (expected: a readable file)");
     } catch (FileSyntaxException e) {
       throw new ConfigException(
-          prefix + ", line " + e.place().line() + ": " + e.problem().replaceAll("\\s+", " "));
+          prefix + ", line " + e.position().line() + ": " + e.problem().replaceAll("\\s+", " "));
     }
   }
 
   private List<RedactionRule> rules(YamlMapping root) {
     YamlValue rules = fields(root, List.of("rules")).get("rules");
     if (rules == null) {
-      throw new FileSyntaxException(root.place(), "empty (expected: rules:)");
+      throw new FileSyntaxException(root.position(), "empty (expected: rules:)");
     }
     if (!rules.isNull() && !rules.isList()) {
       throw bad(rules, "rules", "a list");
@@ -155,7 +155,7 @@ final class RulesFile {
     for (YamlMapping.Field field : mapping.fields()) {
       if (!known.contains(field.name()) && !field.name().startsWith("x-")) {
         throw new FileSyntaxException(
-            field.place(),
+            field.position(),
             "unknown field: %s (expected: %s)".formatted(field.name(), String.join(", ", known)));
       }
       fields.put(field.name(), field.value());

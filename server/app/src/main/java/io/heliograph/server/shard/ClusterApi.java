@@ -56,7 +56,7 @@ public final class ClusterApi extends ClusterServiceGrpc.ClusterServiceImplBase 
   @Override
   public void changeShards(
       ChangeShardsRequest request, StreamObserver<ChangeShardsResponse> observer) {
-    String principal = requireNonNullElse(Identity.OF_CALL.get(), Identity.ANYBODY).principal();
+    String principal = requireNonNullElse(Identity.OF_CALL.get(), Identity.ANONYMOUS).principal();
     Thread.ofVirtual()
         .name("change-shards")
         .start(() -> {

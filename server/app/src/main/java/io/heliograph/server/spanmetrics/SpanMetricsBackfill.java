@@ -118,7 +118,7 @@ public final class SpanMetricsBackfill implements AutoCloseable {
   /** The time at which a tenant's backfill continues. */
   private long next(BackfillProgress progress, String tenant) {
     long reached = progress.reached(tenant);
-    return reached > 0 ? reached : step(traces.holdings(tenant).oldestUnixNanos());
+    return reached > 0 ? reached : step(traces.storageTotals(tenant).oldestUnixNanos());
   }
 
   /** The first step after the backfill range. */

@@ -32,7 +32,7 @@ final class ClockWatch {
   /** The sign of the last logged difference between the wall clock and the reference. */
   private int loggedSign;
 
-  private boolean wasOutvoted;
+  private boolean differedFromPeers;
 
   /** Resumes the clock from the file, if there is one. */
   ClockWatch(GuardedClock clock, Path file, Duration delay) {
@@ -69,25 +69,25 @@ final class ClockWatch {
   /** Logs changes, and saves the reference time once a minute. */
   void step() {
     Reading now = clock.read();
-    logOutvoted(now);
+    logSkewFromPeers(now);
     logDisagreement(now);
     if (Math.abs(now.reference() - savedUnixNanos) >= SAVE_NANOS) {
       save();
     }
   }
 
-  private void logOutvoted(Reading now) {
-    boolean isOutvoted = now.own() != now.wall();
-    if (isOutvoted && !wasOutvoted) {
+  private void logSkewFromPeers(Reading now) {
+    boolean differsFromPeers = now.own() != now.wall();
+    if (differsFromPeers && !differedFromPeers) {
       LOG.atWarn()
           .addKeyValue("clock", instant(now.own()))
           .addKeyValue("cluster_time", instant(now.wall()))
           .log(
               "clock differs from the other servers' clocks; ingestion and retention use their time");
-    } else if (wasOutvoted && !isOutvoted) {
+    } else if (differedFromPeers && !differsFromPeers) {
       LOG.info("clock no longer differs from the other servers' clocks");
     }
-    wasOutvoted = isOutvoted;
+    differedFromPeers = differsFromPeers;
   }
 
   private void logDisagreement(Reading now) {

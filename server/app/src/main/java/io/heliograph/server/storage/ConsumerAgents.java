@@ -232,7 +232,7 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
    * Links the files of all stores, each as of its own checkpoint. A checkpoint is requested first,
    * so that the copy has little to replay; for a slow store, the previous one is used.
    *
-   * @return by store, an offset below which its snapshot needs no frame
+   * @return for each store, an offset below which its snapshot needs no frame
    * @throws IOException if a store has failed or is stalled, or on a disk error
    * @throws io.heliograph.storage.file.StorageException if a store has known corruption
    */

@@ -256,9 +256,11 @@ public final class Storage implements AutoCloseable {
   public Map<String, Long> sizesBytes() {
     return Map.of(
         traces.consumer().name(),
-        sum(traces.consumer().store().tenants(), tenant -> traces.holdings(tenant).sizeBytes()),
+        sum(
+            traces.consumer().store().tenants(),
+            tenant -> traces.storageTotals(tenant).sizeBytes()),
         logs.consumer().name(),
-        sum(logs.consumer().store().tenants(), tenant -> logs.holdings(tenant).sizeBytes()),
+        sum(logs.consumer().store().tenants(), tenant -> logs.storageTotals(tenant).sizeBytes()),
         metrics.consumer().name(),
         metrics.statistics().blockBytes(),
         documents.consumer().name(),

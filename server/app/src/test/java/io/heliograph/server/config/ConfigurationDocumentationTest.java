@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/configuration.md} and {@link ConfigKey} say the same. */
+/** {@code docs/configuration.md} matches {@link ConfigKey}. */
 class ConfigurationDocumentationTest {
 
   private static final Pattern ROW =
@@ -43,7 +43,7 @@ class ConfigurationDocumentationTest {
     }
   }
 
-  /** The cells behind the variable; a default that is empty may be written as no code at all. */
+  /** The cells after the variable; an empty default may be written without code formatting. */
   private static List<String> codes(String cells) {
     List<String> codes = new ArrayList<>();
     Matcher matcher = CODE.matcher(cells);

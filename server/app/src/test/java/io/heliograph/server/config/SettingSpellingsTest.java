@@ -23,7 +23,7 @@ class SettingSpellingsTest {
 
   @TempDir Path directory;
 
-  /** As Windows PowerShell saves it. A semicolon stands for a line break. */
+  /** Encoded as Windows PowerShell saves files. A semicolon stands for a line break. */
   private Path file(String lines) throws IOException {
     return Files.writeString(
         directory.resolve("file"), "\uFEFF" + lines.replace(";", "\r\n"), UTF_16LE);

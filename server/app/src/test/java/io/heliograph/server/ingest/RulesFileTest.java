@@ -94,7 +94,7 @@ final class RulesFileTest {
           action: mask| #              | line 7: no action
           rules:      | rule:          | line 1: unknown field: rule (expected: rules)
           """)
-  void mistake_isToldWithFileAndLine(String right, String wrong, String message) {
+  void error_isReportedWithFileAndLine(String right, String wrong, String message) {
     String text = RULES.replace(right, wrong);
 
     assertThatThrownBy(() -> read(text.getBytes(StandardCharsets.UTF_8)))
@@ -123,7 +123,7 @@ final class RulesFileTest {
   }
 
   @Test
-  void corruptFile_isReadOrToldInOneLine() throws IOException {
+  void corruptFile_isReadOrReportedInOneLine() throws IOException {
     SplittableRandom random = Seeds.random("RulesFileTest");
     for (int i = 0; i < 400; i++) {
       byte[] bytes = RULES.getBytes(StandardCharsets.UTF_8);

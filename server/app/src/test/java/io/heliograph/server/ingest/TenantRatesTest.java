@@ -18,7 +18,7 @@ final class TenantRatesTest {
           new TenantBuckets(Map.of("a", 10), Duration.ofSeconds(1), () -> nanos));
 
   @Test
-  void tenant_overBothRates_isToldTheLongerDelay() {
+  void tenant_overBothRates_getsTheLongerDelay() {
     assertThat(rates.tryTake("a", new Amount(2_999, 59))).isEmpty();
 
     assertThat(rates.tryTake("a", new Amount(1, 1)))

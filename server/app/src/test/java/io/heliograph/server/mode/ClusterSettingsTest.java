@@ -92,7 +92,7 @@ class ClusterSettingsTest {
   }
 
   @Test
-  void properties_are_read_as_people_save_them_and_never_printed() throws IOException {
+  void properties_are_read_as_editors_save_them_and_never_printed() throws IOException {
     String text = "security.protocol = SSL\r\nssl.key.password=gr\u00fcn\r\n";
     for (byte[] saved :
         List.of(

@@ -100,7 +100,7 @@ class SpanMetricsBackfillTest {
     return new SpanMetricsBackfill(traces, log, root, clock);
   }
 
-  /** What the log was given. */
+  /** The metrics that were appended to the log. */
   private List<Metric> appended() throws IOException {
     List<Metric> metrics = new ArrayList<>();
     try (LogReader reader = log.openReader(0, 0)) {

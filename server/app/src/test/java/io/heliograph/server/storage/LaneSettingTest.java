@@ -37,7 +37,7 @@ class LaneSettingTest {
   }
 
   @Test
-  void number_isTold_unlessTheStoresAreKnownToHaveIt() {
+  void number_isAppended_unlessTheStoresAreKnownToHaveIt() {
     assertThat(read("2", 2, HEAP).toAnnounce(List.of(5, 5), false)).hasValue(2);
     assertThat(read("2", 2, HEAP).toAnnounce(List.of(2, 1), false)).hasValue(2);
     assertThat(read("2", 2, HEAP).toAnnounce(List.of(2, 2), true)).hasValue(2);

@@ -45,7 +45,7 @@ public final class LogShipper {
 
   private volatile Bookmark shipped = Bookmark.at(0);
   private volatile long wholeFromOffset;
-  private boolean hasPlace;
+  private boolean hasResumeOffset;
   private long idleUntilNanos;
 
   /**
@@ -83,8 +83,8 @@ public final class LogShipper {
    *     stopped
    */
   public void ship() throws IOException {
-    if (!hasPlace) {
-      findPlace();
+    if (!hasResumeOffset) {
+      findResumeOffset();
     }
     long endOffset = log.endOffset(0);
     boolean isFirstWave = true;
@@ -111,7 +111,7 @@ public final class LogShipper {
     return shippedOffset() >= endOffset;
   }
 
-  private void findPlace() throws IOException {
+  private void findResumeOffset() throws IOException {
     ShippedObjects objects = ShippedObjects.list(store, prefix).of(log.incarnation());
     if (objects.endOffset() > log.endOffset(0)) {
       // The store's frames at these offsets differ from those that this log will write.
@@ -128,7 +128,7 @@ public final class LogShipper {
     Range<Long> before = whole == null ? objects.offsets().rangeContaining(settled - 1) : whole;
     wholeFromOffset = Math.max(wholeFromOffset, before == null ? settled : before.lowerEndpoint());
     shipped = Bookmark.at(whole == null ? settled : whole.upperEndpoint());
-    hasPlace = true;
+    hasResumeOffset = true;
   }
 
   /** Returns contiguous excerpts, starting at the first frame that can be shipped. */

@@ -22,7 +22,7 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
-/** Content that is anything at all, behind a checksum that fits. */
+/** Parses arbitrary content with a valid checksum. */
 final class LayoutRandomizedTest {
 
   private static final UUID ID = new UUID(1, 2);

@@ -190,7 +190,7 @@ class LogShipperTest {
   }
 
   @Test
-  void ship_damagedFrame_isAGap() throws IOException {
+  void ship_corruptFrame_isAGap() throws IOException {
     shipping.append(2);
     long end = shipping.log.statistics().bytes();
     shipping.append(3);

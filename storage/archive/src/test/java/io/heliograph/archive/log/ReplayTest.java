@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Consumers' agents over the shipped log, and then over the log that takes its place. */
+/** Tests consumers on the shipped log, and then on the log that replaces it. */
 class ReplayTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -38,7 +38,7 @@ class ReplayTest {
     return new SnapshotStore(shipping.disk.path("/" + name));
   }
 
-  /** Gives the stores all that the log has, and closes them. */
+  /** Lets the stores consume the whole log, and closes them. */
   private static void follow(IngestLog log, List<SnapshotStore> stores)
       throws InterruptedException {
     List<ConsumerAgent> agents = stores.stream().map(store -> start(log, store)).toList();
@@ -103,7 +103,7 @@ class ReplayTest {
   }
 
   @Test
-  void newLog_afterAllThatWasShipped_tellsAGap() throws Exception {
+  void newLog_afterAllThatWasShipped_reportsAGap() throws Exception {
     shipping.append(5);
     shipping.shipper.ship();
     shipping.append(3);
@@ -121,7 +121,7 @@ class ReplayTest {
   }
 
   @Test
-  void newLog_snapshotIsNewerThanTheLastShipment_tellsAGap() throws Exception {
+  void newLog_snapshotIsNewerThanTheLastShipment_reportsAGap() throws Exception {
     shipping.append(5);
     shipping.shipper.ship();
     shipping.append(3);
@@ -131,7 +131,7 @@ class ReplayTest {
   }
 
   @Test
-  void newLog_nothingWasShipped_tellsAGap() throws Exception {
+  void newLog_nothingWasShipped_reportsAGap() throws Exception {
     shipping.append(3);
 
     assertGapAfter(0, replay(List.of(store("a")), Long.MAX_VALUE));

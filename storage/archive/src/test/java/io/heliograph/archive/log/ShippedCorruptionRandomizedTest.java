@@ -47,7 +47,7 @@ class ShippedCorruptionRandomizedTest {
     for (int round = 0; round < ROUNDS; round++) {
       ShippedObject object = objects.get(random.nextInt(objects.size()));
       byte[] bytes = shipping.bytesOf(object);
-      // Most bytes are payload; headers deserve more than their share.
+      // Most bytes are payload, so headers are corrupted more often than their share.
       int bit = random.nextInt(8 * (random.nextBoolean() ? bytes.length : 200));
       bytes[bit / 8] ^= (byte) (1 << (bit % 8));
 

@@ -94,7 +94,7 @@ class ShippedLogTest {
   }
 
   @Test
-  void reader_beforeTheStart_isToldOfAGap() throws IOException {
+  void reader_beforeTheStart_getsAGap() throws IOException {
     ship(6);
     try (ShippedLog log = shipping.open(4, Long.MAX_VALUE)) {
       assertThat(LogContents.read(log, 1).gaps())
@@ -111,7 +111,7 @@ class ShippedLogTest {
   }
 
   @Test
-  void reader_objectIsMissing_isToldOfAGapThatVerifyNames() throws IOException {
+  void reader_objectIsMissing_getsAGapThatVerifyNames() throws IOException {
     ship(2);
     ship(2);
     ship(2);
@@ -136,7 +136,7 @@ class ShippedLogTest {
   }
 
   @Test
-  void reader_damageThatAnotherObjectCovers_lacksNothing() throws IOException {
+  void reader_corruptionThatAnotherObjectCovers_losesNothing() throws IOException {
     shipping.append(1);
     shipping.store.follow(Plan.at(1, Fate.LOSE_ANSWER));
     assertThatThrownBy(shipping.shipper::ship).isInstanceOf(IOException.class);

@@ -78,7 +78,7 @@ class ShippingRandomizedTest {
     private final Shipping shipping;
     private final SplittableRandom random;
 
-    /** Every frame below it was said to be shipped. */
+    /** Every frame below this offset was reported as shipped. */
     private long promised;
 
     private long cleaned;
@@ -112,7 +112,7 @@ class ShippingRandomizedTest {
       }
     }
 
-    /** Uploads run in parallel: what becomes of one follows from its key, not from its turn. */
+    /** Uploads run in parallel, so an upload's outcome depends on its key, not on their order. */
     private void shipWithFaults() {
       long seed = random.nextLong();
       shipping.store.follow((_, _, key) -> {

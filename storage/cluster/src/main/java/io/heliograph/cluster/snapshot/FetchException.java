@@ -11,9 +11,11 @@ public final class FetchException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  FetchException(List<String> answers) {
+  FetchException(List<String> peerErrors) {
     super(
         "cannot fetch a snapshot from any of %d peers; one must be running with intact data%s"
-            .formatted(answers.size(), answers.isEmpty() ? "" : ": " + String.join("; ", answers)));
+            .formatted(
+                peerErrors.size(),
+                peerErrors.isEmpty() ? "" : ": " + String.join("; ", peerErrors)));
   }
 }

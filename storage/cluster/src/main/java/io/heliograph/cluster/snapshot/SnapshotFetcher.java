@@ -159,18 +159,18 @@ public final class SnapshotFetcher {
   private void requirePlainDirectories() throws IOException {
     String disk = Files.getFileStore(root).name();
     for (String name : content.directories()) {
-      Path place = root.resolve(name);
-      if (Files.isSymbolicLink(place)
-          || (Files.exists(place) && !Files.getFileStore(place).name().equals(disk))) {
+      Path target = root.resolve(name);
+      if (Files.isSymbolicLink(target)
+          || (Files.exists(target) && !Files.getFileStore(target).name().equals(disk))) {
         throw new IOException(
-            place + " is a link or a mount point; installing a snapshot needs a plain directory");
+            target + " is a link or a mount point; installing a snapshot needs a plain directory");
       }
     }
   }
 
   private SnapshotList stageFirst(HttpClient client, List<URI> peers, PeerCredentials credentials)
       throws IOException, InterruptedException {
-    List<String> answers = new ArrayList<>();
+    List<String> peerErrors = new ArrayList<>();
     for (URI address : peers) {
       Path directory = staging.begin();
       try {
@@ -186,11 +186,11 @@ public final class SnapshotFetcher {
         // The message of a file system's error may be no more than a path.
         String result = e instanceof FileSystemException ? e.toString() : e.getMessage();
         LOG.warn("cannot fetch a snapshot, skipping peer {}: {}", address, result);
-        answers.add(address + ": " + result);
+        peerErrors.add(address + ": " + result);
         staging.discard();
       }
     }
-    throw new FetchException(answers);
+    throw new FetchException(peerErrors);
   }
 
   private SnapshotList download(Peer peer, URI address, Path directory)

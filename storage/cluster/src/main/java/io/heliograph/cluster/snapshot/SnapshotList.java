@@ -66,12 +66,12 @@ public record SnapshotList(
     Set<String> names = new HashSet<>();
     Set<String> parents = new HashSet<>();
     for (String directory : directories) {
-      checkPlace(directory, parents, names);
+      checkPath(directory, parents, names);
       parents.add(directory);
     }
     long total = 0;
     for (Entry file : files) {
-      checkPlace(file.name(), parents, names);
+      checkPath(file.name(), parents, names);
       if (file.lengthBytes() < 0 || file.lengthBytes() > TOTAL_BYTES_MAX - total) {
         throw new IllegalArgumentException(
             "invalid length of %s: %d (expected: 0 to 2^60 for all files)"
@@ -81,7 +81,7 @@ public record SnapshotList(
     }
   }
 
-  private static void checkPlace(String name, Set<String> parents, Set<String> names) {
+  private static void checkPath(String name, Set<String> parents, Set<String> names) {
     checkName(name);
     int slash = name.lastIndexOf('/');
     if (!names.add(name) || (slash >= 0 && !parents.contains(name.substring(0, slash)))) {

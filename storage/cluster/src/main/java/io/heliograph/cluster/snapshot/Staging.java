@@ -70,9 +70,9 @@ public final class Staging {
   private void moveIntoPlace() throws IOException {
     Path complete = root.resolve(COMPLETE);
     for (Path part : FileLinks.children(complete)) {
-      Path place = root.resolve(part.getFileName().toString());
-      FileLinks.deleteTree(place);
-      Files.move(part, place, StandardCopyOption.ATOMIC_MOVE);
+      Path target = root.resolve(part.getFileName().toString());
+      FileLinks.deleteTree(target);
+      Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
       DurableFiles.forceDirectory(root);
       DurableFiles.forceDirectory(complete);
     }

@@ -101,7 +101,7 @@ class SnapshotListTest {
         .hasMessageStartingWith("invalid length of b: ");
   }
 
-  /** The checksum is made to fit, so that the parser gets to see them. */
+  /** Recomputes the checksum, so that the bytes reach the parser. */
   @Test
   void random_changes_are_refused_or_stay_inside_the_directory() {
     SplittableRandom random = Seeds.random("SnapshotListTest");

@@ -121,9 +121,9 @@ public final class AttributeColumns {
   public void visit(int row, AttributeVisitor visitor) {
     moveTo(row);
     Shape shape = shape(shapeColumn.entryOf(row));
-    for (int place = 0; place < shape.size(); place++) {
-      int attribute = shape.attribute(place);
-      shown(attribute).show(valuesBefore(attribute) + shape.repetition(place), visitor);
+    for (int ordinal = 0; ordinal < shape.size(); ordinal++) {
+      int attribute = shape.attribute(ordinal);
+      shown(attribute).show(valuesBefore(attribute) + shape.repetition(ordinal), visitor);
     }
   }
 
@@ -215,8 +215,8 @@ public final class AttributeColumns {
       return;
     }
     Shape shape = shape(entry);
-    for (int place = 0; place < shape.size(); place++) {
-      int attribute = shape.attribute(place);
+    for (int ordinal = 0; ordinal < shape.size(); ordinal++) {
+      int attribute = shape.attribute(ordinal);
       if (attribute >= valuesBefore.length) {
         valuesBefore = Arrays.copyOf(valuesBefore, attribute * 2 + 1);
       }
@@ -342,8 +342,8 @@ public final class AttributeColumns {
     BitSet seen = new BitSet();
     for (int entry = 0; entry < shapes.length; entry++) {
       Shape shape = shape(entry);
-      for (int place = 0; place < shape.size(); place++) {
-        seen.set(shape.attribute(place));
+      for (int ordinal = 0; ordinal < shape.size(); ordinal++) {
+        seen.set(shape.attribute(ordinal));
       }
     }
     BytesColumn keys = page.bytes(AttributeLayout.keys(level));

@@ -272,8 +272,8 @@ public final class AttributeColumnsBuilder {
     BytesDictionary shapes = shapeColumn.entries();
     for (int entry = 0; entry < shapes.size(); entry++) {
       Shape shape = Shape.parse(shapes.data(), shapes.start(entry), shapes.length(entry));
-      for (int place = 0; place < shape.size(); place++) {
-        seen.set(shape.attribute(place));
+      for (int position = 0; position < shape.size(); position++) {
+        seen.set(shape.attribute(position));
       }
     }
     return seen;

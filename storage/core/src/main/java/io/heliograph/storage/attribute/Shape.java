@@ -16,8 +16,8 @@ final class Shape {
     this.attributes = attributes;
     this.repetitions = new int[attributes.length];
     Map<Integer, Integer> seen = HashMap.newHashMap(attributes.length);
-    for (int place = 0; place < attributes.length; place++) {
-      repetitions[place] = seen.merge(attributes[place], 1, Integer::sum) - 1;
+    for (int position = 0; position < attributes.length; position++) {
+      repetitions[position] = seen.merge(attributes[position], 1, Integer::sum) - 1;
     }
   }
 
@@ -58,19 +58,19 @@ final class Shape {
   }
 
   /** The attribute number (key and type), as defined by {@link AttributeLayout}. */
-  int attribute(int place) {
-    return attributes[place];
+  int attribute(int position) {
+    return attributes[position];
   }
 
-  int key(int place) {
-    return AttributeLayout.key(attributes[place]);
+  int key(int position) {
+    return AttributeLayout.key(attributes[position]);
   }
 
-  ValueType type(int place) {
-    return AttributeLayout.type(attributes[place]);
+  ValueType type(int position) {
+    return AttributeLayout.type(attributes[position]);
   }
 
-  int repetition(int place) {
-    return repetitions[place];
+  int repetition(int position) {
+    return repetitions[position];
   }
 }

@@ -59,7 +59,7 @@ final class Evictions {
       }
       throw e;
     } catch (ExecutionException e) {
-      throw new IOException("cannot evict partition: " + stub.place(), e.getCause());
+      throw new IOException("cannot evict partition: " + stub.target(), e.getCause());
     }
   }
 

@@ -62,12 +62,12 @@ final class LaneStripes<R extends StripeRows> implements Stripe.Owner {
    * @param isTimeSetBack whether the log's time moved back because a wrong clock was corrected
    */
   void received(LogPosition frame, long unixNanos, boolean isTimeSetBack) {
-    cutIfMemoryRanOut();
+    flushIfMemoryIsLow();
     if (unixNanos >= nextEndUnixNanos || isTimeSetBack) {
       nextEndUnixNanos = Long.MAX_VALUE;
       for (Stripe<R> stripe : stripes) {
         if (stripe.logPartition() == frame.partition()) {
-          stripe.endPartitionIfOver(frame.offset(), unixNanos);
+          stripe.endPartitionIfTooOld(frame.offset(), unixNanos);
         }
         partitionEndsAt(stripe.partitionEndUnixNanos());
       }
@@ -89,7 +89,7 @@ final class LaneStripes<R extends StripeRows> implements Stripe.Owner {
    * @param canWrite false to postpone the checkpoints
    */
   void work(Instant now, boolean canWrite) {
-    cutIfMemoryRanOut();
+    flushIfMemoryIsLow();
     for (Stripe<R> stripe : stripes) {
       if (canWrite) {
         stripe.checkpointIfDue(now);
@@ -98,7 +98,7 @@ final class LaneStripes<R extends StripeRows> implements Stripe.Owner {
     }
   }
 
-  private void cutIfMemoryRanOut() {
+  private void flushIfMemoryIsLow() {
     long now = shortages.get();
     if (now != shortagesSeen) {
       shortagesSeen = now;
@@ -109,7 +109,7 @@ final class LaneStripes<R extends StripeRows> implements Stripe.Owner {
   @Override
   public void makeRoom() {
     shortages.incrementAndGet();
-    cutIfMemoryRanOut();
+    flushIfMemoryIsLow();
   }
 
   @Override

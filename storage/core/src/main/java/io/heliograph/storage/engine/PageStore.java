@@ -568,9 +568,9 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   }
 
   /** The amount of data stored for a tenant. May be called from any thread. */
-  public StorageTotals holdings(String tenant) {
+  public StorageTotals storageTotals(String tenant) {
     try (SearchSnapshot snapshot = snapshot(tenant)) {
-      return snapshot.holdings();
+      return snapshot.storageTotals();
     }
   }
 

@@ -64,9 +64,9 @@ public final class EscapedText {
   /** Appends the decoded escape at {@code at} and returns its length, or 0 if it is not decoded. */
   private static int escape(String escaped, int at, IntPredicate isDecoded, StringBuilder text) {
     char kind = at + 1 < escaped.length() ? escaped.charAt(at + 1) : ' ';
-    int place = ESCAPES.indexOf(kind);
-    if (place >= 0) {
-      text.append(ESCAPED.charAt(place));
+    int position = ESCAPES.indexOf(kind);
+    if (position >= 0) {
+      text.append(ESCAPED.charAt(position));
       return 2;
     }
     int code = kind == 'u' ? hexadecimal(escaped, at + 2) : -1;

@@ -147,7 +147,7 @@ public final class EncodedPage implements PageReader {
   @Override
   public List<ColumnEntry> columns() {
     return IntStream.range(0, columns.columnCount())
-        .mapToObj(place -> columns.column(place).entry())
+        .mapToObj(position -> columns.column(position).entry())
         .toList();
   }
 
@@ -167,8 +167,8 @@ public final class EncodedPage implements PageReader {
    * @throws CorruptFileException at the first corrupt column
    */
   public void verify() {
-    for (int place = 0; place < columns.columnCount(); place++) {
-      Column column = columns.column(place);
+    for (int position = 0; position < columns.columnCount(); position++) {
+      Column column = columns.column(position);
       if (load(column) instanceof BytesColumn bytes) {
         Decoding.at(file.path(), start + column.offset(), bytes::verified);
       }
@@ -182,9 +182,9 @@ public final class EncodedPage implements PageReader {
       return ColumnsAhead.NONE;
     }
     Deque<Column> left = new ArrayDeque<>(columns.columnCount());
-    for (int place = 0; place < columns.columnCount(); place++) {
-      Column column = columns.column(place);
-      if (values[place] == null && !cache.contains(key(column))) {
+    for (int position = 0; position < columns.columnCount(); position++) {
+      Column column = columns.column(position);
+      if (values[position] == null && !cache.contains(key(column))) {
         left.add(column);
       }
     }
@@ -199,9 +199,11 @@ public final class EncodedPage implements PageReader {
   /** Runs on any thread. Stops at corruption, which the reader detects if it needs the column. */
   private boolean decodeAhead(Column column, Prefetch whole) {
     try {
-      int place = column.place();
-      if (whole.decoded().get(place) == null && column.entry().rawBytes() <= READ_AHEAD_MAX) {
-        whole.decoded().compareAndSet(place, null, decode(column, whole.page(), column.offset()));
+      int position = column.place();
+      if (whole.decoded().get(position) == null && column.entry().rawBytes() <= READ_AHEAD_MAX) {
+        whole
+            .decoded()
+            .compareAndSet(position, null, decode(column, whole.page(), column.offset()));
       }
       return true;
     } catch (CorruptFileException e) {

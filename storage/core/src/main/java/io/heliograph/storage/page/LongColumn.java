@@ -120,24 +120,24 @@ public final class LongColumn {
 
   /** The positions whose values are in {@code [least, greatest]}. */
   public RowSet between(long least, long greatest) {
-    RowSet places = RowSet.none(count);
+    RowSet positions = RowSet.none(count);
     if (least <= greatest) {
       stored.scan(
           new StoredIntegers.Visitor() {
             @Override
             public void run(long value, int from, int to) {
               if (value >= least && value <= greatest) {
-                places.add(from, to);
+                positions.add(from, to);
               }
             }
 
             @Override
             public void block(long[] block, int size, int first) {
-              RowSet.findBetween(least, greatest, block, size, places, first);
+              RowSet.findBetween(least, greatest, block, size, positions, first);
             }
           });
     }
-    return places;
+    return positions;
   }
 
   /** Like {@link #in(RowSet)}, but positions outside {@code among} may be omitted. */
@@ -150,23 +150,23 @@ public final class LongColumn {
     if (!numbers.isEmpty() && numbers.isFull()) {
       return RowSet.all(count);
     }
-    RowSet places = RowSet.none(count);
+    RowSet positions = RowSet.none(count);
     if (!numbers.isEmpty()) {
       stored.scan(
           new StoredIntegers.Visitor() {
             @Override
             public void run(long value, int from, int to) {
               if (numbers.contains((int) value)) {
-                places.add(from, to);
+                positions.add(from, to);
               }
             }
 
             @Override
             public void block(long[] block, int size, int first) {
-              numbers.findIn(block, size, places, first);
+              numbers.findIn(block, size, positions, first);
             }
           });
     }
-    return places;
+    return positions;
   }
 }

@@ -49,17 +49,17 @@ public final class RowSet {
   /**
    * Finds the positions of the numbers that are in this set.
    *
-   * @param places receives the positions
+   * @param positions receives the positions
    * @param first the position of the first number, a multiple of 64
    */
-  void findIn(long[] numbers, int count, RowSet places, int first) {
+  void findIn(long[] numbers, int count, RowSet positions, int first) {
     for (int from = 0; from < count; from += Long.SIZE) {
       long word = 0;
       for (int i = Math.min(count, from + Long.SIZE) - 1; i >= from; i--) {
         int number = (int) numbers[i];
         word = (word << 1) | ((words[number >>> 6] >>> number) & 1);
       }
-      places.words[(first + from) >>> 6] = word;
+      positions.words[(first + from) >>> 6] = word;
     }
   }
 
@@ -67,14 +67,14 @@ public final class RowSet {
    * Like {@link #findIn}, for the numbers in {@code [least, greatest]}, which must not be empty.
    */
   static void findBetween(
-      long least, long greatest, long[] numbers, int count, RowSet places, int first) {
+      long least, long greatest, long[] numbers, int count, RowSet positions, int first) {
     long width = greatest - least + Long.MIN_VALUE;
     for (int from = 0; from < count; from += Long.SIZE) {
       long word = 0;
       for (int i = Math.min(count, from + Long.SIZE) - 1; i >= from; i--) {
         word = (word << 1) | (numbers[i] - least + Long.MIN_VALUE <= width ? 1 : 0);
       }
-      places.words[(first + from) >>> 6] = word;
+      positions.words[(first + from) >>> 6] = word;
     }
   }
 

@@ -32,14 +32,14 @@ public final class Stubs {
   /**
    * A stub that is not yet at its final path. Confined to one thread at a time.
    *
-   * @param place the partition's directory
+   * @param target the partition's directory
    */
-  public record Staged(Path directory, Path place, PartitionManifest manifest)
+  public record Staged(Path directory, Path target, PartitionManifest manifest)
       implements Closeable {
 
     /** Renames the stub to the path that {@link SealedPartition#replaceByRewritten} expects. */
     public void offer() {
-      Path rewritten = PartitionFiles.rewritten(place);
+      Path rewritten = PartitionFiles.rewritten(target);
       try {
         if (Files.exists(rewritten)) {
           PartitionFiles.drop(rewritten);
@@ -84,15 +84,15 @@ public final class Stubs {
   }
 
   /** Writes a stub into a store that is not open, replacing anything at that path. */
-  public static void write(Path place, RemoteObject object, InputStream summary)
+  public static void write(Path target, RemoteObject object, InputStream summary)
       throws IOException {
-    DurableFiles.createDirectories(requireNonNull(place.toAbsolutePath().getParent(), "parent"));
-    try (Staged stub = stage(place, object, summary)) {
-      if (Files.exists(place)) {
+    DurableFiles.createDirectories(requireNonNull(target.toAbsolutePath().getParent(), "parent"));
+    try (Staged stub = stage(target, object, summary)) {
+      if (Files.exists(target)) {
         stub.offer();
-        FileLinks.deleteTree(PartitionFiles.replace(place));
+        FileLinks.deleteTree(PartitionFiles.replace(target));
       } else {
-        PartitionFiles.rename(stub.directory(), place);
+        PartitionFiles.rename(stub.directory(), target);
       }
     }
   }
@@ -103,22 +103,22 @@ public final class Stubs {
    * @throws CorruptFileException if the summary is corrupt
    * @throws IllegalArgumentException if the summary does not match the object or the path
    */
-  public static Staged stage(Path place, RemoteObject object, InputStream summary)
+  public static Staged stage(Path target, RemoteObject object, InputStream summary)
       throws IOException {
-    Path directory = PartitionFiles.scratch(place, "stub");
+    Path directory = PartitionFiles.scratch(target, "stub");
     try {
       copyDurably(summary, summary(directory));
       PartitionManifest manifest = manifest(directory, object);
       String name = manifest.id().directoryName();
       checkArgument(
-          place.getFileName().toString().equals(name),
+          target.getFileName().toString().equals(name),
           "summary belongs to another partition: %s (expected: that of %s)",
           name,
-          place);
+          target);
       DurableFiles.writeAtomically(
           directory.resolve(PartitionManifest.FILE_NAME),
           ByteBuffer.wrap(ManifestJson.write(manifest)));
-      return new Staged(directory, place, manifest);
+      return new Staged(directory, target, manifest);
     } catch (IOException | RuntimeException e) {
       PartitionFiles.deleteAfter(e, directory);
       throw e;

@@ -219,8 +219,10 @@ public final class SearchSnapshot implements AutoCloseable {
   }
 
   /** The amount of data in the snapshot, computed without reading rows. */
-  public StorageTotals holdings() {
-    return views.stream().map(StripeView::holdings).reduce(StorageTotals.NONE, StorageTotals::plus);
+  public StorageTotals storageTotals() {
+    return views.stream()
+        .map(StripeView::storageTotals)
+        .reduce(StorageTotals.NONE, StorageTotals::plus);
   }
 
   @Override

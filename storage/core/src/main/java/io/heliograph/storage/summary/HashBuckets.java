@@ -36,10 +36,10 @@ final class HashBuckets {
   /**
    * @param bits the number of hash bits that select a bucket
    */
-  HashBuckets(ReadableFile file, SummaryHead.Place place, int bits) {
+  HashBuckets(ReadableFile file, SummaryHead.Location location, int bits) {
     this.file = file;
-    this.start = place.offset();
-    this.bucketsBytes = place.length() - offsetsBytes(bits);
+    this.start = location.offset();
+    this.bucketsBytes = location.length() - offsetsBytes(bits);
     this.bits = bits;
   }
 
@@ -48,12 +48,12 @@ final class HashBuckets {
    *
    * @throws CorruptBytesException if the section is too small for that many bucket offsets
    */
-  static int decodeBits(ByteInput in, SummaryHead.Place place) {
+  static int decodeBits(ByteInput in, SummaryHead.Location location) {
     int bits = in.size("bits of a bucket", BITS_MAX);
-    if (offsetsBytes(bits) > place.length()) {
+    if (offsetsBytes(bits) > location.length()) {
       throw new CorruptBytesException(
           "invalid bucket count: %d (expected: within %d bytes)"
-              .formatted(1 << bits, place.length()));
+              .formatted(1 << bits, location.length()));
     }
     return bits;
   }

@@ -9,7 +9,7 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.RowCounts;
-import io.heliograph.storage.summary.SummaryHead.Place;
+import io.heliograph.storage.summary.SummaryHead.Location;
 import io.heliograph.storage.summary.SummaryHead.Section;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,9 +36,9 @@ public final class PartitionSummary implements AutoCloseable {
   private PartitionSummary(ReadableFile file, SummaryHead head) {
     this.file = file;
     this.head = head;
-    this.terms = new HashBuckets(file, head.place(Section.TERMS), head.termBits());
+    this.terms = new HashBuckets(file, head.location(Section.TERMS), head.termBits());
     this.identifiers =
-        new HashBuckets(file, head.place(Section.IDENTIFIERS), head.identifierBits());
+        new HashBuckets(file, head.location(Section.IDENTIFIERS), head.identifierBits());
   }
 
   /**
@@ -65,15 +65,15 @@ public final class PartitionSummary implements AutoCloseable {
 
   /** Verifies the checksums of all sections. */
   public void verify() throws IOException {
-    for (Place place : head.places()) {
-      int crc32c = FileChunks.checksum(new FilePart(file, place.offset(), place.length()));
-      SummaryHead.check(file, place, crc32c);
+    for (Location location : head.locations()) {
+      int crc32c = FileChunks.checksum(new FilePart(file, location.offset(), location.length()));
+      SummaryHead.check(file, location, crc32c);
     }
   }
 
   /** The bytes of the manifest that the partition had on the server that packed it. */
   public byte[] manifest() {
-    return SummaryHead.checked(file, head.place(Section.MANIFEST));
+    return SummaryHead.checked(file, head.location(Section.MANIFEST));
   }
 
   /** Where the files of the index end in the partition's data, and the page file begins. */
@@ -83,7 +83,7 @@ public final class PartitionSummary implements AutoCloseable {
 
   /** A view of the index files in the partition's data that verifies checksums on every read. */
   public ReadableFile index(ReadableFile data) {
-    Place checksums = head.place(Section.BLOCKS);
+    Location checksums = head.location(Section.BLOCKS);
     return new CheckedBlocks(
         new FilePart(data, 0, indexBytes()),
         new FilePart(file, checksums.offset(), checksums.length()));
@@ -127,9 +127,9 @@ public final class PartitionSummary implements AutoCloseable {
   }
 
   private <T> T decode(Section section, Function<ByteInput, T> decoder) {
-    Place place = head.place(section);
-    ByteInput in = new ByteInput(SummaryHead.checked(file, place));
-    return Decoding.at(file.path(), place.offset(), () -> decoder.apply(in));
+    Location location = head.location(section);
+    ByteInput in = new ByteInput(SummaryHead.checked(file, location));
+    return Decoding.at(file.path(), location.offset(), () -> decoder.apply(in));
   }
 
   @Override

@@ -23,7 +23,7 @@ import java.util.Optional;
  *   tail       u32 length of the head, u32 its crc32c
  * </pre>
  *
- * @param places the locations of the sections, in their order
+ * @param locations the locations of the sections, in their order
  * @param indexBytes the offset in the data at which the index files end and the page file begins
  * @param termBits the number of bits of a term's hash that select its bucket
  * @param identifierBits the same for identifiers
@@ -31,7 +31,7 @@ import java.util.Optional;
  * @param whole the bounds of all pages, with a meaningless row count; empty if there are no pages
  */
 record SummaryHead(
-    List<Place> places,
+    List<Location> locations,
     long indexBytes,
     int termBits,
     int identifierBits,
@@ -49,7 +49,7 @@ record SummaryHead(
   }
 
   /** Where a section is in the file. */
-  record Place(long offset, int length, int crc32c) {}
+  record Location(long offset, int length, int crc32c) {}
 
   static final int HEADER_BYTES = 3 * Integer.BYTES;
 
@@ -60,11 +60,11 @@ record SummaryHead(
   private static final int TAIL_BYTES = 2 * Integer.BYTES;
 
   SummaryHead {
-    places = List.copyOf(places);
+    locations = List.copyOf(locations);
   }
 
-  Place place(Section section) {
-    return places.get(index(section));
+  Location location(Section section) {
+    return locations.get(index(section));
   }
 
   @SuppressWarnings("EnumOrdinal") // the order of the sections is that of the file
@@ -83,9 +83,9 @@ record SummaryHead(
   /** Encodes the head and the tail. */
   byte[] encode() {
     ByteOutput out = new ByteOutput(256);
-    for (Place place : places) {
-      out.varint(place.length());
-      out.u32(place.crc32c());
+    for (Location location : locations) {
+      out.varint(location.length());
+      out.u32(location.crc32c());
     }
     out.varint(indexBytes);
     out.u8(termBits);
@@ -116,7 +116,7 @@ record SummaryHead(
             throw new CorruptBytesException(
                 "invalid summary header length: " + length + " bytes (expected: within the file)");
           }
-          Place head = new Place(tailOffset - length, length, tail.u32());
+          Location head = new Location(tailOffset - length, length, tail.u32());
           return decode(new ByteInput(checked(file, head)), head.offset());
         });
   }
@@ -133,11 +133,11 @@ record SummaryHead(
   }
 
   private static SummaryHead decode(ByteInput in, long sectionsEnd) {
-    List<Place> places = new ArrayList<>();
+    List<Location> locations = new ArrayList<>();
     long offset = HEADER_BYTES;
-    while (places.size() < Section.values().length) {
-      places.add(new Place(offset, in.size(), in.u32()));
-      offset += places.getLast().length();
+    while (locations.size() < Section.values().length) {
+      locations.add(new Location(offset, in.size(), in.u32()));
+      offset += locations.getLast().length();
     }
     if (offset != sectionsEnd) {
       throw new CorruptBytesException(
@@ -148,30 +148,30 @@ record SummaryHead(
               + ")");
     }
     return new SummaryHead(
-        places,
+        locations,
         in.varint(),
-        HashBuckets.decodeBits(in, places.get(index(Section.TERMS))),
-        HashBuckets.decodeBits(in, places.get(index(Section.IDENTIFIERS))),
+        HashBuckets.decodeBits(in, locations.get(index(Section.TERMS))),
+        HashBuckets.decodeBits(in, locations.get(index(Section.IDENTIFIERS))),
         in.string().intern(),
         in.u8() == 0 ? Optional.empty() : Optional.of(PageTable.decodeSummary(in)));
   }
 
   /** Reads the bytes at a location and verifies their checksum. */
-  static byte[] checked(ReadableFile file, Place place) {
-    byte[] bytes = bytes(file, place.offset(), place.length());
-    check(file, place, Checksum.of(bytes, 0, bytes.length));
+  static byte[] checked(ReadableFile file, Location location) {
+    byte[] bytes = bytes(file, location.offset(), location.length());
+    check(file, location, Checksum.of(bytes, 0, bytes.length));
     return bytes;
   }
 
-  static void check(ReadableFile file, Place place, int crc32c) {
-    if (crc32c != place.crc32c()) {
+  static void check(ReadableFile file, Location location, int crc32c) {
+    if (crc32c != location.crc32c()) {
       throw new CorruptFileException(
           file.path(),
-          place.offset(),
+          location.offset(),
           "summary section has the wrong crc32c: "
               + crc32c
               + " (expected: "
-              + place.crc32c()
+              + location.crc32c()
               + ")");
     }
   }

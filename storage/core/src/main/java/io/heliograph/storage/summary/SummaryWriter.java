@@ -13,7 +13,7 @@ import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.index.TermHash;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.PageReader;
-import io.heliograph.storage.summary.SummaryHead.Place;
+import io.heliograph.storage.summary.SummaryHead.Location;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,7 +54,7 @@ public final class SummaryWriter {
   private final List<PageAddress> pages;
   private final CountingOutputStream counted;
   private final CheckedOutputStream out;
-  private final List<Place> places = new ArrayList<>();
+  private final List<Location> locations = new ArrayList<>();
   private long sectionOffset = SummaryHead.HEADER_BYTES;
 
   private SummaryWriter(Source source, OutputStream file) throws IOException {
@@ -85,7 +85,7 @@ public final class SummaryWriter {
     int identifierBits = writeIdentifiers();
     SummaryHead head =
         new SummaryHead(
-            places,
+            locations,
             source.indexFiles().sizeBytes(),
             termBits,
             identifierBits,
@@ -96,7 +96,7 @@ public final class SummaryWriter {
 
   private void endSection() {
     int length = Math.toIntExact(counted.getCount() - sectionOffset);
-    places.add(new Place(sectionOffset, length, (int) out.getChecksum().getValue()));
+    locations.add(new Location(sectionOffset, length, (int) out.getChecksum().getValue()));
     sectionOffset += length;
     out.getChecksum().reset();
   }

@@ -27,12 +27,12 @@ public final class Counts {
    * @param number 0 or more
    */
   public void add(int number, long more) {
-    int place = number - first;
-    if (place < 0 || place >= counts.length) {
+    int position = number - first;
+    if (position < 0 || position >= counts.length) {
       cover(number);
-      place = number - first;
+      position = number - first;
     }
-    counts[place] += more;
+    counts[position] += more;
   }
 
   private void cover(int number) {
@@ -51,16 +51,16 @@ public final class Counts {
   }
 
   public void add(Counts other) {
-    for (int place = 0; place < other.counts.length; place++) {
-      if (other.counts[place] != 0) {
-        add(other.first + place, other.counts[place]);
+    for (int position = 0; position < other.counts.length; position++) {
+      if (other.counts[position] != 0) {
+        add(other.first + position, other.counts[position]);
       }
     }
   }
 
   public long at(int number) {
-    int place = number - first;
-    return place < 0 || place >= counts.length ? 0 : counts[place];
+    int position = number - first;
+    return position < 0 || position >= counts.length ? 0 : counts[position];
   }
 
   public long total() {

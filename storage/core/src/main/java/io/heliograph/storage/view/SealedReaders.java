@@ -12,13 +12,13 @@ import java.util.List;
 public final class SealedReaders {
 
   private final List<PartitionReader> partitions;
-  private final StorageTotals holdings;
+  private final StorageTotals storageTotals;
   private final RefCount leases;
 
   /** Retains each reader. The caller must hold a reference to each. */
   public SealedReaders(List<PartitionReader> partitions) {
     this.partitions = List.copyOf(partitions);
-    this.holdings =
+    this.storageTotals =
         partitions.stream().map(StorageTotals::of).reduce(StorageTotals.NONE, StorageTotals::plus);
     this.partitions.forEach(PartitionReader::retain);
     this.leases = new RefCount(() -> this.partitions.forEach(PartitionReader::release));
@@ -36,7 +36,7 @@ public final class SealedReaders {
     return partitions;
   }
 
-  StorageTotals holdings() {
-    return holdings;
+  StorageTotals storageTotals() {
+    return storageTotals;
   }
 }

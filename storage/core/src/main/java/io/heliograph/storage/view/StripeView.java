@@ -105,8 +105,8 @@ public final class StripeView {
         partitions.stream().map(each -> new UnitSize(Long.MAX_VALUE, each.sizeBytes())));
   }
 
-  public StorageTotals holdings() {
-    StorageTotals held = sealed.holdings();
+  public StorageTotals storageTotals() {
+    StorageTotals held = sealed.storageTotals();
     for (PartitionReader partition : partitions) {
       held = held.plus(StorageTotals.of(partition));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class LowPriorityThreadsTest {
 
-  /** Of the calling thread, as the system has it. */
+  /** The calling thread's priority, as the operating system reports it. */
   private static int niceness() {
     try {
       String stat = Files.readString(Path.of("/proc/thread-self/stat"));

@@ -34,7 +34,7 @@ class SearchBudgetTest {
   }
 
   @Test
-  void search_that_nobody_waits_for_ends() {
+  void search_without_a_waiting_caller_ends() {
     AtomicBoolean isAbandoned = new AtomicBoolean();
     SearchBudget budget =
         new SearchBudget(
@@ -51,7 +51,7 @@ class SearchBudgetTest {
     assertThatThrownBy(() -> budget.decoding(1)).isInstanceOf(SearchBudgetExceededException.class);
   }
 
-  /** As where all threads are busy with other searches. */
+  /** Simulates a pool whose threads are all busy with other searches. */
   @Test
   void part_that_was_done_without_a_thread_is_not_kept_for_one() {
     List<Runnable> inLine = new ArrayList<>();

@@ -10,7 +10,7 @@ final class TokenBucketTest {
 
   private static final Duration BURST = Duration.ofSeconds(2);
 
-  /** As that of the system, the clock may overflow. */
+  /** The clock may overflow, like the system's. */
   private long nanos = Long.MAX_VALUE - 1_000;
 
   @Test

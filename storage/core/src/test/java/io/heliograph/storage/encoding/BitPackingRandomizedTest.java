@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Numbers of every width, with and without bytes behind them. */
+/** Numbers of every width, with and without trailing bytes. */
 class BitPackingRandomizedTest {
 
   private static final int BEFORE = 3;
@@ -31,7 +31,7 @@ class BitPackingRandomizedTest {
     return random.longs(count).map(any -> width == 0 ? 0 : any >>> (Long.SIZE - width)).toArray();
   }
 
-  /** The numbers behind some bytes and before others. */
+  /** The numbers, with other bytes before and after them. */
   private byte[] packed(long[] numbers, int width, int after) {
     ByteOutput out = new ByteOutput(16);
     out.bytes(new byte[BEFORE]);

@@ -53,7 +53,7 @@ class ByteInputTest {
   }
 
   @Test
-  void bytes_that_are_cut_off_are_damaged() {
+  void truncated_bytes_are_corrupt() {
     byte[] all = written(ByteInputTest::write);
     for (int length = 0; length < all.length; length++) {
       ByteInput cut = new ByteInput(all, 0, length);
@@ -63,7 +63,7 @@ class ByteInputTest {
 
   /** The array extends past the input; an offset may also come from corrupt bytes. */
   @Test
-  void bytes_outside_are_damaged() {
+  void bytes_out_of_bounds_are_corrupt() {
     byte[] array = new byte[10];
     assertThatThrownBy(() -> new ByteInput(array, 3, 2).u32())
         .isInstanceOf(CorruptBytesException.class)
@@ -73,7 +73,7 @@ class ByteInputTest {
   }
 
   @Test
-  void lengths_beyond_what_is_there_are_damaged() {
+  void lengths_beyond_the_input_are_corrupt() {
     byte[] large = written(out -> out.varint(Integer.MAX_VALUE));
     assertThatThrownBy(() -> new ByteInput(large).byteString())
         .isInstanceOf(CorruptBytesException.class);
@@ -102,7 +102,7 @@ class ByteInputTest {
   }
 
   @Test
-  void damage_is_told_with_file_and_offset() {
+  void corruption_is_reported_with_file_and_offset() {
     Path file = Path.of("/data/block");
     assertThatThrownBy(() -> Decoding.at(file, 7, () -> new ByteInput(new byte[0]).u8()))
         .isInstanceOf(CorruptFileException.class)

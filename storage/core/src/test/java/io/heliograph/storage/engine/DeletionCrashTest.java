@@ -25,9 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * A store that is stopped at any operation of the file system while it deletes rows keeps all
- * others, each once, and has none of those whose deletion it had acknowledged, whatever the log
- * brings again.
+ * Crashes at every file system operation of a deletion. After any replay, the store has each
+ * remaining row once, and no row whose deletion it acknowledged.
  */
 class DeletionCrashTest {
 

@@ -44,7 +44,7 @@ class EvictedDeletionTest {
   }
 
   @Test
-  void objectStoreAway_callerIsTold_andItIsDoneLaterByItself() throws IOException {
+  void objectStoreUnavailable_callerGetsAnError_andItIsRetriedLater() throws IOException {
     TextDeletion first = new TextDeletion(0);
     TextDeletion second = new TextDeletion(1);
     try (EvictedStore store = open("store").fill().evictAll()) {
@@ -53,7 +53,7 @@ class EvictedDeletionTest {
       store.settle();
       assertThatThrownBy(() -> outcome.getNow(null)).hasMessageContaining("can't be read: away");
 
-      // A later one passes it: what that writes is like no other server's partition.
+      // A later deletion overtakes it, so the resulting partition matches no other server's.
       objects.awayWhen(() -> false);
       CompletableFuture<DeletedRows> later = store.texts.delete(TENANT, second);
       store.settle();
@@ -96,7 +96,7 @@ class EvictedDeletionTest {
   }
 
   @Test
-  void corruptObject_isNotWrittenAnew() throws IOException {
+  void corruptObject_isNotRewritten() throws IOException {
     try (EvictedStore store = open("store").fill().evictAll()) {
       RemoteObject object = store.unit(0).remote().orElseThrow();
       objects.flipBit(object, 8 * (int) object.sizeBytes() - 1);

@@ -47,7 +47,7 @@ final class EvictedStore implements AutoCloseable {
     this.objects = objects;
   }
 
-  /** Applies the frames, an hour for each partition, and has all sealed. */
+  /** Applies the frames, one hour per partition, and seals all partitions. */
   EvictedStore fill() {
     for (int offset = 0; offset < FRAMES; offset++) {
       texts.apply(TENANT, offset, hours(offset / PARTITION_FRAMES));
@@ -70,7 +70,7 @@ final class EvictedStore implements AutoCloseable {
         .toList();
   }
 
-  /** Lets the store do all that is due, without time passing. */
+  /** Runs all due work without advancing the clock. */
   void settle() {
     for (int round = 0; round < 6 * PARTITIONS; round++) {
       texts.runMaintenance();

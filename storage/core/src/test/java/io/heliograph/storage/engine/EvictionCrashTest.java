@@ -20,12 +20,12 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * A store that is stopped at any operation of the file system while it evicts a partition, or
- * deletes rows from an evicted one, has the partition as it was before or after, and nothing else.
+ * Crashes at every file system operation of an eviction, or of a deletion from an evicted
+ * partition. The partition is then in its old or its new state.
  */
 class EvictionCrashTest {
 
-  /** Of the operations of a deletion; all of an eviction are tried. */
+  /** The number of a deletion's operations to crash at; all of an eviction's are tested. */
   private static final int CRASHES = Integer.getInteger("heliograph.test.crashes", 20);
 
   private static final TextDeletion DELETION = new TextDeletion(0);

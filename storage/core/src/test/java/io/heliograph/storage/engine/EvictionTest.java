@@ -55,7 +55,7 @@ class EvictionTest {
     Map<String, Long> counts;
     List<SealedUnit> local;
     try (EvictedStore store = open().fill()) {
-      holdings = store.texts.store.holdings(TENANT);
+      holdings = store.texts.store.storageTotals(TENANT);
       counts = store.texts.countByText(TENANT, TimeRange.ALL);
       local = store.units.sealed();
       store.evictAll();
@@ -63,7 +63,7 @@ class EvictionTest {
     try (EvictedStore store = open();
         SearchSnapshot snapshot = store.texts.store.snapshot(TENANT);
         SearchBudget budget = SearchBudget.unlimited(store.texts.memory, () -> 0)) {
-      assertThat(store.texts.store.holdings(TENANT)).isEqualTo(holdings);
+      assertThat(store.texts.store.storageTotals(TENANT)).isEqualTo(holdings);
       assertThat(store.texts.countByText(TENANT, TimeRange.ALL)).isEqualTo(counts);
       assertThat(store.search(having("nobody's")).rows()).isEmpty();
       assertThat(snapshot.count(Candidates.ALL, TimeRange.ALL, budget).inRange()).isPositive();
@@ -113,9 +113,9 @@ class EvictionTest {
     }
   }
 
-  /** Lucene reads a dozen files to open an index, and has ways of its own with failures in each. */
+  /** Lucene reads a dozen files to open an index, and handles a failure in each differently. */
   @Test
-  void anyReadThatFails_isSaid_andTheNextSearchIsWhole() throws IOException {
+  void anyFailedRead_isReported_andTheNextSearchIsComplete() throws IOException {
     Candidates text = having(sent().getFirst().text());
     EvictedStore.Answer whole;
     try (EvictedStore store = open().fill()) {
@@ -156,7 +156,7 @@ class EvictionTest {
     for (int round = 0; round < Integer.getInteger("heliograph.test.flippedBits", 30); round++) {
       int bit = random.nextInt(8 * (int) object.sizeBytes());
       objects.flipBit(object, bit);
-      assertFoundOrSaid(directory);
+      assertFoundOrReported(directory);
       objects.flipBit(object, bit);
 
       FaultFileSystem copy = files.processKill();
@@ -164,13 +164,13 @@ class EvictionTest {
       List<String> corruption = new ArrayList<>();
       StoreVerifier.verify(copy.path("/store"), corruption::add);
       assertThat(corruption).singleElement().asString().contains("summary");
-      assertFoundOrSaid(copy.path("/store"));
+      assertFoundOrReported(copy.path("/store"));
     }
   }
 
-  /** Lucene would not notice: it compares no postings with a checksum when it reads them. */
+  /** Lucene would not notice, because it does not verify postings on read. */
   @Test
-  void flippedBit_inThePostingsOfAnObject_isSaid() throws IOException {
+  void flippedBit_inThePostingsOfAnObject_isReported() throws IOException {
     try (EvictedStore store = open().fill()) {
       long postingsEnd = 0;
       for (Path file : FileLinks.children(store.unit(0).path().resolve("index"))) {
@@ -188,7 +188,7 @@ class EvictionTest {
     }
   }
 
-  private void assertFoundOrSaid(Path place) {
+  private void assertFoundOrReported(Path place) {
     try (EvictedStore store = new EvictedStore(place, objects)) {
       for (TextStore.Row row : sent()) {
         if (row.offset() < EvictedStore.PARTITION_FRAMES) {

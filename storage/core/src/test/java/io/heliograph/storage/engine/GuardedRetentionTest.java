@@ -59,7 +59,7 @@ class GuardedRetentionTest {
   private long writeOpenPartition() {
     try (TextStore store = open(Retention.UNLIMITED)) {
       fill(store, "a", 0);
-      return store.store.holdings("a").sizeBytes();
+      return store.store.storageTotals("a").sizeBytes();
     }
   }
 
@@ -121,7 +121,7 @@ class GuardedRetentionTest {
     try (TextStore store = open(lowered)) {
       settle(store);
       kept = store.all("a");
-      assertThat(store.store.holdings("a").sizeBytes()).isBetween(limitBytes / 2, limitBytes);
+      assertThat(store.store.storageTotals("a").sizeBytes()).isBetween(limitBytes / 2, limitBytes);
     }
 
     assertThat(kept)

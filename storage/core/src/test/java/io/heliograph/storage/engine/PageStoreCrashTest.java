@@ -20,8 +20,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * A store that is stopped at any operation of the file system, by a power cut or by a kill, shows
- * every row once after it was opened again and given the log from where it had allowed to cut it.
+ * Crashes at every file system operation, by power loss or kill. After a replay from its
+ * checkpoint, the store returns every row once.
  */
 class PageStoreCrashTest {
 
@@ -35,7 +35,7 @@ class PageStoreCrashTest {
   private long truncatedBelow;
   private int fed;
 
-  /** Cuts, commits, seals, and with a small bound on the disk drops as well. */
+  /** Flushes, commits and seals; with a small size limit, it also drops partitions. */
   private void scenario(TextStore store) {
     while (fed < FRAMES) {
       store.apply(TENANT, fed, UnixNanos.of(clock.instant()));
@@ -164,7 +164,7 @@ class PageStoreCrashTest {
         store = open(files);
         scenario(store);
       } catch (StorageUnavailableException | java.io.UncheckedIOException expected) {
-        // the store takes nothing more; it is closed and opened again
+        // the store rejects further frames; it is closed and reopened
       }
       if (store != null) {
         closeQuietly(store);

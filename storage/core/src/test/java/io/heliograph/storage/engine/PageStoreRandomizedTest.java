@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A store that is fed, checkpointed, sealed, restarted and made to delete rows at random always
- * shows exactly the other rows of the frames that it was given.
+ * Under random ingestion, checkpoints, seals, restarts and deletions, the store returns exactly the
+ * rows that were not deleted.
  */
 class PageStoreRandomizedTest {
 
@@ -104,12 +104,12 @@ class PageStoreRandomizedTest {
     String tenant = TENANTS[random.nextInt(10) == 0 ? random.nextInt(3) : 0];
     TextDeletion rows = new TextDeletion(random.nextInt(TextDeletion.RESIDUES));
     CompletableFuture<DeletedRows> outcome = store.delete(tenant, rows);
-    long before = store.store.holdings(tenant).rows();
+    long before = store.store.storageTotals(tenant).rows();
     while (!outcome.isDone()) {
       store.store.work();
       store.runMaintenance();
     }
-    assertThat(store.store.holdings(tenant).rows()).isEqualTo(before - outcome.join().count());
+    assertThat(store.store.storageTotals(tenant).rows()).isEqualTo(before - outcome.join().count());
     deleted.add(new Deleted(tenant, rows, log.size()));
   }
 
@@ -117,7 +117,7 @@ class PageStoreRandomizedTest {
     return UnixNanos.of(clock.instant());
   }
 
-  /** The log forgets what the store no longer needs. */
+  /** The log drops the frames that the store no longer needs. */
   private void truncate(TextStore store) {
     for (LogPosition position : store.store.checkpointed().positions()) {
       assertThat(position.offset()).isGreaterThanOrEqualTo(truncatedBelow);
@@ -136,7 +136,7 @@ class PageStoreRandomizedTest {
       expected.removeIf(row -> deleted.stream().anyMatch(rows -> rows.covers(tenant, row)));
       assertThat(sorted(store.all(tenant))).isEqualTo(sorted(expected));
       try (SearchSnapshot snapshot = store.store.snapshot(tenant)) {
-        assertThat(snapshot.holdings().rows()).isEqualTo(expected.size());
+        assertThat(snapshot.storageTotals().rows()).isEqualTo(expected.size());
         assertThat(snapshot.missing()).isEmpty();
       }
       checkSearch(store, tenant, expected);

@@ -86,7 +86,7 @@ class PageStoreSnapshotTest {
       Future<?> reader =
           readers.submit(() -> {
             while (!done.get()) {
-              assertThat(store.store.holdings("a").rows()).isPositive();
+              assertThat(store.store.storageTotals("a").rows()).isPositive();
             }
           });
       for (int time = 0; time < 50; time++) {

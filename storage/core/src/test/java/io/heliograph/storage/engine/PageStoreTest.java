@@ -59,7 +59,7 @@ class PageStoreTest {
     store.pass(now());
   }
 
-  /** Seals what there is. */
+  /** Seals all partitions. */
   private void seal(TextStore store) {
     advance(store, Duration.ofHours(2));
     store.runMaintenance();
@@ -89,7 +89,7 @@ class PageStoreTest {
         store.store.checkpoint();
         apply(store, "a", 40, 50);
         seal(store);
-        assertThat(before.holdings().rows()).isEqualTo(rows(0, 10));
+        assertThat(before.storageTotals().rows()).isEqualTo(rows(0, 10));
         assertThat(before.applied().positions()).containsExactly(new LogPosition(0, 10));
         assertThat(store.read(before, Candidates.ALL, TimeRange.ALL)).hasSize(rows(0, 10));
       }
@@ -134,7 +134,7 @@ class PageStoreTest {
   @Test
   void holdings_count_rows_partitions_and_bytes_of_a_tenant() throws IOException {
     try (TextStore store = open()) {
-      assertThat(store.store.holdings("a").partitions()).isZero();
+      assertThat(store.store.storageTotals("a").partitions()).isZero();
       apply(store, "a", 0, 40);
       seal(store);
       apply(store, "a", 40, 50);
@@ -142,7 +142,7 @@ class PageStoreTest {
       store.store.checkpoint();
       apply(store, "a", 51, 52);
 
-      StorageTotals held = store.store.holdings("a");
+      StorageTotals held = store.store.storageTotals("a");
       assertThat(held.rows()).isEqualTo(rows(0, 50) + rows(51, 52));
       assertThat(held.partitions()).isEqualTo(2);
       assertThat(held.newestUnixNanos()).isEqualTo(51_000);
@@ -418,7 +418,7 @@ class PageStoreTest {
   }
 
   @Test
-  void corrupt_manifest_is_set_aside_and_told() throws IOException {
+  void corrupt_manifest_is_quarantined_and_reported() throws IOException {
     try (TextStore store = open()) {
       apply(store, "a", 0, 3);
       store.store.checkpoint();
@@ -446,7 +446,7 @@ class PageStoreTest {
       apply(store, "b", 70, 75);
       try (SearchSnapshot before = store.store.snapshot("a")) {
         store.store.rollBack();
-        assertThat(before.holdings().rows()).isEqualTo(rows(0, 70));
+        assertThat(before.storageTotals().rows()).isEqualTo(rows(0, 70));
       }
       assertThat(store.all("a")).hasSize(rows(0, 40));
       assertThat(store.all("b")).isEmpty();

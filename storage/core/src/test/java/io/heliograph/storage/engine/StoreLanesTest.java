@@ -171,7 +171,7 @@ class StoreLanesTest {
     }
   }
 
-  /** The log may have forgotten the frames that set them, or some of those. */
+  /** The log may have dropped some or all of the frames that set them. */
   @Test
   void lanes_areFoundAgain_whenTheManifestIsCorrupt() throws IOException {
     try (TextStore store = open(TextStore.CONFIG)) {

@@ -51,7 +51,7 @@ final class TextStore implements AutoCloseable {
   private long end;
   private long nanoTime;
 
-  /** Of each frame. */
+  /** The payload length of each frame. */
   static final int PAYLOAD_LENGTH = 100;
 
   static final PageStoreConfig CONFIG =
@@ -153,7 +153,7 @@ final class TextStore implements AutoCloseable {
     store.applied(0, end);
   }
 
-  /** Does what is due, also what has to wait for all lanes. */
+  /** Runs all due work, including work that waits for all lanes. */
   void workWhenIdle() {
     nanoTime += Duration.ofMinutes(1).toNanos();
     store.work();
@@ -205,7 +205,7 @@ final class TextStore implements AutoCloseable {
     return rows;
   }
 
-  /** How many rows within a range have which text, from tallies as far as possible. */
+  /** Counts the rows in a range by text, using tallies where possible. */
   Map<String, Long> countByText(String tenant, TimeRange range) {
     Map<String, Long> counts = new HashMap<>();
     List<Row> others = new ArrayList<>();

@@ -102,7 +102,7 @@ class UnknownVersionTest {
     }
     byte[] content = Files.readAllBytes(commit);
     int end = content.length - Long.BYTES;
-    // The version stands behind the magic and the name "segments" with its length.
+    // The version follows the magic number and the length-prefixed name "segments".
     ByteBuffer.wrap(content).putInt(13, 1_000).putLong(end, checksum(new CRC32(), content, end));
     Files.write(commit, content);
     assertRejected("unsupported format version of " + live.resolve("index") + ": ", "1000");

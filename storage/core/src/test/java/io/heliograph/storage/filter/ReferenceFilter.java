@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** Evaluates a filter on one row the plain way. */
+/** Reference implementation of filters, one row at a time. */
 final class ReferenceFilter {
 
   private ReferenceFilter() {}

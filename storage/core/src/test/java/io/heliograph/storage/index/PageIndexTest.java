@@ -91,7 +91,7 @@ class PageIndexTest {
           assertThat(found).containsAll(pages);
           tooMany += found.size() - pages.size();
         }
-        // Terms whose hashes are equal, of which there is one in a hundred runs.
+        // Terms with equal hashes occur in about one run in a hundred.
         assertThat(tooMany).isLessThan(10);
       }
     }

@@ -105,7 +105,7 @@ class EncodedPageTest {
   }
 
   @Test
-  void damage_that_is_met_ahead_is_left_for_the_reader_to_find() {
+  void corruption_found_by_read_ahead_is_left_for_the_reader_to_report() {
     byte[] page = smallPage();
     page[page.length - 1] ^= 1;
     try (ReadableFile file = MemoryFile.of(page)) {
@@ -162,7 +162,7 @@ class EncodedPageTest {
   }
 
   @Test
-  void directory_tells_what_columns_hold() {
+  void directory_describes_its_columns() {
     byte[] page = smallPage();
     try (ReadableFile file = MemoryFile.of(page)) {
       EncodedPage reader = EncodedPage.open(file, 0, page.length, DecodeMeter.NONE);

@@ -85,7 +85,7 @@ class LivePartitionTest {
     }
   }
 
-  /** Version 3 did not count payloads, nor say when the first frame was received. */
+  /** Version 3 recorded neither the payload size nor the first frame's receive time. */
   @Test
   void partition_of_version_3_goes_on_with_what_it_knows() throws IOException {
     TestPartitions.live(parent, 2).close();

@@ -72,7 +72,7 @@ class SealedPartitionTest {
     assertThat(directory).doesNotExist();
   }
 
-  /** A name that a killed process had not got durable may be the old one after a power loss. */
+  /** A rename that a killed process did not fsync may be undone by a power loss. */
   @Test
   void partition_that_was_being_dropped_comes_back_whole_or_not_at_all() throws IOException {
     TestPartitions.sealed(parent, PAGES).close();
@@ -101,7 +101,7 @@ class SealedPartitionTest {
     return texts;
   }
 
-  /** Flips a bit of every byte, in large index files of some. */
+  /** Flips a bit in every byte; in large index files, only in some bytes. */
   @Test
   void flipped_bit_is_named_and_never_changes_an_answer() throws IOException {
     TestPartitions.sealed(parent, PAGES).close();

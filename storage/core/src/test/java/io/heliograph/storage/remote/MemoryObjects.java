@@ -17,7 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
-/** An object store in memory, and what an archive does with it. Thread-safe. */
+/** An in-memory object store, with the archive's operations on it. Thread-safe. */
 public final class MemoryObjects implements RemoteObjects {
 
   /** A unit that was uploaded. */
@@ -58,7 +58,7 @@ public final class MemoryObjects implements RemoteObjects {
         new FutureTask<>(() -> store.evict(unit, copy.object(), copy.summary()));
     Thread thread = Thread.ofPlatform().start(eviction);
     try {
-      // The consumer's turn comes when the stub is written: the disk sees the same order each time.
+      // The consumer runs only after the stub is written, so disk operations have a fixed order.
       while (!hasEnded(thread)) {
         if (thread.getState() == Thread.State.TIMED_WAITING) {
           work.run();

@@ -78,7 +78,7 @@ class ParallelPageEvaluatorTest {
     assertThat(evaluated).hasValue(1);
   }
 
-  /** Each page but the first waits for the one behind it: one after the other, none would end. */
+  /** Each page but the first waits for another, so sequential evaluation would deadlock. */
   @Test
   void further_pages_are_evaluated_at_once() {
     CountDownLatch behind = new CountDownLatch(1);
@@ -112,7 +112,7 @@ class ParallelPageEvaluatorTest {
     assertThat(once.subList(0, PAGES / 2)).anyMatch(time -> time >= PAGES / 2);
   }
 
-  /** Takes what came of pages, and three of the first scan are enough. */
+  /** Consumes the pages' results, and stops after three from the first scan. */
   private static final class ThreeOfTheFirst implements ParallelPageEvaluator.ResultConsumer<Long> {
     final List<Integer> scans = new ArrayList<>();
     final List<Double> sharesOfFirst = new ArrayList<>();

@@ -59,7 +59,7 @@ class SummaryRandomizedTest {
       }
       try (ReadableFile bytes = ReadableFile.open(file)) {
         HashBuckets set =
-            new HashBuckets(bytes, new SummaryHead.Place(0, (int) bytes.sizeBytes(), 0), bits);
+            new HashBuckets(bytes, new SummaryHead.Location(0, (int) bytes.sizeBytes(), 0), bits);
         ByteOutput buffer = new ByteOutput(0);
         assertThat(added).allMatch(hash -> set.has(hash, buffer));
         assertThat(added).allMatch(hash -> set.has(hash + 1, buffer) == added.contains(hash + 1));
@@ -68,7 +68,7 @@ class SummaryRandomizedTest {
     }
   }
 
-  /** With checksums that fit, so that the decoders see the bytes. */
+  /** Uses valid checksums, so that the bytes reach the decoders. */
   @Test
   void anyBytes_areReadOrCalledCorrupt() throws IOException {
     Path file = files.path("/summary");
@@ -103,7 +103,7 @@ class SummaryRandomizedTest {
       head = SummaryHead.read(sound);
     }
     byte[] end =
-        new SummaryHead(head.places(), head.indexBytes(), 11, 0, "", head.whole()).encode();
+        new SummaryHead(head.locations(), head.indexBytes(), 11, 0, "", head.whole()).encode();
     System.arraycopy(end, 0, bytes, bytes.length - end.length, end.length);
     Files.write(file, bytes);
 
@@ -134,15 +134,15 @@ class SummaryRandomizedTest {
     for (int left = random.nextInt(1, 4); left > 0; left--) {
       bytes[random.nextInt(SummaryHead.HEADER_BYTES, headOffset)] = (byte) random.nextInt();
     }
-    List<SummaryHead.Place> places =
-        head.places().stream()
+    List<SummaryHead.Location> locations =
+        head.locations().stream()
             .map(old ->
-                new SummaryHead.Place(
+                new SummaryHead.Location(
                     old.offset(),
                     old.length(),
                     Checksum.of(bytes, (int) old.offset(), old.length())))
             .toList();
-    byte[] end = new SummaryHead(places, 0, head.termBits(), 0, "", head.whole()).encode();
+    byte[] end = new SummaryHead(locations, 0, head.termBits(), 0, "", head.whole()).encode();
     int length = end.length - Long.BYTES;
     if (random.nextBoolean()) {
       end[random.nextInt(length)] = (byte) random.nextInt();

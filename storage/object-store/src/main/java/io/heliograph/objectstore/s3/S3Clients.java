@@ -85,7 +85,10 @@ record S3Clients(S3Client repeating, S3Client once) implements AutoCloseable {
       return new DefaultAwsRegionProviderChain().getRegion();
     } catch (SdkException e) {
       throw new IOException(
-          "region of " + config.url() + ": none (expected: a setting, AWS_REGION or a profile)", e);
+          "region of "
+              + config.url()
+              + ": not set (expected: object-store.region, AWS_REGION or an AWS profile)",
+          e);
     }
   }
 

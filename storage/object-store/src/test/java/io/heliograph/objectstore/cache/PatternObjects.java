@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A store that has endless bytes under each key until it is deleted, and takes no others. */
+/** A read-only store that has endless bytes under each key until it is deleted. */
 final class PatternObjects implements ObjectStore {
 
-  /** Of a prime length, so that no two blocks are alike. */
+  /** The length is prime, so that no two blocks are equal. */
   private static final byte[] PATTERN = new byte[100_003];
 
   static {

@@ -23,7 +23,7 @@ import java.util.concurrent.Phaser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Connections that hang, that are kept, and that are secure. */
+/** Tests hanging, reused and TLS connections. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class S3ConnectionsTest {
 
@@ -43,7 +43,7 @@ final class S3ConnectionsTest {
     }
   }
 
-  // As a write does whose server has stopped reading: no time-out of a socket ends that.
+  // Simulates a write whose server has stopped reading, which no socket timeout ends.
   @Test
   void request_thatNeverEnds_isInterruptedAfterItsTime() throws InterruptedException {
     S3Requests requests = new S3Requests("s3://b", limits(Duration.ofMillis(10)), Optional.empty());

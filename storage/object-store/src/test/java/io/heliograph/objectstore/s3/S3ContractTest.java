@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** The contract, and what only a bucket has, against a server of others. */
+/** Tests the contract and S3-specific behaviour against a third-party server. */
 abstract class S3ContractTest extends ObjectStoreContractTest {
 
   static final S3Limits LIMITS = new S3Limits(5 << 20, 3, Duration.ofMinutes(2));

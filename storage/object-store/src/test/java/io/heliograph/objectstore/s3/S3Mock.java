@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Adobe's S3Mock in this JVM, on loopback. It looks whether a key is taken, and then writes. It is
- * reached by reflection, so that the test-jar needs none of its classes.
+ * Adobe's S3Mock in this JVM, on loopback. It checks whether a key exists and then writes, which is
+ * not atomic. It is reached by reflection, so that the test-jar needs none of its classes.
  */
 final class S3Mock implements AutoCloseable {
 

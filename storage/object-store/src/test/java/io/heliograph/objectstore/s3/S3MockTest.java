@@ -42,7 +42,7 @@ final class S3MockTest extends S3ContractTest {
     return server.endpoint();
   }
 
-  // Left alone, its writers race in some rounds. Here all of the first look before one writes.
+  // Its writers race only in some rounds. Here, all of the first round check before any writes.
   @Test
   void check_ofAServerThatLooksAndThenWrites_refusesIt() throws Exception {
     CountDownLatch isLocked = new CountDownLatch(1);

@@ -37,7 +37,7 @@ public final class Versitygw implements AutoCloseable {
    * @param directory the directory for its objects and its log; the file system needs extended
    *     attributes
    */
-  @SuppressWarnings("SystemOut") // whoever reads the output of the tests must see what did not run
+  @SuppressWarnings("SystemOut") // a skipped test must be visible in the output
   public static Optional<Versitygw> start(Path directory) throws IOException {
     Optional<Path> program =
         Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
@@ -64,7 +64,7 @@ public final class Versitygw implements AutoCloseable {
     return "http://" + HOST + ":" + port;
   }
 
-  /** Of the store below {@code prefix} in its bucket. */
+  /** The configuration of the store below {@code prefix} in its bucket. */
   public ObjectStoreConfig config(String prefix) {
     return LocalS3.config(endpoint(), "s3://" + LocalS3.BUCKET + "/" + prefix);
   }

@@ -2,8 +2,8 @@ package io.heliograph.server.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.LogResultEntry;
-import io.heliograph.logindex.answer.LogSearchResult;
+import io.heliograph.logindex.result.LogResultEntry;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.SeriesReadResult;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;

@@ -75,7 +75,7 @@ sealed interface LoneStore {
               .forEach(span -> spans.add(span.toString()));
         }
       }
-      List<String> rows = new ArrayList<>(List.of(store.holdings(tenant).rows() + " rows"));
+      List<String> rows = new ArrayList<>(List.of(store.storageTotals(tenant).rows() + " rows"));
       rows.addAll(spans);
       return rows;
     }
@@ -106,7 +106,7 @@ sealed interface LoneStore {
     @Override
     public List<String> rows(String tenant) {
       LogSearch everything = LogSearch.oldest(TimeRange.ALL, Filter.ALL, LogSearch.LIMIT_MAX);
-      List<String> rows = new ArrayList<>(List.of(index.holdings(tenant).rows() + " rows"));
+      List<String> rows = new ArrayList<>(List.of(index.storageTotals(tenant).rows() + " rows"));
       try (SearchBudget budget = budget()) {
         index.search(tenant, everything, budget).batch().entries().stream()
             .map(entry -> entry.id() + " " + entry.message())

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.LogResultEntry;
-import io.heliograph.logindex.answer.LogSearchResult;
+import io.heliograph.logindex.result.LogResultEntry;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.SeriesReadResult;
@@ -57,7 +57,7 @@ final class StoredItems {
     for (String tenant : tenants) {
       long before = found.size();
       addSpans(tenant, found);
-      assertThat(storage.traces().holdings(tenant).rows())
+      assertThat(storage.traces().storageTotals(tenant).rows())
           .as("stored spans of %s", tenant)
           .isEqualTo(found.size() - before);
     }

@@ -20,14 +20,14 @@ public final class AlertIncidentNotifier implements IncidentNotifier {
   }
 
   @Override
-  public void tell(String tenant, Incident incident) {
-    rules.tell(tenant, notice(incident), clock.millis());
+  public void sendNotification(String tenant, Incident incident) {
+    rules.sendNotification(tenant, notice(incident), clock.millis());
   }
 
   @Override
   public void resume(String tenant, Incident incident) {
     // The receipts record which receivers were already notified.
-    tell(tenant, incident);
+    sendNotification(tenant, incident);
   }
 
   @Override

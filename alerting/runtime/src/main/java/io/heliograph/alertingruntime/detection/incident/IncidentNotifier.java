@@ -7,7 +7,7 @@ import java.util.Map;
 public interface IncidentNotifier {
 
   /** Notifies that an incident has opened, changed or closed. */
-  void tell(String tenant, Incident incident);
+  void sendNotification(String tenant, Incident incident);
 
   /** Resumes tracking an open incident whose notification was sent before a restart. */
   void resume(String tenant, Incident incident);

@@ -17,7 +17,7 @@ import java.util.Map;
 public final class IncidentWatch implements IncidentNotifier {
 
   /** An incident that closed longer ago than this when first seen is not announced as new. */
-  private static final Duration NEWS = Duration.ofMinutes(10);
+  private static final Duration ANNOUNCEMENT_AGE_MAX = Duration.ofMinutes(10);
 
   /** How long a receiver may still await the resolution of an incident closed before startup. */
   private static final Duration AWAITED = Duration.ofDays(1);
@@ -64,29 +64,29 @@ public final class IncidentWatch implements IncidentNotifier {
       Boolean wasOpen = before.get(incident.getId());
       now.put(incident.getId(), isOpen);
       if (isOpen) {
-        notifier.tell(tenant, incident);
+        notifier.sendNotification(tenant, incident);
       } else if (wasOpen == null || wasOpen) {
-        tellEnd(tenant, incident, wasOpen != null);
+        notifyResolved(tenant, incident, wasOpen != null);
       }
     }
     areOpen.put(tenant, now);
   }
 
-  private void tellEnd(String tenant, Incident incident, boolean wasOpen) {
+  private void notifyResolved(String tenant, Incident incident, boolean wasOpen) {
     Duration age =
         Duration.between(Instant.EPOCH.plusNanos(incident.getClosedUnixNano()), clock.instant());
-    if (!wasOpen && !isFirst && age.compareTo(NEWS) < 0) {
+    if (!wasOpen && !isFirst && age.compareTo(ANNOUNCEMENT_AGE_MAX) < 0) {
       // It may have opened while there was no leader, and been written already closed.
-      notifier.tell(tenant, incident.toBuilder().clearClosedUnixNano().build());
+      notifier.sendNotification(tenant, incident.toBuilder().clearClosedUnixNano().build());
     }
     if (age.compareTo(AWAITED) < 0 || wasOpen) {
-      notifier.tell(tenant, incident);
+      notifier.sendNotification(tenant, incident);
     }
   }
 
   /** Does nothing: the next poll finds the incident. */
   @Override
-  public void tell(String tenant, Incident incident) {}
+  public void sendNotification(String tenant, Incident incident) {}
 
   /** Does nothing: the next poll finds the incident. */
   @Override

@@ -166,7 +166,7 @@ public final class IncidentWriter {
         GetIncidentResponse after =
             incidents.change(tenant, id, "", known -> changed(known, id, updates));
         if (isNow && !after.equals(before)) {
-          notifier.tell(tenant, after.getIncident());
+          notifier.sendNotification(tenant, after.getIncident());
         }
       } catch (StatusRuntimeException e) {
         if (sharing.isLeader()) {
@@ -202,7 +202,7 @@ public final class IncidentWriter {
       if (!ids.contains(incident.getId())) {
         GetIncidentResponse ended =
             incidents.change(tenant, incident.getId(), "", old -> ended(old, at));
-        notifier.tell(tenant, ended.getIncident());
+        notifier.sendNotification(tenant, ended.getIncident());
       }
     }
   }

@@ -79,9 +79,9 @@ public final class StateFile {
         in.u64(), EntryOperations.decode(in, version == VERSION), in.byteString(), in.byteString());
   }
 
-  private static void require(String what, int found, int expected) {
+  private static void require(String fieldName, int found, int expected) {
     if (found != expected) {
-      throw new CorruptBytesException(what + ": " + found + " (expected: " + expected + ")");
+      throw new CorruptBytesException(fieldName + ": " + found + " (expected: " + expected + ")");
     }
   }
 }

@@ -110,7 +110,7 @@ public final class LogVerifier {
       for (SegmentCursor.Step step = cursor.step(end, frame -> true);
           step != SegmentCursor.Step.END;
           step = cursor.step(end, frame -> true)) {
-        if (step == SegmentCursor.Step.DAMAGE) {
+        if (step == SegmentCursor.Step.CORRUPTION) {
           long bytes = cursor.position() - cursor.corruptionStart();
           corruption.accept(
               new CorruptFileException(

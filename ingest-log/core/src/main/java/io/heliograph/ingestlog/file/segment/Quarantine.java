@@ -29,10 +29,10 @@ public final class Quarantine {
   private final AtomicLong bytesLeft;
 
   private final AtomicLong frames = new AtomicLong();
-  private final Set<Place> known = ConcurrentHashMap.newKeySet();
+  private final Set<Location> known = ConcurrentHashMap.newKeySet();
   private final Set<Long> countedOffsets = ConcurrentHashMap.newKeySet();
 
-  private record Place(long sequence, long start) {}
+  private record Location(long sequence, long start) {}
 
   public Quarantine(Path logDirectory, long bytesMax) {
     this.directory = logDirectory.resolve(DIRECTORY);
@@ -53,7 +53,7 @@ public final class Quarantine {
 
   /** Reports the bytes [start, end) of a segment, and copies them. */
   public void keep(Path segment, long sequence, long start, long end) {
-    if (!known.add(new Place(sequence, start))) {
+    if (!known.add(new Location(sequence, start))) {
       return;
     }
     LOG.error("corrupt frames in ingest log: {} bytes [{}, {})", segment, start, end);

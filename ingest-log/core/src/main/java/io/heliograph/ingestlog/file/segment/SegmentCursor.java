@@ -25,7 +25,7 @@ public final class SegmentCursor implements AutoCloseable {
     /** An intact frame: see {@link #frame}. */
     FRAME,
     /** Corrupt bytes: see {@link #corruptionStart} and {@link #position}. */
-    DAMAGE,
+    CORRUPTION,
     /** The cursor has reached the limit. */
     END
   }
@@ -129,7 +129,7 @@ public final class SegmentCursor implements AutoCloseable {
     long next = findFrame(position + FrameLayout.ALIGNMENT);
     corruptionStart = position;
     position = next;
-    return Step.DAMAGE;
+    return Step.CORRUPTION;
   }
 
   private Step accept(FrameHeader found) {

@@ -32,7 +32,7 @@ class RecentPayloadsTest {
   }
 
   @Test
-  void payloads_thatNobodyTakes_keepNoOthersOutForLong() {
+  void unconsumedPayloads_doNotBlockOthersForLong() {
     for (int offset = 0; offset < 1_000; offset++) {
       recent.add(offset, payload(1 << 20), 1);
     }

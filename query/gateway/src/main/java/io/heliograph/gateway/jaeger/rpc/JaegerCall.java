@@ -24,7 +24,7 @@ record JaegerCall(
     StoredTraces traces,
     Fields request,
     Message response,
-    GrpcResponseStream<Message> answer) {
+    GrpcResponseStream<Message> responses) {
 
   /** The handler of the methods with this name. */
   static Consumer<JaegerCall> method(String name) {
@@ -101,11 +101,11 @@ record JaegerCall(
     if (dialect == JaegerApiVersion.API_V2) {
       MessageParts.of(SpanMessages.of(spans)).forEach(part -> send(Map.of("spans", part)));
     } else {
-      answer.send(spans);
+      responses.send(spans);
     }
   }
 
   private void send(Map<String, ?> fields) {
-    answer.send(Fields.build(response.newBuilderForType(), fields));
+    responses.send(Fields.build(response.newBuilderForType(), fields));
   }
 }

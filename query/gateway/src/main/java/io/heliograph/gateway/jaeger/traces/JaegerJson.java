@@ -21,7 +21,7 @@ public final class JaegerJson {
   /** A route handler: reads the parameters, runs the query and writes one JSON value. */
   @FunctionalInterface
   public interface Path {
-    void answer(StoredTraces traces, JaegerParameters parameters, JsonGenerator out)
+    void handle(StoredTraces traces, JaegerParameters parameters, JsonGenerator out)
         throws IOException;
   }
 
@@ -51,7 +51,7 @@ public final class JaegerJson {
             return text(
                 errors, GrpcErrors.httpStatus(failure), description == null ? "" : description);
           },
-          (calls, result) -> path.answer(new StoredTraces(calls), parameters, result.json()));
+          (calls, result) -> path.handle(new StoredTraces(calls), parameters, result.json()));
     };
   }
 

@@ -43,7 +43,7 @@ final class TransformPath implements HttpService {
       Thread.ofVirtual().name("gateway-transform").factory();
 
   /** Parsing takes many times a body's size in memory, so only one runs at a time. */
-  private final Semaphore turn = new Semaphore(1, true);
+  private final Semaphore parsePermit = new Semaphore(1, true);
 
   @Override
   public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
@@ -55,7 +55,7 @@ final class TransformPath implements HttpService {
   }
 
   private HttpResponse toResponse(HttpData body) {
-    turn.acquireUninterruptibly();
+    parsePermit.acquireUninterruptibly();
     try {
       TracesData.Builder read = TracesData.newBuilder();
       JsonFormat.parser().ignoringUnknownFields().merge(body.toStringUtf8(), read);
@@ -70,7 +70,7 @@ final class TransformPath implements HttpService {
               + Ascii.truncate(String.valueOf(e.getMessage()), 200, "...")
               + " (expected: traces in OTLP JSON)");
     } finally {
-      turn.release();
+      parsePermit.release();
     }
   }
 

@@ -24,13 +24,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class JaegerJsonTest {
 
-  /** More than a server keeps ready for a client, many times over. */
+  /** Many times the server's output buffer for a client. */
   private static final int MANY = 1_000_000;
 
   private static ManagedChannel channel;
   private static Server server;
 
-  /** Writes as many numbers as the request says, and fails then if it says so. */
+  /** Writes the requested count of numbers, then fails if requested. */
   @BeforeAll
   static void start() {
     channel = InProcessChannelBuilder.forName("nobody").build();

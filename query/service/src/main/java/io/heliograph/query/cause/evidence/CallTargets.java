@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Determines the target of calls. A call that reached no server span is attributed to the service
- * that answered all other such calls, so that a service that is down can be a suspect. Immutable.
+ * that handled all other such calls, so that a service that is down can be a suspect. Immutable.
  */
 final class CallTargets {
 
@@ -17,7 +17,7 @@ final class CallTargets {
     }
   }
 
-  /** {@link GraphNode#NONE} if several services answered. */
+  /** {@link GraphNode#NONE} if several services handled them. */
   private final Map<CallSite, GraphNode> callees = new HashMap<>();
 
   CallTargets(Compared<SpanNode> calls) {

@@ -23,7 +23,10 @@ public final class Concentration {
   /** The value must be this much more common among the affected spans than among the others. */
   private static final double SHARE_DIFFERENCE_MIN = 0.4;
 
-  /** Many attributes of an instance split the spans alike. These are the ones that users know. */
+  /**
+   * Many attributes of an instance split the spans in the same way. These are the ones that users
+   * know.
+   */
   private static final List<String> PREFERRED =
       List.of("service.version", "host.name", "k8s.pod.name");
 
@@ -43,7 +46,7 @@ public final class Concentration {
   private Concentration() {}
 
   /**
-   * @param attributes of the clue's affected and other spans
+   * @param attributes the attributes of the clue's affected and other spans
    */
   public static Optional<Evidence> of(Clue clue, Map<SpanKey, Set<Attribute>> attributes) {
     Affected affected = clue.affected();

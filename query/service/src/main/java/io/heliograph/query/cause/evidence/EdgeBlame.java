@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /**
  * Attributes changes on the edges of the service graph to one of their ends. A faulty node affects
  * all its edges, so the suspect is the end with more changed and fewer unchanged edges. If both
- * ends are alike, it is the target. Confined to one thread.
+ * ends are equally likely, the callee is chosen. Confined to one thread.
  */
 final class EdgeBlame {
 

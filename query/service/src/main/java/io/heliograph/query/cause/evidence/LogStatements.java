@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the log statements of a service. The records of a statement start alike and may end with
- * arbitrary data, so its pattern is a template, or the common start of several templates. A record
- * counts for each such pattern that it matches. Immutable.
+ * Finds the log statements of a service. The records of a statement have a common prefix and may
+ * end with arbitrary data, so its pattern is a template, or the common start of several templates.
+ * A record counts for each such pattern that it matches. Immutable.
  */
 final class LogStatements {
 

@@ -122,12 +122,12 @@ public final class ResourceClues {
   private static void add(
       SeriesChange change, List<String> services, double strength, List<Clue> clues) {
     String pod = attribute(change, Instance.POD_KEY);
-    String place = pod.isEmpty() ? attribute(change, Instance.HOST_KEY) : pod;
+    String location = pod.isEmpty() ? attribute(change, Instance.HOST_KEY) : pod;
     String text =
         "The metric %s%s averages %s, up from %s"
             .formatted(
                 Wording.quoted(change.getMetric()),
-                place.isEmpty() ? "" : " on " + Wording.quoted(place),
+                location.isEmpty() ? "" : " on " + Wording.quoted(location),
                 Wording.number(change.getMean()),
                 Wording.number(change.getBaselineMean()));
     for (String service : services) {

@@ -57,14 +57,15 @@ final class SelfTimeClues {
   private static void add(
       OperationName operation,
       TimingShift shift,
-      String place,
+      String location,
       Affected affected,
       double weight,
       List<Clue> clues) {
     double strength = weight * Clue.strength(shift.deviations());
     if (strength > 0) {
       String text =
-          "Self time of %s%s %s".formatted(Wording.quoted(operation.name()), place, shift.text());
+          "Self time of %s%s %s"
+              .formatted(Wording.quoted(operation.name()), location, shift.text());
       clues.add(
           Clue.ofSpans(
               operation, strength, Clue.evidence(Evidence.Kind.KIND_SELF_TIME, text), affected));

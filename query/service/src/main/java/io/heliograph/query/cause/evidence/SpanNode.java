@@ -133,8 +133,8 @@ final class SpanNode {
     }
 
     @Override
-    public int byStart(int place) {
-      return place;
+    public int byStart(int position) {
+      return position;
     }
   }
 }

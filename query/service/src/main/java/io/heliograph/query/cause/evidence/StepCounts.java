@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * How often each execution of an operation took each of its most frequent steps.
  *
- * @param rows in the range, sorted by start time
+ * @param rows the rows in the range, sorted by start time
  */
 record StepCounts(List<SpanStep> steps, Compared<Row> rows) {
 
@@ -24,7 +24,7 @@ record StepCounts(List<SpanStep> steps, Compared<Row> rows) {
   private static final int ROWS_MAX = 1_000;
 
   /**
-   * @param counts by step number
+   * @param counts the counts, indexed by step number
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Row(SpanNode span, int[] counts) {

@@ -48,8 +48,9 @@ record TimingShift(Compared<Timing> times, double deviations, boolean isTail, lo
    */
   static TimingShift of(Compared<Timing> times) {
     long[] before = sorted(times.before(), Timing::nanos);
-    long usual = quantile(sorted(times.before(), one -> one.node().span.durationNanos()), 0.5);
-    double floor = Math.max(1, FLOOR * usual);
+    long baselineMedian =
+        quantile(sorted(times.before(), one -> one.node().span.durationNanos()), 0.5);
+    double floor = Math.max(1, FLOOR * baselineMedian);
     double typical =
         typicalDeviations(
             Logarithms.of(times.now(), floor),

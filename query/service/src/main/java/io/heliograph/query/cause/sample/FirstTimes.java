@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Collects the earliest times of the items in each slice, on a shard. Confined to one thread. */
 final class FirstTimes {
 
-  /** Asks for the first {@code limit} times of matching items in each slice. */
+  /** Requests the first {@code limit} times of matching items in each slice. */
   record TimesRequest(Slices slices, Filter filter, int limit) {
 
     /** The time of a slice's last item within the limit; {@link Long#MAX_VALUE} if it has fewer. */

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 /** The two reads that each shard makes for a sample of log records. Confined to one thread. */
 final class RecordReads {
 
-  /** Asks for the matching records in some slices. */
+  /** Requests the matching records in some slices. */
   record RecordsRequest(Slices slices, Filter filter) {}
 
   record Records(List<SampledRecord> all) {}

@@ -34,12 +34,12 @@ final class SpanReads {
   /** The approximate memory per sampled span, including its share of the analysis. */
   static final long SPAN_BYTES = 200;
 
-  /** Asks for the {@code limit} traces with the lowest hashes that have a match in a slice. */
+  /** Requests the {@code limit} traces with the lowest hashes that have a match in a slice. */
   record IdsRequest(Slices slices, Filter filter, int limit) {}
 
   record Ids(List<TraceId> all) {}
 
-  /** Asks for up to {@code limit} spans of some traces that start in a window. */
+  /** Requests up to {@code limit} spans of some traces that start in a window. */
   record TracesRequest(List<TraceId> ids, TimeRange window, int limit) {}
 
   static final ShardCall<TimesRequest, Times> STARTS =

@@ -29,7 +29,7 @@ final class TraceCollector {
   private static final int TRACE_SPANS_MAX = 5_000;
 
   /**
-   * @param traces in hash order
+   * @param traces the traces, in hash order
    * @param hashLimit traces with this hash or a higher one were dropped
    */
   record Collected(List<SampledTrace> traces, long hashLimit) {}

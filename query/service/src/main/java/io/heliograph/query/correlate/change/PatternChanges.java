@@ -4,9 +4,9 @@ import com.google.common.util.concurrent.AtomicDouble;
 import io.heliograph.api.v1.LogBatch;
 import io.heliograph.api.v1.PatternChange;
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.SeverityRange;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.query.call.ParallelParts.Found;
 import io.heliograph.query.log.LogMessages;
 import io.heliograph.query.log.PatternMessages;
@@ -87,7 +87,7 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
   private static boolean hasBaseline(Logs logs, ChangeQuery query, boolean isCoveredBySpans) {
     TimeRange head = BaselineCoverage.head(query.ranges().baseline());
     return isCoveredBySpans
-        ? logs.holdings(query.call()).oldestUnixNanos() < head.endUnixNanos()
+        ? logs.storageTotals(query.call()).oldestUnixNanos() < head.endUnixNanos()
         : hasRecords(logs, query, head)
             && hasRecords(logs, query, BaselineCoverage.tail(query.ranges().baseline()));
   }

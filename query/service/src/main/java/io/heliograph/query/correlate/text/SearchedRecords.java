@@ -6,9 +6,9 @@ import io.heliograph.api.v1.LogResource;
 import io.heliograph.api.v1.TextPlace;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.LogKeys;
-import io.heliograph.logindex.answer.LogSearchResult;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.LogKeys;
+import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.log.LogMessages;
 import io.heliograph.query.log.shard.Logs;
@@ -41,11 +41,11 @@ final class SearchedRecords extends SearchedItems {
   List<TextPlace> places(PastedText text) {
     List<TextPlace> places = new ArrayList<>();
     for (String phrase : text.phrases()) {
-      Filter said = new Filter.Phrase(LogFields.BODY, phrase);
-      LogSearchResult found = newest(said);
+      Filter inBody = new Filter.Phrase(LogFields.BODY, phrase);
+      LogSearchResult found = newest(inBody);
       if (!found.batch().entries().isEmpty()) {
         places.add(
-            place(said, found).setIntrinsic("body").setText(phrase).setPartial(true).build());
+            place(inBody, found).setIntrinsic("body").setText(phrase).setPartial(true).build());
         break;
       }
     }
@@ -70,7 +70,7 @@ final class SearchedRecords extends SearchedItems {
   }
 
   private List<String> keys() {
-    long newest = Math.max(0, logs.holdings(call).newestUnixNanos()) + 1;
+    long newest = Math.max(0, logs.storageTotals(call).newestUnixNanos()) + 1;
     long end = Math.min(range.endUnixNanos(), newest);
     long start = Math.min(end, Math.max(range.startUnixNanos(), end - KEYS_NANOS));
     LogKeys keys = logs.keys(call, new TimeRange(start, end));

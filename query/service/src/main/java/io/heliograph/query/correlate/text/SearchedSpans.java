@@ -37,7 +37,7 @@ final class SearchedSpans extends SearchedItems {
   private static final long KEYS_NANOS = Duration.ofMinutes(1).toNanos();
 
   /** This many pages are assumed to contain all keys. With fewer, the range is extended. */
-  private static final int TELLING_PAGES = 20;
+  private static final int REPRESENTATIVE_PAGES = 20;
 
   private final Traces store;
 
@@ -66,14 +66,14 @@ final class SearchedSpans extends SearchedItems {
   }
 
   private List<String> keys() {
-    long newest = Math.max(0, store.holdings(call).newestUnixNanos()) + 1;
+    long newest = Math.max(0, store.storageTotals(call).newestUnixNanos()) + 1;
     long end = Math.min(range.endUnixNanos(), newest);
     long length = KEYS_NANOS;
     while (true) {
       long start = Math.max(range.startUnixNanos(), end - length);
       Listing<AttributeKey> keys =
           store.attributeKeys(call, new TimeRange(Math.min(start, end), end), Filter.ALL);
-      if (keys.outcome().statistics().pagesDecoded() >= TELLING_PAGES
+      if (keys.outcome().statistics().pagesDecoded() >= REPRESENTATIVE_PAGES
           || length > 1_000 * KEYS_NANOS
           || !keys.outcome().isComplete()) {
         warnings.addAll(keys.outcome().warnings());

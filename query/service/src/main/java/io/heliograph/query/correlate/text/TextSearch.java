@@ -36,7 +36,7 @@ public final class TextSearch {
   }
 
   /** Handles a FindText request. */
-  public FindTextResponse answer(Call call, FindTextRequest request) {
+  public FindTextResponse execute(Call call, FindTextRequest request) {
     PastedText text = PastedText.of(request.getText());
     if (!text.hasWord()) {
       throw ApiErrors.invalid("text", "contains no words (expected: letters or digits)");

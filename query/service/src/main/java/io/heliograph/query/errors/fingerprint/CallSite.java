@@ -77,7 +77,7 @@ record CallSite(List<String> frames, boolean isThrowSite, boolean isPanic, int h
         .orElse(NO_LINE);
   }
 
-  /** Whether the frames alone tell this fault from others of the same type. */
+  /** Whether the frames alone distinguish this fault from others of the same type. */
   boolean isSpecific() {
     return isThrowSite && !FrameNames.isAnonymous(frames.getFirst());
   }

@@ -18,7 +18,7 @@ final class ColumnCounter implements ComparedPageFields.Sink {
   /** A column with few values keeps them all if they fit this size, which avoids most recounts. */
   private static final int FEW_BYTES = 16 << 10;
 
-  /** Longer values are free text and do not help to tell the sets apart. */
+  /** Longer values are free text and do not help to distinguish the sets. */
   private static final int VALUE_BYTES_MAX = 4_096;
 
   private final long all;

@@ -1,8 +1,8 @@
 package io.heliograph.query.log.shard;
 
-import io.heliograph.logindex.answer.KnownLogKeys;
-import io.heliograph.logindex.answer.LogKeys;
-import io.heliograph.logindex.answer.LogStreams;
+import io.heliograph.logindex.result.KnownLogKeys;
+import io.heliograph.logindex.result.LogKeys;
+import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
@@ -66,7 +66,7 @@ final class LogCatalogue {
               "logs.holdings",
               Holdings.class,
               StorageTotals.class,
-              (shard, call, request) -> shard.logs().holdings(call.tenant()))
+              (shard, call, request) -> shard.logs().storageTotals(call.tenant()))
           .light();
 
   private static final ShardCall<TimeRange, Gaps> GAPS =
@@ -116,7 +116,7 @@ final class LogCatalogue {
         parts.stream().mapToInt(PageCounts::candidates).sum());
   }
 
-  StorageTotals holdings(Call call) {
+  StorageTotals storageTotals(Call call) {
     return shards.all(call, HOLDINGS, new Holdings()).values().stream()
         .reduce(StorageTotals.NONE, StorageTotals::plus);
   }

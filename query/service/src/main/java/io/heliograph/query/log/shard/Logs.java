@@ -1,14 +1,14 @@
 package io.heliograph.query.log.shard;
 
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.LogContext;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.LogKeys;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.LogSearchResult;
-import io.heliograph.logindex.answer.LogStreams;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
+import io.heliograph.logindex.result.LogContext;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.LogKeys;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.LogSearchResult;
+import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Precondition;
@@ -178,8 +178,8 @@ public final class Logs {
   }
 
   /** Describes the tenant's stored records. */
-  public StorageTotals holdings(Call call) {
-    return catalogue.holdings(call);
+  public StorageTotals storageTotals(Call call) {
+    return catalogue.storageTotals(call);
   }
 
   /** Returns warnings for the gaps in any shard's ingest log that affect a read of the range. */

@@ -1,8 +1,8 @@
 package io.heliograph.query.log.shard;
 
-import io.heliograph.logindex.answer.LogContext;
-import io.heliograph.logindex.answer.LogRecordId;
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.LogContext;
+import io.heliograph.logindex.result.LogRecordId;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.FoundRecords;

@@ -2,14 +2,14 @@ package io.heliograph.query.log.shard;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
-import io.heliograph.logindex.answer.LogExtent;
-import io.heliograph.logindex.answer.LogHistogram;
-import io.heliograph.logindex.answer.ResultStatistics;
 import io.heliograph.logindex.facet.FacetCounts;
 import io.heliograph.logindex.facet.PartialFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.pattern.PartialPatterns;
+import io.heliograph.logindex.result.LogExtent;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.FoundRecords;
 import io.heliograph.logindex.search.RecordKey;

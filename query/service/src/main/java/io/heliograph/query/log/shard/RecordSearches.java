@@ -1,8 +1,8 @@
 package io.heliograph.query.log.shard;
 
 import io.heliograph.logindex.LogSearch;
-import io.heliograph.logindex.answer.LogSearchResult;
-import io.heliograph.logindex.answer.ResultStatistics;
+import io.heliograph.logindex.result.LogSearchResult;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.RecordKey;

@@ -1,7 +1,7 @@
 package io.heliograph.query.log.shard;
 
 import io.heliograph.logindex.LogTail;
-import io.heliograph.logindex.answer.LogBatch;
+import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.query.call.Budgets;

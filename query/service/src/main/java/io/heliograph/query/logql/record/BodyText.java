@@ -174,12 +174,12 @@ final class BodyText {
     digits(scaled / DECIMAL_SCALE, 1);
     long fraction = scaled % DECIMAL_SCALE;
     if (fraction > 0) {
-      int places = DECIMALS;
+      int decimals = DECIMALS;
       for (; fraction % 10 == 0; fraction /= 10) {
-        places--;
+        decimals--;
       }
       text.u8('.');
-      digits(fraction, places);
+      digits(fraction, decimals);
     }
   }
 

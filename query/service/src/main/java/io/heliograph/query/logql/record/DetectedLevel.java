@@ -2,8 +2,8 @@ package io.heliograph.query.logql.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logindex.answer.SeverityRange;
 import io.heliograph.logindex.body.LevelNames;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;

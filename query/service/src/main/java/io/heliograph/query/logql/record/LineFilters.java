@@ -3,7 +3,7 @@ package io.heliograph.query.logql.record;
 import com.google.common.base.Suppliers;
 import com.google.common.primitives.Longs;
 import io.heliograph.logindex.LogIndex;
-import io.heliograph.logindex.answer.KnownLogKeys;
+import io.heliograph.logindex.result.KnownLogKeys;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.logql.pipeline.LineFilterTranslation;
@@ -159,8 +159,8 @@ public final class LineFilters {
       return Filter.ALL;
     }
     List<Filter> either = new ArrayList<>();
-    for (Stage.Operand sought : filter.sought()) {
-      either.add(LineFilterTranslation.of(filter.match(), sought).orElse(Filter.ALL));
+    for (Stage.Operand operand : filter.operands()) {
+      either.add(LineFilterTranslation.of(filter.match(), operand).orElse(Filter.ALL));
     }
     either.add(NON_STRING);
     return any(either);

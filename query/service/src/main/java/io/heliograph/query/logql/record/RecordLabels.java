@@ -1,7 +1,7 @@
 package io.heliograph.query.logql.record;
 
-import io.heliograph.logindex.answer.SharedMessage;
 import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.result.SharedMessage;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.query.promql.AttributeNaming;

@@ -119,7 +119,7 @@ public final class EventExpression {
           new Expr.Call(
               call.function(),
               call.arguments().stream().map(argument -> rewritten(argument, range)).toList(),
-              call.place());
+              call.location());
       case Expr.Aggregation(var aggregator, var parameter, var inner, var grouping, var place) -> {
         if (!AGGREGATORS.contains(aggregator)) {
           throw notCount(aggregator.text());
@@ -152,7 +152,7 @@ public final class EventExpression {
         binary.matching(),
         isFilter ? binary.right() : rewritten(binary.right(), range),
         binary.type(),
-        binary.place());
+        binary.location());
   }
 
   private Expr ranged(Expr.Call call, Duration range) {
@@ -179,13 +179,13 @@ public final class EventExpression {
             series.matchers(),
             series.shift(),
             Expr.RangeEnds.ANCHORED,
-            series.place());
-    return call(function, new Expr.MatrixSelector(anchored, literal(range), series.place()));
+            series.location());
+    return call(function, new Expr.MatrixSelector(anchored, literal(range), series.location()));
   }
 
   private static Expr call(String function, Expr argument) {
     return new Expr.Call(
-        PromqlFunction.of(function).orElseThrow(), List.of(argument), argument.place());
+        PromqlFunction.of(function).orElseThrow(), List.of(argument), argument.location());
   }
 
   private static DurationExpr literal(Duration range) {

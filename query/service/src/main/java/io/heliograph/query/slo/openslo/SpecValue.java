@@ -107,7 +107,7 @@ record SpecValue(String file, String key, YamlValue yaml) {
 
   /** Prefixes a message with the file and position. */
   String at(String message) {
-    return file + ":" + yaml.place() + ": " + message;
+    return file + ":" + yaml.position() + ": " + message;
   }
 
   IllegalArgumentException error(String problem) {

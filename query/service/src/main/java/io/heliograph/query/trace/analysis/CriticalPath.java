@@ -109,8 +109,8 @@ final class CriticalPath {
   }
 
   private void linkChildren() {
-    for (int place = rowsByEnd.length - 1; place >= 0; place--) {
-      int row = rowsByEnd[place];
+    for (int position = rowsByEnd.length - 1; position >= 0; position--) {
+      int row = rowsByEnd[position];
       int parent = parents[row];
       if (parent != NONE && isWaitedFor(row, parent)) {
         siblings[row] = children[parent];

@@ -73,7 +73,7 @@ final class CatalogueCalls {
               "traces.holdings",
               Holdings.class,
               StorageTotals.class,
-              (shard, call, _) -> shard.traces().holdings(call.tenant()))
+              (shard, call, _) -> shard.traces().storageTotals(call.tenant()))
           .light();
 
   private CatalogueCalls() {}

@@ -148,7 +148,7 @@ public final class Traces {
         call.budget());
   }
 
-  public StorageTotals holdings(Call call) {
+  public StorageTotals storageTotals(Call call) {
     return shards
         .all(call, CatalogueCalls.HOLDINGS, new CatalogueCalls.Holdings())
         .values()

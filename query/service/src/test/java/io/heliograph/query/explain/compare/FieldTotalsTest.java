@@ -30,7 +30,7 @@ class FieldTotalsTest {
 
   /** Most items have a long value of their own, so that nearly all are forgotten. */
   @Test
-  void tellingValues_areKnownWithTheItemsThatTheyMayHave() {
+  void distinguishingValues_areKeptWithTheirPossibleItemCounts() {
     FieldTotals totals = new FieldTotals();
     for (int page = 0; page < PAGES; page++) {
       totals.add(page(), all);
@@ -88,7 +88,7 @@ class FieldTotalsTest {
         .isBetween(PackedCounts.baseline(found.counts()), PackedCounts.baseline(most));
   }
 
-  /** What a page has of the values that it keeps. */
+  /** A page's counts for the values that it keeps. */
   private ColumnCounts page() {
     Map<TypedValue, Long> ofPage = new HashMap<>();
     long items = 0;

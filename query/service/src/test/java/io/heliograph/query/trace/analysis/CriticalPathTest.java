@@ -18,7 +18,7 @@ class CriticalPathTest {
 
   private final SpanTable spans = new SpanTable(SPANS_MAX);
 
-  /** A span, whose ID is its place here, from 1. */
+  /** A span whose ID is its position in this list, from 1. */
   private CriticalPathTest span(long parent, long start, long end) {
     int row = spans.add(1);
     spans.spanIds()[row] = row + 1L;

@@ -12,7 +12,7 @@ import io.heliograph.tracestore.read.StoredTree;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Answers about traces that are too large for one say so. */
+/** Responses report when a trace is too large to be returned in full. */
 class LargeTraceTest {
 
   private static final int GRPC_MESSAGE_MAX = 4 << 20;

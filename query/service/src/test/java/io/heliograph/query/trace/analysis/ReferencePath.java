@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The rules of {@link CriticalPath} followed nanosecond by nanosecond: whom did the trace wait for
- * in this one?
+ * Applies the rules of {@link CriticalPath} to each nanosecond, to find the span that the trace
+ * waited for.
  */
 final class ReferencePath {
 

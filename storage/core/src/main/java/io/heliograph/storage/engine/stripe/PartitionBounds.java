@@ -75,7 +75,7 @@ final class PartitionBounds {
    * Whether the partition must end before a frame received at the given time: it has reached its
    * maximum age, or it was started by a clock that was ahead by at least that age.
    */
-  boolean isOverAt(long receivedUnixNanos) {
+  boolean isTooOldAt(long receivedUnixNanos) {
     return !frames.isEmpty()
         && (receivedUnixNanos >= endUnixNanos()
             || receivedUnixNanos <= frames.startUnixNanos() - ageNanos);

@@ -199,7 +199,7 @@ public final class Stripe<R extends StripeRows> {
    *
    * @param part passes rows to the sink and removes them; the sink is valid only during the call
    */
-  public void cutSome(Consumer<PageSink> part) {
+  public void flushSome(Consumer<PageSink> part) {
     int pagesBefore = uncommitted.size();
     long before = rows.sizeBytes();
     part.accept(this::append);
@@ -319,8 +319,8 @@ public final class Stripe<R extends StripeRows> {
    * Ends the partition before the frame at {@code offset}, which may belong to any tenant, if the
    * partition has reached its maximum age.
    */
-  public void endPartitionIfOver(long offset, long receivedUnixNanos) {
-    if (accepts(offset) && bounds.isOverAt(receivedUnixNanos)) {
+  public void endPartitionIfTooOld(long offset, long receivedUnixNanos) {
+    if (accepts(offset) && bounds.isTooOldAt(receivedUnixNanos)) {
       endPartition(offset);
     }
   }
@@ -559,17 +559,17 @@ public final class Stripe<R extends StripeRows> {
    * @param times the event times of the rows that the new partition may lack
    */
   public boolean replace(SealedPartition partition, TimeRange times) {
-    int place = sealed.indexOf(partition);
-    if (place >= 0) {
+    int position = sealed.indexOf(partition);
+    if (position >= 0) {
       PartitionState before = partition.manifest().state();
-      sealed.set(place, partition.replaceByRewritten(maintenance(), setup.remote()));
+      sealed.set(position, partition.replaceByRewritten(maintenance(), setup.remote()));
       sealedChanged();
       publish();
-      if (sealed.get(place).manifest().state().rows() != before.rows()) {
+      if (sealed.get(position).manifest().state().rows() != before.rows()) {
         removed(before, times);
       }
     }
-    return place >= 0;
+    return position >= 0;
   }
 
   /** Makes all changes visible to new snapshots. */

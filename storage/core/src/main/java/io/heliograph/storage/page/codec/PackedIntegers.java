@@ -58,8 +58,8 @@ final class PackedIntegers implements StoredIntegers {
   @Override
   public long at(int index) {
     int block = index / IntegerCodec.BLOCK;
-    int place = index % IntegerCodec.BLOCK;
-    long number = BitPacking.at(source, starts[block], place, widths[block]);
+    int position = index % IntegerCodec.BLOCK;
+    long number = BitPacking.at(source, starts[block], position, widths[block]);
     return (bases[block] + number) * step + least;
   }
 

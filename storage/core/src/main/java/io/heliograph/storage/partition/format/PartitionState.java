@@ -133,7 +133,7 @@ public record PartitionState(
    * Parses the result of {@link #toUserData}.
    *
    * @param index the index directory, for error messages
-   * @throws IllegalArgumentException if something is missing
+   * @throws IllegalArgumentException if a key is missing
    * @throws UnknownVersionException if another version of the program wrote it
    */
   public static PartitionState ofUserData(Path index, Map<String, String> data) {

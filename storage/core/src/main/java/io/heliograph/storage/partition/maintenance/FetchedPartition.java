@@ -24,11 +24,11 @@ import java.nio.file.Path;
 public final class FetchedPartition implements AutoCloseable {
 
   private final Path directory;
-  private final Path place;
+  private final Path target;
 
-  private FetchedPartition(Path directory, Path place) {
+  private FetchedPartition(Path directory, Path target) {
     this.directory = directory;
-    this.place = place;
+    this.target = target;
   }
 
   /**
@@ -39,19 +39,19 @@ public final class FetchedPartition implements AutoCloseable {
    * @throws CorruptFileException if the object is corrupt or cannot be read
    */
   public static FetchedPartition of(SealedPartition evicted, Runnable progress) {
-    Path place = evicted.reader().directory();
+    Path target = evicted.reader().directory();
     try {
-      Path directory = PartitionFiles.scratch(place, "fetched");
+      Path directory = PartitionFiles.scratch(target, "fetched");
       try {
         download(evicted.reader().evictedIndex(), directory, progress);
       } catch (IOException | RuntimeException e) {
         PartitionFiles.deleteAfter(e, directory);
         throw e;
       }
-      return new FetchedPartition(directory, place);
+      return new FetchedPartition(directory, target);
     } catch (IOException e) {
       throw new StorageUnavailableException(
-          "cannot write local copy of archived partition " + place, e);
+          "cannot write local copy of archived partition " + target, e);
     }
   }
 
@@ -93,7 +93,7 @@ public final class FetchedPartition implements AutoCloseable {
       throw new StorageUnavailableException("cannot open partition: " + directory, e);
     }
     try {
-      return PartitionRewriter.rewrite(copy, place, edit, belowOffset, nowUnixNanos);
+      return PartitionRewriter.rewrite(copy, target, edit, belowOffset, nowUnixNanos);
     } finally {
       copy.close();
     }

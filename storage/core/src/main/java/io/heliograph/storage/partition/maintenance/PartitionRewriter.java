@@ -40,15 +40,15 @@ public final class PartitionRewriter {
   }
 
   /**
-   * @param place the directory of the partition to replace
+   * @param target the directory of the partition to replace
    */
   static long rewrite(
-      SealedPartition old, Path place, PageEdit edit, long belowOffset, long nowUnixNanos) {
+      SealedPartition old, Path target, PageEdit edit, long belowOffset, long nowUnixNanos) {
     PageEdits edits = new PageEdits(old.reader(), edit);
     PageEdits.candidates(old.reader(), edit, belowOffset).forEach(edits::look);
     if (!edits.pages().isEmpty()) {
       PartitionManifest manifest = old.manifest();
-      write(old.reader(), place, edits, manifest.signal(), manifest.tenant(), nowUnixNanos);
+      write(old.reader(), target, edits, manifest.signal(), manifest.tenant(), nowUnixNanos);
     }
     return edits.deletedRows();
   }
@@ -78,12 +78,12 @@ public final class PartitionRewriter {
 
   private static void write(
       PartitionReader old,
-      Path place,
+      Path target,
       @Nullable PageEdits edits,
       String signal,
       String tenant,
       long nowUnixNanos) {
-    Path directory = PartitionFiles.rewritten(place);
+    Path directory = PartitionFiles.rewritten(target);
     try {
       FileLinks.deleteTree(directory);
       LivePartition partition = LivePartition.createAt(directory, old.id());
@@ -98,7 +98,7 @@ public final class PartitionRewriter {
         PartitionSealer.seal(partition, signal, tenant, nowUnixNanos).close();
       }
     } catch (IOException e) {
-      throw new StorageUnavailableException("cannot rewrite partition: " + place, e);
+      throw new StorageUnavailableException("cannot rewrite partition: " + target, e);
     }
   }
 

@@ -25,7 +25,7 @@ class IntegerCodecTest {
         new LongColumn(
             IntegerCodec.read(new ByteInput(out.array(), 0, out.length()), values.length));
     assertThat(column.count()).isEqualTo(values.length);
-    // The first ones are read where they stand, then all are decoded.
+    // The first values are read in place, then all are decoded.
     for (int i = values.length - 1; i >= 0; i--) {
       assertThat(column.at(i)).isEqualTo(values[i]);
     }

@@ -1,4 +1,4 @@
-package io.heliograph.logindex.answer;
+package io.heliograph.logindex.result;
 
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.count.AttributeKey;

@@ -1,4 +1,4 @@
-package io.heliograph.logindex.answer;
+package io.heliograph.logindex.result;
 
 import io.heliograph.storage.LogEnds;
 

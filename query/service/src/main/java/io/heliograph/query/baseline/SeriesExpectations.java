@@ -1,4 +1,4 @@
-package io.heliograph.query.usual;
+package io.heliograph.query.baseline;
 
 import io.heliograph.api.v1.ExpectedSeries;
 import io.heliograph.api.v1.GetSeriesExpectationRequest;
@@ -42,7 +42,7 @@ public final class SeriesExpectations {
     this.queries = queries;
   }
 
-  public GetSeriesExpectationResponse answer(Call call, GetSeriesExpectationRequest request) {
+  public GetSeriesExpectationResponse execute(Call call, GetSeriesExpectationRequest request) {
     check(request.getQuery());
     EvaluationSteps steps = ChartSteps.of(request);
     Set<String> warnings = new LinkedHashSet<>();
@@ -92,14 +92,14 @@ public final class SeriesExpectations {
   }
 
   private static ExpectedSeries values(
-      ValueSeries series, long[] times, List<Optional<BaselineRange>> usual) {
+      ValueSeries series, long[] times, List<Optional<BaselineRange>> baselines) {
     ExpectedSeries.Builder values = ExpectedSeries.newBuilder();
     int next = 0;
     for (int step = 0; step < times.length; step++) {
       boolean isThere =
           next < series.unixMillis().length && series.unixMillis()[next] == times[step];
       double value = isThere ? series.values()[next++] : Double.NaN;
-      Optional<BaselineRange> range = usual.get(step);
+      Optional<BaselineRange> range = baselines.get(step);
       values
           .addSeen(value)
           .addLow(range.map(BaselineRange::low).orElse(Double.NaN))

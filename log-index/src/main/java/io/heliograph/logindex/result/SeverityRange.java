@@ -1,4 +1,4 @@
-package io.heliograph.logindex.answer;
+package io.heliograph.logindex.result;
 
 /** OTLP's severity numbers in ranges of four, in the order of the API's histogram. */
 public enum SeverityRange {

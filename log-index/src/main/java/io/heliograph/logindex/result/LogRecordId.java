@@ -1,4 +1,4 @@
-package io.heliograph.logindex.answer;
+package io.heliograph.logindex.result;
 
 import static com.google.common.base.Preconditions.checkArgument;
 

@@ -1,4 +1,4 @@
-package io.heliograph.logindex.answer;
+package io.heliograph.logindex.result;
 
 /**
  * A record and its neighbours from the same resource.

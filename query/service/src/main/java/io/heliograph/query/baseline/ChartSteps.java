@@ -1,4 +1,4 @@
-package io.heliograph.query.usual;
+package io.heliograph.query.baseline;
 
 import io.heliograph.api.v1.GetSeriesExpectationRequest;
 import io.heliograph.promql.evaluation.EvaluationSteps;

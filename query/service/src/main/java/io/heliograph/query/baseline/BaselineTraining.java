@@ -1,4 +1,4 @@
-package io.heliograph.query.usual;
+package io.heliograph.query.baseline;
 
 import io.heliograph.detection.gauge.BaselineRange;
 import io.heliograph.detection.gauge.GaugeModel;
@@ -55,15 +55,15 @@ public final class BaselineTraining {
    */
   public static List<Optional<BaselineRange>> of(ValueSeries history, long[] unixMillis) {
     GaugeModel model = new GaugeModel(STEP_SECONDS);
-    List<Optional<BaselineRange>> usual = new ArrayList<>(unixMillis.length);
+    List<Optional<BaselineRange>> baselines = new ArrayList<>(unixMillis.length);
     int next = 0;
     for (long time : unixMillis) {
       while (next < history.values().length && history.unixMillis()[next] < time) {
         model.learn(history.unixMillis()[next] / 1_000, history.values()[next]);
         next++;
       }
-      usual.add(model.usual(time / 1_000));
+      baselines.add(model.usual(time / 1_000));
     }
-    return usual;
+    return baselines;
   }
 }
