@@ -12,7 +12,8 @@ import io.heliograph.storage.search.TimeRange;
 /**
  * A search for log records.
  *
- * @param range the range of order times
+ * @param range the range of order times (a record's timestamp, or else its observed or receive
+ *     time)
  * @param filter selects the records; {@link LogFields} lists the fields
  * @param order the sort direction; records are sorted by order time, then by ID
  * @param limit maximum number of records, 1 to {@value #LIMIT_MAX}

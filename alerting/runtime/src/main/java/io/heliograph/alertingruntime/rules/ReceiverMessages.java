@@ -64,15 +64,15 @@ final class ReceiverMessages {
   static void checkSaved(AlertReceiver receiver) {
     switch (receiver(receiver, UnaryOperator.identity(), DestinationPolicy.ANY).destination()) {
       case Destination.Slack _, Destination.Teams _ ->
-          requireNamed("url", SECRET.matcher(receiver.getUrl()).find());
+          requireSecretReference("url", SECRET.matcher(receiver.getUrl()).find());
       case Destination.PagerDuty _ ->
-          requireNamed("routing_key", SECRET.matcher(receiver.getRoutingKey()).matches());
+          requireSecretReference("routing_key", SECRET.matcher(receiver.getRoutingKey()).matches());
       case Destination.Mail mail when mail.oauth2().isPresent() ->
-          requireNamed(
+          requireSecretReference(
               "email.oauth2.client_secret",
               SECRET.matcher(mail.oauth2().get().clientSecret().text()).matches());
       case Destination.Mail mail ->
-          requireNamed(
+          requireSecretReference(
               "email.password",
               mail.user().isEmpty() || SECRET.matcher(mail.password().text()).matches());
       case Destination.Webhook _, Destination.Alertmanager _ -> {
@@ -81,8 +81,8 @@ final class ReceiverMessages {
     }
   }
 
-  private static void requireNamed(String field, boolean isNamed) {
-    if (!isNamed) {
+  private static void requireSecretReference(String field, boolean isReference) {
+    if (!isReference) {
       throw new IllegalArgumentException(
           field + ": must not be stored in plain text (expected: ${secret:NAME})");
     }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses exemplar spans for each series, spread over its steps. The steps are divided into
- * intervals (places). A slot is one interval of one series, and keeps the span with the smallest
- * hash, so the choice does not depend on span order. Confined to one thread.
+ * intervals. A slot is one interval of one series, and keeps the span with the smallest hash, so
+ * the choice does not depend on span order. Confined to one thread.
  */
 final class ExemplarSampler {
 
@@ -34,7 +34,7 @@ final class ExemplarSampler {
           .thenComparingLong(Exemplar::spanId)
           .thenComparingDouble(Exemplar::value);
 
-  private final int placeCount;
+  private final int intervalCount;
   private final int stepCount;
   private final MemoryTracker memory;
   private final PairNumbers slots;
@@ -44,7 +44,7 @@ final class ExemplarSampler {
    * @param exemplarsMax maximum number of exemplars per series
    */
   ExemplarSampler(int exemplarsMax, MetricSteps steps, MemoryTracker memory) {
-    this.placeCount = Math.min(exemplarsMax, steps.count());
+    this.intervalCount = Math.min(exemplarsMax, steps.count());
     this.stepCount = steps.count();
     this.memory = memory;
     this.slots = new PairNumbers(memory);
@@ -70,25 +70,25 @@ final class ExemplarSampler {
       int[] steps,
       long[] starts,
       double[] values) {
-    if (placeCount == 0) {
+    if (intervalCount == 0) {
       return;
     }
     int[] slotOfGroup = new int[groups.count()];
     long[] bounds = new long[groups.count()];
     for (int group = 0; group < bounds.length; group++) {
       boolean counts = steps[group] != MetricSteps.NONE;
-      slotOfGroup[group] = counts ? slot(series[group], place(steps[group])) : NONE;
+      slotOfGroup[group] = counts ? slot(series[group], interval(steps[group])) : NONE;
       bounds[group] = counts ? bound(slotOfGroup[group]) : NONE;
     }
     new TableSpans(spans, groups, slotOfGroup, starts, values).offerBest(bounds);
   }
 
-  private int place(int step) {
-    return place(step, placeCount, stepCount);
+  private int interval(int step) {
+    return interval(step, intervalCount, stepCount);
   }
 
-  static int place(int step, int placeCount, int stepCount) {
-    return (int) ((long) step * placeCount / stepCount);
+  static int interval(int step, int intervalCount, int stepCount) {
+    return (int) ((long) step * intervalCount / stepCount);
   }
 
   private int slot(int series, int position) {
@@ -152,7 +152,7 @@ final class ExemplarSampler {
    */
   void merge(ByteInput in, IntSupplier series) {
     for (int left = in.count(); left > 0; left--) {
-      int slot = slot(series.getAsInt(), in.size("exemplar place", placeCount - 1));
+      int slot = slot(series.getAsInt(), in.size("exemplar interval", intervalCount - 1));
       keepLeast(
           slot,
           new Exemplar(
@@ -162,7 +162,7 @@ final class ExemplarSampler {
 
   /** Returns each series' exemplars so far, sorted by time. */
   IntFunction<List<Exemplar>> bySeries(int seriesCount) {
-    if (placeCount == 0) {
+    if (intervalCount == 0) {
       return series -> List.of();
     }
     PairNumbers.Index index = slots.byFirst(seriesCount);

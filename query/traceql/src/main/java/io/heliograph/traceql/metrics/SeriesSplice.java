@@ -105,13 +105,13 @@ public final class SeriesSplice {
    * @param series series with an exemplar for each step and group that has spans
    */
   public List<SpanMetricSeries> withExemplars(List<SpanMetricSeries> series, int exemplarsMax) {
-    int places = Math.min(exemplarsMax, steps.count());
+    int intervals = Math.min(exemplarsMax, steps.count());
     // The quantiles or buckets of a group share its exemplars.
     Map<List<Label>, long[]> leastHashes = new HashMap<>();
     for (SpanMetricSeries one : series) {
-      long[] least = leastHashes.computeIfAbsent(group(one), _ -> noHashes(places));
+      long[] least = leastHashes.computeIfAbsent(group(one), _ -> noHashes(intervals));
       for (Exemplar exemplar : one.exemplars()) {
-        int position = place(exemplar, places);
+        int position = interval(exemplar, intervals);
         least[position] =
             Math.min(least[position], ExemplarSampler.hash(exemplar.startUnixNanos()));
       }
@@ -121,8 +121,8 @@ public final class SeriesSplice {
       long[] least = leastHashes.getOrDefault(group(one), new long[0]);
       List<Exemplar> kept =
           one.exemplars().stream()
-              .filter(
-                  each -> ExemplarSampler.hash(each.startUnixNanos()) == least[place(each, places)])
+              .filter(each ->
+                  ExemplarSampler.hash(each.startUnixNanos()) == least[interval(each, intervals)])
               .toList();
       chosen.add(new SpanMetricSeries(one.labels(), one.values(), kept));
     }
@@ -133,8 +133,8 @@ public final class SeriesSplice {
     return series.labels().subList(0, function.by().size());
   }
 
-  private int place(Exemplar exemplar, int places) {
-    return ExemplarSampler.place(steps.of(exemplar.startUnixNanos()), places, steps.count());
+  private int interval(Exemplar exemplar, int intervals) {
+    return ExemplarSampler.interval(steps.of(exemplar.startUnixNanos()), intervals, steps.count());
   }
 
   private static long[] noHashes(int count) {

@@ -29,7 +29,7 @@ public final class ConditionParts {
 
   private ConditionParts(String query) {
     this.query = query;
-    this.tokens = Lexer.tokensOfBegin(query);
+    this.tokens = Lexer.tokensOfPrefix(query);
   }
 
   /**

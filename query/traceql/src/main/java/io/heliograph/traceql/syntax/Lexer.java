@@ -45,7 +45,7 @@ final class Lexer {
   }
 
   /** Tokenizes a possibly truncated query. Unrecognized trailing text becomes one invalid token. */
-  static List<Token> tokensOfBegin(String query) {
+  static List<Token> tokensOfPrefix(String query) {
     Lexer lexer = new Lexer(query);
     try {
       lexer.readAll();

@@ -49,14 +49,14 @@ public record ValueReader(FieldType type) {
   FieldValue whole(long number) {
     return switch (type) {
       case DURATION -> new FieldValue.Duration(number);
-      case STATUS -> unless(SpanStatus.of(number).map(FieldValue.Status::new), number);
-      case KIND -> unless(SpanKind.of(number).map(FieldValue.Kind::new), number);
+      case STATUS -> enumOrOpaque(SpanStatus.of(number).map(FieldValue.Status::new), number);
+      case KIND -> enumOrOpaque(SpanKind.of(number).map(FieldValue.Kind::new), number);
       case ANY, NIL, TEXT, NUMBER, BOOLEAN -> new FieldValue.Int(number);
     };
   }
 
   /** Falls back to the raw number for unknown OTLP enum values. */
-  private static FieldValue unless(Optional<? extends FieldValue> known, long number) {
+  private static FieldValue enumOrOpaque(Optional<? extends FieldValue> known, long number) {
     return known.isPresent() ? known.get() : new FieldValue.Opaque(Long.toString(number));
   }
 
