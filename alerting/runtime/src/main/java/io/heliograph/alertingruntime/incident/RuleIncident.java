@@ -42,7 +42,12 @@ record RuleIncident(String tenant, String id, FiredRule rule, Instant at, Instan
   }
 
   private static String summary(FiredRule rule) {
-    String text = rule.getAnnotationsOrDefault("summary", "");
-    return text.isBlank() ? rule.getName() : rule.getName() + ": " + text.strip();
+    String text = rule.getAnnotationsOrDefault("summary", "").strip();
+    // The summary of an SLO's alert starts with the title that is also in the rule's name.
+    String title = rule.getName().replaceFirst("^SLO: ", "");
+    if (text.startsWith(title + " ")) {
+      return rule.getName() + text.substring(title.length());
+    }
+    return text.isEmpty() ? rule.getName() : rule.getName() + ": " + text;
   }
 }

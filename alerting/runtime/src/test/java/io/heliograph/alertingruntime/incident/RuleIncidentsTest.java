@@ -78,6 +78,19 @@ class RuleIncidentsTest {
   }
 
   @Test
+  void summary_doesNotRepeatTheTitle() throws Exception {
+    FiredRule rule =
+        rule("shop").toBuilder()
+            .setName("SLO: Checkout")
+            .putAnnotations("summary", "Checkout is burning its error budget")
+            .build();
+    String id = rules.fired(TENANT, rule, START);
+    rules.look();
+    assertThat(find(id).getIncident().getSummary())
+        .isEqualTo("SLO: Checkout is burning its error budget");
+  }
+
+  @Test
   void firingRule_isOneIncident_untilItIsResolved() throws Exception {
     String id = rules.fired(TENANT, rule("ledger"), START);
     assertThat(rules.fired(TENANT, rule("ledger"), START)).isEqualTo(id);
