@@ -18,14 +18,14 @@ const change = (
   name: string,
   now: SpanFigures,
   before: SpanFigures,
-  since?: number,
+  since?: number, // in minutes
 ): OperationChange => ({
   service: "ledger",
   name,
   kind: "server",
   now,
   before,
-  worseSince: since === undefined ? undefined : unixNanos(BigInt(since)),
+  worseSince: since === undefined ? undefined : unixNanos(BigInt(since * 60e9)),
 });
 const findings = (...operations: readonly OperationChange[]) =>
   findingsOf({ operations, coverage: { isComplete: true, incompleteServices: [] } });
@@ -67,6 +67,14 @@ test("on a new server nothing is new, and what fails does", () => {
   expect(firstOf(findings(...operations))).toBeUndefined();
 });
 
+test("of failures that started within a minute, the server's first is named", () => {
+  const found = findings(
+    change("worst", figures(100, 40, 10), figures(100, 1, 10), 5.5),
+    change("other", figures(100, 20, 10), figures(100, 1, 10), 5),
+  );
+  expect(firstOf(found)?.finding.change.name).toBe("worst");
+});
+
 test("what failed first says since when, before anything that is only slower", () => {
   const found = findings(
     change("slow", figures(100, 0, 30), figures(100, 0, 10), 1),
@@ -74,12 +82,12 @@ test("what failed first says since when, before anything that is only slower", (
     change("first", figures(100, 40, 10), figures(100, 1, 10), 5),
   );
   expect(firstOf(found)).toMatchObject({
-    since: 5n,
+    since: 300_000_000_000n,
     others: 1,
     finding: { change: { name: "first" } },
   });
   expect(firstOf(found.filter((one) => one.verdict === "slower"))).toMatchObject({
-    since: 1n,
+    since: 60_000_000_000n,
     others: 0,
   });
   expect(

@@ -21,6 +21,9 @@ const ORDER: readonly Verdict[] = ["failing", "slower", "new", "better"];
 const LASTING_ERRORS = 3;
 const LASTING_SHARE = 0.02;
 
+/** The uncertainty of an onset time, in nanoseconds. */
+const ONSET_ERROR = 60_000_000_000n;
+
 /** Whether the error rate is high, regardless of the baseline. */
 const isFailing = ({ now }: OperationChange) =>
   now.errorCount * now.storedSpanCount >= LASTING_ERRORS * now.spanCount &&
@@ -72,6 +75,7 @@ export function failingAsBefore({
 
 /**
  * The earliest ongoing regression (failures take priority over slowdowns) and the number of others.
+ * Of those that started at about the same time, it is the one that the server ranks first.
  */
 export function firstOf(
   findings: readonly Finding[],
@@ -82,9 +86,6 @@ export function firstOf(
   ).flatMap((finding) =>
     finding.change.worseSince === undefined ? [] : [{ finding, since: finding.change.worseSince }],
   );
-  const first = worse.reduce<(typeof worse)[number] | undefined>(
-    (least, one) => (least === undefined || one.since < least.since ? one : least),
-    undefined,
-  );
+  const first = worse.find((one) => worse.every(({ since }) => one.since - since < ONSET_ERROR));
   return first && { ...first, others: worse.length - 1 };
 }
