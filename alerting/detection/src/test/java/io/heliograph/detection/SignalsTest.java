@@ -149,6 +149,39 @@ class SignalsTest {
     assertThat(feed(60, _ -> List.of()).getLast().isOpen()).isFalse();
   }
 
+  /** One trace in 64 is kept with its log records, which have no weight; then all are. */
+  @Test
+  void endOfSampling_isNoSurge_andNewPatternsAreStillFound() {
+    train(_ -> {
+      Step.Counts kept = calls(ORDER, 4 + random.nextInt(9), 0, 1);
+      List<Step.Counts> counts = new ArrayList<>(timeouts(random.nextInt(64) == 0 ? 1 : 0));
+      counts.add(new Step.Counts(ORDER, 64 * kept.spans(), 0, 64 * kept.sumLogMillis()));
+      return counts;
+    });
+    Step.Counts timeout = timeouts(1).getFirst();
+    assertThat(feed(2_000, i -> List.of(calls(ORDER, 511 + i % 3, 0, 1), timeout))).isEmpty();
+
+    Operation other = Role.ERROR_PATTERN.of("gateway", "refused");
+    feed(18, _ -> List.of(calls(ORDER, 511, 0, 1), timeout, new Step.Counts(other, 3, 0, 0)));
+
+    assertThat(onlyFinding().operation()).isEqualTo(other);
+  }
+
+  @Test
+  void logRecordsBeforeTheFirstSpan_doNotLowerTheLoss() {
+    Detector withoutRecords = Detector.create(DetectorSettings.STANDARD);
+    var _ = detector.step(new Step(now, timeouts(1), List.of(), List.of()));
+    for (int i = 0; i < 10; i++) {
+      Step step = step(List.of());
+      var _ = detector.step(step);
+      var _ = withoutRecords.step(step);
+    }
+
+    assertThat(detector.health().getFirst().loss())
+        .isNotZero()
+        .isEqualTo(withoutRecords.health().getFirst().loss());
+  }
+
   @Test
   void newErrorPattern_hasItsStart_andStaysOpenWhileItLasts() {
     train(_ -> List.of());

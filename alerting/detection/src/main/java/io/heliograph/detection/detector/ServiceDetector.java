@@ -216,6 +216,10 @@ final class ServiceDetector {
   private void record(long unixSeconds, DetectorSettings settings) {
     evidence = weigh(unixSeconds, settings);
     past.add(unixSeconds, evidence);
+    if (operations().isEmpty()) {
+      // Only log records have arrived, so the step has no loss.
+      return;
+    }
     double loss = 0;
     for (OperationModel operation : operations()) {
       loss += operation.loss() / operations().size();

@@ -10,6 +10,7 @@ import io.heliograph.detection.calendar.LocalStep;
 import io.heliograph.detection.model.Monitor;
 import io.heliograph.detection.model.OperationModel;
 import io.heliograph.detection.model.Peers;
+import io.heliograph.detection.model.SamplingHistory;
 import io.heliograph.detection.model.ServiceStep;
 import io.heliograph.detection.model.SignalModel;
 import io.heliograph.detection.model.State;
@@ -31,6 +32,7 @@ final class ServiceModels {
 
   private final List<OperationModel> operations = new ArrayList<>();
   private final Monitors monitors = new Monitors();
+  private final SamplingHistory sampling = new SamplingHistory();
 
   /** The zone of the seasonal baselines. */
   private ZoneId zone = BusinessCalendar.UTC.zone();
@@ -85,6 +87,7 @@ final class ServiceModels {
             hasNewVersion,
             tenant.level(),
             load(),
+            1,
             Peers.of(monitors.all()));
     List<OperationModel> trained = new ArrayList<>(operations.size());
     for (OperationModel operation : operations) {
@@ -96,7 +99,8 @@ final class ServiceModels {
       }
     }
     OperationModel.corroborate(trained);
-    monitors.all().forEach(monitor -> monitor.step(step));
+    ServiceStep sampled = step.withSamplingRise(sampling.step(operations));
+    monitors.all().forEach(monitor -> monitor.step(sampled));
   }
 
   /** Whether a young operation sits out a pause of the whole tenant. Postpones its training. */
@@ -132,7 +136,13 @@ final class ServiceModels {
             .toList();
     ServiceStep step =
         new ServiceStep(
-            tenant.time(), settings.stepDeviations(), hasNewVersion, tenant.level(), 1, Peers.NONE);
+            tenant.time(),
+            settings.stepDeviations(),
+            hasNewVersion,
+            tenant.level(),
+            1,
+            1,
+            Peers.NONE);
     complete.forEach(operation -> operation.step(step));
     leaveOut();
     return complete;
@@ -192,5 +202,8 @@ final class ServiceModels {
     zone = BusinessCalendar.parseZone(state.of(zone.getId()));
     firstUnixSeconds = state.of(firstUnixSeconds);
     patternsUnixSeconds = state.of(patternsUnixSeconds);
+    if (state.hasSamplingHistory()) {
+      sampling.transfer(state);
+    }
   }
 }

@@ -39,7 +39,7 @@ final class ErrorPatternModel extends Monitor {
   @Override
   void score(ServiceStep step) {
     double seasonal = season.hasRecurred() ? season.highestCalls() : 0;
-    surge.step(step.time().unixSeconds(), (double) calls, seasonal, step.load());
+    surge.step(step, (double) calls, seasonal);
     season.count(
         Math.round(calls / step.load()), 0, 0, surge.deviations() >= OperationModel.FAULTY);
   }

@@ -98,7 +98,7 @@ public final class Expectation {
     model.count(counts);
     model.begin(time);
     // Charts read no histograms. As for a new version, the normal minimum change applies anyway.
-    model.step(new ServiceStep(time, settings.stepDeviations(), true, 1, 1, Peers.NONE));
+    model.step(new ServiceStep(time, settings.stepDeviations(), true, 1, 1, 1, Peers.NONE));
     if (unixSeconds >= fromUnixSeconds) {
       traffic.add();
       errors.add();

@@ -152,6 +152,11 @@ public final class OperationModel extends Monitor {
     return traffic.baselineCalls();
   }
 
+  /** The estimated number of calls that each span represents. */
+  double spanWeight() {
+    return weight.weight();
+  }
+
   /** The calls that the current step should have at least; 0 if its time of day is untrained. */
   public double leastCalls() {
     return traffic.leastCalls(season);

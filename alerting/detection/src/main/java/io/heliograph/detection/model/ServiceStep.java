@@ -10,6 +10,8 @@ import io.heliograph.detection.calendar.LocalStep;
  * @param tenantLevel the recent traffic of the tenant's median service, relative to its baseline;
  *     at most 1. It shows a quiet day sooner than an operation with few calls can
  * @param load the service's traffic as a multiple of its baseline; at least 1
+ * @param samplingRise the service's sampling probability as a multiple of its recent mean; at least
+ *     1
  */
 public record ServiceStep(
     LocalStep time,
@@ -17,4 +19,11 @@ public record ServiceStep(
     boolean hasNewVersion,
     double tenantLevel,
     double load,
-    Peers peers) {}
+    double samplingRise,
+    Peers peers) {
+
+  /** Adds the sampling rise, which is known only after the operations are scored. */
+  public ServiceStep withSamplingRise(double rise) {
+    return new ServiceStep(time, stepDeviations, hasNewVersion, tenantLevel, load, rise, peers);
+  }
+}

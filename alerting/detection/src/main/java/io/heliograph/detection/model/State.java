@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class State {
 
   /** Increment when the content changes, or when the same steps would train a different model. */
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   private final @Nullable ByteArrayDataOutput out;
   private final ByteArrayDataInput in;
@@ -50,6 +50,11 @@ public final class State {
   /** Whether the state has monitors other than operations, tails and a time zone, as version 3. */
   public boolean hasMonitors() {
     return version >= 3;
+  }
+
+  /** Whether the state has each service's {@link SamplingHistory}, as version 4. */
+  public boolean hasSamplingHistory() {
+    return version >= 4;
   }
 
   public long of(long value) {

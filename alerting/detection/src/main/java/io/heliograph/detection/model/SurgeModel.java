@@ -39,13 +39,15 @@ final class SurgeModel extends SignalModel {
 
   /**
    * @param seasonal the occurrences per step that are normal at this time of day
-   * @param load the service's traffic as a multiple of its baseline; at least 1
    */
-  void step(long unixSeconds, double count, double seasonal, double load) {
-    double usual = Math.max(rate, seasonal) * load;
+  void step(ServiceStep step, double count, double seasonal) {
+    double load = step.load();
+    // The rate may follow the sampling probability: log records have no sampling weight, and
+    // training clips the weighted count of an exception.
+    double usual = Math.max(rate * step.samplingRise(), seasonal) * load;
     double expected = Math.max(LEAST * load, usual);
     observe(
-        unixSeconds,
+        step.time().unixSeconds(),
         new Observation(1, count, count, usual),
         (count - NORMAL * expected) / Math.sqrt(NORMAL * expected + 0.1));
     quietSteps = count > 0 ? 0 : Math.min(QUIET_STEPS, quietSteps + 1);
