@@ -7,6 +7,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.Message;
 import io.heliograph.server.differential.CaseFile.Block;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Sends the same telemetry and requests to one server and to clusters, and compares responses. */
@@ -39,8 +41,17 @@ public final class Comparison {
     all.addAll(clusters);
   }
 
-  /** Sends export requests to all endpoints, and waits for the acknowledgements. */
+  /**
+   * Sends export requests to all endpoints, and waits for the acknowledgements. Spans go first,
+   * because a shard counts the error patterns of log records only once it has seen spans.
+   */
   public void export(List<Message> requests) {
+    Predicate<Message> isSpans = ExportTraceServiceRequest.class::isInstance;
+    exportConcurrently(requests.stream().filter(isSpans).toList());
+    exportConcurrently(requests.stream().filter(isSpans.negate()).toList());
+  }
+
+  private void exportConcurrently(List<Message> requests) {
     List<Future<?>> exports = new ArrayList<>();
     all.forEach(endpoint -> requests.forEach(request -> exports.add(endpoint.export(request))));
     exports.forEach(Futures::getUnchecked);

@@ -65,8 +65,7 @@ public final class Shop {
   }
 
   /**
-   * Advances the clock to the end of the next tick, and returns the export requests, to be sent in
-   * any order.
+   * Advances the clock to the end of the next tick, and returns the export requests.
    *
    * @param isBusy whether to generate so many traces that every shard sees each call with both its
    *     spans, and so learns the service behind each address
