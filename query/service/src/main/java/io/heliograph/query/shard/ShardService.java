@@ -64,6 +64,8 @@ public final class ShardService implements BindableService {
     ServiceRequestContext http = ServiceRequestContext.currentOrNull();
     if (http != null) {
       http.setMaxRequestLength(0);
+      // Callers cancel hedged and unneeded calls, and report real failures themselves.
+      http.setShouldReportUnloggedExceptions(false);
       if (!http.request().headers().contains(GrpcHeaderNames.GRPC_TIMEOUT)) {
         http.clearRequestTimeout();
       }

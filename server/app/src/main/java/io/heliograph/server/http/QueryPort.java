@@ -29,6 +29,12 @@ public final class QueryPort implements AutoCloseable {
   /** Equals the header size limit, so that any URL that works over HTTP/2 works over HTTP/1.1. */
   private static final int REQUEST_LINE_BYTES_MAX = 8 << 10;
 
+  /**
+   * The calls that a client may cancel per minute before its connection is closed. Other servers
+   * cancel hedged and unneeded shard calls, and all their calls share one connection.
+   */
+  private static final int CANCELLATIONS_PER_MINUTE_MAX = 60_000;
+
   private static final MediaType PROMETHEUS_TEXT =
       MediaType.parse("text/plain; version=0.0.4; charset=utf-8");
 
@@ -110,6 +116,7 @@ public final class QueryPort implements AutoCloseable {
             .requestTimeout(requestTimeout)
             .maxRequestLength(REQUEST_BYTES_MAX)
             .http1MaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
+            .http2MaxResetFramesPerWindow(CANCELLATIONS_PER_MINUTE_MAX, 60)
             .childChannelPipelineCustomizer(pipeline -> pipeline.addFirst(new DeclinedUpgrades()))
             .gracefulShutdownTimeout(Duration.ofMillis(1), drainTimeout)
             .decorator(EncodingService.newDecorator());

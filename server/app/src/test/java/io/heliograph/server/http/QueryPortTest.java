@@ -88,6 +88,11 @@ class QueryPortTest {
   }
 
   @Test
+  void manyCancelledCalls_asBetweenShards_keepTheConnectionOpen() throws Exception {
+    assertThat(CancellingClient.staysConnected(port.port(), 1_000)).isTrue();
+  }
+
+  @Test
   void address_asLongAsHttp2Takes_isAnswered() throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
       assertThat(send(client, "GET", "/metrics?q=" + "a".repeat(8_000)).statusCode())
