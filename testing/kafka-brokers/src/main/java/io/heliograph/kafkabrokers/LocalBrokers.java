@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 
 /**
  * Real Kafka brokers in this JVM, on free loopback ports. Brokers are numbered from 1. The
@@ -51,7 +52,7 @@ public final class LocalBrokers implements AutoCloseable {
     boolean all = false;
     try {
       for (int id = CONTROLLER_ID; id <= count; id++) {
-        brokers.start(id);
+        brokers.launch(id);
       }
       all = true;
       return brokers;
@@ -64,7 +65,19 @@ public final class LocalBrokers implements AutoCloseable {
 
   /** Restarts a stopped broker with its existing data. */
   public void start(int id) {
+    unregister(id);
+    launch(id);
+  }
+
+  private void launch(int id) {
     running.put(id, Broker.start(settingsOf(id)));
+  }
+
+  /** Otherwise the controller rejects the broker until its previous session has timed out. */
+  private void unregister(int id) {
+    try (Admin admin = Admin.create(Map.of("bootstrap.controllers", address(CONTROLLER_ID)))) {
+      admin.unregisterBroker(id).all().toCompletionStage().toCompletableFuture().join();
+    }
   }
 
   /** Stops a broker. */
