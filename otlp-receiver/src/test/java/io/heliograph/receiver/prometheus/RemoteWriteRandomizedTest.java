@@ -3,6 +3,7 @@ package io.heliograph.receiver.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.receiver.ingest.RequestBuffer.Fill;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.prometheus.HistogramSample;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Any input appears as Prometheus would show it. */
 final class RemoteWriteRandomizedTest {
 
-  private static final int ROUNDS = 2_000;
+  private static final int ROUNDS = Rounds.of(500, 2_000);
 
   private final SplittableRandom random = Seeds.random("RemoteWriteRandomizedTest");
 

@@ -8,6 +8,7 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesAccumulator;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
 /** Compares series with those of the reference, and with those of the same tables in disorder. */
 class SeriesQueryRandomizedTest {
 
-  private static final int ROUNDS = 1_000;
+  private static final int ROUNDS = Rounds.of(300, 1_000);
   private static final MetricSteps STEPS = new MetricSteps(10, 20, 4);
 
   private final SplittableRandom random = Seeds.random("SeriesQueryRandomizedTest");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.traceql.reference.ReferenceSet;
 import io.heliograph.traceql.reference.ReferenceSpan;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Compares what queries find with what the reference finds. */
 class SpansetQueryRandomizedTest {
 
-  private static final int TABLES = 150;
+  private static final int TABLES = Rounds.of(60, 150);
   private static final int QUERIES = 20;
 
   private final SplittableRandom random = Seeds.random("SpansetQueryRandomizedTest");

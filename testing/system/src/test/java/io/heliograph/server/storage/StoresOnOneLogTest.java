@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 class StoresOnOneLogTest {
 
   private static final int FRAMES = 2_000;
-  private static final int KILLS = Rounds.of(25, 100);
+  private static final int KILLS = Rounds.of(10, 100);
 
   /** Requests after which rows are deleted. */
   private static final long DELETION_INTERVAL = 25L * NumberedRequests.ROUND;
