@@ -26,7 +26,7 @@ enum KillStage {
           entry("server.storage.StorageLife.recover", START),
           entry("ingestlog.file.LogWriter.add", APPEND),
           entry("storage.engine.stripe.Stripe.cut", PAGE_CUT),
-          entry("storage.engine.stripe.Stripe.cutSome", PAGE_CUT),
+          entry("storage.engine.stripe.Stripe.flushSome", PAGE_CUT),
           entry("storage.partition.LivePartition.commit", COMMIT),
           entry("metricstore.state.BlockCatalog.commit", COMMIT),
           entry("storage.partition.maintenance.PartitionSealer.seal", SEAL),
