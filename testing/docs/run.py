@@ -102,11 +102,15 @@ def is_installation(command: str) -> bool:
     return command.startswith(("python3 -m venv ", "pip install "))
 
 
-def open_terminal(page: str, commands: list[str]) -> Terminal:
+def page_commands(page: str) -> list[str]:
+    return list(commands_of((ROOT / page).read_text()))
+
+
+def open_terminal(page: str) -> Terminal:
     """Opens a terminal in a directory that has only ./heliograph and the cached .venv."""
     home = WORK / Path(page).stem
     directory, logs, cache_key = home / "work", home / "logs", home / "installation.txt"
-    installation = "\n".join([sys.version, *filter(is_installation, commands)])
+    installation = "\n".join([sys.version, *filter(is_installation, page_commands(page))])
     if not cache_key.exists() or cache_key.read_text() != installation:
         shutil.rmtree(home, ignore_errors=True)
     for entry in [*directory.glob("*"), logs, home / "distribution"]:
@@ -162,13 +166,13 @@ def run_step(terminal: Terminal, command: str, step: Step) -> None:
         await_output(terminal, step.after)
 
 
-def test_page(page: str, steps: list[Step]) -> Iterator[str]:
+def test_page(page: str, terminal: Terminal) -> Iterator[str]:
     """Stops at the first failure, because later commands depend on earlier ones."""
-    commands = list(commands_of((ROOT / page).read_text()))
+    commands, steps = page_commands(page), PAGES[page]
     for step in steps:
         if not any(re.match(step.pattern, command) for command in commands):
             yield f"not ok {page}: no command matches /{step.pattern}/; update {__file__}"
-    with closing(open_terminal(page, commands)) as terminal:
+    with closing(terminal):
         for command in commands:
             name = f"{page}: {command.splitlines()[0]}"
             step = next((it for it in steps if re.match(it.pattern, command)), Step(""))
@@ -184,9 +188,8 @@ def test_page(page: str, steps: list[Step]) -> Iterator[str]:
 
 def install() -> None:
     for page in PAGES:
-        commands = list(commands_of((ROOT / page).read_text()))
-        with closing(open_terminal(page, commands)) as terminal:
-            for command in filter(is_installation, commands):
+        with closing(open_terminal(page)) as terminal:
+            for command in filter(is_installation, page_commands(page)):
                 run_step(terminal, command, Step(""))
 
 
@@ -197,9 +200,12 @@ def main() -> int:
     # The terminals have their own process groups, so each thread must end and close its own.
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: interrupted.set())
+    # Opened before any thread starts a process. A forked child would inherit the launcher's copy
+    # while it is open for writing, and running it would fail with "Text file busy".
+    terminals = {page: open_terminal(page) for page in PAGES}
     # The pages run concurrently, because they mostly wait for exports and rule evaluations.
     with ThreadPoolExecutor() as pool:
-        pages = pool.map(lambda page: list(test_page(page, PAGES[page])), PAGES)
+        pages = pool.map(lambda page: list(test_page(page, terminals[page])), PAGES)
         results = [result for page in pages for result in page]
     print(*results, sep="\n")
     return int(any(result.startswith("not ok") for result in results))
