@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Steps that say more about how spans came than about the services. */
+/** Tests steps that are distorted by ingestion rather than by the behavior of the services. */
 class DataQualityTest {
 
   private static final List<String> SERVICES = List.of("mail", "search", "stock", "login");
@@ -22,7 +22,7 @@ class DataQualityTest {
   }
 
   @Test
-  void allServicesFallingAtOnce_areOneIncidentWithoutAService_andNothingIsLearned() {
+  void trafficDropInAllServices_opensOneTenantIncident_andIsNotLearned() {
     Traffic traffic = independentServices();
     traffic.feed(detector, 2 * Traffic.DAY);
     SERVICES.forEach(service -> traffic.change(service, "serve", new Change(0.05, 0, 1)));
@@ -104,7 +104,7 @@ class DataQualityTest {
   }
 
   @Test
-  void lossOfAServiceThatCallsTheOthers_isItsOwn() {
+  void trafficLossOfACaller_isAttributedToTheCaller() {
     Traffic traffic = independentServices();
     SERVICES.stream().skip(1).forEach(service -> traffic.calling("mail", service));
     traffic.feed(detector, 2 * Traffic.DAY);
@@ -117,7 +117,7 @@ class DataQualityTest {
 
   /** It has nearly all spans, but is one service of five. */
   @Test
-  void batchThatEnds_isItsOwnLoss() {
+  void endOfABatch_isAttributedToItsService() {
     Traffic traffic = independentServices().with("report", "export", 5_000);
     traffic.feed(detector, 2 * Traffic.DAY);
     traffic.change("report", "export", new Change(0, 0, 1));
@@ -129,7 +129,7 @@ class DataQualityTest {
 
   /** One span in twenty is kept, and counts twenty times; then all are. */
   @Test
-  void sampleThatEnds_isNoIncident_andFaultsAreFoundAsBefore() {
+  void endOfSampling_opensNoIncident_andFaultsAreStillDetected() {
     Traffic whole = new Traffic(1).with("shop", "buy", 30);
     Traffic sampled = new Traffic(2).with("shop", "buy", 1.5);
     List<Incident> changed = new ArrayList<>();
@@ -155,7 +155,7 @@ class DataQualityTest {
   }
 
   @Test
-  void busierOperation_takesThePlaceOfAnIdleOne() {
+  void busierOperation_evictsAnIdleOne() {
     DetectorSettings two = new DetectorSettings(5.5, 4, 2, 2.5, 2, 3_600, 2);
     Detector small = Detector.create(two);
     Traffic traffic = new Traffic(1).with("a", "idle", 1).with("a", "busy", 20);

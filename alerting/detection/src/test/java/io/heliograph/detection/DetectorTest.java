@@ -47,7 +47,7 @@ class DetectorTest {
 
   /** A blip of twenty seconds can be in three steps. */
   @Test
-  void failuresOfThreeSteps_areNothing_andOfFourAreAnIncident() {
+  void failures_openAnIncidentAfterFourSteps_butNotAfterThree() {
     traffic.feed(detector, 2 * Traffic.DAY);
     traffic.change("payment", "charge", new Change(1, 0.5, 1));
     assertThat(traffic.feed(detector, 3)).isEmpty();
@@ -59,7 +59,7 @@ class DetectorTest {
   }
 
   @Test
-  void nightlyJob_isUsualOnceItHasComeTwice() {
+  void nightlyJob_joinsTheBaselineAfterTwoRuns() {
     traffic.feed(detector, Traffic.DAY);
     assertThat(slowNight()).isNotEmpty();
     slowNight();
@@ -76,7 +76,7 @@ class DetectorTest {
   }
 
   @Test
-  void newVersionThatFails_isFoundWithinFortySeconds_andOneThatStartsSlowlyIsNothing() {
+  void failingVersion_isDetectedWithinFortySeconds_butASlowStartupIsIgnored() {
     traffic.feed(detector, 2 * Traffic.DAY);
     traffic.change("payment", "charge", new Change(0.75, 0.005, 1.3));
     detector.step(traffic.next(List.of(new Step.Deploy("payment", "4.2.0"))));
@@ -92,7 +92,7 @@ class DetectorTest {
   }
 
   @Test
-  void slowness_isFound_andTheIncidentCloses() {
+  void slowness_isDetected_andTheIncidentCloses() {
     traffic.feed(detector, 2 * Traffic.DAY);
     traffic.change("payment", "charge", new Change(1, 0, 2));
     traffic.feed(detector, 30);
@@ -110,7 +110,7 @@ class DetectorTest {
   }
 
   @Test
-  void lostCalls_areFound_andTenTimesTheCallsAreNothing() {
+  void trafficLoss_isDetected_butTenfoldTrafficIsIgnored() {
     traffic.feed(detector, 2 * Traffic.DAY);
     for (String name : List.of("POST /order", "GET /cart")) {
       traffic.change("shop", name, new Change(10, 0, 1));
@@ -131,7 +131,7 @@ class DetectorTest {
   }
 
   @Test
-  void encodedState_goesOnAsIfNothingHadHappened() {
+  void encodedState_resumesIdentically() {
     traffic.feed(detector, 2 * Traffic.DAY);
     traffic.change("payment", "charge", new Change(1, 0.10, 1));
     traffic.feed(detector, 10);
@@ -148,7 +148,7 @@ class DetectorTest {
   }
 
   @Test
-  void limit_keepsAServiceQuiet_fromItsTimeOn() {
+  void raisedThreshold_suppressesAlerts_fromItsStartTime() {
     traffic.feed(detector, 2 * Traffic.DAY);
     detector.decide(new Decision.Limit(traffic.unixSeconds(), "payment", 1_000));
     traffic.change("payment", "charge", new Change(1, 0.10, 1));
@@ -160,7 +160,7 @@ class DetectorTest {
   }
 
   @Test
-  void expected_isUsualAtOnce() {
+  void expectedChange_becomesTheBaselineImmediately() {
     traffic.feed(detector, 2 * Traffic.DAY);
     traffic.change("payment", "charge", new Change(1, 0.10, 3));
     traffic.feed(detector, 60);

@@ -15,7 +15,7 @@ class ExpectationTest {
   private final Traffic traffic = new Traffic(1).with("shop", "buy", 20);
 
   @Test
-  void band_holdsWhatIsUsual_andLeavesOutWhatIsNot() {
+  void band_containsNormalValues_andExcludesAnomalies() {
     long from = Traffic.MONDAY + 2L * 86_400;
     Expectation expectation =
         new Expectation(DetectorSettings.STANDARD, CalendarHistory.NONE, from, 300);
@@ -27,11 +27,11 @@ class ExpectationTest {
 
     assertThat(steps).hasSize(14);
     assertThat(steps).extracting(ExpectedStep::unixSeconds).startsWith(from, from + 300);
-    List<ExpectedStep> usual = steps.subList(0, 12);
-    assertThat(usual).filteredOn(step -> isWithin(step.traffic())).hasSizeGreaterThan(8);
-    assertThat(usual).filteredOn(step -> isWithin(step.errors())).hasSizeGreaterThan(8);
-    assertThat(usual).filteredOn(step -> isWithin(step.duration())).hasSizeGreaterThan(8);
-    assertThat(usual).allMatch(step -> step.errors().score() < 1);
+    List<ExpectedStep> normal = steps.subList(0, 12);
+    assertThat(normal).filteredOn(step -> isWithin(step.traffic())).hasSizeGreaterThan(8);
+    assertThat(normal).filteredOn(step -> isWithin(step.errors())).hasSizeGreaterThan(8);
+    assertThat(normal).filteredOn(step -> isWithin(step.duration())).hasSizeGreaterThan(8);
+    assertThat(normal).allMatch(step -> step.errors().score() < 1);
     ExpectedStep last = steps.getLast();
     assertThat(last.errors().seen()).isGreaterThan(last.errors().high()).isBetween(0.08, 0.13);
     assertThat(last.duration().seen()).isGreaterThan(last.duration().high());

@@ -29,7 +29,7 @@ class LimitLearnerTest {
   }
 
   @Test
-  void whatAlertsEachDay_raisesTheLimit_untilTheWeekIsOver() {
+  void dailyAlert_raisesTheThreshold_untilTheWeekEnds() {
     traffic.feed(detector, 2 * Traffic.DAY);
     assertThat(limit(List.of())).isEqualTo(1);
     feedTroubledDays(4);
@@ -40,7 +40,7 @@ class LimitLearnerTest {
   }
 
   @Test
-  void confirmedProblems_raiseNothing() {
+  void confirmedProblems_doNotRaiseTheThreshold() {
     traffic.feed(detector, 2 * Traffic.DAY);
     feedTroubledDays(4);
     Problem all = new Problem("shop", Traffic.MONDAY, traffic.unixSeconds());
@@ -48,7 +48,7 @@ class LimitLearnerTest {
   }
 
   @Test
-  void noise_raisesTheLimitForItsTime() {
+  void noiseLabel_raisesTheThresholdTemporarily() {
     traffic.feed(detector, 2 * Traffic.DAY);
     long now = traffic.unixSeconds();
     detector.decide(new Decision.Noise(now, "shop", 2.5, now + 600));

@@ -15,13 +15,13 @@ class ModelDriftTest {
   private final Traffic traffic = new Traffic(1).with("shop", "buy", 20).with("ledger", "Post", 20);
 
   private ModelDrift shop() {
-    return detector.strains().getFirst();
+    return detector.modelDrifts().getFirst();
   }
 
   @Test
-  void strain_tellsOfSteps_thatWereNotForeseen() {
+  void drift_reportsAnomalousSteps() {
     traffic.feed(detector, 13 * Traffic.DAY);
-    assertThat(shop().unusual()).isLessThan(0.01);
+    assertThat(shop().anomalousFraction()).isLessThan(0.01);
     assertThat(shop().loss()).isLessThan(1.2 * shop().earlierLoss());
 
     for (int hour = 0; hour < 48; hour++) {
@@ -29,15 +29,15 @@ class ModelDriftTest {
       traffic.feed(detector, Traffic.DAY / 24);
     }
 
-    assertThat(shop().unusual()).isGreaterThan(0.07);
+    assertThat(shop().anomalousFraction()).isGreaterThan(0.07);
     assertThat(shop().loss()).isGreaterThan(1.5 * shop().earlierLoss());
-    ModelDrift ledger = detector.strains().getLast();
+    ModelDrift ledger = detector.modelDrifts().getLast();
     assertThat(ledger.service()).isEqualTo("ledger");
-    assertThat(ledger.unusual()).isLessThan(0.01);
+    assertThat(ledger.anomalousFraction()).isLessThan(0.01);
   }
 
   @Test
-  void retrainedService_hasOtherModels_andTheSameLimits() {
+  void retrainedService_hasNewModels_andKeepsItsThresholds() {
     traffic.feed(detector, Traffic.DAY);
     long now = traffic.unixSeconds();
     detector.decide(new Decision.Noise(now, "shop", 2.5, now + 28 * 86_400));

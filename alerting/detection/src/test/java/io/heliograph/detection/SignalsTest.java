@@ -68,7 +68,7 @@ class SignalsTest {
   }
 
   @Test
-  void slowTail_isFoundAtMicroseconds_butAShortStallIsNot() {
+  void slowTail_isDetectedAtMicroseconds_butAShortStallIsNot() {
     train(_ -> List.of());
     assertThat(feed(360, i -> List.of(orders(500, i < 2 ? 100 : 0, 1)))).isEmpty();
 
@@ -82,14 +82,14 @@ class SignalsTest {
   }
 
   @Test
-  void slowdownOfMicroseconds_isFound() {
+  void slowdownOfMicroseconds_isDetected() {
     train(_ -> List.of());
     feed(6, _ -> List.of(orders(500, 0, 1.8)));
     assertThat(onlyFinding().signal()).isEqualTo(DetectionSignal.DURATION);
   }
 
   @Test
-  void smallSteadyRiseOfTheMean_isFound_onlyWithoutHistograms() {
+  void smallSteadyRiseOfTheMean_isDetected_onlyWithoutHistograms() {
     train(_ -> List.of(calls(ORDER, 500, 0, 1)));
     assertThat(feed(30, _ -> List.of(calls(ORDER, 500, 0, 1.055)))).isNotEmpty();
     feed(Traffic.DAY / 2, _ -> List.of());
@@ -97,7 +97,7 @@ class SignalsTest {
   }
 
   @Test
-  void failingDatabase_andSlowNetwork_areFound() {
+  void failingDatabase_andSlowNetwork_areDetected() {
     train(_ -> List.of(calls(DATABASE, 100, 0, 1), calls(NETWORK, 100, 0, 1)));
     assertThat(feed(30, _ -> List.of(calls(DATABASE, 10, 0, 1), calls(NETWORK, 100, 0, 1.5))))
         .isEmpty();
@@ -138,7 +138,7 @@ class SignalsTest {
   }
 
   @Test
-  void newErrorPattern_isFoundIfItLasts_andItsIncidentCloses() {
+  void newErrorPattern_isDetectedIfItLasts_andItsIncidentCloses() {
     train(_ -> List.of());
     assertThat(feed(100, i -> timeouts(i < 6 ? 1_000 : 0))).isEmpty();
 
@@ -151,7 +151,7 @@ class SignalsTest {
 
   /** One trace in 64 is kept with its log records, which have no weight; then all are. */
   @Test
-  void endOfSampling_isNoSurge_andNewPatternsAreStillFound() {
+  void endOfSampling_isNoSurge_andNewPatternsAreStillDetected() {
     train(_ -> {
       Step.Counts kept = calls(ORDER, 4 + random.nextInt(9), 0, 1);
       List<Step.Counts> counts = new ArrayList<>(timeouts(random.nextInt(64) == 0 ? 1 : 0));
@@ -217,7 +217,7 @@ class SignalsTest {
   }
 
   @Test
-  void steadyClimb_isFoundAboveTheHarmlessPeak_andEndsWithARestart() {
+  void steadyClimb_isDetectedAboveTheHarmlessPeak_andEndsWithARestart() {
     use(180, 0.4, 0.8);
     use(1_200, 0.4, 0.4);
     assertThat(use(180, 0.4, 0.8)).as("as on the day before").isEmpty();

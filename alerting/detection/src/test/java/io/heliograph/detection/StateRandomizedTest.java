@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class StateRandomizedTest {
 
   @Test
-  void corruptState_isRefused() {
+  void corruptState_isRejected() {
     Detector detector = Detector.create(DetectorSettings.STANDARD);
     new Traffic(1).with("shop", "buy", 5).calling("web", "shop").feed(detector, 100);
     byte[] state = detector.encode();

@@ -67,14 +67,14 @@ class TradingDaysTest {
   }
 
   @Test
-  void changeOfTheClocks_opensNoIncident_withATimeZone() {
+  void daylightSavingChange_opensNoIncident_withATimeZone() {
     use();
     trade(6);
     assertThat(trade(18)).isEmpty();
   }
 
   @Test
-  void changeOfTheClocks_opensAnIncident_inUtc() {
+  void daylightSavingChange_opensAnIncident_inUtc() {
     trade(6);
     assertThat(trade(2)).isNotEmpty();
   }

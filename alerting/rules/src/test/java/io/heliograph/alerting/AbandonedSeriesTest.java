@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class AbandonedSeriesTest {
 
   @Test
-  void series_endInTime_unlessAnotherGroupGivesThem() {
+  void series_goStaleOnTime_unlessAnotherGroupWritesThem() {
     MemoryPorts memory = new MemoryPorts();
     memory.put("a 1 1");
     memory.put("b 1 1 1 1");

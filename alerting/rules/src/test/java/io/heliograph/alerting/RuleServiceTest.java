@@ -47,7 +47,7 @@ class RuleServiceTest {
   }
 
   @Test
-  void filesThatChange_areReadAgain() throws IOException {
+  void changedFiles_areReloaded() throws IOException {
     write("b.yml", ALERT.formatted("b"));
     write("none.txt", "no rules");
     try (RuleService service = open()) {
@@ -83,13 +83,13 @@ class RuleServiceTest {
   }
 
   @Test
-  void brokenFile_atTheStart_isRejected() throws IOException {
+  void brokenFile_atStartup_isRejected() throws IOException {
     write("a.yml", "groups: 1");
     assertThatThrownBy(this::open).isInstanceOf(RuleFileException.class);
   }
 
   @Test
-  void fileNamedByItsPath_mustBeThere() {
+  void fileNamedByItsPath_mustExist() {
     RuleConfig config =
         new RuleConfig(
             List.of(directory + "/missing.yml"), Duration.ofMinutes(1), MemoryPorts.SETTINGS);
@@ -99,7 +99,7 @@ class RuleServiceTest {
 
   /** Uses a real clock because a thread waits on it; the test waits for the evaluation. */
   @Test
-  void group_isEvaluatedWhenEverythingReceivedIsFound() throws Exception {
+  void group_isEvaluatedOnceAllReceivedDataIsQueryable() throws Exception {
     write("a.yml", ALERT.formatted("a"));
     CountDownLatch marked = new CountDownLatch(1);
     CountDownLatch applied = new CountDownLatch(1);
@@ -130,7 +130,7 @@ class RuleServiceTest {
   }
 
   @Test
-  void status_isThereBeforeTheFirstEvaluation() throws IOException {
+  void status_isAvailableBeforeTheFirstEvaluation() throws IOException {
     write("a.yml", ALERT.formatted("a"));
     try (RuleService service = open()) {
       GroupStatus status = service.groups().getFirst();

@@ -12,7 +12,7 @@ class ScheduleTest {
   private static final Schedule SCHEDULE = new Schedule(60, 7);
 
   @Test
-  void times_areTheSameWheneverItStarts() {
+  void evaluationTimes_doNotDependOnTheStartTime() {
     assertThat(SCHEDULE.atOrBefore(127)).isEqualTo(127);
     assertThat(SCHEDULE.atOrBefore(186)).isEqualTo(127);
     assertThat(SCHEDULE.atOrBefore(3)).isEqualTo(-53);
@@ -26,13 +26,13 @@ class ScheduleTest {
   }
 
   @Test
-  void clockThatIsSetBack_holdsNothingUp() {
+  void clockSetBack_doesNotDelayEvaluations() {
     assertThat(SCHEDULE.following(1_027, 200)).isEqualTo(247);
     assertThat(SCHEDULE.following(187, 186)).isEqualTo(247);
   }
 
   @Test
-  void timesOmitted_areCounted() {
+  void missedEvaluations_areCounted() {
     assertThat(SCHEDULE.between(127, 187)).isZero();
     assertThat(SCHEDULE.between(127, 367)).isEqualTo(3);
   }

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Sends recorded faults to a server, one tenant per day, and asks for their root causes. Three
+ * Sends recorded faults to a server, one tenant per day, and queries their root causes. Three
  * healthy minutes come first, then a fault every six minutes. Confined to one thread.
  */
 public final class RootCauseBench {

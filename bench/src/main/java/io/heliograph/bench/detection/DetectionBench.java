@@ -56,11 +56,11 @@ public final class DetectionBench {
       sections.add(RecordedBench.run(recordings.get(), seeds.getFirst(), settings));
     }
     sections.addAll(new TradingBench(seeds.getFirst(), settings).run());
-    Map<String, AlertScore> usual = score(seeds, false, true, settings);
+    Map<String, AlertScore> standardScores = score(seeds, false, true, settings);
     sections.add(
         new Section(
             "Fleets",
-            figures(usual),
+            figures(standardScores),
             List.of(
                 "All data is generated, and the faults are injected. Targets for all services: recall at least 0.90, median delay at most 60 s, at most 0.2 false alerts per service per week.",
                 "All signals are on. The healthy data has heavy tails with stalls, instances of different speeds, database calls, error logs with bursts and daily jobs, and memory that rises and falls.",
@@ -68,7 +68,7 @@ public final class DetectionBench {
     sections.add(
         new Section(
             "Fleets, by fault",
-            byFault(usual.getOrDefault(ALL, new AlertScore())),
+            byFault(standardScores.getOrDefault(ALL, new AlertScore())),
             List.of("MAD is the median absolute deviation of an operation's values per step.")));
     sections.add(
         new Section(

@@ -25,19 +25,19 @@ public final class GaugeBench {
 
   private static Map<String, Function<LabelledSeries, boolean[]>> detectors() {
     Map<String, Function<LabelledSeries, boolean[]>> all = new LinkedHashMap<>();
-    all.put("baseline model", GaugeBench::unusual);
+    all.put("baseline model", GaugeBench::markAnomalies);
     LIMITS.forEach(limit ->
         all.put("mean of a day, " + limit + " deviations", series -> farFromMean(series, limit)));
     return all;
   }
 
-  static boolean[] unusual(LabelledSeries series) {
+  static boolean[] markAnomalies(LabelledSeries series) {
     GaugeModel model = new GaugeModel(series.stepSeconds());
     boolean[] isMarked = new boolean[series.values().length];
     for (int i = 0; i < isMarked.length; i++) {
       double value = series.values()[i];
       long time = series.unixSeconds()[i];
-      isMarked[i] = model.usual(time).stream().anyMatch(range -> range.score(value) > 1);
+      isMarked[i] = model.baseline(time).stream().anyMatch(range -> range.score(value) > 1);
       model.learn(time, value);
     }
     return isMarked;

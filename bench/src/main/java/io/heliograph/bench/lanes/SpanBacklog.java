@@ -42,14 +42,14 @@ record SpanBacklog(Path directory, int lanes, long spans) {
       server.process().stop();
     }
     try (IngestLog log = backlog.openLog()) {
-      Queue<CompletableFuture<AppendResult>> answers = new ArrayDeque<>();
+      Queue<CompletableFuture<AppendResult>> appends = new ArrayDeque<>();
       for (int index = 0; index < requests.size(); index++) {
-        answers.add(log.append(frame(requests.request(index))));
-        if (answers.size() > IN_FLIGHT) {
-          requireAppended(answers.remove());
+        appends.add(log.append(frame(requests.request(index))));
+        if (appends.size() > IN_FLIGHT) {
+          requireAppended(appends.remove());
         }
       }
-      answers.forEach(SpanBacklog::requireAppended);
+      appends.forEach(SpanBacklog::requireAppended);
     }
     return backlog;
   }

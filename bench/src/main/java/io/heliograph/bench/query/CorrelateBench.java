@@ -95,7 +95,7 @@ public final class CorrelateBench {
     return List.of(new Section("From one signal to the others", figures, notes));
   }
 
-  /** Sends each pass, and returns what was sent. */
+  /** Sends each pass, and returns the sent data. */
   private Requests fill(ServerUnderTest running, History history, int passes)
       throws IOException, InterruptedException {
     long sent = 0;

@@ -53,19 +53,19 @@ public final class ExplainBench {
   private final DataSet data;
   private final Path work;
   private final long items;
-  private final int answers;
+  private final int runs;
 
   /**
    * @param work an empty directory for the servers' data
    * @param items the number of items per signal
-   * @param answers the number of measured runs per query, after the same number of warm-up runs
+   * @param runs the number of measured runs per query, after the same number of warm-up runs
    */
-  public ExplainBench(ServerCommandLine server, DataSet data, Path work, long items, int answers) {
+  public ExplainBench(ServerCommandLine server, DataSet data, Path work, long items, int runs) {
     this.server = server;
     this.data = data;
     this.work = work;
     this.items = items;
-    this.answers = answers;
+    this.runs = runs;
   }
 
   /** A section for spans and one for log records. */
@@ -86,7 +86,7 @@ public final class ExplainBench {
       }
       running.settle(signal);
       for (var query : queries(sent).entrySet()) {
-        for (int i = 0; i < answers; i++) {
+        for (int i = 0; i < runs; i++) {
           var _ = client.explain(query.getValue());
         }
         measure(query.getKey(), query.getValue(), running, client, allocations, figures);
@@ -112,13 +112,13 @@ public final class ExplainBench {
     ExplainResponse response = ExplainResponse.getDefaultInstance();
     long cpuNanos = running.process().cpuTime().nanos();
     long bytes = allocations.bytes();
-    for (int i = 0; i < answers; i++) {
+    for (int i = 0; i < runs; i++) {
       long startNanos = System.nanoTime();
       response = client.explain(query);
       nanos.recordValue(System.nanoTime() - startNanos);
     }
-    double allocated = (double) (allocations.bytes() - bytes) / answers;
-    double cpu = (double) (running.process().cpuTime().nanos() - cpuNanos) / answers;
+    double allocated = (double) (allocations.bytes() - bytes) / runs;
+    double cpu = (double) (running.process().cpuTime().nanos() - cpuNanos) / runs;
     figures.add(Figure.of(subject, "selected", (double) response.getSelectionCount(), "items"));
     figures.add(Figure.of(subject, "others", (double) response.getBaselineCount(), "items"));
     new ReadTimer(subject, figures).add("answer", "< 1,000", nanos);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DataSetTest {
 
   @Test
-  void fillsRequestsToTheNumberOfItemsThatIsAskedFor(@TempDir Path directory) throws Exception {
+  void fillsRequestsToTheConfiguredNumberOfItems(@TempDir Path directory) throws Exception {
     DataSetSize size = new DataSetSize(300, 8_000, 4_000, 1).inRequestsOf(10);
     DataSet data = DataSet.make(directory, size, 1, Optional.empty());
 
@@ -27,7 +27,7 @@ class DataSetTest {
   }
 
   @Test
-  void refusesRequestsWithoutItems() {
+  void rejectsRequestsWithoutItems() {
     assertThatThrownBy(() -> DataSetSize.QUICK.inRequestsOf(0))
         .hasMessage("items per request: 0 (expected: 1 to 512)");
   }

@@ -51,7 +51,7 @@ class HistoryTest {
     }
   }
 
-  /** A trace is spread over requests; what refers to a span must do so in every pass. */
+  /** A trace is spread over requests; references to a span must stay valid in every pass. */
   @Test
   void passes_haveTracesOfTheirOwn_withTheSameTrees() throws IOException {
     RequestFile file = data.open(Signal.TRACES);

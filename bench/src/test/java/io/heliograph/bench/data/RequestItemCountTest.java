@@ -12,7 +12,7 @@ class RequestItemCountTest {
 
   @ParameterizedTest
   @CsvSource({"100M, 100000000, 100 M", "30k, 30000, 30 k", "1234, 1234, 1234"})
-  void text_isRead_andWrittenForPeople(String text, long items, String shown) {
+  void text_isParsed_andFormattedReadably(String text, long items, String shown) {
     RequestItemCount count = RequestItemCount.parse(text);
     assertThat(count.items()).isEqualTo(items);
     assertThat(count).hasToString(shown);

@@ -25,7 +25,7 @@ class TrafficTest {
   }
 
   @Test
-  void request_hasOtherTraces_eachTime() throws IOException {
+  void request_hasNewTraces_eachTime() throws IOException {
     Traffic traffic = new Traffic(data.open(Signal.TRACES));
     Requests first = traffic.next();
     assertThat(traceId(first.request(0)))

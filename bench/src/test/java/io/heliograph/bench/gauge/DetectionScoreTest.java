@@ -24,7 +24,7 @@ class DetectionScoreTest {
   }
 
   @Test
-  void mark_counts_where_it_begins_and_once() {
+  void detection_counts_once_at_its_start() {
     assertThat(marks(42, 43, 48)).isEqualTo(new DetectionScore(2, 1, 0, 85.0 / 168));
     assertThat(marks(39, 62))
         .extracting(DetectionScore::found, DetectionScore::falseMarks)

@@ -16,7 +16,7 @@ class ProcFileTest {
       "4711 (a (b) c) S 1 4711 4711 0 -1 4194304 9 0 0 0 250 37 0 0 20 0 31 0 100 1 2 3";
 
   @Test
-  void cpuTime_isReadBehindANameWithParentheses() {
+  void cpuTime_isReadAfterANameWithParentheses() {
     assertThat(ProcFile.cpuTime(STAT)).isEqualTo(new CpuTime(2_500_000_000L, 370_000_000L));
     assertThat(ProcFile.command(STAT)).isEqualTo("a (b) c");
   }

@@ -9,13 +9,13 @@ import io.heliograph.detection.model.State;
  */
 final class AlertState {
 
-  /** A step is calm if its evidence is below this fraction of the threshold. */
-  static final double CALM = 0.75;
+  /** A step counts towards recovery if its evidence is below this fraction of the threshold. */
+  static final double RECOVERY_FRACTION = 0.75;
 
-  /** Five minutes of calm steps close an alert. */
-  static final int CALM_STEPS = 30;
+  /** Five minutes of consecutive recovery steps close an alert. */
+  static final int RECOVERY_STEPS = 30;
 
-  static final int CALM_SECONDS = CALM_STEPS * Step.SECONDS;
+  static final int RECOVERY_SECONDS = RECOVERY_STEPS * Step.SECONDS;
 
   /** The effect of a step. */
   enum Change {
@@ -34,7 +34,7 @@ final class AlertState {
 
   Change step(double evidence, double limit, int alertSteps) {
     if (isOpen) {
-      return calm(evidence < CALM * limit ? below + 1 : 0);
+      return countRecoverySteps(evidence < RECOVERY_FRACTION * limit ? below + 1 : 0);
     }
     above = evidence >= limit ? above + 1 : 0;
     if (above < alertSteps) {
@@ -47,21 +47,21 @@ final class AlertState {
 
   /** A step with incomplete data can open an alert, but does not count towards closing one. */
   Change stepIncomplete(double evidence, double limit, int alertSteps) {
-    return isOpen && evidence < CALM * limit ? Change.NONE : step(evidence, limit, alertSteps);
+    return isOpen && evidence < RECOVERY_FRACTION * limit ? Change.NONE : step(evidence, limit, alertSteps);
   }
 
   /** Steps without evidence. */
   Change skip(long steps) {
     if (isOpen) {
-      return calm((int) Math.min(CALM_STEPS, below + steps));
+      return countRecoverySteps((int) Math.min(RECOVERY_STEPS, below + steps));
     }
     above = 0;
     return Change.NONE;
   }
 
-  private Change calm(int steps) {
+  private Change countRecoverySteps(int steps) {
     below = steps;
-    return below < CALM_STEPS ? Change.NONE : close();
+    return below < RECOVERY_STEPS ? Change.NONE : close();
   }
 
   /** Closes the alert, whatever the evidence. */

@@ -33,7 +33,7 @@ import java.util.function.LongFunction;
 public final class Detector {
 
   /** The time from the end of an anomaly until its alert closes. */
-  public static final Duration RESOLVE_DELAY = Duration.ofSeconds(AlertState.CALM_SECONDS);
+  public static final Duration RESOLVE_DELAY = Duration.ofSeconds(AlertState.RECOVERY_SECONDS);
 
   private static final int DAY_SECONDS = 86_400;
 
@@ -112,7 +112,7 @@ public final class Detector {
     }
     services.makeRoom(now).forEach(service -> close(service, now));
     step.calls().forEach(call -> calls.see(call.caller(), call.callee(), now));
-    long spans = services.count(step, settings.present().maxOperations());
+    long spans = services.count(step, settings.active().maxOperations());
     pauseSeconds = spans > 0 ? 0 : pauseSeconds + Step.SECONDS;
     BusinessCalendar calendar = calendars.at(now);
     LocalStep time = calendar.step(now);
@@ -144,7 +144,7 @@ public final class Detector {
     LongFunction<List<Finding>> since =
         start ->
             List.of(
-                MissingSpansDetector.finding(loads, start, settings.present().aloneDeviations()));
+                MissingSpansDetector.finding(loads, start, settings.active().aloneDeviations()));
     switch (ingest.step(unixSeconds, spans, loads)) {
       case OPENED ->
           incidents.open(
@@ -246,7 +246,7 @@ public final class Detector {
     List<Finding> findings = service.endSymptoms(now, settings.of(service.name()));
     incidents.update(
         service.name(),
-        alert -> alert.with(now, 0, findings).close(now, now - AlertState.CALM_SECONDS));
+        alert -> alert.with(now, 0, findings).close(now, now - AlertState.RECOVERY_SECONDS));
   }
 
   /**
@@ -262,7 +262,7 @@ public final class Detector {
   }
 
   /** The model drift indicators of each service. */
-  public List<ModelDrift> strains() {
+  public List<ModelDrift> modelDrifts() {
     return services.withOperations().map(service -> service.modelDrift(unixSeconds)).toList();
   }
 
@@ -285,7 +285,7 @@ public final class Detector {
   public void retrain(String service, Detector other) {
     ServiceDetector learned = other.services.find(service);
     if (learned != null) {
-      services.retrain(learned.copy(), settings.present().maxOperations());
+      services.retrain(learned.copy(), settings.active().maxOperations());
     }
   }
 

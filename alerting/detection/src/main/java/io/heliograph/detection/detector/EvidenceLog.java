@@ -9,7 +9,7 @@ final class EvidenceLog {
 
   private static final long WEEK_SECONDS = 7 * 86_400;
 
-  /** The least evidence that is kept. Lower values are calm even at the lowest threshold. */
+  /** The minimum evidence that is kept. Lower values count as recovered at every threshold. */
   private static final double LEAST = 0.6;
 
   /** The maximum number of steps kept. A service with more gets the highest threshold anyway. */

@@ -97,15 +97,15 @@ final class MissingSpansDetector {
 
   /** The silence of a tenant's only service is a drop in that service's traffic. */
   private static boolean isSilent(List<Load> services) {
-    double usual = 0;
+    double baseline = 0;
     long counted = 0;
     int expected = 0;
     for (Load service : services) {
-      usual += service.baselineCalls();
+      baseline += service.baselineCalls();
       counted += service.countedCalls();
       expected += service.baselineCalls() > 0 ? 1 : 0;
     }
-    return expected > 1 && usual >= BUSY && counted <= SILENT * usual;
+    return expected > 1 && baseline >= BUSY && counted <= SILENT * baseline;
   }
 
   private boolean isTurn(List<Load> services) {
@@ -132,7 +132,7 @@ final class MissingSpansDetector {
 
   /** The finding of an outage, with the traffic of all services in the last step. */
   static Finding finding(List<Load> loads, long startUnixSeconds, double deviations) {
-    double usual = loads.stream().mapToDouble(Load::baselineCalls).sum() / Step.SECONDS;
+    double baseline = loads.stream().mapToDouble(Load::baselineCalls).sum() / Step.SECONDS;
     long counted = loads.stream().mapToLong(Load::countedCalls).sum();
     double seen = (double) counted / Step.SECONDS;
     return new Finding(
@@ -140,13 +140,13 @@ final class MissingSpansDetector {
         DetectionSignal.TRAFFIC,
         deviations,
         seen,
-        0.5 * usual,
-        1.5 * usual,
+        0.5 * baseline,
+        1.5 * baseline,
         counted,
         startUnixSeconds,
         0,
-        usual - seen,
-        FALLEN * usual,
+        baseline - seen,
+        FALLEN * baseline,
         0,
         "",
         0);

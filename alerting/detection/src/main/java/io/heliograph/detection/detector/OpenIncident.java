@@ -72,7 +72,7 @@ final class OpenIncident {
     ServiceAlert read = new ServiceAlert(service, opened, closed, evidence, findings);
     return state.hasSymptoms() || read.isOpen()
         ? read
-        : read.close(closed, closed - AlertState.CALM_SECONDS);
+        : read.close(closed, closed - AlertState.RECOVERY_SECONDS);
   }
 
   private static Finding transfer(Finding finding, State state) {

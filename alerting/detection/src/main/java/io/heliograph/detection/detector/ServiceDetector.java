@@ -29,7 +29,7 @@ final class ServiceDetector {
   private static final long DAY_SECONDS = 86_400;
 
   /** The window for model drift, and how far back the comparison window ends, in days. */
-  private static final int STRAIN_DAYS = 3;
+  private static final int DRIFT_DAYS = 3;
 
   private static final int EARLIER_DAYS = 12;
 
@@ -131,9 +131,9 @@ final class ServiceDetector {
   ModelDrift modelDrift(long unixSeconds) {
     return new ModelDrift(
         name,
-        past.share(unixSeconds - STRAIN_DAYS * DAY_SECONDS, unixSeconds),
-        losses.mean(0, STRAIN_DAYS),
-        losses.mean(EARLIER_DAYS, STRAIN_DAYS),
+        past.share(unixSeconds - DRIFT_DAYS * DAY_SECONDS, unixSeconds),
+        losses.mean(0, DRIFT_DAYS),
+        losses.mean(EARLIER_DAYS, DRIFT_DAYS),
         firstUnixSeconds(unixSeconds));
   }
 
@@ -259,23 +259,23 @@ final class ServiceDetector {
       return 0;
     }
     boolean isStart =
-        unixSeconds - versionUnixSeconds <= DEPLOY_SECONDS && !signal.isMoreThanAStart();
+        unixSeconds - versionUnixSeconds <= DEPLOY_SECONDS && !signal.exceedsStartupEffects();
     return signal.deviations() / (isStart ? settings.deployMultiplier() : 1);
   }
 
   /** The current findings. */
   List<Finding> findings(long unixSeconds, DetectorSettings settings) {
-    return withVersion(symptoms.findings(models.all(), findable(unixSeconds, settings)));
+    return withVersion(symptoms.findings(models.all(), thresholdDeviations(unixSeconds, settings)));
   }
 
   /** Ends the symptoms of an alert that closes, and returns their final findings. */
   List<Finding> endSymptoms(long unixSeconds, DetectorSettings settings) {
     isFollowing = false;
-    return withVersion(symptoms.end(models.all(), findable(unixSeconds, settings)));
+    return withVersion(symptoms.end(models.all(), thresholdDeviations(unixSeconds, settings)));
   }
 
   /** The alert threshold, in standard deviations. */
-  private double findable(long unixSeconds, DetectorSettings settings) {
+  private double thresholdDeviations(long unixSeconds, DetectorSettings settings) {
     return settings.aloneDeviations() * limit(unixSeconds);
   }
 
@@ -294,15 +294,15 @@ final class ServiceDetector {
   ServiceHealth health(long unixSeconds, DetectorSettings settings) {
     OperationModel busiest =
         Collections.max(operations(), Comparator.comparingDouble(OperationModel::baselineCalls));
-    double findable = findable(unixSeconds, settings);
+    double thresholdDeviations = thresholdDeviations(unixSeconds, settings);
     return new ServiceHealth(
         name,
         operations().size(),
         baselineCalls() / Step.SECONDS,
         limit(unixSeconds),
         firstUnixSeconds(unixSeconds),
-        busiest.smallestErrorShare(findable),
-        busiest.smallestSlowdown(findable),
+        busiest.smallestErrorShare(thresholdDeviations),
+        busiest.smallestSlowdown(thresholdDeviations),
         losses.daysAgo(0),
         losses.daysAgo(14));
   }

@@ -155,15 +155,15 @@ final class ServiceModels {
 
   /** The baseline and the count of the current step. Operations in training have no baseline. */
   MissingSpansDetector.Load load(String service, LocalStep time, DetectorSettings settings) {
-    double usual = 0;
+    double baseline = 0;
     long counted = 0;
     for (OperationModel operation : operations) {
       if (operation.isTrained(time.unixSeconds(), settings.learningSeconds())) {
-        usual += operation.leastCalls();
+        baseline += operation.leastCalls();
         counted += operation.countedCalls();
       }
     }
-    return new MissingSpansDetector.Load(service, time.isClosed() ? 0 : usual, counted);
+    return new MissingSpansDetector.Load(service, time.isClosed() ? 0 : baseline, counted);
   }
 
   /** A service without operations, such as one that sends only logs, trains for as long. */

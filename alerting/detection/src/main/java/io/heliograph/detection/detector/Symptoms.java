@@ -21,12 +21,12 @@ final class Symptoms {
   /** A symptom with the model of its signal. */
   private record Tracked(Monitor monitor, Symptom symptom, SignalModel model) {
 
-    Finding finding(double findable) {
-      return symptom.finding(monitor.operation(), model, findable * monitor.thresholdFactor(model));
+    Finding finding(double thresholdDeviations) {
+      return symptom.finding(monitor.operation(), model, thresholdDeviations * monitor.thresholdFactor(model));
     }
 
-    Finding ended(double findable) {
-      return symptom.ended(monitor.operation(), model, findable * monitor.thresholdFactor(model));
+    Finding ended(double thresholdDeviations) {
+      return symptom.ended(monitor.operation(), model, thresholdDeviations * monitor.thresholdFactor(model));
     }
 
     boolean hasProvenRecovery() {
@@ -74,30 +74,30 @@ final class Symptoms {
    * proven recovery must have a low anomaly score.
    */
   boolean areOver(Iterable<Monitor> monitors, DetectorSettings settings) {
-    double calm = AlertState.CALM * settings.togetherDeviations();
+    double recoveryThreshold = AlertState.RECOVERY_FRACTION * settings.togetherDeviations();
     List<Tracked> all = tracked(monitors);
     return all.stream().anyMatch(Tracked::hasProvenRecovery)
         && all.stream()
             .allMatch(one ->
-                one.symptom.stepsSinceAnomaly() > AlertState.CALM_STEPS
-                    && (one.hasProvenRecovery() || one.model.deviations() < calm));
+                one.symptom.stepsSinceAnomaly() > AlertState.RECOVERY_STEPS
+                    && (one.hasProvenRecovery() || one.model.deviations() < recoveryThreshold));
   }
 
   /**
-   * @param findable the alert threshold, in standard deviations
+   * @param thresholdDeviations the alert threshold, in standard deviations
    */
-  List<Finding> findings(Iterable<Monitor> monitors, double findable) {
-    return tracked(monitors).stream().map(one -> one.finding(findable)).toList();
+  List<Finding> findings(Iterable<Monitor> monitors, double thresholdDeviations) {
+    return tracked(monitors).stream().map(one -> one.finding(thresholdDeviations)).toList();
   }
 
   /**
    * Removes all symptoms, and returns their final findings. Resets the scores of recovered signals,
    * which would otherwise open another alert.
    */
-  List<Finding> end(Iterable<Monitor> monitors, double findable) {
+  List<Finding> end(Iterable<Monitor> monitors, double thresholdDeviations) {
     List<Tracked> all = tracked(monitors);
-    List<Finding> findings = all.stream().map(one -> one.ended(findable)).toList();
-    all.stream().filter(Tracked::hasProvenRecovery).forEach(one -> one.model.calm());
+    List<Finding> findings = all.stream().map(one -> one.ended(thresholdDeviations)).toList();
+    all.stream().filter(Tracked::hasProvenRecovery).forEach(one -> one.model.resetScore());
     byOperation.clear();
     return findings;
   }

@@ -58,7 +58,7 @@ public final class GaugeModel {
   }
 
   /** The baseline range at a time; empty until there are enough values. */
-  public Optional<BaselineRange> usual(long unixSeconds) {
+  public Optional<BaselineRange> baseline(long unixSeconds) {
     if (count < FEWEST) {
       return Optional.empty();
     }
@@ -81,7 +81,7 @@ public final class GaugeModel {
    * The cap on a value's deviation in training. With few values, each has a large effect, so
    * outliers must not widen the range.
    */
-  private double mostBelieved(double expected) {
+  private double maxLearnedDeviation(double expected) {
     if (count < FEWEST) {
       return Double.MAX_VALUE;
     }
@@ -95,7 +95,7 @@ public final class GaugeModel {
       return;
     }
     double expected = expected(unixSeconds);
-    double most = mostBelieved(expected);
+    double most = maxLearnedDeviation(expected);
     if (count > 0) {
       errors.add(Math.min(Math.abs(value - expected), most));
     }

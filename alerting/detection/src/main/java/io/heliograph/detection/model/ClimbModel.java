@@ -105,7 +105,7 @@ final class ClimbModel extends SignalModel {
 
   /** The score has no memory. */
   @Override
-  public void calm() {}
+  public void resetScore() {}
 
   @Override
   void resetBaseline() {
@@ -114,7 +114,7 @@ final class ClimbModel extends SignalModel {
   }
 
   @Override
-  public boolean isMoreThanAStart() {
+  public boolean exceedsStartupEffects() {
     return true;
   }
 
@@ -134,7 +134,7 @@ final class ClimbModel extends SignalModel {
   }
 
   @Override
-  Reading reading(Observation values, double findable) {
+  Reading reading(Observation values, double thresholdDeviations) {
     return new Reading(to, from, from, HIGH, secondsLeft);
   }
 

@@ -72,10 +72,10 @@ final class DurationLevel {
 
   void restart(double newLevel) {
     level = newLevel;
-    calm();
+    resetScore();
   }
 
-  void calm() {
+  void resetScore() {
     Arrays.fill(offsets, 0);
     Arrays.fill(all, 0);
   }
@@ -99,19 +99,19 @@ final class DurationLevel {
    */
   void step(double calls, double offset, double variance, double leastGain, double stepDeviations) {
     double most = stepDeviations * largestOfStep(calls, variance);
-    double believed = Math.clamp(offset, -most, most);
+    double cappedOffset = Math.clamp(offset, -most, most);
     double spread = Math.sqrt(variance / calls + drift[0].variance());
     for (int i = 0; i < offsets.length; i++) {
       double kept = Decay.ofScale(i);
-      offsets[i] = kept * offsets[i] + calls * believed;
+      offsets[i] = kept * offsets[i] + calls * cappedOffset;
       all[i] = kept * all[i] + calls * offset;
       weights[i] = kept * weights[i] + calls;
       squares[i] = kept * kept * squares[i] + calls;
       double off = offsets[i] / weights[i];
       double sampling = variance * squares[i] / (weights[i] * weights[i]);
-      double usual = sampling + drift(i);
+      double expectedVariance = sampling + drift(i);
       double trust = SignalModel.square(PRECISE / (PRECISE + sampling));
-      drift[i].learn(trust * (Math.min(off * off, 9 * usual) - sampling), trust);
+      drift[i].learn(trust * (Math.min(off * off, 9 * expectedVariance) - sampling), trust);
     }
     level +=
         Math.max(gain, leastGain)

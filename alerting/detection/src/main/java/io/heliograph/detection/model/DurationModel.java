@@ -42,7 +42,7 @@ final class DurationModel extends WindowedModel {
    *     for an increase
    * @param smallestRise the minimum change
    */
-  record Outlook(double offset, double toleratedFall, double toleratedRise, double smallestRise) {
+  record Forecast(double offset, double toleratedFall, double toleratedRise, double smallestRise) {
 
     /** The part of a difference from the level that is not tolerated. */
     double beyond(double difference) {
@@ -74,14 +74,14 @@ final class DurationModel extends WindowedModel {
     return Math.sqrt(variance / Math.max(1, calls / weight.weight()) + hours.drift(0));
   }
 
-  /** The log of the smallest slowdown that would score {@code unusual} standard deviations now. */
-  double smallestRise(double unusual) {
+  /** The log of the smallest slowdown that would score {@code thresholdDeviations} standard deviations now. */
+  double smallestRise(double thresholdDeviations) {
     double smallest = Double.POSITIVE_INFINITY;
     for (int i = 0; i < Decay.SCALES; i++) {
       Window window = window(i);
       double spread =
           window.expected() > 1e-3 ? Math.sqrt(window.variance()) / window.expected() : drift();
-      smallest = Math.min(smallest, unusual / window.weight(bonus(i)) * spread);
+      smallest = Math.min(smallest, thresholdDeviations / window.weight(bonus(i)) * spread);
     }
     return Math.max(smallestRise, smallest);
   }
@@ -89,7 +89,7 @@ final class DurationModel extends WindowedModel {
   @Override
   void resetBaseline() {
     if (episode().calls() > 0) {
-      restart(level() + (episode().seen() - episode().usual()) / episode().calls());
+      restart(level() + (episode().seen() - episode().baseline()) / episode().calls());
     }
   }
 
@@ -99,41 +99,41 @@ final class DurationModel extends WindowedModel {
   }
 
   @Override
-  public void calm() {
-    hours.calm();
-    minutes.calm();
+  public void resetScore() {
+    hours.resetScore();
+    minutes.resetScore();
   }
 
   @Override
-  public boolean isMoreThanAStart() {
-    return (episode().seen() - episode().usual()) / Math.max(1, episode().calls()) > START_SLOWDOWN;
+  public boolean exceedsStartupEffects() {
+    return (episode().seen() - episode().baseline()) / Math.max(1, episode().calls()) > START_SLOWDOWN;
   }
 
   /**
    * @param sumLogMillis the sum of the logarithms of the calls' durations in milliseconds
    */
   void step(
-      long unixSeconds, double calls, double sumLogMillis, Outlook outlook, double stepDeviations) {
-    smallestRise = outlook.smallestRise();
+      long unixSeconds, double calls, double sumLogMillis, Forecast forecast, double stepDeviations) {
+    smallestRise = forecast.smallestRise();
     if (calls == 0) {
       observe(unixSeconds, new Observation(1, 0, 0, 0), 0);
       hours.idle();
       minutes.idle();
     } else {
-      double value = sumLogMillis / calls - outlook.offset();
+      double value = sumLogMillis / calls - forecast.offset();
       if (lastCalls == 0) {
         restart(value);
       }
       observe(
           unixSeconds,
-          new Observation(1, calls, sumLogMillis, calls * (level() + outlook.offset())),
+          new Observation(1, calls, sumLogMillis, calls * (level() + forecast.offset())),
           (value - level()) / spreadOfMean(calls));
-      learn(calls / weight.weight(), value, outlook, stepDeviations);
+      learn(calls / weight.weight(), value, forecast, stepDeviations);
     }
     scoreWindows();
   }
 
-  private void learn(double spans, double value, Outlook outlook, double stepDeviations) {
+  private void learn(double spans, double value, Forecast forecast, double stepDeviations) {
     steps = Math.min(SETTLED_STEPS, steps + 1);
     if (lastCalls > 0) {
       double seen = square(value - lastMean) / (1 / spans + 1 / lastCalls);
@@ -146,9 +146,9 @@ final class DurationModel extends WindowedModel {
       // As at a market's open: the level of the last minutes rests on too few calls to judge these.
       minutes.restart(hours.level());
     }
-    hours.step(spans, outlook.beyond(value - hours.level()), variance, 1.0 / steps, stepDeviations);
+    hours.step(spans, forecast.beyond(value - hours.level()), variance, 1.0 / steps, stepDeviations);
     minutes.step(
-        spans, outlook.beyond(value - minutes.level()), variance, 1.0 / steps, stepDeviations);
+        spans, forecast.beyond(value - minutes.level()), variance, 1.0 / steps, stepDeviations);
   }
 
   @Override
@@ -194,15 +194,15 @@ final class DurationModel extends WindowedModel {
   }
 
   @Override
-  Reading reading(Observation values, double findable) {
+  Reading reading(Observation values, double thresholdDeviations) {
     double count = Math.max(1, values.calls());
-    double usual = values.usual() / count;
+    double baseline = values.baseline() / count;
     double half = BAND * spreadOfMean(count);
     return new Reading(
         seconds(values.seen() / count),
-        seconds(usual - half),
-        seconds(usual + half),
-        seconds(usual + smallestRise(findable)),
+        seconds(baseline - half),
+        seconds(baseline + half),
+        seconds(baseline + smallestRise(thresholdDeviations)),
         0);
   }
 

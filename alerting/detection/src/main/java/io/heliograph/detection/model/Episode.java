@@ -26,7 +26,7 @@ final class Episode {
   private long steps;
   private double calls;
   private double seen;
-  private double usual;
+  private double baseline;
 
   /**
    * Adds a step, and returns whether a significant episode has just ended.
@@ -43,7 +43,7 @@ final class Episode {
       steps = 0;
       calls = 0;
       seen = 0;
-      usual = 0;
+      baseline = 0;
       return wasSure;
     }
     if (startUnixSeconds == 0) {
@@ -54,7 +54,7 @@ final class Episode {
     steps++;
     calls += step.calls();
     seen += step.seen();
-    usual += step.usual();
+    baseline += step.baseline();
     return false;
   }
 
@@ -74,12 +74,12 @@ final class Episode {
     return seen;
   }
 
-  double usual() {
-    return usual;
+  double baseline() {
+    return baseline;
   }
 
   Observation observed() {
-    return new Observation(steps, calls, seen, usual);
+    return new Observation(steps, calls, seen, baseline);
   }
 
   void transfer(State state) {
@@ -89,6 +89,6 @@ final class Episode {
     steps = state.of(steps);
     calls = state.of(calls);
     seen = state.of(seen);
-    usual = state.of(usual);
+    baseline = state.of(baseline);
   }
 }

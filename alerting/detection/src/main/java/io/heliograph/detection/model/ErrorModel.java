@@ -63,13 +63,13 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
     return Math.sqrt(drift[0].variance());
   }
 
-  /** The smallest error ratio that would currently score {@code unusual} standard deviations. */
-  final double smallestShare(double unusual) {
+  /** The smallest error ratio that would currently score {@code thresholdDeviations} standard deviations. */
+  final double smallestShare(double thresholdDeviations) {
     double smallest = 1;
     for (int i = 0; i < Decay.SCALES; i++) {
       if (expected[i] > 0) {
         double errors =
-            expected[i] + unusual / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
+            expected[i] + thresholdDeviations / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
         double fewest = FEWEST * chance[i] / expected[i];
         smallest = Math.min(smallest, Math.max(errors, fewest) / calls[i]);
       }
@@ -92,11 +92,11 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
   /** Resets the baseline to the given ratio. */
   final void restart(double share) {
     baselineErrors = share * (baselineCalls + 200);
-    calm();
+    resetScore();
   }
 
   @Override
-  public final void calm() {
+  public final void resetScore() {
     for (int i = 0; i < Decay.SCALES; i++) {
       sum[i] = expected[i];
       all[i] = expected[i];
@@ -104,8 +104,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
   }
 
   @Override
-  public boolean isMoreThanAStart() {
-    return (episode().seen() - episode().usual()) / Math.max(1, episode().calls()) > START_ERRORS;
+  public boolean exceedsStartupEffects() {
+    return (episode().seen() - episode().baseline()) / Math.max(1, episode().calls()) > START_ERRORS;
   }
 
   /**
@@ -121,14 +121,14 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
         unixSeconds,
         new Observation(1, stepCalls, errors, expectedNow),
         (errors - expectedNow) / spread);
-    double believed = errors;
+    double cappedErrors = errors;
     if (errors > each && errors > expectedNow) {
       double most = mostOfStep(expectedNow, chanceNow, stepDeviations);
-      believed = Math.min(errors, Math.max(each, most));
+      cappedErrors = Math.min(errors, Math.max(each, most));
     }
     for (int i = 0; i < Decay.SCALES; i++) {
       double kept = Decay.ofScale(i);
-      sum[i] = kept * sum[i] + believed;
+      sum[i] = kept * sum[i] + cappedErrors;
       all[i] = kept * all[i] + errors;
       calls[i] = kept * calls[i] + stepCalls;
       expected[i] = kept * expected[i] + expectedNow;
@@ -139,30 +139,30 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
       }
     }
     scoreWindows();
-    double believable = expectedNow + 3 * Math.sqrt(chanceNow) + each;
-    baselineErrors = Decay.DAY * baselineErrors + Math.min(errors, believable);
+    double maxLearnedErrors = expectedNow + 3 * Math.sqrt(chanceNow) + each;
+    baselineErrors = Decay.DAY * baselineErrors + Math.min(errors, maxLearnedErrors);
     baselineCalls = Decay.DAY * baselineCalls + stepCalls;
   }
 
   /** The errors in a step that raise the shortest sum's score by {@code stepDeviations}. */
   private double mostOfStep(double expectedNow, double chanceNow, double stepDeviations) {
     double keep = Decay.ofScale(0);
-    double usual = keep * expected[0] + expectedNow;
+    double baseline = keep * expected[0] + expectedNow;
     Window shortest = window(0);
     double most = stepDeviations + (excess(shortest) > 0 ? keep * score(shortest) : 0);
     double chanceOfSum = keep * keep * chance[0] + chanceNow;
-    double more = drift[0].variance() * usual * usual / chanceOfSum;
-    double scale = usual / chanceOfSum;
-    return sumOf(most * most * (1 + more) / 2, usual * scale) / scale - keep * sum[0];
+    double more = drift[0].variance() * baseline * baseline / chanceOfSum;
+    double scale = baseline / chanceOfSum;
+    return sumOf(most * most * (1 + more) / 2, baseline * scale) / scale - keep * sum[0];
   }
 
   /**
    * The inverse of {@link Window#likelihood}: an approximation that accounts for the skew of small
    * counts, refined by one step of Newton's method.
    */
-  private static double sumOf(double likelihood, double usual) {
-    double seen = usual + Math.sqrt(2 * likelihood * usual) + likelihood / 3;
-    return seen - (Window.likelihood(seen, usual) - likelihood) / StrictMath.log(seen / usual);
+  private static double sumOf(double likelihood, double baseline) {
+    double seen = baseline + Math.sqrt(2 * likelihood * baseline) + likelihood / 3;
+    return seen - (Window.likelihood(seen, baseline) - likelihood) / StrictMath.log(seen / baseline);
   }
 
   /** Whether the current step may widen the normal variation. */
@@ -220,26 +220,26 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   @Override
   final double smallestExcess(Observation anomaly) {
-    double share = anomaly.usual() / anomaly.calls();
+    double share = anomaly.baseline() / anomaly.calls();
     return smallestReported(share) - share;
   }
 
   @Override
   final double spread(Observation values, double excess) {
-    double usual = values.usual();
-    return Math.sqrt(weight.weight() * (usual + excess) + square(drift() * usual));
+    double baseline = values.baseline();
+    return Math.sqrt(weight.weight() * (baseline + excess) + square(drift() * baseline));
   }
 
   @Override
-  Reading reading(Observation values, double findable) {
+  Reading reading(Observation values, double thresholdDeviations) {
     double count = Math.max(1, values.calls());
-    double share = values.usual() / count;
+    double share = values.baseline() / count;
     double half = BAND * Math.sqrt(weight.weight() * share / count + square(drift() * share));
     return new Reading(
         values.seen() / count,
         Math.max(0, share - half),
         Math.min(1, share + half),
-        smallestShare(findable),
+        smallestShare(thresholdDeviations),
         0);
   }
 

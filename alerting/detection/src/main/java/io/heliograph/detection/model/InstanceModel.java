@@ -49,9 +49,9 @@ final class InstanceModel extends Monitor {
     double othersShare = (double) (peers.failed() - failed) / Math.max(1, peers.calls() - calls);
     weight.step(calls);
     errors.step(now, (double) calls, (double) failed, 2 * othersShare, step.stepDeviations());
-    DurationModel.Outlook outlook =
-        new DurationModel.Outlook(peers.logMillis(), 0, 0, SMALLEST_RISE);
-    duration.step(now, (double) calls, sumLogMillis, outlook, step.stepDeviations());
+    DurationModel.Forecast forecast =
+        new DurationModel.Forecast(peers.logMillis(), 0, 0, SMALLEST_RISE);
+    duration.step(now, (double) calls, sumLogMillis, forecast, step.stepDeviations());
   }
 
   @Override

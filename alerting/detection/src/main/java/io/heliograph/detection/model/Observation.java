@@ -4,18 +4,18 @@ package io.heliograph.detection.model;
  * One signal of an operation, summed over some steps, beside its baseline.
  *
  * @param seen the observed calls, errors or sum of log durations
- * @param usual the baseline of that value
+ * @param baseline the baseline of that value
  */
-record Observation(long steps, double calls, double seen, double usual) {
+record Observation(long steps, double calls, double seen, double baseline) {
 
   static final Observation NONE = new Observation(0, 0, 0, 0);
 
   Observation plus(Observation other) {
     return new Observation(
-        steps + other.steps, calls + other.calls, seen + other.seen, usual + other.usual);
+        steps + other.steps, calls + other.calls, seen + other.seen, baseline + other.baseline);
   }
 
   Observation transfer(State state) {
-    return new Observation(state.of(steps), state.of(calls), state.of(seen), state.of(usual));
+    return new Observation(state.of(steps), state.of(calls), state.of(seen), state.of(baseline));
   }
 }

@@ -82,7 +82,7 @@ public final class OperationModel extends Monitor {
       tail.step(now, durations, season.highestSlowShare(), most);
     }
     errors.step(now, (double) calls, (double) failed, 0, most);
-    duration.step(now, (double) calls, sumLogMillis, season.outlook(smallestRise(step)), most);
+    duration.step(now, (double) calls, sumLogMillis, season.forecast(smallestRise(step)), most);
     boolean isFaulty =
         Math.max(traffic.deviations(), Math.max(duration.deviations(), tail.deviations()))
             >= FAULTY;
@@ -129,7 +129,7 @@ public final class OperationModel extends Monitor {
     for (OperationModel operation : operations) {
       sum = sum.plus(operation.traffic.recent());
     }
-    return (sum.seen() + 1) / (sum.usual() + 1);
+    return (sum.seen() + 1) / (sum.baseline() + 1);
   }
 
   /** The last step's negative log-likelihood, up to a constant. */
@@ -137,14 +137,14 @@ public final class OperationModel extends Monitor {
     return Math.min(MOST_LOSS, traffic.loss() + errors.loss() + duration.loss());
   }
 
-  /** The minimum detectable error ratio at a threshold of {@code findable} deviations. */
-  public double smallestErrorShare(double findable) {
-    return errors.smallestShare(findable);
+  /** The minimum detectable error ratio at a threshold of {@code thresholdDeviations} deviations. */
+  public double smallestErrorShare(double thresholdDeviations) {
+    return errors.smallestShare(thresholdDeviations);
   }
 
-  /** The minimum detectable slowdown factor at a threshold of {@code findable} deviations. */
-  public double smallestSlowdown(double findable) {
-    return StrictMath.exp(duration.smallestRise(findable));
+  /** The minimum detectable slowdown factor at a threshold of {@code thresholdDeviations} deviations. */
+  public double smallestSlowdown(double thresholdDeviations) {
+    return StrictMath.exp(duration.smallestRise(thresholdDeviations));
   }
 
   /** The last scored step's baseline calls. */

@@ -178,15 +178,15 @@ final class Season {
   }
 
   /** At an edge, all nearby durations are normal, because a job may run a little early or late. */
-  DurationModel.Outlook outlook(double smallestRise) {
+  DurationModel.Forecast forecast(double smallestRise) {
     double offset = isKnown ? baselineDuration : 0;
     return hasDurationEdge()
-        ? new DurationModel.Outlook(
+        ? new DurationModel.Forecast(
             offset,
             Math.max(0, offset - lowestDuration),
             Math.max(0, highestDuration - offset),
             smallestRise)
-        : new DurationModel.Outlook(offset, 0, 0, smallestRise);
+        : new DurationModel.Forecast(offset, 0, 0, smallestRise);
   }
 
   /** The highest fraction of slow calls in this slot and its neighbours. */

@@ -25,7 +25,7 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
   }
 
   /** Resets the score after an anomaly has ended, which would otherwise stay high for hours. */
-  public abstract void calm();
+  public abstract void resetScore();
 
   /** Accepts the values of the ongoing episode as the new baseline. */
   abstract void resetBaseline();
@@ -34,7 +34,7 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
    * Whether an anomaly exceeds the normal effects of starting a new version: some errors, slightly
    * slower calls, and less traffic.
    */
-  public boolean isMoreThanAStart() {
+  public boolean exceedsStartupEffects() {
     return false;
   }
 
@@ -52,7 +52,7 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
     lastStep = step;
     lastStepDeviations = stepDeviations;
     if (episode.step(unixSeconds, stepDeviations, step)) {
-      calm();
+      resetScore();
     }
   }
 
@@ -71,8 +71,8 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
 
   /** The last step with the anomaly's first baseline, for a baseline that would soon absorb it. */
   final Observation lastStepWithBaselineOf(Observation anomaly) {
-    double usual = exposure(lastStep) * anomaly.usual() / exposure(anomaly);
-    return new Observation(lastStep.steps(), lastStep.calls(), lastStep.seen(), usual);
+    double baseline = exposure(lastStep) * anomaly.baseline() / exposure(anomaly);
+    return new Observation(lastStep.steps(), lastStep.calls(), lastStep.seen(), baseline);
   }
 
   /** The last step's negative log-likelihood, up to a constant. */
@@ -82,7 +82,7 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
 
   /** The distance of values from their baseline, positive in the anomalous direction. */
   double excess(Observation values) {
-    return values.seen() - values.usual();
+    return values.seen() - values.baseline();
   }
 
   /** The number of calls that could have been affected, or of steps if calls do not matter. */
@@ -97,9 +97,9 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
   abstract double spread(Observation values, double excess);
 
   /**
-   * @param findable the alert threshold, in standard deviations
+   * @param thresholdDeviations the alert threshold, in standard deviations
    */
-  abstract Reading reading(Observation values, double findable);
+  abstract Reading reading(Observation values, double thresholdDeviations);
 
   static double square(double value) {
     return value * value;

@@ -44,11 +44,11 @@ final class SurgeModel extends SignalModel {
     double load = step.load();
     // The rate may follow the sampling probability: log records have no sampling weight, and
     // training clips the weighted count of an exception.
-    double usual = Math.max(rate * step.samplingRise(), seasonal) * load;
-    double expected = Math.max(LEAST * load, usual);
+    double baseline = Math.max(rate * step.samplingRise(), seasonal) * load;
+    double expected = Math.max(LEAST * load, baseline);
     observe(
         step.time().unixSeconds(),
-        new Observation(1, count, count, usual),
+        new Observation(1, count, count, baseline),
         (count - NORMAL * expected) / Math.sqrt(NORMAL * expected + 0.1));
     quietSteps = count > 0 ? 0 : Math.min(QUIET_STEPS, quietSteps + 1);
     double evidence = count * LOG_RATIO - (SURGE - NORMAL) * expected;
@@ -61,7 +61,7 @@ final class SurgeModel extends SignalModel {
   }
 
   @Override
-  public void calm() {
+  public void resetScore() {
     sum = 0;
   }
 
@@ -70,12 +70,12 @@ final class SurgeModel extends SignalModel {
     if (episode().steps() > 0) {
       rate = Math.max(rate, episode().seen() / episode().steps());
     }
-    calm();
+    resetScore();
   }
 
   /** A burst at startup is too short to score, so a longer surge is real. */
   @Override
-  public boolean isMoreThanAStart() {
+  public boolean exceedsStartupEffects() {
     return true;
   }
 
@@ -91,25 +91,25 @@ final class SurgeModel extends SignalModel {
 
   @Override
   double smallestExcess(Observation anomaly) {
-    return (BREAK_EVEN - 1) * Math.max(LEAST, anomaly.usual() / anomaly.steps());
+    return (BREAK_EVEN - 1) * Math.max(LEAST, anomaly.baseline() / anomaly.steps());
   }
 
   @Override
   double spread(Observation values, double excess) {
-    return Math.sqrt(Math.max(1, values.usual() + excess));
+    return Math.sqrt(Math.max(1, values.baseline() + excess));
   }
 
   @Override
-  Reading reading(Observation values, double findable) {
+  Reading reading(Observation values, double thresholdDeviations) {
     double steps = Math.max(1, values.steps());
     double seconds = steps * Step.SECONDS;
-    double usual = values.usual() < LEAST * steps ? 0 : values.usual();
-    double half = BAND * Math.sqrt(usual);
+    double baseline = values.baseline() < LEAST * steps ? 0 : values.baseline();
+    double half = BAND * Math.sqrt(baseline);
     return new Reading(
         values.seen() / seconds,
-        Math.max(0, usual - half) / seconds,
-        (usual + half) / seconds,
-        BREAK_EVEN * Math.max(LEAST * steps, usual) / seconds,
+        Math.max(0, baseline - half) / seconds,
+        (baseline + half) / seconds,
+        BREAK_EVEN * Math.max(LEAST * steps, baseline) / seconds,
         0);
   }
 

@@ -161,23 +161,23 @@ public final class Symptom {
   /**
    * The finding with the current value, or with the whole anomaly after a recovery.
    *
-   * @param findable the alert threshold, in standard deviations
+   * @param thresholdDeviations the alert threshold, in standard deviations
    */
-  public Finding finding(Operation operation, SignalModel model, double findable) {
+  public Finding finding(Operation operation, SignalModel model, double thresholdDeviations) {
     return isRecovered
-        ? ended(operation, model, findable)
-        : finding(operation, model, current(), findable);
+        ? ended(operation, model, thresholdDeviations)
+        : finding(operation, model, current(), thresholdDeviations);
   }
 
   /** The finding for the whole anomaly, which ends with its last anomalous step so far. */
-  public Finding ended(Operation operation, SignalModel model, double findable) {
-    return finding(operation, model, during, findable).ended(endUnixSeconds);
+  public Finding ended(Operation operation, SignalModel model, double thresholdDeviations) {
+    return finding(operation, model, during, thresholdDeviations).ended(endUnixSeconds);
   }
 
   private Finding finding(
-      Operation operation, SignalModel model, Observation values, double findable) {
+      Operation operation, SignalModel model, Observation values, double thresholdDeviations) {
     double impact = model.excess(during) / (Math.max(1, during.steps()) * Step.SECONDS);
-    Reading reading = model.reading(values, findable);
+    Reading reading = model.reading(values, thresholdDeviations);
     return new Finding(
         operation,
         signal,

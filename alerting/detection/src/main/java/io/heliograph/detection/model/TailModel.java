@@ -128,13 +128,13 @@ final class TailModel extends ErrorModel {
   }
 
   @Override
-  public boolean isMoreThanAStart() {
+  public boolean exceedsStartupEffects() {
     return episode().seen() > START_SHARE * episode().calls();
   }
 
   @Override
-  Reading reading(Observation values, double findable) {
-    Reading share = super.reading(values, findable);
+  Reading reading(Observation values, double thresholdDeviations) {
+    Reading share = super.reading(values, thresholdDeviations);
     return new Reading(
         share.seen(),
         share.low(),

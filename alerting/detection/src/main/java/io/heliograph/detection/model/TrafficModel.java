@@ -26,10 +26,10 @@ final class TrafficModel extends WindowedModel {
   /** Observed and seasonal calls over the last minutes (fast) and the last day (slow). */
   private double fastCalls;
 
-  private double fastUsual;
+  private double fastBaseline;
   private double slowCalls;
 
-  private double slowUsual;
+  private double slowBaseline;
 
   /** Calls per step over the last minutes. Serves as the baseline until a seasonal one exists. */
   private double recentCalls;
@@ -66,7 +66,7 @@ final class TrafficModel extends WindowedModel {
 
   /** The calls that the season's current step should have at least; 0 if that is unknown. */
   double leastCalls(Season season) {
-    return season.isKnown() && slowUsual > 0 ? expected(season.baselineCalls(), season) : 0;
+    return season.isKnown() && slowBaseline > 0 ? expected(season.baselineCalls(), season) : 0;
   }
 
   /** Whether the latest step had far more calls than is normal for its time. */
@@ -79,16 +79,16 @@ final class TrafficModel extends WindowedModel {
   }
 
   private double slowLevel() {
-    return slowCalls / slowUsual;
+    return slowCalls / slowBaseline;
   }
 
   private double fastLevel() {
-    return (fastCalls + FAST_CALLS * slowLevel() * tenantLevel) / (fastUsual + FAST_CALLS);
+    return (fastCalls + FAST_CALLS * slowLevel() * tenantLevel) / (fastBaseline + FAST_CALLS);
   }
 
-  private double expected(double usual, Season season) {
-    double lowest = season.isKnown() ? season.lowestCalls() : usual;
-    return Math.min(usual, 1.1 * lowest) * Math.min(fastLevel(), slowLevel());
+  private double expected(double baseline, Season season) {
+    double lowest = season.isKnown() ? season.lowestCalls() : baseline;
+    return Math.min(baseline, 1.1 * lowest) * Math.min(fastLevel(), slowLevel());
   }
 
   /** The standard deviation of a step's calls beyond sampling noise, relative to the baseline. */
@@ -97,15 +97,15 @@ final class TrafficModel extends WindowedModel {
   }
 
   /**
-   * The largest fraction of baseline traffic that would currently score {@code unusual} standard
+   * The largest fraction of baseline traffic that would currently score {@code thresholdDeviations} standard
    * deviations.
    *
    * @return 0 if even a total loss of traffic would score less
    */
-  private double smallestLoss(double unusual) {
+  private double smallestLoss(double thresholdDeviations) {
     double part = 0;
     for (int i = 0; i < Decay.SCALES; i++) {
-      double loss = unusual / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
+      double loss = thresholdDeviations / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
       part = Math.max(part, 1 - loss / Math.max(1e-9, expected[i]));
     }
     return Math.min(part, LARGEST_REST);
@@ -114,15 +114,15 @@ final class TrafficModel extends WindowedModel {
   @Override
   void resetBaseline() {
     if (episode().steps() > 0) {
-      double factor = episode().seen() / Math.max(1e-3, episode().usual());
+      double factor = episode().seen() / Math.max(1e-3, episode().baseline());
       fastCalls *= factor;
       slowCalls *= factor;
-      calm();
+      resetScore();
     }
   }
 
   @Override
-  public void calm() {
+  public void resetScore() {
     for (int i = 0; i < Decay.SCALES; i++) {
       sum[i] = expected[i];
       all[i] = expected[i];
@@ -136,9 +136,9 @@ final class TrafficModel extends WindowedModel {
 
   /** The calls of the last minutes, beside those that the last day's level predicts. */
   Observation recent() {
-    return slowUsual == 0
+    return slowBaseline == 0
         ? Observation.NONE
-        : new Observation(0, fastCalls, fastCalls, fastUsual * slowLevel());
+        : new Observation(0, fastCalls, fastCalls, fastBaseline * slowLevel());
   }
 
   void step(ServiceStep service, Season season, double calls) {
@@ -148,24 +148,24 @@ final class TrafficModel extends WindowedModel {
       baselineNow = calls;
       recentCalls = calls;
       observe(time.unixSeconds(), new Observation(1, calls, calls, calls), 0);
-      calm();
+      resetScore();
       scoreWindows();
       return;
     }
-    double usual = seasonCalls(season, calls);
-    recentCalls = slowUsual > 0 ? recentCalls + (1 - Decay.MINUTES) * (calls - recentCalls) : calls;
-    if (slowUsual == 0) {
+    double baseline = seasonCalls(season, calls);
+    recentCalls = slowBaseline > 0 ? recentCalls + (1 - Decay.MINUTES) * (calls - recentCalls) : calls;
+    if (slowBaseline == 0) {
       fastCalls = calls + 1;
       slowCalls = calls + 1;
-      fastUsual = usual + 1;
-      slowUsual = usual + 1;
+      fastBaseline = baseline + 1;
+      slowBaseline = baseline + 1;
     }
-    baselineNow = usual * fastLevel();
+    baselineNow = baseline * fastLevel();
     Observation step = new Observation(1, calls, calls, baselineNow);
     observe(time.unixSeconds(), step, excess(step) / spread(step, 0));
-    compare(calls, Math.max(1e-6, expected(usual, season)), service.stepDeviations());
+    compare(calls, Math.max(1e-6, expected(baseline, season)), service.stepDeviations());
     if (!season.isAtEdge()) {
-      learn(calls, usual);
+      learn(calls, baseline);
     }
   }
 
@@ -173,7 +173,7 @@ final class TrafficModel extends WindowedModel {
     if (season.isKnown()) {
       return Math.max(1e-3, season.baselineCalls());
     }
-    return Math.max(1e-3, slowUsual > 0 ? recentCalls : calls);
+    return Math.max(1e-3, slowBaseline > 0 ? recentCalls : calls);
   }
 
   private void compare(double calls, double expectedNow, double stepDeviations) {
@@ -183,13 +183,13 @@ final class TrafficModel extends WindowedModel {
     double spread =
         Math.sqrt(keep * keep * chance[0] + chanceNow + drift[0].variance() * soon * soon);
     // A surplus is limited too, or it would hide a later drop.
-    double believed =
+    double cappedCalls =
         Math.clamp(
             calls, expectedNow - stepDeviations * spread, expectedNow + stepDeviations * spread);
     for (int i = 0; i < Decay.SCALES; i++) {
       double kept = Decay.ofScale(i);
-      sum[i] = kept * sum[i] + believed;
-      all[i] = kept * all[i] + Math.min(calls, believed);
+      sum[i] = kept * sum[i] + cappedCalls;
+      all[i] = kept * all[i] + Math.min(calls, cappedCalls);
       expected[i] = kept * expected[i] + expectedNow;
       chance[i] = kept * kept * chance[i] + chanceNow;
       double variance = chance[i] + drift[i].variance() * square(expected[i]);
@@ -202,15 +202,15 @@ final class TrafficModel extends WindowedModel {
   /**
    * Updates the levels. Drops and spikes get a low weight, so they change the level only slowly.
    */
-  private void learn(double calls, double usual) {
+  private void learn(double calls, double baseline) {
     double slowLevel = slowLevel();
-    double known = usual * Math.max(fastCalls / fastUsual, slowLevel);
+    double known = baseline * Math.max(fastCalls / fastBaseline, slowLevel);
     double trust = deviations > LOST ? 0.1 : isSpike(calls, known) ? 0.05 : 1;
     double keep = 1 - (1 - Decay.MINUTES) * trust;
     fastCalls = keep * fastCalls + trust * Math.min(calls, 2 * known + 10);
-    fastUsual = keep * fastUsual + trust * usual;
-    slowCalls = Decay.DAY * slowCalls + Math.min(calls, 3 * usual * slowLevel + 10);
-    slowUsual = Decay.DAY * slowUsual + usual;
+    fastBaseline = keep * fastBaseline + trust * baseline;
+    slowCalls = Decay.DAY * slowCalls + Math.min(calls, 3 * baseline * slowLevel + 10);
+    slowBaseline = Decay.DAY * slowBaseline + baseline;
   }
 
   @Override
@@ -246,12 +246,12 @@ final class TrafficModel extends WindowedModel {
 
   @Override
   double excess(Observation values) {
-    return values.usual() - values.seen();
+    return values.baseline() - values.seen();
   }
 
   @Override
   double exposure(Observation values) {
-    return values.usual();
+    return values.baseline();
   }
 
   @Override
@@ -261,28 +261,28 @@ final class TrafficModel extends WindowedModel {
 
   @Override
   double spread(Observation values, double excess) {
-    return Math.sqrt(weight.weight() * (values.usual() + 1) + square(drift() * values.usual()));
+    return Math.sqrt(weight.weight() * (values.baseline() + 1) + square(drift() * values.baseline()));
   }
 
   @Override
-  Reading reading(Observation values, double findable) {
+  Reading reading(Observation values, double thresholdDeviations) {
     double seconds = Math.max(1, values.steps()) * (double) Step.SECONDS;
-    double usual = values.usual();
-    double half = BAND * Math.sqrt(weight.weight() * usual + square(drift() * usual));
+    double baseline = values.baseline();
+    double half = BAND * Math.sqrt(weight.weight() * baseline + square(drift() * baseline));
     return new Reading(
         values.seen() / seconds,
-        Math.max(0, usual - half) / seconds,
-        (usual + half) / seconds,
-        usual * smallestLoss(findable) / seconds,
+        Math.max(0, baseline - half) / seconds,
+        (baseline + half) / seconds,
+        baseline * smallestLoss(thresholdDeviations) / seconds,
         0);
   }
 
   void transfer(State state) {
     fastCalls = state.of(fastCalls);
-    fastUsual = state.of(fastUsual);
+    fastBaseline = state.of(fastBaseline);
     slowCalls = state.of(slowCalls);
     recentCalls = state.of(recentCalls);
-    slowUsual = state.of(slowUsual);
+    slowBaseline = state.of(slowBaseline);
     deviations = state.of(deviations);
     baselineNow = state.of(baselineNow);
     tenantLevel = state.hasMonitors() ? state.of(tenantLevel) : 1;

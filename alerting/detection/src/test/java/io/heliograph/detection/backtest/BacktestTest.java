@@ -38,22 +38,22 @@ class BacktestTest {
   }
 
   @Test
-  void faultsOfABusyService_areFound_andAStricterModelFindsFewer() {
+  void faultsOfABusyService_areDetected_andAStricterModelFindsFewer() {
     DetectorSettings strict = DetectorSettings.parse("alone=60,together=60");
     List<Quality> qualities = run(1, DetectorSettings.STANDARD, strict);
 
-    Quality.ServiceGroup present = qualities.getFirst().all();
-    assertThat(present.found().faults()).isEqualTo(32);
-    assertThat(present.found().recall()).isGreaterThan(0.9);
-    assertThat(present.found().medianDelay()).isBetween(20L, 60L);
-    assertThat(present.found().rootCauses()).isEqualTo(present.found().delaysSeconds().size());
-    assertThat(present.falseAlertRate()).isLessThan(1);
-    assertThat(present.serviceWeeks()).isEqualTo(2 * 4 / 7.0);
-    assertThat(qualities.getLast().all().found().recall()).isLessThan(present.found().recall() / 2);
+    Quality.ServiceGroup active = qualities.getFirst().all();
+    assertThat(active.found().faults()).isEqualTo(32);
+    assertThat(active.found().recall()).isGreaterThan(0.9);
+    assertThat(active.found().medianDelay()).isBetween(20L, 60L);
+    assertThat(active.found().rootCauses()).isEqualTo(active.found().delaysSeconds().size());
+    assertThat(active.falseAlertRate()).isLessThan(1);
+    assertThat(active.serviceWeeks()).isEqualTo(2 * 4 / 7.0);
+    assertThat(qualities.getLast().all().found().recall()).isLessThan(active.found().recall() / 2);
   }
 
   @Test
-  void everySignalThatTheDataHas_getsFaults_whichAreFound() {
+  void everySignalThatTheDataHas_getsFaults_whichAreDetected() {
     Backtest backtest =
         new Backtest(1, START + DAY, BusinessCalendar.UTC, List.of(DetectorSettings.STANDARD));
     SplittableRandom random = new SplittableRandom(1);
@@ -84,7 +84,7 @@ class BacktestTest {
   }
 
   @Test
-  void sameSeed_givesTheSame() {
+  void sameSeed_givesTheSameResult() {
     assertThat(run(7, DetectorSettings.STANDARD)).isEqualTo(run(7, DetectorSettings.STANDARD));
     assertThat(run(7, DetectorSettings.STANDARD)).isNotEqualTo(run(8, DetectorSettings.STANDARD));
   }

@@ -57,7 +57,7 @@ class FairnessTest {
   }
 
   @Test
-  void everyClassOfTraffic_hasFewFalseAlerts_andItsFaultsAreFound() {
+  void everyClassOfTraffic_hasFewFalseAlerts_andItsFaultsAreDetected() {
     Map<Traffic, Quality.ServiceGroup> groups = run(1);
     assertThat(groups).hasSize(3);
     assertThat(groups.values())

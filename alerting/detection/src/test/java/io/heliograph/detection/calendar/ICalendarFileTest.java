@@ -122,7 +122,7 @@ class ICalendarFileTest {
   }
 
   @Test
-  void doubtfulEvents_areReported() {
+  void ambiguousEvents_areReported() {
     assertThat(parse(event("DTSTART:20261127~SUMMARY:Early close")).warnings())
         .containsExactly(
             "line 2: 'Early close' has no closing time, so its whole day counts as closed");

@@ -21,16 +21,16 @@ class GaugeModelTest {
 
   /** Advances by steps and counts the anomalous values. */
   private int follow(int steps, DoubleUnaryOperator valueOfDay) {
-    int unusual = 0;
+    int anomalies = 0;
     for (int i = 0; i < steps; i++) {
       double value = valueOfDay.applyAsDouble(time % 86_400 / 86_400.0);
-      if (model.usual(time).stream().anyMatch(range -> range.score(value) > 1)) {
-        unusual++;
+      if (model.baseline(time).stream().anyMatch(range -> range.score(value) > 1)) {
+        anomalies++;
       }
       model.learn(time, value);
       time += STEP;
     }
-    return unusual;
+    return anomalies;
   }
 
   private double wave(double partOfDay) {
@@ -38,19 +38,19 @@ class GaugeModelTest {
   }
 
   @Test
-  void day_is_learned_and_what_differs_from_it_is_unusual() {
+  void daily_pattern_is_learned_and_deviations_are_anomalous() {
     follow(7 * DAY, this::wave);
     assertThat(follow(7 * DAY, this::wave)).isLessThan(7);
 
-    BaselineRange morning = model.usual(time + 6 * 3_600).orElseThrow();
-    BaselineRange evening = model.usual(time + 18 * 3_600).orElseThrow();
+    BaselineRange morning = model.baseline(time + 6 * 3_600).orElseThrow();
+    BaselineRange evening = model.baseline(time + 18 * 3_600).orElseThrow();
     assertThat(morning.low()).isGreaterThan(evening.high());
     assertThat(morning.score(140)).isLessThan(1);
     assertThat(evening.score(140)).isGreaterThan(1);
   }
 
   @Test
-  void new_level_is_unusual_at_first_and_usual_after_hours() {
+  void new_level_is_anomalous_at_first_and_becomes_the_baseline_after_hours() {
     follow(7 * DAY, part -> 100 + random.nextGaussian());
     assertThat(follow(12, part -> 200 + random.nextGaussian())).isEqualTo(12);
     follow(DAY, part -> 200 + random.nextGaussian());
@@ -68,40 +68,40 @@ class GaugeModelTest {
   }
 
   @Test
-  void single_odd_values_change_nothing() {
+  void single_outliers_do_not_change_the_baseline() {
     follow(7 * DAY, part -> 100 + random.nextGaussian());
-    BaselineRange before = model.usual(time).orElseThrow();
+    BaselineRange before = model.baseline(time).orElseThrow();
     model.learn(time, 1e30);
     model.learn(time, Double.NaN);
     model.learn(time, Double.NEGATIVE_INFINITY);
     model.learn(time, 1e300);
-    BaselineRange after = model.usual(time).orElseThrow();
+    BaselineRange after = model.baseline(time).orElseThrow();
     assertThat(after.high() - before.high()).isLessThan(1);
     assertThat(before.low() - after.low()).isLessThan(1);
   }
 
   @Test
-  void value_that_never_changes_is_usual_and_no_other() {
+  void constant_series_treats_any_other_value_as_anomalous() {
     assertThat(follow(DAY, part -> 0)).isZero();
-    assertThat(model.usual(time).orElseThrow().score(1)).isGreaterThan(1);
+    assertThat(model.baseline(time).orElseThrow().score(1)).isGreaterThan(1);
     follow(DAY, part -> 5 * random.nextDouble());
     assertThat(follow(DAY, part -> 5 * random.nextDouble())).isLessThan(3);
   }
 
   @Test
-  void what_is_never_negative_is_not_expected_to_be() {
+  void non_negative_series_has_a_non_negative_baseline() {
     follow(DAY, part -> 10 * random.nextDouble());
-    assertThat(model.usual(time).orElseThrow().low()).isZero();
+    assertThat(model.baseline(time).orElseThrow().low()).isZero();
     follow(DAY, part -> -10 * random.nextDouble());
-    assertThat(model.usual(time).orElseThrow().low()).isNegative();
+    assertThat(model.baseline(time).orElseThrow().low()).isNegative();
   }
 
   @Test
-  void first_hour_says_nothing() {
+  void first_hour_has_no_baseline() {
     follow(11, part -> 1);
-    assertThat(model.usual(time)).isEmpty();
+    assertThat(model.baseline(time)).isEmpty();
     follow(1, part -> 1);
-    assertThat(model.usual(time)).isPresent();
+    assertThat(model.baseline(time)).isPresent();
     assertThatThrownBy(() -> new GaugeModel(0))
         .hasMessage("invalid step: 0 s (expected: 1 or more)");
   }

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Timeout;
 class DurationModelTest {
 
   private static final DetectorSettings SETTINGS = DetectorSettings.STANDARD;
-  private static final DurationModel.Outlook OUTLOOK =
-      new DurationModel.Outlook(0, 0, 0, DurationModel.SMALLEST_RISE);
+  private static final DurationModel.Forecast FORECAST =
+      new DurationModel.Forecast(0, 0, 0, DurationModel.SMALLEST_RISE);
 
   private final DurationModel model = new DurationModel(new SpanWeight());
   private final SplittableRandom random = new SplittableRandom(1);
@@ -22,7 +22,7 @@ class DurationModelTest {
 
   private void step(int calls, double sumLogMillis) {
     now += Step.SECONDS;
-    model.step(now, calls, sumLogMillis, OUTLOOK, SETTINGS.stepDeviations());
+    model.step(now, calls, sumLogMillis, FORECAST, SETTINGS.stepDeviations());
   }
 
   private void trade(int steps, double factor) {
@@ -47,7 +47,7 @@ class DurationModelTest {
   }
 
   @Test
-  void slowOpen_isFound() {
+  void slowOpen_isDetected() {
     trade(8_640, 1);
     night(1);
     trade(6, 1.3);

@@ -119,7 +119,7 @@ final class NotificationLog {
       NotificationPolicy policy,
       long now) {
     AlertSource.ObservedAlert alert =
-        withNotifiedStart(fingerprint, present(subject, fingerprint, known), known);
+        withNotifiedStart(fingerprint, currentState(subject, fingerprint, known), known);
     Optional<Route> route = policy.routes().apply(alert.labels());
     Urgency urgency =
         alert.isResolved()
@@ -142,7 +142,7 @@ final class NotificationLog {
   }
 
   /** Returns the alert's current state. An alert that this server does not have is resolved. */
-  private AlertSource.ObservedAlert present(
+  private AlertSource.ObservedAlert currentState(
       AlertSource subject, String fingerprint, Receipt.Entry known) {
     AlertSource.ObservedAlert seen = subject.alerts().get(fingerprint);
     if (seen != null && !seen.isResolved()) {

@@ -67,23 +67,23 @@ final class Subscription {
   }
 
   /** Sends notifications that became due between evaluations. A new epoch checks all subjects. */
-  void sweep(Collection<AlertSource> all, long presentEpoch, long now) {
-    boolean isNew = sweptEpoch != presentEpoch;
-    sweptEpoch = presentEpoch;
+  void sweep(Collection<AlertSource> all, long currentEpoch, long now) {
+    boolean isNew = sweptEpoch != currentEpoch;
+    sweptEpoch = currentEpoch;
     for (AlertSource subject : all) {
       NotificationLog notificationLog = known.get(subject.key());
       if (isNew
           || waiting.contains(subject.key())
           || (notificationLog != null && notificationLog.hasDiscarded())) {
-        sendDue(subject, all, presentEpoch, now);
+        sendDue(subject, all, currentEpoch, now);
       }
     }
   }
 
   /** Sends a message for each group in which an alert of a subject is due. */
-  void sendDue(AlertSource subject, Collection<AlertSource> all, long presentEpoch, long now) {
-    if (epoch != presentEpoch) {
-      epoch = presentEpoch;
+  void sendDue(AlertSource subject, Collection<AlertSource> all, long currentEpoch, long now) {
+    if (epoch != currentEpoch) {
+      epoch = currentEpoch;
       known.clear();
     }
     Map<String, GroupMessage> due = new TreeMap<>();

@@ -24,7 +24,7 @@ public interface SeriesAccess {
   }
 
   /**
-   * Whether a query failed because a part of the data cannot be read at present. The rule's alerts
+   * Whether a query failed because a part of the data is temporarily unreadable. The rule's alerts
    * are then sent again unchanged, so that none expires in a receiver.
    */
   default boolean isUnavailable(RuntimeException failure) {

@@ -19,7 +19,7 @@ final class TestSeries implements ResultWriter {
   private final MemorySeries series = new MemorySeries();
 
   /** The simulated time. Later samples are not visible yet. */
-  private long present;
+  private long nowUnixMillis;
 
   /** Adds an input series. */
   void add(TestGroup group, TestGroup.Input input) {
@@ -33,13 +33,13 @@ final class TestSeries implements ResultWriter {
 
   /** Sets the simulated time, in unix milliseconds. */
   void moveTo(long unixMillis) {
-    present = unixMillis;
+    nowUnixMillis = unixMillis;
   }
 
   /** The series up to the simulated time. */
   SeriesAccess access() {
     return SeriesAccess.of(
-        (matchers, from, to, sink) -> series.select(matchers, from, Math.min(to, present), sink));
+        (matchers, from, to, sink) -> series.select(matchers, from, Math.min(to, nowUnixMillis), sink));
   }
 
   @Override

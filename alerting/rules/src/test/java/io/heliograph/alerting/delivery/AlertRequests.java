@@ -29,11 +29,11 @@ public final class AlertRequests implements AutoCloseable {
   public AlertRequests(Integer... statuses) throws IOException {
     this.statuses.addAll(List.of(statuses));
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     String authorization = exchange.getRequestHeaders().getFirst("Authorization");
     requests.add(
         new Request(

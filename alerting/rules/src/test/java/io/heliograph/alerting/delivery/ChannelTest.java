@@ -136,7 +136,7 @@ class ChannelTest {
   }
 
   @Test
-  void slack_getsBlocks_inWhichTextIsNoMarkup() throws Exception {
+  void slack_getsBlocks_withMarkupEscaped() throws Exception {
     JsonTree body = sent(new Destination.Slack(address()), TWO);
     assertThat(body.text("text")).isEqualTo("1 firing, 1 resolved: A &amp; &lt;B&gt;");
     assertThat(checkSlack(body))
@@ -149,7 +149,7 @@ class ChannelTest {
   }
 
   @Test
-  void teams_getsACard_inWhichTextIsNoMarkup() throws Exception {
+  void teams_getsACard_withTextNotParsedAsMarkup() throws Exception {
     assertThat(checkTeams(sent(new Destination.Teams(address()), TWO)))
         .containsSubsequence(
             "Firing: <!channel> *5* [x](y)",
@@ -168,7 +168,7 @@ class ChannelTest {
   }
 
   @Test
-  void pagerDuty_isTriggeredByWhatFires_andResolvedByTheSameKey() throws Exception {
+  void pagerDuty_isTriggeredByFiringAlerts_andResolvedByTheSameKey() throws Exception {
     JsonTree trigger = sent(pagerDuty(), TWO);
     checkTrigger(trigger);
     assertThat(trigger.text("payload.summary")).isEqualTo("A & <B>: <!channel> *5* [x](y)");
@@ -182,7 +182,7 @@ class ChannelTest {
   }
 
   @Test
-  void trialOfPagerDuty_leavesNothingOpen() throws Exception {
+  void pagerDutyTestNotification_leavesNoOpenAlert() throws Exception {
     NotificationMessage test = NotificationMessage.test(new TreeMap<>(), Messages.PAGES, 1);
     assertThat(ReceiverTestResult.run(pagerDuty(), test, Optional.empty(), TIMEOUT).isDelivered())
         .isTrue();
@@ -191,7 +191,7 @@ class ChannelTest {
   }
 
   @Test
-  void anyTexts_makeMessagesWithinTheLimits() {
+  void arbitraryStrings_produceMessagesWithinTheLimits() {
     SplittableRandom random = Seeds.random("ChannelTest");
     for (int round = 0; round < 30; round++) {
       NotificationMessage message = Messages.awkward(random);
@@ -208,7 +208,7 @@ class ChannelTest {
   }
 
   @Test
-  void status_saysWhetherAndWhenToTryAgain() throws Exception {
+  void status_determinesWhetherAndWhenToRetry() throws Exception {
     requests.close();
     requests = new AlertRequests(429, 503, 400);
     Destination slack = new Destination.Slack(address());
@@ -263,10 +263,10 @@ class ChannelTest {
     "https://h/?key=SECRET, https://h/api?key=SECRET, https://h/api",
     "https://h?key=a@SECRET, https://h/api?key=a@SECRET, https://h/api"
   })
-  void address_isShownWithoutWhatMayBeSecret(String text, String asked, String shown) {
+  void address_isShownWithPossibleSecretsRedacted(String text, String requested, String shown) {
     ReceiverAddress address = ReceiverAddress.of(text, secret -> secret);
 
-    assertThat(ReceiverAddress.withPath(text, "/api")).isEqualTo(asked);
+    assertThat(ReceiverAddress.withPath(text, "/api")).isEqualTo(requested);
     assertThat(address.shownAt("/api")).isEqualTo(shown);
     assertThat(address.toString()).matches("https://h(:1)?");
   }

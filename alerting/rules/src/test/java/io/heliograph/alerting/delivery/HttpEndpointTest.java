@@ -101,10 +101,10 @@ class HttpEndpointTest {
   void response_isNeverQuoted(String response) throws Exception {
     try (ServerSocket listener = listen()) {
       var _ = reply(listener, response);
-      DeliveryResult answer =
+      DeliveryResult result =
           send(new Destination.Webhook(address("http://127.0.0.1:" + listener.getLocalPort())));
-      assertThat(answer.isAccepted()).isFalse();
-      assertThat(answer.text()).doesNotContainIgnoringCase("PRIVATE");
+      assertThat(result.isAccepted()).isFalse();
+      assertThat(result.text()).doesNotContainIgnoringCase("PRIVATE");
     }
   }
 

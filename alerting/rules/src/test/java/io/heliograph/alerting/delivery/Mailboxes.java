@@ -80,7 +80,7 @@ final class Mailboxes implements AutoCloseable {
   private void serve() {
     try (Socket plain = listener.accept()) {
       Socket socket = tls == Tls.FIRST ? secured(plain) : plain;
-      say(socket, "220 here");
+      writeReply(socket, "220 here");
       if (talk(socket)) {
         var _ = talk(secured(plain));
       }
@@ -99,7 +99,7 @@ final class Mailboxes implements AutoCloseable {
         new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
     for (String command = in.readLine(); command != null; command = in.readLine()) {
       commands.add(command);
-      say(socket, answer(command, socket instanceof SSLSocket));
+      writeReply(socket, replyTo(command, socket instanceof SSLSocket));
       if (command.equals("STARTTLS") || command.equals("QUIT")) {
         return command.equals("STARTTLS");
       }
@@ -107,13 +107,13 @@ final class Mailboxes implements AutoCloseable {
         in.lines()
             .takeWhile(line -> !line.equals("."))
             .forEach(line -> lines.add(line.replaceFirst("^\\.", "")));
-        say(socket, "250 queued");
+        writeReply(socket, "250 queued");
       }
     }
     return false;
   }
 
-  private String answer(String command, boolean isSecure) {
+  private String replyTo(String command, boolean isSecure) {
     return switch (command.substring(0, 4)) {
       case "EHLO" ->
           "250-here\r\n250 " + (isSecure || tls == Tls.NONE ? "AUTH PLAIN XOAUTH2" : "STARTTLS");
@@ -134,8 +134,8 @@ final class Mailboxes implements AutoCloseable {
     };
   }
 
-  private static void say(Socket socket, String answer) throws IOException {
-    socket.getOutputStream().write((answer + "\r\n").getBytes(US_ASCII));
+  private static void writeReply(Socket socket, String reply) throws IOException {
+    socket.getOutputStream().write((reply + "\r\n").getBytes(US_ASCII));
   }
 
   @Override

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class OutboxQueueTest {
 
   private static final long SECOND = 1_000_000_000;
-  private static final DeliveryResult TAKEN = DeliveryResult.accepted("");
-  private static final DeliveryResult AWAY = DeliveryResult.failed("");
+  private static final DeliveryResult ACCEPTED = DeliveryResult.accepted("");
+  private static final DeliveryResult UNAVAILABLE = DeliveryResult.failed("");
 
   /** The key is the first letter. */
   private record Text(String text) implements PendingNotification<Text> {
@@ -55,85 +55,85 @@ class OutboxQueueTest {
   }
 
   /** Waits for the next pending notification and responds to it. */
-  private String answer(DeliveryResult answer, String... meanwhile) {
+  private String respond(DeliveryResult result, String... meanwhile) {
     now += Math.max(0, queue.delayNanos(now));
     OutboxQueue.Waiting<Text> next = queue.next();
     add(meanwhile);
-    queue.onResult(next, answer, now);
+    queue.onResult(next, result, now);
     return next.pendingNotification().text + " at " + now / SECOND;
   }
 
-  private List<String> rest(DeliveryResult answer) {
+  private List<String> rest(DeliveryResult result) {
     List<String> all = new ArrayList<>();
     while (!queue.isEmpty()) {
-      all.add(answer(answer));
+      all.add(respond(result));
     }
     return all;
   }
 
   @Test
-  void receiverThatAnswers_getsAllInOrder() {
+  void availableReceiver_getsAllNotificationsInOrder() {
     add("a1", "b1", "a2");
-    assertThat(rest(TAKEN)).containsExactly("a1 at 0", "b1 at 0", "a2 at 0");
+    assertThat(rest(ACCEPTED)).containsExactly("a1 at 0", "b1 at 0", "a2 at 0");
   }
 
   @Test
-  void pauses_growToEightSeconds_untilItIsGivenUp() {
+  void backoff_growsToEightSeconds_untilTheNotificationIsDropped() {
     add("a");
-    assertThat(rest(AWAY))
+    assertThat(rest(UNAVAILABLE))
         .containsExactly("a at 0", "a at 1", "a at 3", "a at 7", "a at 15", "a at 23");
     assertThat(dropped).containsExactly("a");
   }
 
   @Test
-  void newParcel_waitsNeitherForAPauseNorForTheBacklog() {
+  void newNotification_skipsTheBackoffAndTheBacklog() {
     add("a1", "b1", "a2", "c1");
-    answer(AWAY);
+    respond(UNAVAILABLE);
     add("d1");
-    assertThat(answer(TAKEN)).isEqualTo("d1 at 0");
-    assertThat(answer(TAKEN, "e1", "b2")).isEqualTo("c1 at 0");
-    assertThat(rest(TAKEN)).containsExactly("e1 at 0", "b1+b2 at 0", "a1+a2 at 0");
+    assertThat(respond(ACCEPTED)).isEqualTo("d1 at 0");
+    assertThat(respond(ACCEPTED, "e1", "b2")).isEqualTo("c1 at 0");
+    assertThat(rest(ACCEPTED)).containsExactly("e1 at 0", "b1+b2 at 0", "a1+a2 at 0");
   }
 
   @Test
-  void whatComesDuringARequestThatFails_goesAtOnce_andOvertakesNothingOfItsKey() {
+  void notificationQueuedDuringAFailedRequest_isSentImmediately_inOrderPerKey() {
     add("a1");
-    answer(AWAY, "a2");
-    assertThat(rest(TAKEN)).containsExactly("a1+a2 at 0");
+    respond(UNAVAILABLE, "a2");
+    assertThat(rest(ACCEPTED)).containsExactly("a1+a2 at 0");
   }
 
   @Test
-  void retryAfter_holdsNewParcelsToo() {
+  void retryAfter_alsoDelaysNewNotifications() {
     add("a");
-    answer(AWAY.retryAfter("30", Instant.EPOCH));
+    respond(UNAVAILABLE.retryAfter("30", Instant.EPOCH));
     add("b");
-    assertThat(rest(TAKEN)).containsExactly("b at 30", "a at 30");
+    assertThat(rest(ACCEPTED)).containsExactly("b at 30", "a at 30");
   }
 
   @Test
-  void parcelThatAlwaysFails_holdsUpNoOther() {
+  void notificationThatAlwaysFails_doesNotBlockOthers() {
     add("a");
-    answer(AWAY);
+    respond(UNAVAILABLE);
     add("p");
-    assertThat(List.of(answer(AWAY), answer(AWAY), answer(TAKEN)))
+    assertThat(List.of(respond(UNAVAILABLE), respond(UNAVAILABLE), respond(ACCEPTED)))
         .containsExactly("p at 0", "p at 2", "a at 6");
   }
 
   @Test
-  void fullQueue_dropsTheOldest_andWhatIsRejectedIsNotRepeated() {
+  void fullQueue_dropsTheOldest_andRejectionsAreNotRetried() {
     add("a", "b", "c", "d", "e", "f");
-    answer(DeliveryResult.rejected(""));
+    respond(DeliveryResult.rejected(""));
     assertThat(dropped).containsExactly("a", "b");
-    assertThat(rest(TAKEN)).hasSize(4);
+    assertThat(rest(ACCEPTED)).hasSize(4);
   }
 
   @Test
-  void partialDelivery_isRetried_andDelaysNoOtherParcel() {
+  void partialDelivery_isRetried_andDelaysNoOtherNotification() {
     add("a", "b", "c");
     DeliveryResult partial = DeliveryResult.partlyTaken("");
-    assertThat(List.of(answer(partial), answer(partial), answer(partial)))
+    assertThat(List.of(respond(partial), respond(partial), respond(partial)))
         .containsExactly("a at 0", "b at 0", "c at 0");
-    assertThat(List.of(answer(TAKEN), answer(TAKEN), answer(TAKEN)))
+    assertThat(List.of(respond(ACCEPTED), respond(ACCEPTED), respond(ACCEPTED)))
         .containsExactly("c at 4", "b at 4", "a at 4");
     assertThat(dropped).isEmpty();
   }

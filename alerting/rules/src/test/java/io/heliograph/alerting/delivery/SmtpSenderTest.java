@@ -62,7 +62,7 @@ class SmtpSenderTest {
   }
 
   @Test
-  void mail_goesAfterStartTlsAndLogin_andItsTextsMakeNoHeaders() throws Exception {
+  void mail_isSentAfterStartTlsAndLogin_withoutHeaderInjection() throws Exception {
     SortedMap<String, String> group = new TreeMap<>(Map.of("team", "é\r\nBcc: x@y"));
     NotificationMessage grouped =
         new NotificationMessage("id", "", group, MESSAGE.alerts(), false, 0, Messages.PAGES);
@@ -98,7 +98,7 @@ class SmtpSenderTest {
     "S3CRET, full@x, false, true, full@x: 452",
     "WR0NG, a@x, false, false, user or password not accepted: 535 5.7.3"
   })
-  void rejection_isRepeatedOnlyIfItMayPass(
+  void rejection_isRetriedOnlyIfTransient(
       String password, String to, boolean isAccepted, boolean isRepeated, String text)
       throws Exception {
     try (Mailboxes server = new Mailboxes(SERVER, Mailboxes.Tls.FIRST)) {
@@ -109,22 +109,22 @@ class SmtpSenderTest {
   }
 
   @Test
-  void serverThatIsNotVerified_hearsNoPassword() throws Exception {
+  void unverifiedServer_receivesNoPassword() throws Exception {
     TestCa other = TestCa.create("other");
     SSLContext elsewhere = AUTHORITY.context(AUTHORITY.server("elsewhere.example"));
-    assertUntold(SERVER, Mailboxes.Tls.NONE, "STARTTLS");
-    assertUntold(
+    assertNotDelivered(SERVER, Mailboxes.Tls.NONE, "STARTTLS");
+    assertNotDelivered(
         other.context(other.server()), Mailboxes.Tls.STARTTLS, "not signed by a trusted CA");
-    assertUntold(elsewhere, Mailboxes.Tls.STARTTLS, "127.0.0.1");
-    assertUntold(elsewhere, Mailboxes.Tls.FIRST, "127.0.0.1");
+    assertNotDelivered(elsewhere, Mailboxes.Tls.STARTTLS, "127.0.0.1");
+    assertNotDelivered(elsewhere, Mailboxes.Tls.FIRST, "127.0.0.1");
   }
 
-  private static void assertUntold(SSLContext context, Mailboxes.Tls tls, String reason)
+  private static void assertNotDelivered(SSLContext context, Mailboxes.Tls tls, String reason)
       throws Exception {
     try (Mailboxes server = new Mailboxes(context, tls)) {
-      DeliveryResult answer = send(server, "S3CRET", MESSAGE, "a@x");
-      assertThat(answer.isAccepted()).isFalse();
-      assertThat(answer.text()).contains(reason);
+      DeliveryResult result = send(server, "S3CRET", MESSAGE, "a@x");
+      assertThat(result.isAccepted()).isFalse();
+      assertThat(result.text()).contains(reason);
       assertThat(server.commands()).allMatch(command -> command.matches("EHLO .*|STARTTLS|QUIT"));
     }
   }

@@ -72,7 +72,7 @@ class RuleDraftTest {
   }
 
   @Test
-  void expressionsWithoutAValueASeries_areRejected() {
+  void expressionsWithoutOneValuePerSeries_areRejected() {
     for (String text : new String[] {"", "sum(", "up[5m]", "\"text\""}) {
       assertThatThrownBy(draft(Language.PROMQL, text, Optional.empty())::rule)
           .as(text)

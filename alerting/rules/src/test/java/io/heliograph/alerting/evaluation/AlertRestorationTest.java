@@ -64,7 +64,7 @@ class AlertRestorationTest {
     // After more than an hour it starts again.
     "25, 90, 120"
   })
-  void alert_firesWhenTheRestOfItsTimeIsOver(int downAt, int upAt, int firesAt) {
+  void alert_firesAfterItsRemainingPendingTime(int downAt, int upAt, int firesAt) {
     assertThat(firesAt(downAt, upAt)).isEqualTo(firesAt);
   }
 
@@ -156,7 +156,7 @@ class AlertRestorationTest {
   }
 
   @Test
-  void replicaThatSkippedEvaluations_adoptsTheHoldersAlert() {
+  void replicaThatSkippedEvaluations_adoptsTheLeadersAlert() {
     String rule = "{alert: Flaps, expr: failures > 0, keep_firing_for: 30m}";
     memory.put("failures 0 0 3 0x20");
     GroupEvaluation replica = run(rule, MemoryPorts.SETTINGS.shared(), 0, 1);

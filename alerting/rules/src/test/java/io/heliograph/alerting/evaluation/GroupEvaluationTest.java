@@ -65,7 +65,7 @@ class GroupEvaluationTest {
   }
 
   @Test
-  void rule_seesWhatEarlierRulesGaveAtTheSameTime() {
+  void rule_seesResultsOfEarlierRulesInTheSameEvaluation() {
     memory.put("up 3 4 stale");
     GroupEvaluation group =
         group(
@@ -86,7 +86,7 @@ class GroupEvaluationTest {
   }
 
   @Test
-  void queryOffset_looksBack_andDatesResultsBack() {
+  void queryOffset_shiftsTheQueryAndResultTimestamps() {
     memory.put("up 1 2 3 4");
     GroupEvaluation group = group("query_offset: 2m\nrules:\n- {record: a, expr: up}\n");
 
@@ -111,7 +111,7 @@ class GroupEvaluationTest {
   }
 
   @Test
-  void pendingAlert_withoutResult_isForgottenAtOnce() {
+  void pendingAlert_withoutResult_isRemovedImmediately() {
     memory.put("up 0 1 0 0 0");
     GroupEvaluation group = group("rules:\n- {alert: Down, expr: up == 0, for: 2m}\n");
 
@@ -119,7 +119,7 @@ class GroupEvaluationTest {
   }
 
   @Test
-  void firingAlert_goesOnForAsLongAsItIsToBeKept() {
+  void firingAlert_continuesDuringKeepFiringFor() {
     memory.put("up 0 1 1 0 1 1 1 1");
     GroupEvaluation group = group("rules:\n- {alert: Down, expr: up == 0, keep_firing_for: 3m}\n");
 
@@ -162,7 +162,7 @@ class GroupEvaluationTest {
   }
 
   @Test
-  void resultsWithTheSameLabels_failTheRuleAlone() {
+  void resultsWithTheSameLabels_failOnlyThatRule() {
     memory.put("up{job=\"a\"} 1");
     memory.put("up{job=\"b\"} 1");
     GroupEvaluation group =
@@ -237,11 +237,11 @@ class GroupEvaluationTest {
 
     phases(group, 0, 3);
 
-    assertThat(memory.told).hasSize(2);
-    RuleAlerts fired = memory.told.getFirst();
+    assertThat(memory.notified).hasSize(2);
+    RuleAlerts fired = memory.notified.getFirst();
     assertThat(fired.unixMillis()).isEqualTo(120_000);
     assertThat(fired.isNew(fired.alerts().getFirst())).isTrue();
-    RuleAlerts resolved = memory.told.getLast();
+    RuleAlerts resolved = memory.notified.getLast();
     assertThat(resolved.alerts().getFirst().isResolved()).isTrue();
     assertThat(resolved.isNew(resolved.alerts().getFirst())).isTrue();
   }

@@ -25,7 +25,7 @@ public final class MemoryPorts implements ResultWriter {
       RuleSettings.of(Map.of("region", "eu"), URI.create("http://localhost:4319"));
 
   public final VirtualClock clock = new VirtualClock(Instant.EPOCH);
-  public final List<RuleAlerts> told = new ArrayList<>();
+  public final List<RuleAlerts> notified = new ArrayList<>();
   private final MemorySeries series = new MemorySeries();
 
   /** Samples that are written but not yet queryable. */
@@ -35,7 +35,7 @@ public final class MemoryPorts implements ResultWriter {
   private Optional<String> rejection = Optional.empty();
 
   public RulePorts ports() {
-    return new RulePorts(SeriesAccess.of(series), this, () -> timeout -> apply(), told::add, clock);
+    return new RulePorts(SeriesAccess.of(series), this, () -> timeout -> apply(), notified::add, clock);
   }
 
   /** Parses the groups in a rule file's text. */

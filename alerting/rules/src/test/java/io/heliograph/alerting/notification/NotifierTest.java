@@ -36,7 +36,7 @@ class NotifierTest {
       new DeliveryPolicy(Duration.ofSeconds(30), Duration.ofMillis(1), 3, 100);
 
   /** The rule's notifications after each minute that has any. */
-  private static List<RuleAlerts> told(int minutes, String... series) {
+  private static List<RuleAlerts> evaluateAlerts(int minutes, String... series) {
     MemoryPorts memory = new MemoryPorts();
     for (String each : series) {
       memory.put(each);
@@ -47,7 +47,7 @@ class NotifierTest {
     for (int minute = 0; minute <= minutes; minute++) {
       group.evaluate(minute * 60_000L);
     }
-    return memory.told;
+    return memory.notified;
   }
 
   private static Notifier open(Destination destination) {
@@ -75,8 +75,8 @@ class NotifierTest {
         Notifier notifier =
             open(new Destination.Alertmanager(address(requests.address("u:p@/am/"))))) {
       TenantNotifier tenant = tenant(notifier, "");
-      List<RuleAlerts> told = told(1, "up{job=\"a\"} 0 1");
-      tenant.onAlerts(told.getFirst());
+      List<RuleAlerts> notified = evaluateAlerts(1, "up{job=\"a\"} 0 1");
+      tenant.onAlerts(notified.getFirst());
 
       AlertRequests.Request firing = requests.next();
       assertThat(firing.path()).isEqualTo("/am/api/v2/alerts");
@@ -90,7 +90,7 @@ class NotifierTest {
                   + "/metrics/explore?expr=up+%3D%3D+0&from=1970-01-01T00:00:00Z\","
                   + "\"endsAt\":\"1970-01-01T00:04:00Z\"}]");
 
-      tenant.onAlerts(told.getLast());
+      tenant.onAlerts(notified.getLast());
       assertThat(requests.next().body()).contains("\"endsAt\":\"1970-01-01T00:01:00Z\"");
       assertThat(notifier.alertmanagers())
           .containsExactly(requests.address("/***/api/v2/alerts").toString());
@@ -98,10 +98,10 @@ class NotifierTest {
   }
 
   @Test
-  void webhook_getsOneMessageARule_whenSomethingChanges() throws Exception {
+  void webhook_getsOneMessagePerRule_whenAlertsChange() throws Exception {
     try (AlertRequests requests = new AlertRequests();
         Notifier notifier = open(new Destination.Webhook(address(requests.address("/hook"))))) {
-      told(4, "up{job=\"a\"} 0 0 0 0 1", "up{job=\"b\"} 1 1 0 1 1")
+      evaluateAlerts(4, "up{job=\"a\"} 0 0 0 0 1", "up{job=\"b\"} 1 1 0 1 1")
           .forEach(tenant(notifier, "shop")::onAlerts);
 
       String first = requests.next().body();

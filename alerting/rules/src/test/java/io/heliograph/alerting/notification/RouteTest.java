@@ -117,7 +117,7 @@ class RouteTest {
   }
 
   /** Waits for a number of requests, stops the notifier, and summarizes all that it sent. */
-  private List<String> told(int expected) throws InterruptedException {
+  private List<String> awaitNotifications(int expected) throws InterruptedException {
     List<AlertRequests.Request> all = new ArrayList<>();
     while (all.size() < expected) {
       all.add(requests.next());
@@ -126,12 +126,12 @@ class RouteTest {
     while (requests.waiting() > 0) {
       all.add(requests.next());
     }
-    List<String> told = new ArrayList<>();
+    List<String> notifications = new ArrayList<>();
     for (AlertRequests.Request request : all) {
       JsonTree body = JsonTree.read(request.body());
-      told.add(body.has("dedup_key") ? event(body) : request.path() + " " + alerts(body));
+      notifications.add(body.has("dedup_key") ? event(body) : request.path() + " " + alerts(body));
     }
-    return told;
+    return notifications;
   }
 
   private static String event(JsonTree body) {
@@ -159,7 +159,7 @@ class RouteTest {
             "all", webhook("/all"),
             "rest", new ReceiverDraft(new Destination.Webhook(address("/rest")), List.of(), true)));
     evaluate(1);
-    assertThat(told(4))
+    assertThat(awaitNotifications(4))
         .containsExactlyInAnyOrder(
             "/a [+Down:a]",
             "/ab [+Down:a, +Down:b]",
@@ -175,7 +175,7 @@ class RouteTest {
     memory.put("heat{job=\"blip\"} 0 0 0 1 0 0 0 0 0 0");
     notifier.use(Map.of("r", webhook("/", grouped("job", 90, 5))));
     evaluate(1, 2, 3, 4, 5, 6, 7, 8, 9);
-    assertThat(told(4))
+    assertThat(awaitNotifications(4))
         .containsExactly("/ [+Down:a, +Hot:a]", "/ [+Hot:b]", "/ [+Down:a, +Hot:a]", "/ [-Hot:b]");
   }
 
@@ -188,7 +188,7 @@ class RouteTest {
     evaluate(1, 2, 3, 4);
     notifier.repeat(5 * MINUTE - 1);
     notifier.repeat(5 * MINUTE);
-    assertThat(told(2)).containsExactly("/ [+Down:before]", "/ [+Down:lasting, -Down:before]");
+    assertThat(awaitNotifications(2)).containsExactly("/ [+Down:before]", "/ [+Down:lasting, -Down:before]");
   }
 
   @Test
@@ -199,7 +199,7 @@ class RouteTest {
     notifier.follow(new IncidentNotice("i", "s", "warning", "", "", MINUTE, 0), MINUTE);
     notifier.follow(new IncidentNotice("i", "s", "warning", "", "", MINUTE, day), day);
     List.of(2, 3, 4).forEach(days -> notifier.repeat(days * day));
-    assertThat(told(2)).containsExactly("/ [+Incident:]", "/ [-Incident:]");
+    assertThat(awaitNotifications(2)).containsExactly("/ [+Incident:]", "/ [-Incident:]");
   }
 
   @ParameterizedTest
@@ -213,7 +213,7 @@ class RouteTest {
     "2026-03-29T21:00:00Z, false",
     "2026-03-27T03:00:00Z, false" // Friday morning is Thursday's night
   })
-  void quietHours_goOverMidnight_byTheClocksOfTheirZone(Instant time, boolean isQuiet) {
+  void quietHours_spanMidnight_inTheirTimeZone(Instant time, boolean isQuiet) {
     QuietHours nights =
         QuietHours.of("Europe/Berlin", List.of("friday", "Saturday"), "22:00", "07:00");
     assertThat(nights.covers(time.toEpochMilli())).isEqualTo(isQuiet);
@@ -224,13 +224,13 @@ class RouteTest {
     memory.put("up{job=\"a\"} 0 0 1 1");
     notifier.use(Map.of("r", pagerDuty(grouped("job", 0, 0))));
     evaluate(1);
-    List<String> before = told(1);
+    List<String> before = awaitNotifications(1);
     assertThat(before).singleElement().asString().startsWith("trigger ");
 
     start();
     notifier.use(Map.of("r", pagerDuty(of("other"))));
     evaluate(2, 3);
-    assertThat(told(1)).containsExactly(before.getFirst().replace("trigger", "resolve"));
+    assertThat(awaitNotifications(1)).containsExactly(before.getFirst().replace("trigger", "resolve"));
   }
 
   @Test
@@ -243,7 +243,7 @@ class RouteTest {
     LabelMatcher silenced = new LabelMatcher("job", LabelMatcher.Kind.EQUAL, "b");
     notifier.silence(List.of(Silence.of("s", List.of(silenced), 0, 9 * MINUTE)));
     evaluate(2, 3);
-    assertThat(told(2)).map(event -> event.split(" ")[0]).containsExactly("trigger", "resolve");
+    assertThat(awaitNotifications(2)).map(event -> event.split(" ")[0]).containsExactly("trigger", "resolve");
   }
 
   @Test
@@ -252,12 +252,12 @@ class RouteTest {
     memory.put("heat{job=\"a\"} 0 1 1 1");
     notifier.use(Map.of("r", pagerDuty(grouped("job", 0, 0))));
     evaluate(1);
-    String trigger = told(2).getLast();
+    String trigger = awaitNotifications(2).getLast();
 
     start();
     notifier.use(Map.of("r", pagerDuty(grouped("job", 0, 0))));
     evaluate(2, 3);
-    assertThat(told(2)).containsExactly(trigger.replace("trigger", "resolve"), trigger);
+    assertThat(awaitNotifications(2)).containsExactly(trigger.replace("trigger", "resolve"), trigger);
   }
 
   @Test
@@ -268,11 +268,11 @@ class RouteTest {
     evaluate(1);
     notifier.use(Map.of("r", webhook("/", of("a|b"))));
     notifier.repeat(MINUTE + 1);
-    assertThat(told(2)).containsExactly("/ [+Down:a]", "/ [+Hot:b]");
+    assertThat(awaitNotifications(2)).containsExactly("/ [+Down:a]", "/ [+Hot:b]");
   }
 
   @Test
-  void afterAnOutage_aNewAlertGoesFirst_andWhatWaitedFollowsInOneMessageAGroup() throws Exception {
+  void afterAnOutage_aNewAlertIsSentFirst_andTheBacklogFollowsInOneMessagePerGroup() throws Exception {
     requests.close();
     requests = new AlertRequests(503, 503);
     DeliveryPolicy patient =
@@ -292,6 +292,6 @@ class RouteTest {
     notifier.follow(new IncidentNotice("new", "new", "warning", "", "", MINUTE, 0), 3 * MINUTE);
     assertThat(requests.next().body()).contains("\"service\":\"new\"");
     assertThat(alerts(JsonTree.read(requests.next().body()))).containsExactly("-Incident:");
-    assertThat(told(0)).isEmpty();
+    assertThat(awaitNotifications(0)).isEmpty();
   }
 }

@@ -120,9 +120,9 @@ class SharedNotifierTest {
   @AfterEach
   void close() {
     servers.forEach(server -> server.notifier.close());
-    int untold = requests.waiting();
+    int unexpected = requests.waiting();
     requests.close();
-    assertThat(untold).as("messages that nobody expected").isZero();
+    assertThat(unexpected).as("unexpected messages").isZero();
   }
 
   private Server start(String rules) {
@@ -152,7 +152,7 @@ class SharedNotifierTest {
   }
 
   @Test
-  void nextHolder_repeatsFourHoursAfterTheLastMessage() throws Exception {
+  void nextLeader_repeatsFourHoursAfterTheLastMessage() throws Exception {
     memory.put("up 0x300");
     give(start(RULE), 1, 0);
     Server second = start(RULE);
@@ -191,7 +191,7 @@ class SharedNotifierTest {
   }
 
   @Test
-  void nextHolderThatSawALaterStart_keepsTheNotifiedOne() throws Exception {
+  void nextLeaderThatSawALaterStart_keepsTheNotifiedOne() throws Exception {
     memory.put("up 0 0 0 1");
     give(start(RULE), 1, 0);
     evaluate(1);
@@ -220,7 +220,7 @@ class SharedNotifierTest {
   }
 
   @Test
-  void rulesOfOneName_doNotEndEachOthersAlerts() throws Exception {
+  void rulesWithTheSameName_doNotResolveEachOthersAlerts() throws Exception {
     memory.put("up 0x10");
     give(start(RULE + ", {alert: A, expr: up == 7}"), 1, 0);
     evaluate(1, 2, 3);
@@ -240,7 +240,7 @@ class SharedNotifierTest {
   }
 
   @Test
-  void serverThatLosesTheLease_stopsTrying() throws Exception {
+  void serverThatLosesTheLease_stopsRetrying() throws Exception {
     requests.close();
     requests = new AlertRequests(503);
     memory.put("up 0x10");
@@ -260,7 +260,7 @@ class SharedNotifierTest {
     assertThat(requests.next().body()).contains(FIRING);
     assertThat(server.notifier.statistics())
         .singleElement()
-        .matches(told -> told.sent() + told.dropped() == 0);
+        .matches(counts -> counts.sent() + counts.dropped() == 0);
   }
 
   @Test

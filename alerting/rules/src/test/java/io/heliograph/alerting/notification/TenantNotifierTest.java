@@ -236,13 +236,13 @@ class TenantNotifierTest {
   }
 
   @Test
-  void silenceOfNothing_orWithoutAnEnd_isRejected() {
+  void silenceWithoutMatchers_orWithoutAnEnd_isRejected() {
     assertThatThrownBy(() -> Silence.of("s", List.of(), 0, 1)).hasMessageContaining("matchers");
     assertThatThrownBy(() -> silence("a", "b", 1, 1)).hasMessageContaining("end_unix_nano");
   }
 
   @Test
-  void trial_saysWhatWasAnswered_orThatNothingWas() throws Exception {
+  void testNotification_reportsTheResponse_orItsAbsence() throws Exception {
     ReceiverDraft draft = requireNonNull(receiver(Destination.Webhook::new).get("r"));
     NotificationMessage test = NotificationMessage.test(new TreeMap<>(), PAGES, MINUTE);
     assertThat(

@@ -87,7 +87,7 @@ class RuleFileFormsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void unicode_isRead_withAndWithoutMark(String name) throws IOException {
+  void unicode_isRead_withAndWithoutByteOrderMark(String name) throws IOException {
     Charset encoding = Charset.forName(name);
 
     assertThat(read(PLAIN.getBytes(encoding))).containsExactly("r.yml;Köln");

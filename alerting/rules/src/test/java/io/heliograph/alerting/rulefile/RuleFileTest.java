@@ -25,7 +25,7 @@ class RuleFileTest {
   }
 
   @Test
-  void file_withAllFields_isReadWhole() {
+  void file_withAllFields_isReadCompletely() {
     List<RuleGroup> groups =
         parse(
             """
@@ -67,7 +67,7 @@ class RuleFileTest {
   }
 
   @Test
-  void anchorsAndMerges_bringTheirFields() {
+  void anchorsAndMerges_areResolved() {
     List<RuleGroup> groups =
         parse(
             """
@@ -114,7 +114,7 @@ class RuleFileTest {
         "alert: A;expr: up;for: soon | 6:10: group \"g\", rule 1, \"A\": for: 'soon' (expected:",
         "alert: A;expr: up;annotation: {} | 6:5: group \"g\", rule 1, \"A\": unknown field annotation"
       })
-  void ruleThatMakesNoSense_isNamed(String fields, String problem) {
+  void invalidRule_isNamedInTheError(String fields, String problem) {
     assertThatThrownBy(() -> parse(rule(fields)))
         .isInstanceOf(RuleFileException.class)
         .hasMessageStartingWith("rules.yml: ")
@@ -153,14 +153,14 @@ class RuleFileTest {
         "rules: [] | field rules (expected: one of groups)",
         "[1] | no fields"
       })
-  void fileThatIsNoRuleFile_isRejected(String text, String problem) {
+  void nonRuleFile_isRejected(String text, String problem) {
     assertThatThrownBy(() -> parse(text))
         .isInstanceOf(RuleFileException.class)
         .hasMessageContaining(problem);
   }
 
   @Test
-  void unknownFields_areIgnoredIfWanted() {
+  void unknownFields_areIgnoredOnRequest() {
     RuleFile.Options lenient = new RuleFile.Options(Duration.ofMinutes(1), true);
     String text = rule("alert: A;expr: up;owner: me");
 

@@ -87,7 +87,7 @@ class AlertTemplateTest {
             + "{{ template \"x\" (args 1 \"b\") }} => 1-b",
         "{{ block \"y\" $labels.instance }}[{{ . }}]{{ end }} => [db-1:80]"
       })
-  void control_choosesAndRepeats(String template, String text) {
+  void controlStructures_branchAndLoop(String template, String text) {
     assertThat(expand(template)).isEqualTo(text);
   }
 
@@ -122,7 +122,7 @@ class AlertTemplateTest {
         "{{ tableLink \"up\" }} => /graph?g0.expr=up&g0.tab=1",
         "{{ externalURL }} {{ pathPrefix }} => http://host:9090/path /path"
       })
-  void function_givesWhatItDoesInGo(String template, String text) {
+  void function_returnsTheSameResultAsInGo(String template, String text) {
     assertThat(expand(template)).isEqualTo(text);
   }
 
@@ -178,7 +178,7 @@ class AlertTemplateTest {
     "[2001:db8::1]:80, 2001:db8::1, [2001:db8::1]:80",
     "[2001:db8::1]::80, [2001:db8::1]::80, [2001:db8::1]::80"
   })
-  void address_losesPortOrDomain(String address, String withoutPort, String withoutDomain) {
+  void address_isStrippedOfPortOrDomain(String address, String withoutPort, String withoutDomain) {
     assertThat(expand("{{ stripPort \"" + address + "\" }}")).isEqualTo(withoutPort);
     assertThat(expand("{{ stripDomain \"" + address + "\" }}")).isEqualTo(withoutDomain);
   }
@@ -210,7 +210,7 @@ class AlertTemplateTest {
         "{{ define \"x\" }}{{ $labels }}{{ end }} => unknown variable '$labels'",
         "{{ 1 2 }} => '1' with an argument"
       })
-  void templateThatMakesNoSense_isRejectedWithItsPlace(String template, String problem) {
+  void invalidTemplate_isRejectedWithItsPosition(String template, String problem) {
     assertThatThrownBy(() -> AlertTemplate.parse(template.replace("\\n", "\n")))
         .isInstanceOf(TemplateException.class)
         .hasMessageContaining(problem);
@@ -251,7 +251,7 @@ class AlertTemplateTest {
         "{{ $x := reReplaceAll \" \" \":\" (printf \"%-999999dx\" 1) }}{{ range 1000000 }}"
             + "{{ $y := stripDomain $x }}{{ end }}"
       })
-  void template_thatHardlyEnds_isEndedSoon(String template) {
+  void longRunningTemplate_isAborted(String template) {
     AlertTemplate parsed = AlertTemplate.parse(template);
     assertThatThrownBy(() -> parsed.expand(sample("a", 1), CONTEXT))
         .isInstanceOf(TemplateException.class)

@@ -114,7 +114,7 @@ class PromtoolDifferenceTest {
 
   @SuppressWarnings("SystemOut") // a skipped test must be seen
   @Test
-  void randomRules_giveWhatPrometheusGives() throws IOException, InterruptedException {
+  void randomRules_matchPrometheus() throws IOException, InterruptedException {
     Optional<Path> promtool = promtool();
     if (promtool.isEmpty()) {
       System.out.println("skipped: no promtool on the PATH");

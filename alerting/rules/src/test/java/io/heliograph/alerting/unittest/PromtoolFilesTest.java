@@ -30,7 +30,7 @@ class PromtoolFilesTest {
         "at-modifier-test.yml",
         "negative-offset-test.yml"
       })
-  void soundTests_pass(String file) {
+  void correctTests_pass(String file) {
     assertThat(run(file, "").errors()).isEmpty();
   }
 

@@ -90,7 +90,7 @@ class RuleTestsTest {
 
   /** Holds at each minute of an hour, although the rule's comparison period is faulty too. */
   @Test
-  void alert_firesAsLongAsAFaultGoesOn() throws IOException {
+  void alert_firesWhileAFaultLasts() throws IOException {
     Files.writeString(
         directory.resolve("fault.yml"),
         """

@@ -50,7 +50,7 @@ final class Health {
       health.setTrial(new ShadowScores(incidents).trial(tenant, learning, model));
     }
     return health
-        .setModel(model.present().text())
+        .setModel(model.active().text())
         .addAllServices(
             learning.look(Detector::health).stream()
                 .map(service -> service(tenant, service, recent, scored))

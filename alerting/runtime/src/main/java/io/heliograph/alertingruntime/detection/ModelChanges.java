@@ -52,16 +52,16 @@ final class ModelChanges {
 
   private ModelChoice choice(
       String tenant, TenantDetection detection, Model before, ChangeModelRequest request) {
-    String present = before.present().text();
+    String active = before.active().text();
     return switch (request.getAction()) {
-      case ACTION_TRY -> choice(present, candidate(before, request.getSettings()), false);
+      case ACTION_TRY -> choice(active, candidate(before, request.getSettings()), false);
       case ACTION_SPLIT -> {
         requireTrial(before);
         if (!before.hasShadow()) {
           throw rejected("the candidate already runs as a canary on half of the services");
         }
         requireNoWorse(scores.compare(tenant, detection, before));
-        yield choice(present, before.candidate().text(), true);
+        yield choice(active, before.candidate().text(), true);
       }
       case ACTION_PROMOTE -> {
         requireTrial(before);
@@ -80,16 +80,16 @@ final class ModelChanges {
       case ACTION_BACK -> choice(earlier(tenant, before), "", false);
       case ACTION_END -> {
         requireTrial(before);
-        yield choice(present, "", false);
+        yield choice(active, "", false);
       }
       case ACTION_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("unknown model action: " + request.getAction());
     };
   }
 
-  private static ModelChoice choice(String present, String candidate, boolean isSplit) {
+  private static ModelChoice choice(String active, String candidate, boolean isSplit) {
     return ModelChoice.newBuilder()
-        .setSettings(present)
+        .setSettings(active)
         .setCandidate(candidate)
         .setSplit(isSplit)
         .build();
@@ -98,7 +98,7 @@ final class ModelChanges {
   private static String candidate(Model before, String settings) {
     DetectorSettings candidate =
         ApiErrors.checked("settings", () -> DetectorSettings.parse(settings));
-    if (candidate.equals(before.present())) {
+    if (candidate.equals(before.active())) {
       throw rejected(candidate.text() + " is already the active model; choose different settings");
     }
     return candidate.text();
@@ -107,8 +107,8 @@ final class ModelChanges {
   private String earlier(String tenant, Model before) {
     List<Model> models = documents.of(tenant);
     return models.reversed().stream()
-        .map(Model::present)
-        .filter(present -> !present.equals(before.present()))
+        .map(Model::active)
+        .filter(active -> !active.equals(before.active()))
         .map(DetectorSettings::text)
         .findFirst()
         .orElseThrow(() -> rejected("there is no previous model to roll back to"));
@@ -131,12 +131,12 @@ final class ModelChanges {
   }
 
   private static String effect(Model model) {
-    String present = model.present().text();
+    String active = model.active().text();
     String candidate = model.candidate().text();
     return !model.isTrial()
-        ? "all services use " + present
+        ? "all services use " + active
         : model.hasShadow()
-            ? candidate + " runs in shadow mode; notifications still come from " + present
-            : "half of the services use " + candidate + ", the others use " + present;
+            ? candidate + " runs in shadow mode; notifications still come from " + active
+            : "half of the services use " + candidate + ", the others use " + active;
   }
 }

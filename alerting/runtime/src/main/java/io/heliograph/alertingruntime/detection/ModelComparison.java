@@ -8,7 +8,7 @@ import java.util.Locale;
  * independent, so their counts are Poisson distributed, and the square root of a count has a
  * variance of about one quarter.
  */
-record ModelComparison(ModelScore present, ModelScore candidate) {
+record ModelComparison(ModelScore active, ModelScore candidate) {
 
   /** The z-score for a one-sided significance level of 5%. */
   private static final double CHANCE = 1.645;
@@ -31,21 +31,21 @@ record ModelComparison(ModelScore present, ModelScore candidate) {
    * is one incident per service per week.
    */
   double serviceWeeksNeeded() {
-    double labels = (double) present.getConfirmedCount() + present.getNoiseCount();
-    return LABELS_NEEDED * (present.getServiceWeeks() + 1) / (labels + 1);
+    double labels = (double) active.getConfirmedCount() + active.getNoiseCount();
+    return LABELS_NEEDED * (active.getServiceWeeks() + 1) / (labels + 1);
   }
 
   boolean isDecided() {
-    return Math.min(present.getServiceWeeks(), candidate.getServiceWeeks()) >= serviceWeeksNeeded();
+    return Math.min(active.getServiceWeeks(), candidate.getServiceWeeks()) >= serviceWeeksNeeded();
   }
 
   /** Whether the candidate has significantly more false alerts or fewer true positives. */
   boolean isWorse() {
-    double weeks = candidate.getServiceWeeks() / present.getServiceWeeks();
+    double weeks = candidate.getServiceWeeks() / active.getServiceWeeks();
     return weeks > 0
         && weeks < Double.POSITIVE_INFINITY
-        && (isMore(candidate.getNoiseCount(), present.getNoiseCount(), weeks)
-            || isMore(present.getConfirmedCount(), candidate.getConfirmedCount(), 1 / weeks));
+        && (isMore(candidate.getNoiseCount(), active.getNoiseCount(), weeks)
+            || isMore(active.getConfirmedCount(), candidate.getConfirmedCount(), 1 / weeks));
   }
 
   /**
@@ -61,7 +61,7 @@ record ModelComparison(ModelScore present, ModelScore candidate) {
     return "candidate: "
         + figures(candidate)
         + "; active model: "
-        + figures(present)
+        + figures(active)
         + String.format(Locale.ROOT, "; a decision needs %.1f service-weeks", serviceWeeksNeeded());
   }
 

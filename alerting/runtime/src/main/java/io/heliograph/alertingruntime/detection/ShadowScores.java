@@ -37,12 +37,12 @@ final class ShadowScores {
   }
 
   /** An incident's services and period, with its feedback label. */
-  private record Labelled(Shadow.Found what, Verdict verdict) {
+  private record Labelled(Shadow.Found subject, Verdict verdict) {
 
     boolean coincidesWith(Shadow.Found other) {
-      return startsBeforeEndOf(what, other)
-          && startsBeforeEndOf(other, what)
-          && !Collections.disjoint(what.services(), other.services());
+      return startsBeforeEndOf(subject, other)
+          && startsBeforeEndOf(other, subject)
+          && !Collections.disjoint(subject.services(), other.services());
     }
 
     private static boolean startsBeforeEndOf(Shadow.Found one, Shadow.Found other) {
@@ -87,7 +87,7 @@ final class ShadowScores {
         .setName(model.candidate().text())
         .setStage(model.hasShadow() ? "shadow" : "split")
         .setStartUnixNano(model.choice().getTimeUnixNano())
-        .setPresent(compared.present())
+        .setPresent(compared.active())
         .setCandidate(compared.candidate())
         .setServiceWeeksNeeded(compared.serviceWeeksNeeded())
         .build();
@@ -117,7 +117,7 @@ final class ShadowScores {
   /** The weeks in which services could alert, summed over the services. */
   private static double weeks(
       List<ServiceHealth> services, Model model, long scored, Predicate<String> which) {
-    long learning = model.present().learningSeconds();
+    long learning = model.active().learningSeconds();
     return services.stream()
         .filter(service -> which.test(service.service()))
         .mapToLong(service ->

@@ -75,7 +75,7 @@ final class LiveBaselines {
    */
   private Optional<BaselineRange> baseline(Labels labels, long unixMillis) {
     return Optional.ofNullable(series.get(labels))
-        .flatMap(own -> own.model.usual(unixMillis / 1_000))
+        .flatMap(own -> own.model.baseline(unixMillis / 1_000))
         .or(() ->
             series.entrySet().stream()
                 .filter(
@@ -84,7 +84,7 @@ final class LiveBaselines {
                     Comparator.comparingLong(
                             (Map.Entry<Labels, Followed> other) -> -other.getValue().lastUnixMillis)
                         .thenComparing(Map.Entry::getKey))
-                .flatMap(other -> other.getValue().model.usual(unixMillis / 1_000).stream())
+                .flatMap(other -> other.getValue().model.baseline(unixMillis / 1_000).stream())
                 .findFirst());
   }
 

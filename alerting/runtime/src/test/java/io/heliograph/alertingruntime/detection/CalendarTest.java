@@ -49,7 +49,7 @@ class CalendarTest {
 
   private TenantCalendar set(SetCalendarRequest.Builder request) throws InterruptedException {
     return server
-        .answers
+        .queries
         .setCalendar(TENANT, request.build(), request.getIcalendar().toByteArray(), "ann")
         .getCalendar();
   }
@@ -64,7 +64,7 @@ class CalendarTest {
     receive(server, START, START + 30 * HOUR, 0);
     server.score();
     var _ =
-        server.answers.changeModel(
+        server.queries.changeModel(
             TENANT,
             ChangeModelRequest.newBuilder()
                 .setAction(ChangeModelRequest.Action.ACTION_TRY)
@@ -82,15 +82,15 @@ class CalendarTest {
     receive(server, START + 30 * HOUR, START + 31 * HOUR, 0);
     passInSilence(START + 33 * HOUR);
     assertThat(server.incidents.all(TENANT)).isEmpty();
-    assertThat(server.answers.health(TENANT).getTrial().getCandidate().getIncidentCount()).isZero();
+    assertThat(server.queries.health(TENANT).getTrial().getCandidate().getIncidentCount()).isZero();
 
     passInSilence(START + 33 * HOUR + 420);
-    assertThat(server.told)
+    assertThat(server.notified)
         .singleElement()
         .extracting(Incident::getSummary)
         .asString()
         .startsWith("all services: no spans received");
-    assertThat(server.answers.health(TENANT).getTrial().getCandidate().getIncidentCount()).isOne();
+    assertThat(server.queries.health(TENANT).getTrial().getCandidate().getIncidentCount()).isOne();
 
     var _ = set(SetCalendarRequest.newBuilder().setTimeZone("Asia/Tokyo"));
     receive(server, START + 33 * HOUR + 420, START + 34 * HOUR, 0);
@@ -111,11 +111,11 @@ class CalendarTest {
     assertThat(tried.getDaysList())
         .extracting(CalendarDay::getDate)
         .containsExactly("2025-12-24", "2025-12-25");
-    assertThat(server.answers.calendar(TENANT).getDaysList()).isEmpty();
+    assertThat(server.queries.calendar(TENANT).getDaysList()).isEmpty();
 
     TenantCalendar stored = set(request.setValidateOnly(false));
     assertThat(stored.getDaysList()).isEqualTo(tried.getDaysList());
-    assertThat(server.answers.calendar(TENANT)).isEqualTo(stored);
+    assertThat(server.queries.calendar(TENANT)).isEqualTo(stored);
   }
 
   @Test
@@ -130,6 +130,6 @@ class CalendarTest {
     assertThatThrownBy(
             () -> set(SetCalendarRequest.newBuilder().setIcalendar(CHRISTMAS.substring(0, 70))))
         .hasMessageContainingAll("INVALID_ARGUMENT", "icalendar", "truncated");
-    assertThat(server.answers.calendar(TENANT).getTimeZone()).isEqualTo("UTC");
+    assertThat(server.queries.calendar(TENANT).getTimeZone()).isEqualTo("UTC");
   }
 }

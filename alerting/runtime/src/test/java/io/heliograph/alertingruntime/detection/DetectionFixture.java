@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The detection over stores in a directory, fed with series as if spans had been received. Its
- * thread doesn't run: a test says when to look. Confined to one thread.
+ * thread doesn't run: the test triggers each detection pass. Confined to one thread.
  */
 final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoCloseable {
 
@@ -37,10 +37,10 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
 
   private static final long NANOS = 1_000_000_000;
 
-  final List<Incident> told = new ArrayList<>();
+  final List<Incident> notified = new ArrayList<>();
   final List<String> resumed = new ArrayList<>();
   final Incidents incidents;
-  final DetectionQueries answers;
+  final DetectionQueries queries;
 
   /** In which it holds the lease, if it is one of several. */
   long epoch;
@@ -75,7 +75,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
     this.documents = DocumentStore.open(directory.resolve("d"), () -> 0);
     this.incidents = new Incidents(documents, this::change);
     this.detection = open();
-    this.answers = new DetectionQueries(incidents, this, this::now, () -> Optional.of(detection));
+    this.queries = new DetectionQueries(incidents, this, this::now, () -> Optional.of(detection));
     servers.add(this);
   }
 
@@ -162,7 +162,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
     }
   }
 
-  /** Goes on as after a stop, or after a kill, which writes no state. */
+  /** Restarts after a clean stop, or after a kill, which writes no state. */
   void restart(boolean isKilled) {
     if (!isKilled) {
       detection.close();
@@ -190,7 +190,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
 
   @Override
   public void sendNotification(String tenant, Incident incident) {
-    told.add(incident);
+    notified.add(incident);
   }
 
   @Override

@@ -67,8 +67,8 @@ class IncidentHistoryTest {
   }
 
   private GetIncidentResponse stored() {
-    assertThat(server.answers.incidents(TENANT)).hasSize(1);
-    return server.answers.incidents(TENANT).getFirst();
+    assertThat(server.queries.incidents(TENANT)).hasSize(1);
+    return server.queries.incidents(TENANT).getFirst();
   }
 
   /** Each event with its seconds since the deploy, without sample and baseline. */
@@ -87,13 +87,13 @@ class IncidentHistoryTest {
     pass(120, new Phase("1.0", 24, 0, 0));
     String id = stored().getIncident().getId();
 
-    assertThat(server.answers.acknowledge(TENANT, "none", false, "ann")).isEmpty();
-    assertThat(server.answers.acknowledge(TENANT, id, false, "ann")).isPresent();
-    assertThat(server.answers.acknowledge(TENANT, id, false, "ann")).isPresent();
+    assertThat(server.queries.acknowledge(TENANT, "none", false, "ann")).isEmpty();
+    assertThat(server.queries.acknowledge(TENANT, id, false, "ann")).isPresent();
+    assertThat(server.queries.acknowledge(TENANT, id, false, "ann")).isPresent();
     pass(120, new Phase("1.0", 48, 0.3, 0));
     assertThat(stored().getIncident().getAcknowledgement().getPrincipal()).isEqualTo("ann");
 
-    assertThat(server.answers.acknowledge(TENANT, id, true, "bob")).isPresent();
+    assertThat(server.queries.acknowledge(TENANT, id, true, "bob")).isPresent();
     assertThat(stored().getIncident().hasAcknowledgement()).isFalse();
     assertThat(stored().getEventsList())
         .filteredOn(event -> !event.getPrincipal().isEmpty())
@@ -110,7 +110,7 @@ class IncidentHistoryTest {
     assertThat(stored().getIncident().getSeverity()).isEqualTo("warning");
 
     pass(60, new Phase("1.1", 48, 0, 0));
-    assertThat(server.told.getLast().getSummary())
+    assertThat(server.notified.getLast().getSummary())
         .startsWith("ledger: geometric mean latency of Post 48 ms");
 
     pass(1_380, new Phase("1.1", 48, 0.3, 0.2));
@@ -129,7 +129,7 @@ class IncidentHistoryTest {
 
     pass(10, HEALTHY);
     assertThat(stored().getIncident().getClosedUnixNano()).isEqualTo((DEPLOY + 1_920) * NANOS);
-    assertThat(server.told.getLast().getSummary())
+    assertThat(server.notified.getLast().getSummary())
         .contains("from 00:03:00 to 00:27:00 UTC (24 min)");
     assertThat(history())
         .containsExactly(

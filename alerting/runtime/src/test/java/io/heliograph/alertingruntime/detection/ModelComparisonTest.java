@@ -39,12 +39,12 @@ class ModelComparisonTest {
     assertThat(rejected(random, 18, 36)).isBetween(0.75, 0.88);
   }
 
-  private static double rejected(SplittableRandom random, double present, double candidate) {
+  private static double rejected(SplittableRandom random, double active, double candidate) {
     int worse = 0;
     for (int i = 0; i < TRIALS; i++) {
       ModelComparison comparison =
           new ModelComparison(
-              score(18, 0, poisson(random, present)), score(18, 0, poisson(random, candidate)));
+              score(18, 0, poisson(random, active)), score(18, 0, poisson(random, candidate)));
       worse += comparison.isWorse() ? 1 : 0;
     }
     return (double) worse / TRIALS;

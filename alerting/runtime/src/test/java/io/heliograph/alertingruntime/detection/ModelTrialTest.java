@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A candidate from its first step to the present model, and back. */
+/** Tests a candidate model from its first step through promotion and rollback. */
 class ModelTrialTest {
 
   private static final String TENANT = DetectionFixture.TENANT;
@@ -36,15 +36,15 @@ class ModelTrialTest {
       throws InterruptedException {
     ChangeModelRequest request =
         ChangeModelRequest.newBuilder().setAction(action).setSettings(settings).build();
-    return server.answers.changeModel(TENANT, request, "ann");
+    return server.queries.changeModel(TENANT, request, "ann");
   }
 
   private static ModelTrial trial(DetectionFixture server) {
-    return server.answers.health(TENANT).getTrial();
+    return server.queries.health(TENANT).getTrial();
   }
 
   @Test
-  void shadow_tellsNobody_andIsJudgedByTheSameLabels() throws Exception {
+  void shadow_sendsNoNotifications_andIsScoredByTheSameLabels() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, START + 2 * DAY, 0);
       server.score();
@@ -53,11 +53,11 @@ class ModelTrialTest {
 
       receive(server, START + 2 * DAY, START + 2 * DAY + 60, 0.3);
       server.score();
-      assertThat(server.told).hasSize(1);
+      assertThat(server.notified).hasSize(1);
       var _ =
-          server.answers.label(
+          server.queries.label(
               TENANT,
-              server.told.getFirst().getId(),
+              server.notified.getFirst().getId(),
               IncidentLabel.newBuilder().setVerdict(Verdict.VERDICT_NOISE).build());
 
       ModelTrial trial = trial(server);
@@ -69,13 +69,13 @@ class ModelTrialTest {
       var _ = change(server, Action.ACTION_TRY, BLIND);
       assertThat(trial(server).getCandidate().getIncidentCount()).isZero();
       assertThat(change(server, Action.ACTION_END, "").hasTrial()).isFalse();
-      assertThat(server.answers.health(TENANT).hasTrial()).isFalse();
+      assertThat(server.queries.health(TENANT).hasTrial()).isFalse();
     }
   }
 
   /** After a stop, after a kill, and for another server that has the same log. */
   @Test
-  void sameLog_givesTheSameTrial_howeverOftenTheServerStarts() throws Exception {
+  void sameLog_givesTheSameTrial_regardlessOfRestarts() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, START + 2 * DAY, 0);
       server.score();
@@ -89,27 +89,27 @@ class ModelTrialTest {
       receive(server, START + 2 * DAY + 7_200, START + 2 * DAY + 10_800, 0);
       server.score();
       byte[] later = server.shadowState();
-      byte[] present = server.state();
+      byte[] activeState = server.state();
 
       Files.delete(directory.resolve("s").resolve(TENANT + ".detector"));
       server.restart(true);
       server.score();
       assertThat(server.shadowState()).isEqualTo(later).isNotEqualTo(expected);
-      assertThat(server.state()).isEqualTo(present);
+      assertThat(server.state()).isEqualTo(activeState);
 
       var _ = change(server, Action.ACTION_SPLIT, "");
       receive(server, START + 2 * DAY + 10_800, START + 2 * DAY + 14_400, 0.3, 0.3);
       server.score();
-      present = server.state();
+      activeState = server.state();
       server.restart(true);
       server.score();
-      assertThat(server.state()).isEqualTo(present);
+      assertThat(server.state()).isEqualTo(activeState);
       assertThat(server.shadowState()).isEmpty();
     }
   }
 
   @Test
-  void halfOfTheServices_goByTheCandidate() throws Exception {
+  void halfOfTheServices_useTheCandidate() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, START + 2 * DAY, 0);
       server.score();
@@ -122,9 +122,9 @@ class ModelTrialTest {
       receive(server, START + 2 * DAY + 60, START + 2 * DAY + 360, 0.3, 0.3);
       server.score();
 
-      assertThat(server.told)
-          .allSatisfy(told ->
-              assertThat(told.getFindingsList())
+      assertThat(server.notified)
+          .allSatisfy(notification ->
+              assertThat(notification.getFindingsList())
                   .extracting(IncidentFinding::getService)
                   .containsOnly("ledger"));
       assertThat(trial(server).getPresent().getIncidentCount()).isEqualTo(1);
@@ -133,7 +133,7 @@ class ModelTrialTest {
   }
 
   @Test
-  void promotion_needsLabels_andCanBeTakenBack() throws Exception {
+  void promotion_needsLabels_andCanBeRolledBack() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, START + 2 * DAY, 0);
       server.score();
@@ -159,13 +159,13 @@ class ModelTrialTest {
           .isEqualTo("all services use alone=5");
       receive(server, START + 4 * DAY, START + 4 * DAY + 60, 0);
       server.score();
-      GetDetectionHealthResponse health = server.answers.health(TENANT);
+      GetDetectionHealthResponse health = server.queries.health(TENANT);
       assertThat(health.getModel()).isEqualTo("alone=5");
       assertThat(health.hasTrial()).isFalse();
 
       assertThat(change(server, Action.ACTION_BACK, "").getEffect())
           .isEqualTo("all services use standard");
-      assertThat(server.answers.health(TENANT).getModel()).isEqualTo("standard");
+      assertThat(server.queries.health(TENANT).getModel()).isEqualTo("standard");
     }
   }
 
@@ -193,7 +193,7 @@ class ModelTrialTest {
   }
 
   @Test
-  void settingsThatThereAreNot_areRejected() throws Exception {
+  void unknownSettings_areRejected() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       assertThatThrownBy(() -> change(server, Action.ACTION_TRY, "alone=5"))
           .hasMessageContaining("there are no spans to train on yet");

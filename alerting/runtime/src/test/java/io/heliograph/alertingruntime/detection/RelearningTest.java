@@ -78,7 +78,7 @@ class RelearningTest {
   }
 
   @Test
-  void noise_hasTheServiceLearnAnew_theSameInEveryReplay() throws Exception {
+  void noiseLabels_retrainTheService_identicallyInEveryReplay() throws Exception {
     long night = START + 16 * DAY;
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, night - HOUR);
@@ -92,10 +92,10 @@ class RelearningTest {
       receive(server, night + 60, night + DAY + 60);
       List<String> reasons = new ArrayList<>();
       while (server.detection().look()) {
-        reasons.add(server.answers.health(TENANT).getServices(0).getRelearning());
+        reasons.add(server.queries.health(TENANT).getServices(0).getRelearning());
       }
       assertThat(reasons).contains("2 incidents in the last two weeks were labelled as noise");
-      assertThat(server.answers.health(TENANT).getServices(0).getRelearning()).isEmpty();
+      assertThat(server.queries.health(TENANT).getServices(0).getRelearning()).isEmpty();
       assertThat(retrained(server)).hasSize(1);
       DetectionDecision decision = retrained(server).getFirst();
       assertThat(decision.getTimeUnixNano()).isEqualTo((night + DAY + 60) * NANOS);
@@ -106,7 +106,7 @@ class RelearningTest {
       receive(server, night + DAY + 60, night + DAY + HOUR);
       server.score();
       byte[] after = ledger(server);
-      assertThat(server.answers.health(TENANT).getServices(0).getLearnedSinceUnixNano())
+      assertThat(server.queries.health(TENANT).getServices(0).getLearnedSinceUnixNano())
           .isEqualTo(decision.getRelearnedFromUnixNano());
 
       Files.delete(directory.resolve("s").resolve(TENANT + ".detector"));

@@ -41,8 +41,8 @@ class ServerDetectionTest {
       receive(server, end(2), end(2) + 60, 0.3);
       server.score();
 
-      assertThat(server.told).hasSize(1);
-      Incident incident = server.told.getFirst();
+      assertThat(server.notified).hasSize(1);
+      Incident incident = server.notified.getFirst();
       assertThat(incident.getSummary()).startsWith("ledger: errors of Post ");
       assertThat(incident.getFindings(0).getOperation()).isEqualTo("Post");
       assertThat(incident.getFindings(0).getSignal())
@@ -65,7 +65,7 @@ class ServerDetectionTest {
       receive(server, START, end(1), 0);
       receive(server, end(1), end(1) + 60, 0.3);
       server.score();
-      String id = server.told.getFirst().getId();
+      String id = server.notified.getFirst().getId();
 
       server.lose(end(1) + 60, end(1) + 1_800);
       receive(server, end(1) + 1_800, end(1) + 1_860, 0.3);
@@ -86,7 +86,7 @@ class ServerDetectionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void failure_isFound_afterAClockWasAhead(boolean wereSendersAheadToo) throws Exception {
+  void failure_isDetected_afterAClockWasAhead(boolean wereSendersAheadToo) throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, end(2), 0);
       server.score();
@@ -102,7 +102,7 @@ class ServerDetectionTest {
       receive(server, end(2) + 30, end(2) + 120, 0.3);
       server.score();
 
-      assertThat(server.told)
+      assertThat(server.notified)
           .extracting(Incident::getSummary)
           .anyMatch(summary -> summary.startsWith("ledger: errors of Post "));
     }
@@ -110,7 +110,7 @@ class ServerDetectionTest {
 
   /** After a stop, after a kill, and for a second server that has the same series. */
   @Test
-  void sameSeries_teachTheSame_howeverOftenTheServerStarts() throws Exception {
+  void sameSeries_trainTheSameModel_regardlessOfRestarts() throws Exception {
     byte[] expected;
     try (DetectionFixture steady =
         new DetectionFixture(Files.createDirectory(directory.resolve("a")))) {
@@ -133,7 +133,7 @@ class ServerDetectionTest {
   }
 
   @Test
-  void corruptState_isLearnedAnew() throws Exception {
+  void corruptState_causesRetraining() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, end(1), 0);
       server.score();
@@ -152,12 +152,12 @@ class ServerDetectionTest {
   }
 
   @Test
-  void noise_raisesTheLimit_untilItIsTakenBack_alsoInAReplay() throws Exception {
+  void noiseLabel_raisesTheThreshold_untilItIsWithdrawn_alsoInAReplay() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, end(2), 0);
       receive(server, end(2), end(2) + 60, 0.3);
       server.score();
-      String id = server.told.getFirst().getId();
+      String id = server.notified.getFirst().getId();
 
       LabelIncidentResponse noise = label(server, id, Verdict.VERDICT_NOISE);
       assertThat(noise.getEffect())
@@ -186,7 +186,7 @@ class ServerDetectionTest {
       throws InterruptedException {
     IncidentLabel label =
         IncidentLabel.newBuilder().setVerdict(verdict).setPrincipal("ann").build();
-    return server.answers.label(TENANT, id, label).orElseThrow();
+    return server.queries.label(TENANT, id, label).orElseThrow();
   }
 
   private static double limit(DetectionFixture server) throws InterruptedException {

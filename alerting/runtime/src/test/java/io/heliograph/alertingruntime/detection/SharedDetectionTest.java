@@ -64,13 +64,13 @@ class SharedDetectionTest {
   }
 
   @Test
-  void incidentWithoutAHolder_holdsBackTheState_untilOneHasWrittenIt() throws Exception {
+  void incidentWithoutALeader_delaysSavingTheState_untilALeaderWritesIt() throws Exception {
     pass(600, 0);
-    long calm = now;
+    long beforeFault = now;
     first.epoch = 0;
     pass(600, 0.3);
     assertThat(incidents()).isEmpty();
-    assertThat(savedUnixSeconds()).isEqualTo(calm);
+    assertThat(savedUnixSeconds()).isEqualTo(beforeFault);
 
     first.epoch = 2;
     first.score();
@@ -86,7 +86,7 @@ class SharedDetectionTest {
   }
 
   @Test
-  void incidentThatTheNextHolderNoticedLater_staysOne() throws Exception {
+  void incidentThatTheNextLeaderDetectedLater_isNotDuplicated() throws Exception {
     TwoServices.receive(first, now, now + 60, 0.3);
     TwoServices.receive(second, now, now + 60, 0);
     now += 60;
@@ -107,13 +107,13 @@ class SharedDetectionTest {
   }
 
   @Test
-  void labelOnAFollower_teachesBothTheSame_thoughTheOtherIsAhead() throws Exception {
+  void labelOnAFollower_trainsBothServersIdentically_evenIfTheOtherIsAhead() throws Exception {
     pass(60, 0.3);
     TwoServices.receive(first, now, now + 20, 0.3);
     first.score();
     IncidentLabel label =
         IncidentLabel.newBuilder().setVerdict(IncidentLabel.Verdict.VERDICT_EXPECTED).build();
-    assertThat(second.answers.label(TENANT, incidents().getFirst().getId(), label)).isPresent();
+    assertThat(second.queries.label(TENANT, incidents().getFirst().getId(), label)).isPresent();
     TwoServices.receive(second, now, now + 20, 0.3);
     now += 20;
     pass(600, 0.3);
@@ -123,7 +123,7 @@ class SharedDetectionTest {
   }
 
   @Test
-  void nightWithoutAHolder_isMadeUpFor_once() throws Exception {
+  void nightWithoutALeader_isCaughtUp_once() throws Exception {
     Decisions decisions = second.detection().decisions();
     decisions.add(
         TENANT,

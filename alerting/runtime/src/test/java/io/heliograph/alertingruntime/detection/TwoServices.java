@@ -4,7 +4,7 @@ import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import java.util.SplittableRandom;
 
-/** Orders that call a ledger: what a {@link DetectionFixture} receives. */
+/** The input of a {@link DetectionFixture}: an order service that calls a ledger service. */
 final class TwoServices {
 
   /** A Tuesday. */

@@ -111,19 +111,19 @@ class RuleIncidentsTest {
   }
 
   @Test
-  void openIncident_goesOnAfterARestart_orEndsIfNobodyTellsOfIt() throws Exception {
-    String told = rules.fired(TENANT, rule("ledger"), START);
+  void openIncident_continuesAfterARestart_orClosesIfNoRuleReportsIt() throws Exception {
+    String reportedId = rules.fired(TENANT, rule("ledger"), START);
     String silent = rules.fired(TENANT, rule("orders"), START);
     rules.look();
 
     rules = new RuleIncidents(incidents, () -> true, clock);
     rules.look();
     clock.advance(Duration.ofMinutes(10));
-    assertThat(rules.fired(TENANT, rule("ledger"), clock.instant())).isEqualTo(told);
+    assertThat(rules.fired(TENANT, rule("ledger"), clock.instant())).isEqualTo(reportedId);
     clock.advance(Duration.ofMinutes(6));
     rules.look();
 
-    assertThat(find(told).getIncident().getClosedUnixNano()).isZero();
+    assertThat(find(reportedId).getIncident().getClosedUnixNano()).isZero();
     assertThat(find(silent).getIncident().getClosedUnixNano()).isPositive();
   }
 

@@ -65,7 +65,7 @@ class AlertMessagesRandomizedTest {
   }
 
   @Test
-  void changed_documents_are_read_or_refused() {
+  void mutated_documents_are_read_or_rejected() {
     int read = 0;
     for (int round = 0; round < 20_000; round++) {
       String rule = changed(RULE);
@@ -91,7 +91,7 @@ class AlertMessagesRandomizedTest {
         "60000000000 | 1 | routes[0].repeat_nanos: ",
         "b+ | b( | routes[0]."
       })
-  void receiver_that_makes_no_sense_is_refused_without_its_secrets(
+  void invalid_receiver_is_rejected_without_revealing_its_secrets(
       String part, String wrong, String reason) {
     receiver(ROUTED);
     assertThatThrownBy(() -> receiver(ROUTED.replace(part, wrong)))

@@ -60,7 +60,7 @@ class LogOutageTest {
   }
 
   @Test
-  void holderThatWasCutOff_standsIn_thenOnlyResolvesForAnHour() {
+  void disconnectedLeader_standsIn_thenOnlyResolvesForAnHour() {
     check(40, 30);
     check(41, 31);
     assertThat(check(42, 32)).contains(new OutageNotice(OutageNotice.Kind.KAFKA, "", 10_000, 0));

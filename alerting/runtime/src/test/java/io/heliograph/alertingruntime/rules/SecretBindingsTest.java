@@ -174,7 +174,7 @@ class SecretBindingsTest {
   }
 
   @Test
-  void secretThatIsAUrl_goesOnlyThere() throws Exception {
+  void urlSecret_isBoundToThatUrl() throws Exception {
     put("url", "https://u:p@good.example");
     assertThat(url(hook("${secret:url}"))).isEqualTo("https://u:p@good.example");
     for (String other :

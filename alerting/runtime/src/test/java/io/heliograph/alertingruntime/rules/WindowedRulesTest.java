@@ -69,7 +69,7 @@ class WindowedRulesTest {
   }
 
   @Test
-  void longSpan_firesForAMinute_asThePreviewSays() {
+  void longSpan_firesForAMinute_asInThePreview() {
     AlertRule.Builder slow =
         above("traceql", "{ duration > 60s } | rate() by (resource.service.name)", 0, 10);
     RuleFixture.Live rule = server.start(slow);
@@ -123,7 +123,7 @@ class WindowedRulesTest {
   /** The line arrives 8 s late. */
   @ParameterizedTest
   @CsvSource({"10, 99, 110", "100, 20, 100", "100, 99, 200"})
-  void line_firesInOneEvaluation_asThePreviewSays(long interval, long time, long firesAt) {
+  void logLine_firesInOneEvaluation_asInThePreview(long interval, long time, long firesAt) {
     AlertRule.Builder errors = above("logql", "sum(" + LINES + ")", 0, interval);
     RuleFixture.Live rule = server.start(errors);
     List<Long> firing = new ArrayList<>();
@@ -176,7 +176,7 @@ class WindowedRulesTest {
   }
 
   @Test
-  void fewerThan_forgetsAGroupAfterADay_andTakesNoAverageForZero() {
+  void fewerThan_forgetsAGroupAfterADay_andDoesNotTreatAMissingAverageAsZero() {
     server.span("b", 0, 0);
     RuleFixture.Live count = server.start(below("traceql", SPANS_BY_SERVICE, 1, 10));
     RuleFixture.Live average =

@@ -79,10 +79,10 @@ class BacktestCommandTest {
         "1796601600,shop,buy,1,2,2 | (expected: spans, no more errors than spans, and",
         "1796601600,shop,buy,1,0,NaN | (expected: spans, no more errors than spans, and"
       })
-  void wrongLine_isNamed(String line, String told) throws IOException {
+  void invalidLine_isNamedInTheError(String line, String message) throws IOException {
     write("features.csv.gz", HEADER + line + "\n");
     assertThat(backtest()).isEqualTo(ExitStatus.FAILED);
-    assertThat(console.err()).contains("features.csv.gz, line 2: ").contains(told);
+    assertThat(console.err()).contains("features.csv.gz, line 2: ").contains(message);
     assertThat(alerts).doesNotExist();
   }
 
@@ -94,7 +94,7 @@ class BacktestCommandTest {
   }
 
   @Test
-  void missingAndForeignFiles_areNamed() throws IOException {
+  void missingAndUnrecognizedFiles_areNamedInTheError() throws IOException {
     assertThat(backtest()).isEqualTo(ExitStatus.FAILED);
     assertThat(console.err()).contains("no such file: ").contains("features.csv.gz");
 
@@ -138,7 +138,7 @@ class BacktestCommandTest {
   }
 
   @Test
-  void calendarBesideTheFeatures_excusesAHoliday() throws IOException {
+  void calendarBesideTheFeatures_suppressesHolidayAlerts() throws IOException {
     StringBuilder features = new StringBuilder(HEADER);
     for (long now = START; now < START + 4 * DAY; now += 10) {
       features.append((now - START) / DAY == 2 ? "" : now + ",shop,buy,100,0,300.5\n");
@@ -156,7 +156,7 @@ class BacktestCommandTest {
 
   @ParameterizedTest
   @CsvSource({"guess,''", "resource,''", "'',-7:1 -1", "'',x"})
-  void wrongRoleOrDetail_isNamed(String role, String detail) throws IOException {
+  void invalidRoleOrDetail_isNamedInTheError(String role, String detail) throws IOException {
     write(
         "features.csv.gz",
         HEADER.strip() + ",role,detail\n" + START + ",a,b,1,0,2," + role + "," + detail);

@@ -68,7 +68,7 @@ class ServerBacktestTest {
     console.close();
   }
 
-  private QueryResponse answer(QueryRequest request) {
+  private QueryResponse respond(QueryRequest request) {
     String query = request.getQuery();
     QueriedSeries.Builder series = QueriedSeries.newBuilder();
     if (query.startsWith("sum by (service, span_name")) {
@@ -101,7 +101,7 @@ class ServerBacktestTest {
       throws IOException {
     isFailing =
         time -> time > FAULT && time < FAULT + faults * 1_500L && (time - FAULT) % 1_500 < 300;
-    console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(answer(request)));
+    console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(respond(request)));
     console.api.answerBy(
         CorrelationServiceGrpc.getFindRootCauseMethod(),
         request -> {
@@ -172,7 +172,7 @@ class ServerBacktestTest {
 
   @Test
   void storedSteps_getFaults_andTheTablesListDetections() throws IOException {
-    console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(answer(request)));
+    console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(respond(request)));
     Path page = directory.resolve("page.html");
 
     int status = console.run("backtest", "--candidate", "alone=5.0", "--html", page.toString());
@@ -196,7 +196,7 @@ class ServerBacktestTest {
   @Test
   void promotedModel_isTheOneTested() {
     useModel("alone=1000,together=1000");
-    console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(answer(request)));
+    console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(respond(request)));
 
     assertThat(console.run("backtest", "--candidate", "standard")).isEqualTo(ExitStatus.FOUND);
 
@@ -213,7 +213,7 @@ class ServerBacktestTest {
   }
 
   @Test
-  void wrongCandidate_isRejected() {
+  void invalidCandidate_isRejected() {
     assertThat(console.run("backtest", "--candidate", "alone=x")).isEqualTo(ExitStatus.WRONG_USAGE);
     assertThat(console.err()).contains("'alone=x' (expected: alone=N, together=N or steps=N");
   }

@@ -62,7 +62,7 @@ public final class BaselineTraining {
         model.learn(history.unixMillis()[next] / 1_000, history.values()[next]);
         next++;
       }
-      baselines.add(model.usual(time / 1_000));
+      baselines.add(model.baseline(time / 1_000));
     }
     return baselines;
   }

@@ -10,7 +10,7 @@ import io.heliograph.detection.ServiceSettings;
  *
  * @param candidate the candidate settings; equal to the active settings if there is no trial
  */
-public record Model(ModelChoice choice, DetectorSettings present, DetectorSettings candidate) {
+public record Model(ModelChoice choice, DetectorSettings active, DetectorSettings candidate) {
 
   /** The model of a tenant that has chosen none. */
   public static final Model STANDARD = of(ModelChoice.getDefaultInstance());
@@ -21,11 +21,11 @@ public record Model(ModelChoice choice, DetectorSettings present, DetectorSettin
    * @throws IllegalArgumentException if its settings are invalid
    */
   public static Model of(ModelChoice choice) {
-    DetectorSettings present = settings(choice.getSettings());
+    DetectorSettings active = settings(choice.getSettings());
     return new Model(
         choice,
-        present,
-        choice.getCandidate().isEmpty() ? present : settings(choice.getCandidate()));
+        active,
+        choice.getCandidate().isEmpty() ? active : settings(choice.getCandidate()));
   }
 
   private static DetectorSettings settings(String text) {
@@ -47,6 +47,6 @@ public record Model(ModelChoice choice, DetectorSettings present, DetectorSettin
 
   /** The settings of the detector whose incidents trigger notifications. */
   public ServiceSettings settings() {
-    return new ServiceSettings(present, choice.getSplit() ? candidate : present);
+    return new ServiceSettings(active, choice.getSplit() ? candidate : active);
   }
 }

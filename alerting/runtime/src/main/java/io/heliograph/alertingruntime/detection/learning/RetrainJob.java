@@ -126,7 +126,7 @@ final class RetrainJob {
     }
     List<ServiceGroup> qualities =
         backtest.qualities().stream().map(quality -> quality.all()).toList();
-    ServiceGroup present = qualities.getFirst();
+    ServiceGroup active = qualities.getFirst();
     ServiceGroup fresh = qualities.getLast();
     log.info(
         "service {} of tenant {}: retrained models find {} of {} faults with {} false alerts, the active models find {} with {}",
@@ -135,9 +135,9 @@ final class RetrainJob {
         found(fresh),
         fresh.found().faults(),
         fresh.falseAlerts(),
-        found(present),
-        present.falseAlerts());
-    return found(fresh) >= found(present) && fresh.falseAlerts() <= present.falseAlerts();
+        found(active),
+        active.falseAlerts());
+    return found(fresh) >= found(active) && fresh.falseAlerts() <= active.falseAlerts();
   }
 
   private static int found(ServiceGroup group) {

@@ -21,7 +21,7 @@ final class RetrainReasons {
   private static final long DAYS_SECONDS = Duration.ofDays(3).toSeconds();
 
   /** The anomalous fraction of time that triggers retraining: five hours in three days. */
-  private static final double UNUSUAL = 0.07;
+  private static final double ANOMALOUS_FRACTION = 0.07;
 
   /** The factor by which the loss must have risen over two weeks to trigger retraining. */
   private static final double RISEN = 1.5;
@@ -49,7 +49,7 @@ final class RetrainReasons {
             .filter(incident -> incident.getOpenedUnixNano() >= learnedFrom * NANOS)
             .toList();
     Map<String, String> reasons = new LinkedHashMap<>();
-    for (ModelDrift modelDrift : detector.strains()) {
+    for (ModelDrift modelDrift : detector.modelDrifts()) {
       String service = modelDrift.service();
       long retrained = decisions.retrainedUnixSeconds(tenant, service);
       boolean isNew =
@@ -80,9 +80,9 @@ final class RetrainReasons {
     if (noise >= NOISE) {
       return noise + " incidents in the last two weeks were labelled as noise";
     }
-    if (modelDrift.unusual() >= UNUSUAL) {
+    if (modelDrift.anomalousFraction() >= ANOMALOUS_FRACTION) {
       return "the service was anomalous for "
-          + FindingFormatter.number(100 * modelDrift.unusual())
+          + FindingFormatter.number(100 * modelDrift.anomalousFraction())
           + " % of the last three days";
     }
     return modelDrift.earlierLoss() > 0 && modelDrift.loss() >= RISEN * modelDrift.earlierLoss()

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /** A tenant's active detector, and the candidate in shadow mode if any. Confined to one thread. */
 public final class Detectors {
 
-  private final Detector present;
+  private final Detector active;
   private @Nullable Shadow shadow;
   private Model model = Model.STANDARD;
 
-  private Detectors(Detector present) {
-    this.present = present;
+  private Detectors(Detector active) {
+    this.active = active;
   }
 
   static Detectors create() {
@@ -27,8 +27,8 @@ public final class Detectors {
   }
 
   /** The active detector, whose incidents trigger notifications. */
-  Detector present() {
-    return present;
+  Detector active() {
+    return active;
   }
 
   /** Switches to another model from the next step on, and keeps the trained state. */
@@ -36,13 +36,13 @@ public final class Detectors {
     if (next.equals(model)) {
       return;
     }
-    present.use(next.settings());
-    shadow = next.hasShadow() ? Shadow.of(present, next.candidate()) : null;
+    active.use(next.settings());
+    shadow = next.hasShadow() ? Shadow.of(active, next.candidate()) : null;
     model = next;
   }
 
   void decide(Decision decision) {
-    present.decide(decision);
+    active.decide(decision);
     if (shadow != null) {
       shadow.decide(decision);
     }
@@ -50,7 +50,7 @@ public final class Detectors {
 
   /** Replaces a service's models with those of another detector. */
   void retrain(String service, Detector learned) {
-    present.retrain(service, learned);
+    active.retrain(service, learned);
     if (shadow != null) {
       shadow.retrain(service, learned);
     }
@@ -58,12 +58,12 @@ public final class Detectors {
 
   /** Scores a step with both detectors, and returns the active detector's changed incidents. */
   List<Incident> step(Step step, CalendarHistory calendars) {
-    present.use(calendars);
+    active.use(calendars);
     if (shadow != null) {
       shadow.use(calendars);
       shadow.step(step, model.unixSeconds());
     }
-    return present.step(step);
+    return active.step(step);
   }
 
   /** The incidents that a model found in shadow mode; empty before its first step. */
@@ -82,11 +82,11 @@ public final class Detectors {
    * @param models the tenant's model history
    * @throws IllegalArgumentException if a state has another version
    */
-  static Detectors decode(byte[] present, byte[] shadow, List<Model> models) {
-    Detectors decoded = new Detectors(Detector.decode(DetectorSettings.STANDARD, present));
-    Model last = ModelDocuments.at(models, decoded.present.unixSeconds());
+  static Detectors decode(byte[] active, byte[] shadow, List<Model> models) {
+    Detectors decoded = new Detectors(Detector.decode(DetectorSettings.STANDARD, active));
+    Model last = ModelDocuments.at(models, decoded.active.unixSeconds());
     if (last.hasShadow() == shadow.length > 0) {
-      decoded.present.use(last.settings());
+      decoded.active.use(last.settings());
       decoded.shadow = last.hasShadow() ? Shadow.decode(last.candidate(), shadow) : null;
       decoded.model = last;
     }

@@ -40,8 +40,8 @@ public final class Shadow {
     this.incidents = incidents;
   }
 
-  static Shadow of(Detector present, DetectorSettings settings) {
-    return new Shadow(Detector.decode(settings, present.encode()), new LinkedHashMap<>());
+  static Shadow of(Detector active, DetectorSettings settings) {
+    return new Shadow(Detector.decode(settings, active.encode()), new LinkedHashMap<>());
   }
 
   void use(CalendarHistory calendars) {

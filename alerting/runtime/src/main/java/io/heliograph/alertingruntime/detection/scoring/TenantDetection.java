@@ -137,7 +137,7 @@ public final class TenantDetection {
     entries = state.entries();
     scoredUnixSeconds = state.scoredUnixSeconds();
     savedUnixSeconds = scoredUnixSeconds;
-    found.own(detectors.present().incidents());
+    found.own(detectors.active().incidents());
   }
 
   /**
@@ -172,9 +172,9 @@ public final class TenantDetection {
       score(sliceEnd);
       boolean isBehind = sliceEnd < end;
       if (!isBehind) {
-        Detector present = detectors.present();
+        Detector active = detectors.active();
         found.refresh(
-            present.incidents(), present.unixSeconds() + Step.SECONDS, entries.versions());
+            active.incidents(), active.unixSeconds() + Step.SECONDS, entries.versions());
       }
       if ((!isBehind || isSavingDue()) && keep(end, isBehind) && isSavingDue()) {
         save();
@@ -187,7 +187,7 @@ public final class TenantDetection {
 
   /** Continues after a clock that was ahead has been corrected. */
   private void setBack(long endUnixSeconds) {
-    boolean hasLearnedFuture = detectors.present().unixSeconds() >= endUnixSeconds;
+    boolean hasLearnedFuture = detectors.active().unixSeconds() >= endUnixSeconds;
     log.warn(
         "anomaly detection of tenant {} was {} s ahead of the clock; it {}",
         tenant,
@@ -208,7 +208,7 @@ public final class TenantDetection {
     found.expire(endUnixSeconds);
     boolean isKept = found.keep(isNow);
     if (isKept && !isBehind && epoch != 0 && epoch != reconciledEpoch) {
-      found.endOthers(detectors.present().incidents(), endUnixSeconds);
+      found.endOthers(detectors.active().incidents(), endUnixSeconds);
       reconciledEpoch = epoch;
     }
     return isKept;
@@ -252,14 +252,14 @@ public final class TenantDetection {
       detectors.decide(due.get(decided++));
     }
     scoredUnixSeconds = endUnixSeconds;
-    slice.took(steps.points(), endUnixSeconds - start);
+    slice.recordRead(steps.points(), endUnixSeconds - start);
   }
 
   /** Adds the steps in which nothing was received, from the tenant's first step on. */
   private Collection<SeenStep> withEmptySteps(Collection<SeenStep> read, long start, long end) {
     NavigableMap<Long, SeenStep> all = new TreeMap<>();
     read.forEach(seen -> all.put(seen.unixSeconds(), seen));
-    boolean hasBegun = detectors.present().unixSeconds() > 0;
+    boolean hasBegun = detectors.active().unixSeconds() > 0;
     long first =
         hasBegun
             ? Math.ceilDiv(start, Step.SECONDS) * Step.SECONDS
@@ -281,7 +281,7 @@ public final class TenantDetection {
       return;
     }
     try {
-      byte[] detector = detectors.present().encode();
+      byte[] detector = detectors.active().encode();
       StateFile.write(
           file, new State(scoredUnixSeconds, entries, detector, detectors.encodeShadow()));
       savedUnixSeconds = scoredUnixSeconds;
@@ -318,7 +318,7 @@ public final class TenantDetection {
   public <T> T betweenSteps(BetweenSteps<T> work) throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      return work.run(detectors.present(), scoredUnixSeconds);
+      return work.run(detectors.active(), scoredUnixSeconds);
     } finally {
       lock.unlock();
     }
@@ -326,7 +326,7 @@ public final class TenantDetection {
 
   /** Applies a function to the active detector. */
   public <T> T look(Function<Detector, T> view) {
-    return lookAtAll(all -> view.apply(all.present()));
+    return lookAtAll(all -> view.apply(all.active()));
   }
 
   /** Applies a function to both the active detector and the shadow. */

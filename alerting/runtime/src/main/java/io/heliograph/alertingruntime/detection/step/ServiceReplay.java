@@ -60,7 +60,7 @@ public final class ServiceReplay {
       read = steps.read(nextUnixSeconds, end, labelled, is(Level.RESOURCE, "service.name"), budget);
     }
     read.forEach(seen -> consumer.accept(own(entries.step(seen))));
-    slice.took(steps.points(), end - nextUnixSeconds);
+    slice.recordRead(steps.points(), end - nextUnixSeconds);
     nextUnixSeconds = end;
     return end < endUnixSeconds;
   }

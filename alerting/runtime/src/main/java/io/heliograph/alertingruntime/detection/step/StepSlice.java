@@ -19,7 +19,7 @@ public final class StepSlice {
   }
 
   /** Adjusts the slice size after a read. */
-  public void took(long points, long seconds) {
+  public void recordRead(long points, long seconds) {
     long perStep = Math.max(1, points / Math.max(1, seconds / Step.SECONDS));
     steps = Math.clamp(POINTS / perStep, 1, STEPS_MAX);
   }

@@ -26,7 +26,7 @@ class FindingFormatterTest {
   }
 
   @Test
-  void errors_areShares_withTheVersion() {
+  void errors_arePercentages_withTheVersion() {
     IncidentFinding errors =
         finding(DetectedSignal.DETECTED_SIGNAL_ERRORS, 0.041, 0.003, 0.009)
             .setVersion("4.2.1")
