@@ -39,14 +39,14 @@ class ClientGoneTest {
 
   /** One path makes a single call; the other builds its response from several. */
   @Test
-  void places_are_free_at_once_of_queries_that_wait_and_of_those_that_run() throws Exception {
+  void slots_of_queued_and_running_queries_are_released_at_once() throws Exception {
     CountDownLatch clock = new CountDownLatch(1);
     gateway.whileRunning = () -> Uninterruptibles.awaitUninterruptibly(clock);
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    int asked = 0;
+    int sentCount = 0;
     while (gateway.load().waiting() < WAITING) {
-      if (gateway.load().running() + gateway.load().waiting() == asked) {
-        String path = asked++ % 2 == 0 ? "/api/heliograph/v1/services" : "/loki/loki/api/v1/labels";
+      if (gateway.load().running() + gateway.load().waiting() == sentCount) {
+        String path = sentCount++ % 2 == 0 ? "/api/heliograph/v1/services" : "/loki/loki/api/v1/labels";
         var _ = http.sendAsync(gateway.at(path).build(), HttpResponse.BodyHandlers.discarding());
       }
       LockSupport.parkNanos(PAUSE_NANOS);

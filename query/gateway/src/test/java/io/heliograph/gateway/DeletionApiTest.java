@@ -34,81 +34,81 @@ class DeletionApiTest {
   }
 
   /** Sends the request and runs the stores until the response arrives. */
-  private HttpResponse<String> ask(String call, String json, String... headers) {
-    CompletableFuture<HttpResponse<String>> answer = new CompletableFuture<>();
+  private HttpResponse<String> postCall(String call, String json, String... headers) {
+    CompletableFuture<HttpResponse<String>> response = new CompletableFuture<>();
     Thread.startVirtualThread(() -> {
       try {
-        answer.complete(fixture.post("/AdminService/" + call, json, headers));
+        response.complete(fixture.post("/AdminService/" + call, json, headers));
       } catch (Exception e) {
-        answer.completeExceptionally(e);
+        response.completeExceptionally(e);
       }
     });
-    while (!answer.isDone()) {
+    while (!response.isDone()) {
       fixture.tick();
       Thread.onSpinWait();
     }
-    return answer.join();
+    return response.join();
   }
 
   @Test
-  void spans_that_match_are_gone_and_others_stay() throws Exception {
-    HttpResponse<String> deleted = ask("DeleteSpans", OF_ORDERS);
+  void matching_spans_are_deleted_and_others_stay() throws Exception {
+    HttpResponse<String> deleted = postCall("DeleteSpans", OF_ORDERS);
 
     assertThat(deleted.statusCode()).as(deleted.body()).isEqualTo(200);
     assertThat(deleted.body()).contains("\"" + Telemetry.TRACES + "\"");
     String trace = fixture.get("/traces/" + Telemetry.traceIdText(3)).body();
     assertThat(trace).contains("GET /orders").doesNotContain("place");
     assertThat(fixture.get("/services").body()).contains("gateway").doesNotContain("orders");
-    assertThat(ask("DeleteSpans", OF_ORDERS).body()).doesNotContain(Telemetry.TRACES + "");
+    assertThat(postCall("DeleteSpans", OF_ORDERS).body()).doesNotContain(Telemetry.TRACES + "");
   }
 
   @Test
-  void logRecords_that_match_the_query_are_gone_for_their_tenant() throws Exception {
+  void matching_logRecords_are_deleted_for_their_tenant() throws Exception {
     String before = records(fixture.get("/logs?query=service:orders&limit=1"));
     assertThat(before).contains("orders");
 
     HttpResponse<String> elsewhere =
-        ask("DeleteLogRecords", "{\"query\":\"service:orders\"}", "x-scope-orgid", "other");
+        postCall("DeleteLogRecords", "{\"query\":\"service:orders\"}", "x-scope-orgid", "other");
     assertThat(elsewhere.statusCode()).as(elsewhere.body()).isEqualTo(200);
     assertThat(records(fixture.get("/logs?query=service:orders&limit=1"))).isEqualTo(before);
 
-    HttpResponse<String> deleted = ask("DeleteLogRecords", "{\"query\":\"service:orders\"}");
+    HttpResponse<String> deleted = postCall("DeleteLogRecords", "{\"query\":\"service:orders\"}");
     assertThat(deleted.statusCode()).as(deleted.body()).isEqualTo(200);
     assertThat(fixture.get("/logs?query=service:orders&limit=1").body()).doesNotContain("orders");
   }
 
   /** The records of a response, without the cursor and what follows it. */
-  private static String records(HttpResponse<String> answer) {
-    return answer.body().substring(0, answer.body().indexOf("\"nextCursor\""));
+  private static String records(HttpResponse<String> response) {
+    return response.body().substring(0, response.body().indexOf("\"nextCursor\""));
   }
 
   @Test
-  void dataPoints_of_matching_series_are_gone_and_others_stay() throws Exception {
-    HttpResponse<String> deleted = ask("DeleteDataPoints", OF_ORDERS);
+  void dataPoints_of_matching_series_are_deleted_and_others_stay() throws Exception {
+    HttpResponse<String> deleted = postCall("DeleteDataPoints", OF_ORDERS);
 
     assertThat(deleted.statusCode()).as(deleted.body()).isEqualTo(200);
     assertThat(deleted.body()).contains("\"seriesCount\":\"1\"");
     String metrics = fixture.get("/metrics").body();
     assertThat(metrics).contains("queue.length").contains("\"seriesCount\":\"2\"");
-    assertThat(ask("DeleteDataPoints", OF_ORDERS).body()).doesNotContain("seriesCount");
+    assertThat(postCall("DeleteDataPoints", OF_ORDERS).body()).doesNotContain("seriesCount");
   }
 
   @Test
-  void deletion_of_everything_is_refused() {
-    assertThat(ask("DeleteDataPoints", "{}").statusCode()).isEqualTo(400);
-    assertThat(ask("DeleteSpans", "{}").statusCode()).isEqualTo(400);
-    assertThat(ask("DeleteLogRecords", "{\"query\":\" \"}").statusCode()).isEqualTo(400);
+  void deletion_of_everything_is_rejected() {
+    assertThat(postCall("DeleteDataPoints", "{}").statusCode()).isEqualTo(400);
+    assertThat(postCall("DeleteSpans", "{}").statusCode()).isEqualTo(400);
+    assertThat(postCall("DeleteLogRecords", "{\"query\":\" \"}").statusCode()).isEqualTo(400);
   }
 
   /** The log orders the two, regardless of the stores' lag. */
   @Test
-  void deletion_hits_what_was_acknowledged_before() throws Exception {
+  void deletion_covers_previously_acknowledged_data() throws Exception {
     fixture.server.isCaughtUp = false;
     Telemetry.send(fixture);
 
-    HttpResponse<String> answer = ask("DeleteDataPoints", OF_ORDERS);
+    HttpResponse<String> response = postCall("DeleteDataPoints", OF_ORDERS);
 
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     assertThat(fixture.get("/metrics").body()).contains("\"seriesCount\":\"2\"");
   }
 
@@ -127,13 +127,13 @@ class DeletionApiTest {
               "{\"filter\":{\"allOf\":{}}}",
               "{\"filter\":{\"anyOf\":{\"filters\":[{}]}}}",
               "{\"filter\":{\"not\":{\"anyOf\":{}}}}")) {
-        assertThat(ask(call, json).statusCode()).as(call + json).isEqualTo(400);
+        assertThat(postCall(call, json).statusCode()).as(call + json).isEqualTo(400);
       }
-      assertThat(ask(call + "?start=" + millis, OF_ORDERS).statusCode()).isEqualTo(400);
+      assertThat(postCall(call + "?start=" + millis, OF_ORDERS).statusCode()).isEqualTo(400);
     }
     for (String query : List.of("*", "nothing OR *", "\\\"\\\"", "()", "service:")) {
-      HttpResponse<String> answer = ask("DeleteLogRecords", "{\"query\":\"" + query + "\"}");
-      assertThat(answer.body()).as(query).doesNotContain("deletedCount");
+      HttpResponse<String> response = postCall("DeleteLogRecords", "{\"query\":\"" + query + "\"}");
+      assertThat(response.body()).as(query).doesNotContain("deletedCount");
     }
     assertThat(fixture.get("/services").body()).contains("orders");
   }

@@ -48,7 +48,7 @@ class DetectionPathsTest {
   }
 
   @Test
-  void model_is_changed_by_who_asks() throws Exception {
+  void model_change_records_the_caller() throws Exception {
     HttpResponse<String> changed =
         server.post(
             "/DetectionService/ChangeModel",
@@ -73,7 +73,7 @@ class DetectionPathsTest {
   }
 
   @Test
-  void expectation_of_series_is_asked_for_by_an_expression() throws Exception {
+  void expectation_of_series_is_queried_by_an_expression() throws Exception {
     String path = "/expectations/series?start=10000000000&end=20000000000&query=";
     assertThat(server.get(path + "vector(7)").body())
         .contains("\"timesUnixNano\":[\"10000000000\",\"20000000000\"]", "\"seen\":[7.0,7.0]");

@@ -40,7 +40,7 @@ class DocumentResourceTest {
   }
 
   @Test
-  void document_is_made_read_changed_and_deleted_by_its_entity_tag() throws Exception {
+  void document_is_created_read_updated_and_deleted_by_its_entity_tag() throws Exception {
     String path = "/documents/dashboard/life";
     HttpResponse<String> made = put(path, "{ \"title\": \"Ä\" }", "If-None-Match", "*");
     assertThat(made.statusCode()).isEqualTo(201);
@@ -97,7 +97,7 @@ class DocumentResourceTest {
   }
 
   @Test
-  void note_is_made_ended_and_deleted_with_forms_as_curl_sends_them() throws Exception {
+  void note_is_created_ended_and_deleted_with_forms_as_curl_sends_them() throws Exception {
     String id = "ab".repeat(16);
     String fields = "text=v1.4; Größe%26&service=ledger&start=2023-11-14T23:13:20+01:00";
     assertThat(form("POST", "/notes", fields + "&request_id=" + id).body())
@@ -112,7 +112,7 @@ class DocumentResourceTest {
   }
 
   @Test
-  void note_is_refused_with_its_mistake_and_from_a_page_of_another_site() throws Exception {
+  void invalid_or_cross_site_note_is_rejected() throws Exception {
     for (String time : List.of("noon", "9".repeat(20), "3000-01-01T00:00:00Z", "-1")) {
       assertThat(form("POST", "/notes", "text=x&start=" + time).body()).contains("start: ");
     }

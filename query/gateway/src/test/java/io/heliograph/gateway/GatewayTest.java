@@ -149,7 +149,7 @@ class GatewayTest {
 
   @ParameterizedTest
   @MethodSource("paths")
-  void path_answers_in_its_form(String path, String type, String part) throws Exception {
+  void path_responds_in_its_format(String path, String type, String part) throws Exception {
     HttpResponse<String> response = fixture.get(path);
 
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
@@ -167,7 +167,7 @@ class GatewayTest {
 
   @ParameterizedTest
   @MethodSource("paths")
-  void path_takes_no_other_method(String path, String type, String part) throws Exception {
+  void path_rejects_other_methods(String path, String type, String part) throws Exception {
     HttpResponse<String> response = fixture.post(path, "{}", "content-type", JSON);
 
     assertThat(response.statusCode()).isEqualTo(405);
@@ -204,7 +204,7 @@ class GatewayTest {
 
   @ParameterizedTest
   @MethodSource("badParameters")
-  void parameter_that_makes_no_sense_is_refused_by_name(String path, String field)
+  void invalid_parameter_is_rejected_by_name(String path, String field)
       throws Exception {
     HttpResponse<String> response = fixture.get(path);
 
@@ -225,7 +225,7 @@ class GatewayTest {
   }
 
   @Test
-  void what_is_not_there_is_404() throws Exception {
+  void missing_resource_is_404() throws Exception {
     for (String path :
         List.of(
             UNKNOWN_TRACE,
@@ -242,14 +242,14 @@ class GatewayTest {
   }
 
   @Test
-  void header_that_makes_no_sense_is_refused_by_name() throws Exception {
+  void invalid_header_is_rejected_by_name() throws Exception {
     assertThat(field(fixture.get("/services", "x-scope-orgid", "a b"))).isEqualTo("x-scope-orgid");
     assertThat(field(fixture.get("/services", "x-heliograph-consistency", "weak")))
         .isEqualTo("x-heliograph-consistency");
   }
 
   @Test
-  void strong_read_that_cannot_be_is_503() throws Exception {
+  void unsatisfiable_strong_read_is_503() throws Exception {
     fixture.server.isCaughtUp = false;
 
     assertThat(fixture.get("/services", "x-heliograph-consistency", "strong").statusCode())
@@ -257,7 +257,7 @@ class GatewayTest {
   }
 
   @Test
-  void trace_as_protobuf_is_what_was_sent() throws Exception {
+  void trace_as_protobuf_equals_the_exported_trace() throws Exception {
     HttpResponse<byte[]> response =
         fixture.sendForBytes(fixture.request(TRACE, "accept", "application/x-protobuf"));
 
@@ -268,7 +268,7 @@ class GatewayTest {
 
   /** A reader of OTLP skips the members that it does not know. */
   @Test
-  void document_that_is_not_whole_says_so() throws Exception {
+  void incomplete_document_is_flagged() throws Exception {
     assertThat(fixture.get("/metrics/queue.length?limit=1").body())
         .endsWith("],\"seriesLeftOut\":\"2\"}");
     fixture.nanosPerLook.set(GatewayFixture.TIMEOUT.toNanos() / 3);
@@ -281,7 +281,7 @@ class GatewayTest {
   }
 
   @Test
-  void call_takes_json_and_answers_json() throws Exception {
+  void call_accepts_and_returns_json() throws Exception {
     HttpResponse<String> response =
         fixture.post(
             "/TraceService/SearchTraces",
@@ -317,7 +317,7 @@ class GatewayTest {
 
   @ParameterizedTest
   @MethodSource("badBodies")
-  void body_that_makes_no_sense_is_refused(String body, String field) throws Exception {
+  void invalid_body_is_rejected(String body, String field) throws Exception {
     HttpResponse<String> response = fixture.post("/TraceService/SearchTraces", body);
 
     assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
@@ -326,7 +326,7 @@ class GatewayTest {
   }
 
   @Test
-  void page_of_another_origin_can_send_nothing_without_a_type() throws Exception {
+  void cross_origin_request_without_a_content_type_is_rejected() throws Exception {
     HttpResponse<String> foreign = fixture.send(untyped("cross-site"));
     assertThat(foreign.statusCode()).isEqualTo(415);
     assertThat(message(foreign)).contains("content-type: none (expected: application/json)");
@@ -343,7 +343,7 @@ class GatewayTest {
   }
 
   @Test
-  void request_that_http_has_a_status_for_gets_it() throws Exception {
+  void invalid_request_gets_the_matching_http_status() throws Exception {
     HttpResponse<String> typed =
         fixture.post("/TraceService/ListServices", "{}", "content-type", "text/plain");
     assertThat(typed.statusCode()).isEqualTo(415);
@@ -372,7 +372,7 @@ class GatewayTest {
   }
 
   @Test
-  void answer_is_compressed_for_those_who_ask() throws Exception {
+  void response_is_compressed_on_request() throws Exception {
     HttpResponse<byte[]> response =
         fixture.sendForBytes(
             fixture.request("/logs?query=heartbeat&limit=1000", "accept-encoding", "gzip"));
@@ -424,7 +424,7 @@ class GatewayTest {
   }
 
   @Test
-  void ingest_feed_refuses_to_begin_with_too_many_events() throws Exception {
+  void ingest_feed_rejects_too_many_initial_events() throws Exception {
     HttpResponse<String> response = fixture.get("/ingest-feed?recent=1001");
 
     assertThat(response.statusCode()).isEqualTo(400);

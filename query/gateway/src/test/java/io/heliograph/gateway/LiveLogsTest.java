@@ -20,7 +20,7 @@ class LiveLogsTest {
   private record Event(String id, String data) {}
 
   @Test
-  void events_goOnAtAnotherServerFromTheLastEventId(@TempDir Path one, @TempDir Path other)
+  void events_resumeOnAnotherServerFromTheLastEventId(@TempDir Path one, @TempDir Path other)
       throws Exception {
     try (GatewayFixture first = new GatewayFixture(one);
         GatewayFixture second = new GatewayFixture(other)) {

@@ -112,7 +112,7 @@ class PrometheusApiTest {
   }
 
   @Test
-  void scalarsAndTexts_haveNoLabels() throws Exception {
+  void scalarsAndStrings_haveNoLabels() throws Exception {
     assertThat(queried("1 + 1"))
         .isEqualTo("{\"resultType\":\"scalar\",\"result\":[" + END + ",\"2\"]}");
     assertThat(queried("1e30")).contains("\"1000000000000000000000000000000\"");
@@ -121,7 +121,7 @@ class PrometheusApiTest {
   }
 
   @Test
-  void statistics_areCountedForThoseWhoAsk() throws Exception {
+  void statistics_areCountedOnRequest() throws Exception {
     String query =
         "query?time=" + END + "&query=" + encoded("sum_over_time(queue_usage_ratio[5m])");
     assertThat(get(query).body()).doesNotContain("stats");
@@ -156,7 +156,7 @@ class PrometheusApiTest {
   }
 
   @Test
-  void limit_cutsAnAnswer_whichSaysSo() throws Exception {
+  void limit_truncatesTheResponse_withAWarning() throws Exception {
     String body =
         get("query?limit=1&time=" + END + "&query=" + encoded("orders_placed_total or wait"))
             .body();
@@ -167,7 +167,7 @@ class PrometheusApiTest {
   }
 
   @Test
-  void annotations_comeWithTheAnswer() throws Exception {
+  void annotations_areInTheResponse() throws Exception {
     assertThat(get("query?time=" + END + "&query=" + encoded("rate(queue_usage_ratio[5m])")).body())
         .contains("\"infos\":[\"PromQL info: metric might not be a counter");
   }
@@ -181,14 +181,14 @@ class PrometheusApiTest {
             "{\"status\":\"error\",\"errorType\":\"bad_data\","
                 + "\"error\":\"invalid parameter \\\"query\\\": 1:");
 
-    HttpResponse<String> unanswerable =
+    HttpResponse<String> failed =
         get(
             "query?time="
                 + END
                 + "&query="
                 + encoded("wait + on() {__name__=~\"order_latency_seconds_(count|sum)\"}"));
-    assertThat(unanswerable.statusCode()).isEqualTo(422);
-    assertThat(unanswerable.body()).contains("\"execution\"").contains("found duplicate series");
+    assertThat(failed.statusCode()).isEqualTo(422);
+    assertThat(failed.body()).contains("\"execution\"").contains("found duplicate series");
   }
 
   @Test

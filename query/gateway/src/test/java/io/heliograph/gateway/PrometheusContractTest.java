@@ -125,7 +125,7 @@ class PrometheusContractTest {
   }
 
   @Test
-  void answer_withData_fitsTheSchema() throws Exception {
+  void response_withData_fitsTheSchema() throws Exception {
     for (String query :
         new String[] {
           "orders_placed_total",
@@ -136,11 +136,11 @@ class PrometheusContractTest {
           "{job=\"gateway\"}",
           "none"
         }) {
-      String asked = "stats=all&query=" + encoded(query);
-      requireFit("/query", "query?time=" + END + "&" + asked);
+      String queryString = "stats=all&query=" + encoded(query);
+      requireFit("/query", "query?time=" + END + "&" + queryString);
       if (!query.endsWith("]")) {
         requireFit(
-            "/query_range", "query_range?start=%d&end=%d&step=30&%s".formatted(START, END, asked));
+            "/query_range", "query_range?start=%d&end=%d&step=30&%s".formatted(START, END, queryString));
       }
     }
     String all = encoded("match[]") + "=" + encoded("{job=\"gateway\"}");

@@ -58,7 +58,7 @@ class PrometheusDifferentialTest {
   }
 
   @Test
-  void randomQueries_areAnsweredAsByPrometheus(@TempDir Path ours, @TempDir Path theirs)
+  void randomQueries_matchPrometheus(@TempDir Path ours, @TempDir Path theirs)
       throws Exception {
     Optional<Path> program = PrometheusProcess.program();
     if (program.isEmpty()) {
@@ -73,9 +73,9 @@ class PrometheusDifferentialTest {
       for (int i = 0; i < QUERIES; i++) {
         String path = path(expressions.query());
         JsonNode expected = JSON.readTree(prometheus.get(path));
-        JsonNode found = JSON.readTree(ask(fixture, path));
-        differenceOfAnswers(expected, found)
-            .ifPresent(what -> differences.add(path + "\n  " + what + "\n"));
+        JsonNode found = JSON.readTree(fetch(fixture, path));
+        differenceOfResponses(expected, found)
+            .ifPresent(mismatch -> differences.add(path + "\n  " + mismatch + "\n"));
       }
       System.out.printf(
           "%d random queries, seed %d: %d unlike Prometheus%n", QUERIES, SEED, differences.size());
@@ -96,7 +96,7 @@ class PrometheusDifferentialTest {
     return BigDecimal.valueOf(millis, 3).toPlainString();
   }
 
-  private static String ask(GatewayFixture fixture, String path) throws Exception {
+  private static String fetch(GatewayFixture fixture, String path) throws Exception {
     String address = "http://127.0.0.1:" + fixture.port() + "/prometheus/api/v1/" + path;
     return fixture.send(HttpRequest.newBuilder(URI.create(address))).body();
   }
@@ -213,7 +213,7 @@ class PrometheusDifferentialTest {
   }
 
   /** The differences, ignoring annotations and error wording. */
-  private static Optional<String> differenceOfAnswers(JsonNode expected, JsonNode found) {
+  private static Optional<String> differenceOfResponses(JsonNode expected, JsonNode found) {
     if (!expected.path("status").equals(found.path("status"))
         || !expected.path("errorType").equals(found.path("errorType"))) {
       return differenceOf(expected, found);

@@ -172,7 +172,7 @@ class PrometheusListsTest {
   }
 
   @Test
-  void metadata_isInTheWordsOfPrometheus() throws Exception {
+  void metadata_usesPrometheusTerms() throws Exception {
     assertThat(prometheus.data("metadata?metric=order_latency_seconds"))
         .isEqualTo(
             "{\"order_latency_seconds\":[{\"type\":\"histogram\",\"unit\":\"seconds\","
@@ -186,7 +186,7 @@ class PrometheusListsTest {
   }
 
   @Test
-  void otherPaths_answerAsPrometheusDoes() throws Exception {
+  void otherPaths_respondAsPrometheusDoes() throws Exception {
     assertThat(prometheus.data("status/buildinfo")).contains("\"version\":\"3.");
     assertThat(prometheus.data("status/tsdb")).startsWith("{\"headStats\":{\"numSeries\":");
     assertThat(prometheus.get("status/tsdb?limit=10001").statusCode()).isEqualTo(400);

@@ -53,7 +53,7 @@ class CallRulesTest {
   }
 
   @Test
-  void header_that_makes_no_sense_is_refused_by_its_name() {
+  void invalid_header_is_rejected_by_name() {
     SearchTracesRequest request = SearchTracesRequest.getDefaultInstance();
 
     Failures.rejected(
@@ -88,12 +88,12 @@ class CallRulesTest {
   }
 
   @Test
-  void strong_reads_that_wait_for_the_log_hold_up_no_other_read() throws InterruptedException {
+  void strong_reads_that_wait_for_the_log_block_no_other_read() throws InterruptedException {
     int reads = 100;
     SearchTracesRequest all = SearchTracesRequest.getDefaultInstance();
     TraceServiceBlockingStub strong =
         fixture.stub(TraceServiceBlockingStub.class, "x-heliograph-consistency", "strong");
-    fixture.server.logAnswers = new CountDownLatch(1);
+    fixture.server.logResponseLatch = new CountDownLatch(1);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
         for (int i = 0; i < reads; i++) {
@@ -104,7 +104,7 @@ class CallRulesTest {
         assertThat(fixture.stub(TraceServiceBlockingStub.class).searchTraces(all).getTracesList())
             .isNotEmpty();
       } finally {
-        fixture.server.logAnswers.countDown();
+        fixture.server.logResponseLatch.countDown();
       }
     }
   }
@@ -130,7 +130,7 @@ class CallRulesTest {
   }
 
   @Test
-  void search_whose_time_is_over_answers_with_what_it_has() {
+  void search_that_times_out_returns_partial_results() {
     fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos() / 3);
 
     SearchTracesResponse response =
@@ -143,7 +143,7 @@ class CallRulesTest {
   }
 
   @Test
-  void subscription_outlives_the_time_that_a_request_may_take() throws InterruptedException {
+  void subscription_outlives_the_request_timeout() throws InterruptedException {
     Events events = new Events();
     fixture
         .stub(AdminServiceStub.class)

@@ -79,7 +79,7 @@ class CorrelationApiTest {
   }
 
   @Test
-  void everything_of_a_trace_comes_in_order_and_is_counted() {
+  void all_signals_of_a_trace_are_returned_in_order_and_counted() {
     List<CorrelateResponse> parts = correlate(trace(0));
 
     assertThat(parts.stream().map(CorrelateResponse::getPartCase).distinct())
@@ -99,7 +99,7 @@ class CorrelationApiTest {
   }
 
   @Test
-  void spans_are_those_that_were_sent() {
+  void spans_equal_the_exported_spans() {
     assertThat(
             correlate(trace(3)).stream()
                 .flatMap(part -> part.getSpans().getResourceSpansList().stream()))
@@ -119,7 +119,7 @@ class CorrelationApiTest {
   }
 
   @Test
-  void parts_that_are_not_wanted_are_counted_but_not_sent() {
+  void unrequested_parts_are_counted_but_not_sent() {
     List<CorrelateResponse> parts =
         correlate(trace(0).setWithoutSpans(true).setWithoutLogs(true).setWithoutExemplars(true));
 
@@ -131,7 +131,7 @@ class CorrelationApiTest {
   }
 
   @Test
-  void trace_of_which_only_records_came_has_their_metrics() {
+  void trace_with_only_log_records_has_their_metrics() {
     fixture.send(
         Signal.LOGS,
         QueryFixture.TENANT,
@@ -152,7 +152,7 @@ class CorrelationApiTest {
 
   /** OpenTelemetry: an empty namespace is the same as none. */
   @Test
-  void resource_whose_namespace_is_empty_is_the_one_without() {
+  void empty_namespace_equals_no_namespace() {
     Resource withEmpty =
         Telemetry.resource("orders").toBuilder()
             .addAttributes(Telemetry.text("service.namespace", ""))
@@ -179,7 +179,7 @@ class CorrelationApiTest {
   }
 
   @Test
-  void window_of_any_width_is_taken() {
+  void window_of_any_width_is_accepted() {
     List<CorrelateResponse> parts = correlate(trace(0).setWindowNanos(Long.MAX_VALUE));
 
     assertThat(parts.getLast().getSummary().getSeriesCount()).isEqualTo(3);
@@ -200,7 +200,7 @@ class CorrelationApiTest {
   }
 
   @Test
-  void trace_that_no_signal_knows_is_not_found() {
+  void trace_absent_from_all_signals_is_not_found() {
     Failures.failure(() -> correlate(trace(99)), Status.Code.NOT_FOUND);
     Failures.rejected(
         () -> correlate(CorrelateRequest.newBuilder()), "trace_id", "32 hexadecimal digits");

@@ -107,7 +107,7 @@ class DetectionApiTest {
   }
 
   @Test
-  void unknown_incident_may_be_there_while_documents_are_behind() {
+  void unknown_incident_may_exist_while_documents_lag() {
     GetIncidentRequest request = GetIncidentRequest.newBuilder().setId("x").build();
     assertThatThrownBy(() -> detection.getIncident(request)).hasMessage("NOT_FOUND: incident: x");
     fixture.server.behind = Map.of(DocumentStore.NAME, "documents are behind");
@@ -115,7 +115,7 @@ class DetectionApiTest {
   }
 
   @Test
-  void label_says_who_gave_it() {
+  void label_records_its_author() {
     IncidentLabel label =
         detection
             .labelIncident(
@@ -181,7 +181,7 @@ class DetectionApiTest {
   }
 
   @Test
-  void model_is_changed_with_an_action_and_settings_that_fit() {
+  void model_is_changed_with_an_action_and_valid_settings() {
     ChangeModelRequest.Builder request =
         ChangeModelRequest.newBuilder()
             .setAction(ChangeModelRequest.Action.ACTION_TRY)

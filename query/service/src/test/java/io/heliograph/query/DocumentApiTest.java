@@ -99,7 +99,7 @@ class DocumentApiTest {
   }
 
   @Test
-  void what_is_wrong_with_a_request_is_named_by_its_field() {
+  void invalid_request_is_rejected_by_field() {
     Map<String, PutDocumentRequest> wrong =
         Map.of(
             "key.kind", request(key("Dashboard", "a", ""), "{}"),
@@ -124,7 +124,7 @@ class DocumentApiTest {
   }
 
   @Test
-  void list_has_what_is_searched_for_in_the_order_of_folders_and_titles() {
+  void list_has_the_matches_ordered_by_folder_and_title() {
     put(key("dashboard", "c", ""), 0, "{\"title\": \"beta\", \"folder\": \"Shop\"}");
     put(key("dashboard", "b", ""), 0, "{\"title\": \"Alpha\", \"folder\": \"shop\"}");
     put(key("dashboard", "a", ""), 0, "{\"title\": \"Zeta\"}");
@@ -158,7 +158,7 @@ class DocumentApiTest {
   }
 
   @Test
-  void answers_say_what_they_lack_while_the_store_is_behind() {
+  void responses_are_marked_incomplete_while_the_store_lags() {
     fixture.server.behind = Map.of("documents", "documents may be missing");
     assertThat(documents.listDocuments(ListDocumentsRequest.getDefaultInstance()).getWarningsList())
         .containsExactly("documents may be missing");

@@ -68,7 +68,7 @@ class ExplainApiTest {
   }
 
   @Test
-  void failedSpans_differByWhatTheyHaveInCommon() {
+  void failedSpans_differByTheirCommonAttributes() {
     ExplainResponse response = api.explain(spans(RANGE, "{status = error}"));
     assertThat(response.getSelectionCount()).isEqualTo(Telemetry.TRACES / 5);
     assertThat(response.getBaselineCount()).isEqualTo(Telemetry.TRACES * 9 / 5);
@@ -94,7 +94,7 @@ class ExplainApiTest {
   }
 
   @Test
-  void emptySelection_isAnAnswer() {
+  void emptySelection_isNotAnError() {
     ExplainResponse response = api.explain(spans(RANGE, "{name = \"never\"}"));
     assertThat(response.getSelectionCount()).isZero();
     assertThat(response.getBaselineCount()).isEqualTo(2L * Telemetry.TRACES);
@@ -104,7 +104,7 @@ class ExplainApiTest {
   }
 
   @Test
-  void requestsThatMakeNoSense_areRejectedWithTheirPlace() {
+  void invalidRequests_areRejectedWithTheirPosition() {
     TimeRange open = RANGE.toBuilder().clearEndUnixNano().build();
     Failures.rejected(() -> api.explain(spans(open, "")), "spans.selection.range", "a start");
     Failures.rejected(

@@ -92,7 +92,7 @@ class FailoverTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ORDER_NEWEST", "ORDER_DURATION"})
-  void tracePages_askedOfEachServerInTurn_areThoseOfOne(SearchTracesRequest.Order order)
+  void tracePages_fromAlternatingServers_equalThoseOfOneServer(SearchTracesRequest.Order order)
       throws IOException {
     try (TwoServers servers = halfBehind(IMPATIENT)) {
       SearchTracesRequest.Builder request = SearchTracesRequest.newBuilder().setOrder(order);
@@ -104,8 +104,8 @@ class FailoverTest {
 
       servers.append(Signal.TRACES, Telemetry.trace(TRACES));
       servers.catchUp();
-      for (int turn = 0; !request.getCursor().isEmpty(); turn++) {
-        page = page(turn % 2 == 0 ? servers.behind : servers.ahead, request);
+      for (int pageIndex = 0; !request.getCursor().isEmpty(); pageIndex++) {
+        page = page(pageIndex % 2 == 0 ? servers.behind : servers.ahead, request);
         paged.addAll(page.getTracesList());
         request.setCursor(page.getNextCursor());
       }
@@ -116,7 +116,7 @@ class FailoverTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ORDER_NEWEST", "ORDER_OLDEST"})
-  void logPages_askedOfEachServerInTurn_areThoseOfOne(SearchLogsRequest.Order order)
+  void logPages_fromAlternatingServers_equalThoseOfOneServer(SearchLogsRequest.Order order)
       throws IOException {
     try (TwoServers servers = halfBehind(IMPATIENT)) {
       SearchLogsRequest.Builder request = SearchLogsRequest.newBuilder().setOrder(order);
@@ -128,8 +128,8 @@ class FailoverTest {
 
       servers.append(Signal.LOGS, Telemetry.logsOf(TRACES / 2));
       servers.catchUp();
-      for (int turn = 0; !request.getCursor().isEmpty(); turn++) {
-        page = page(turn % 2 == 0 ? servers.behind : servers.ahead, request);
+      for (int pageIndex = 0; !request.getCursor().isEmpty(); pageIndex++) {
+        page = page(pageIndex % 2 == 0 ? servers.behind : servers.ahead, request);
         paged.addAll(page.getBatch().getEntriesList());
         request.setCursor(page.getNextCursor());
       }

@@ -152,7 +152,7 @@ class FindTextTest {
   }
 
   @Test
-  void numberIsFoundWhetherItWasSentAsTextOrNot() {
+  void numberIsFoundWhetherItWasSentAsStringOrNot() {
     assertThat(find("1003"))
         .singleElement()
         .satisfies(place -> {
@@ -162,7 +162,7 @@ class FindTextTest {
   }
 
   @Test
-  void lineOfALogFile_isFoundWithoutWhatTheLoggerWroteBefore() {
+  void lineOfALogFile_isFoundWithoutTheLoggerPrefix() {
     for (String head :
         List.of(
             "",
@@ -181,7 +181,7 @@ class FindTextTest {
   }
 
   @Test
-  void whatIsNotThere_isNotFound() {
+  void absentText_isNotFound() {
     assertThat(find("ORD-99")).isEmpty();
     Failures.rejected(() -> find(" -- "), "text", "letters or digits");
   }

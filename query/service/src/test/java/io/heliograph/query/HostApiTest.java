@@ -230,7 +230,7 @@ class HostApiTest {
   }
 
   @Test
-  void badRequests_sayWhatIsExpected() {
+  void badRequests_nameTheExpectedValue() {
     Failures.rejected(() -> list(request().setOrderBy("cpu")), "order_by", "cpu_cores");
     Failures.rejected(() -> get(named("web-0")), "namespace", "[shop, test]");
     Failures.failure(() -> get(named("db-1.other.com")), Status.Code.NOT_FOUND);

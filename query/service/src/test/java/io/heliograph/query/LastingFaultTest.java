@@ -78,7 +78,7 @@ class LastingFaultTest {
   }
 
   @Test
-  void fault_isAChangeAsLongAsItGoesOn() {
+  void fault_isAChangeAsLongAsItLasts() {
     ChangeStory story = outage("lasting");
     for (Duration length : new Duration[] {Duration.ofMinutes(5), Duration.ofMinutes(15)}) {
       for (int minute = 3; minute <= 60; minute += 3) {
@@ -105,7 +105,7 @@ class LastingFaultTest {
 
   /** With the default baseline, the range is compared with an equally faulty period. */
   @Test
-  void withoutHealthyBaseline_theRangeBeforeIsMeant() {
+  void withoutHealthyBaseline_thePrecedingRangeIsUsed() {
     GetChangesResponse changes =
         outage("plain")
             .changes(last(Duration.ofMinutes(5), FAULT + 30 * MINUTE).clearHealthyBaseline());
@@ -114,7 +114,7 @@ class LastingFaultTest {
   }
 
   @Test
-  void faultThatIsOver_hasNoSince() {
+  void endedFault_hasNoSince() {
     ChangeStory story = new ChangeStory(fixture, "over");
     for (int minute = 0; minute < 60; minute++) {
       boolean isFaulty = minute >= 50 && minute < 54;

@@ -75,7 +75,7 @@ class LogApiTest {
   }
 
   @Test
-  void records_of_a_trace_come_with_all_that_was_sent() {
+  void records_of_a_trace_have_all_exported_fields() {
     List<SearchLogsResponse> parts =
         search(
             SearchLogsRequest.newBuilder()
@@ -95,7 +95,7 @@ class LogApiTest {
   }
 
   @Test
-  void answer_of_several_messages_has_every_record_once_and_statistics_at_its_end() {
+  void response_of_several_messages_has_every_record_once_and_statistics_at_its_end() {
     List<SearchLogsResponse> parts =
         search(SearchLogsRequest.newBuilder().setQuery("heartbeat").setLimit(10_000).build());
 
@@ -127,7 +127,7 @@ class LogApiTest {
   }
 
   @Test
-  void search_that_finds_nothing_says_how_it_was_read() {
+  void search_that_finds_nothing_reports_how_it_was_parsed() {
     QueryReading reading =
         search(SearchLogsRequest.newBuilder().setQuery("localhost:8080").build())
             .getLast()
@@ -159,7 +159,7 @@ class LogApiTest {
   }
 
   @Test
-  void search_that_makes_no_sense_is_refused_with_its_field() {
+  void invalid_search_is_rejected_with_its_field() {
     Failures.rejected(
         () -> search(SearchLogsRequest.newBuilder().setQuery("level:loud").build()),
         "query",
@@ -203,7 +203,7 @@ class LogApiTest {
   }
 
   @Test
-  void context_of_no_record_is_refused_or_not_found() {
+  void context_of_an_invalid_or_unknown_record_is_rejected_or_not_found() {
     Failures.rejected(
         () -> logs.getLogContext(GetLogContextRequest.newBuilder().setId("rubbish").build()),
         "id",
@@ -273,7 +273,7 @@ class LogApiTest {
   }
 
   @Test
-  void facet_of_a_chosen_field_is_alone_and_of_use_in_a_condition() {
+  void facet_of_a_chosen_field_is_returned_alone_and_usable_in_a_condition() {
     GetLogFacetsRequest request =
         GetLogFacetsRequest.newBuilder()
             .setQuery("order")
@@ -323,7 +323,7 @@ class LogApiTest {
   }
 
   @Test
-  void patterns_of_a_logql_query_that_has_no_lines_are_refused() {
+  void patterns_of_a_logql_query_that_has_no_lines_are_rejected() {
     for (String wrong : List.of("{", "rate({a=\"b\"}[5m])", "{a=\"b\"} | distinct c")) {
       Failures.rejected(() -> logs.getLogPatterns(ofLines(wrong)), "logql", "");
     }
@@ -343,7 +343,7 @@ class LogApiTest {
 
   @Test
   @Timeout(30)
-  void tail_gives_what_arrives_and_matches() throws InterruptedException {
+  void tail_delivers_new_matching_records() throws InterruptedException {
     Iterator<TailLogsResponse> tail =
         fixture
             .stub(LogServiceBlockingStub.class, "x-scope-orgid", "tailed")
@@ -370,7 +370,7 @@ class LogApiTest {
   }
 
   @Test
-  void tail_with_a_bad_query_is_refused() {
+  void tail_with_a_bad_query_is_rejected() {
     Failures.rejected(
         () -> logs.tailLogs(TailLogsRequest.newBuilder().setQuery("level:loud").build()).next(),
         "query",
@@ -406,7 +406,7 @@ class LogApiTest {
   }
 
   @Test
-  void tailed_lines_of_a_bad_query_are_refused() {
+  void tailed_lines_of_a_bad_query_are_rejected() {
     Failures.rejected(
         () ->
             logs.tailLogLines(TailLogLinesRequest.newBuilder().setQuery("vector(1)").build())

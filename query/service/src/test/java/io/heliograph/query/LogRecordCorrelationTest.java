@@ -85,7 +85,7 @@ class LogRecordCorrelationTest {
   }
 
   @Test
-  void record_without_a_trace_has_its_neighbours_alone() {
+  void record_without_a_trace_has_only_its_neighbours() {
     CorrelateLogRecordResponse found = correlate(id("number700"));
 
     assertThat(bodies(found.getBatch())).hasSize(4).allMatch(body -> body.startsWith("heartbeat"));
@@ -95,7 +95,7 @@ class LogRecordCorrelationTest {
   }
 
   @Test
-  void record_whose_spans_have_not_come_has_none() {
+  void record_whose_spans_have_not_arrived_has_none() {
     fixture.send(
         Signal.LOGS,
         QueryFixture.TENANT,
@@ -131,7 +131,7 @@ class LogRecordCorrelationTest {
   }
 
   @Test
-  void record_that_is_not_there_or_no_record_is_refused() {
+  void unknown_or_invalid_record_is_rejected() {
     Failures.rejected(() -> correlate("anything"), "id", "a log record ID");
     Failures.rejected(
         () ->

@@ -86,7 +86,7 @@ class MetricApiTest {
   }
 
   @Test
-  void list_that_the_limit_cuts_says_so() {
+  void list_truncated_by_the_limit_is_flagged() {
     ListMetricsResponse response =
         metrics.listMetrics(ListMetricsRequest.newBuilder().setLimit(1).build());
 
@@ -188,7 +188,7 @@ class MetricApiTest {
   }
 
   @Test
-  void series_request_that_makes_no_sense_is_refused_with_its_field() {
+  void invalid_series_request_is_rejected_with_its_field() {
     Failures.rejected(
         () -> series(GetSeriesRequest.newBuilder().setLimit(10_001).build()),
         "limit",

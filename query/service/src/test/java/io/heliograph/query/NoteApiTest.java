@@ -113,7 +113,7 @@ class NoteApiTest {
   }
 
   @Test
-  void repeated_request_makes_one_note_at_the_time_of_the_first() {
+  void repeated_request_creates_one_note_at_the_time_of_the_first() {
     CreateNoteRequest.Builder request =
         note("deploy").clearStartUnixNano().setRequestId("0123456789abcdef".repeat(2));
     Note first = create(request);
@@ -124,7 +124,7 @@ class NoteApiTest {
   }
 
   @Test
-  void mistakes_are_named_and_documents_do_not_reach_notes() {
+  void errors_name_their_cause_and_documents_do_not_reach_notes() {
     assertThatThrownBy(() -> create(note(" ")))
         .hasMessageContaining("text: invalid length: 0 characters");
     assertThatThrownBy(() -> create(note("x".repeat(2_001)))).hasMessageContaining("1 to 2000");

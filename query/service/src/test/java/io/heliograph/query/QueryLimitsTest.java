@@ -70,7 +70,7 @@ class QueryLimitsTest {
   }
 
   @Test
-  void filter_with_too_many_conditions_is_refused() {
+  void filter_with_too_many_conditions_is_rejected() {
     FilterList words =
         FilterList.newBuilder()
             .addAllFilters(Collections.nCopies(1_001, word("order").build()))
@@ -87,7 +87,7 @@ class QueryLimitsTest {
 
   /** The maximum number of words in a search causes thousands of index lookups. */
   @Test
-  void longest_query_of_the_search_box_is_answered() {
+  void longest_query_of_the_search_box_succeeds() {
     for (String operator : new String[] {" ", " OR "}) {
       String query = ("order" + operator).repeat(16_000 / (5 + operator.length())) + "order";
       assertThat(
@@ -100,7 +100,7 @@ class QueryLimitsTest {
   }
 
   @Test
-  void deepest_chains_of_operators_need_no_more_stack_than_there_is() {
+  void deepest_chains_of_operators_do_not_overflow_the_stack() {
     String conditions = "{ " + "name = \"place\" || ".repeat(499) + "name = \"x\" }";
     assertThat(
             fixture
@@ -112,7 +112,7 @@ class QueryLimitsTest {
 
   /** Protobuf rejects them before the filter is inspected. */
   @Test
-  void filter_that_is_nested_too_deeply_is_refused_however_deep_it_is() throws IOException {
+  void filter_that_is_nested_too_deeply_is_rejected_however_deep_it_is() throws IOException {
     for (int depth : new int[] {65, 99, 200, 20_000}) {
       byte[] filter = word("order").build().toByteArray();
       for (int i = 0; i < depth; i++) {
@@ -168,7 +168,7 @@ class QueryLimitsTest {
   }
 
   @Test
-  void subquery_with_more_times_than_memory_is_refused() {
+  void subquery_whose_steps_exceed_memory_is_rejected() {
     for (String range : new String[] {"[100y:1ms]", "[3650d:1s]", "[100d:1s]"}) {
       QueryRequest request = query("count_over_time(queue_length" + range + ")");
       assertThat(
@@ -182,7 +182,7 @@ class QueryLimitsTest {
   }
 
   @Test
-  void label_that_doubles_with_each_step_is_refused() {
+  void label_that_doubles_with_each_step_is_rejected() {
     String doubled =
         "label_join(".repeat(60)
             + "queue_length_ratio"
@@ -196,7 +196,7 @@ class QueryLimitsTest {
   }
 
   @Test
-  void expression_that_repeats_repetitions_is_refused() {
+  void expression_with_nested_repetitions_is_rejected() {
     String replaced = "label_replace(queue_length_ratio, 'a', 'b', 'job', '(a{1000}){1000}')";
 
     assertThat(
@@ -214,7 +214,7 @@ class QueryLimitsTest {
   }
 
   @Test
-  void selectors_of_a_call_have_one_budget_together() {
+  void selectors_of_a_call_share_one_budget() {
     AtomicInteger looks = new AtomicInteger();
     fixture.whileRunning = looks::incrementAndGet;
     fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos() / 2);
@@ -236,7 +236,7 @@ class QueryLimitsTest {
   }
 
   @Test
-  void promql_that_is_too_long_is_refused() {
+  void promql_that_is_too_long_is_rejected() {
     String selector = "{" + "a=\"b\",".repeat(1 << 18) + "}";
 
     Failures.rejected(
@@ -250,13 +250,13 @@ class QueryLimitsTest {
 
   /** Diagnostic calls must not queue behind the queries that they diagnose. */
   @Test
-  void status_is_answered_while_no_query_has_a_turn_left() throws InterruptedException {
+  void status_responds_while_no_query_slot_is_free() throws InterruptedException {
     CountDownLatch end = new CountDownLatch(1);
     fixture.whileRunning = () -> Uninterruptibles.awaitUninterruptibly(end);
     List<Thread> clients = new ArrayList<>();
     while (fixture.load().waiting() == 0) {
       if (fixture.load().running() == clients.size()) {
-        clients.add(Thread.ofVirtual().start(QueryLimitsTest::ask));
+        clients.add(Thread.ofVirtual().start(QueryLimitsTest::runQuery));
       }
       Thread.onSpinWait();
     }
@@ -270,12 +270,12 @@ class QueryLimitsTest {
 
     fixture.whileRunning = () -> {};
     end.countDown();
-    for (Thread asker : clients) {
-      asker.join();
+    for (Thread clientThread : clients) {
+      clientThread.join();
     }
   }
 
-  private static void ask() {
+  private static void runQuery() {
     var _ =
         fixture
             .stub(LogServiceBlockingStub.class)

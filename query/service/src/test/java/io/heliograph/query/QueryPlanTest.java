@@ -93,7 +93,7 @@ class QueryPlanTest {
   }
 
   @Test
-  void words_leave_the_pages_that_the_search_then_reads() {
+  void words_select_the_pages_that_the_search_then_reads() {
     String query = "body:day1 -body:cancelled";
     GetQueryPlanResponse plan = plan(QueryLanguage.QUERY_LANGUAGE_SEARCH, query);
 
@@ -155,7 +155,7 @@ class QueryPlanTest {
   }
 
   @Test
-  void promql_counts_the_series_that_a_selector_leaves() {
+  void promql_counts_the_series_that_a_selector_matches() {
     GetQueryPlanResponse plan =
         plan(
             QueryLanguage.QUERY_LANGUAGE_PROMQL,
@@ -172,7 +172,7 @@ class QueryPlanTest {
   }
 
   @Test
-  void query_that_makes_no_sense_is_refused_as_by_its_own_call() {
+  void invalid_query_is_rejected_as_by_its_own_call() {
     Failures.rejected(() -> plan(QueryLanguage.QUERY_LANGUAGE_PROMQL, "sum("), "query", "expected");
     Failures.rejected(
         () -> plan(QueryLanguage.QUERY_LANGUAGE_UNSPECIFIED, "x"), "language", "promql");

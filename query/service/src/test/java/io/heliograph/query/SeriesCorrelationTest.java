@@ -66,7 +66,7 @@ class SeriesCorrelationTest {
   }
 
   @Test
-  void series_lead_to_exemplars_and_to_what_their_resource_sent() {
+  void series_lead_to_exemplars_and_to_the_telemetry_of_their_resource() {
     CorrelateSeriesResponse found =
         correlation.correlateSeries(
             request("{__name__=\"queue.length\", job=\"gateway\"}").setLimit(5).build());
@@ -146,7 +146,7 @@ class SeriesCorrelationTest {
   }
 
   @Test
-  void request_that_makes_no_sense_is_refused() {
+  void invalid_request_is_rejected() {
     Failures.rejected(
         () -> correlation.correlateSeries(request("sum(up)").build()), "selector", "expected");
     Failures.rejected(

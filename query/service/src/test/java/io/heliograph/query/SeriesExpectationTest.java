@@ -60,16 +60,16 @@ class SeriesExpectationTest {
 
   @Test
   void value_outside_the_baseline_has_a_score_above_one() {
-    GetSeriesExpectationResponse answer =
+    GetSeriesExpectationResponse response =
         detection.getSeriesExpectation(
             request(FAULT - 10 * MINUTE, END - MINUTE).setStepNanos(MINUTE).build());
 
-    assertThat(answer.getTimesUnixNanoCount()).isEqualTo(20);
-    assertThat(answer.getTimesUnixNano(1)).isEqualTo(FAULT - 9 * MINUTE);
-    assertThat(answer.getStatistics().getComplete()).isTrue();
-    assertThat(answer.getSeriesList()).hasSize(1);
-    assertThat(answer.getSeries(0).getLabelsMap()).containsEntry("side", "buy");
-    ExpectedSeries values = answer.getSeries(0).getValues();
+    assertThat(response.getTimesUnixNanoCount()).isEqualTo(20);
+    assertThat(response.getTimesUnixNano(1)).isEqualTo(FAULT - 9 * MINUTE);
+    assertThat(response.getStatistics().getComplete()).isTrue();
+    assertThat(response.getSeriesList()).hasSize(1);
+    assertThat(response.getSeries(0).getLabelsMap()).containsEntry("side", "buy");
+    ExpectedSeries values = response.getSeries(0).getValues();
     assertThat(values.getScoreList().subList(0, 10)).allMatch(score -> score <= 1);
     assertThat(values.getScoreList().subList(10, 20)).allMatch(score -> score > 1);
     assertThat(values.getSeen(10)).isEqualTo(50);
@@ -101,7 +101,7 @@ class SeriesExpectationTest {
   }
 
   @Test
-  void request_that_makes_no_sense_is_refused_with_its_field() {
+  void invalid_request_is_rejected_with_its_field() {
     rejected(request(START, END).setQuery("jobs["), "query", "expected");
     rejected(request(START, END).setQuery("jobs[5m]"), "query", "an instant vector or a scalar");
     rejected(request(START, 0), "range", "a start and a later end");

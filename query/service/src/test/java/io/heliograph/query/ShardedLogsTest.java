@@ -116,7 +116,7 @@ class ShardedLogsTest {
   }
 
   @Test
-  void shardMissingOnTheFirstPage_staysOut_andEveryPageSaysSo() {
+  void shardMissingOnTheFirstPage_staysExcluded_andEveryPageReportsIt() {
     send(0, record("a"));
     send(1, record("b"));
     send(2, record("c"));
@@ -287,7 +287,7 @@ class ShardedLogsTest {
   }
 
   @Test
-  void tail_openedWithoutAShard_saysThatItSkippedItsRecords() throws Exception {
+  void tail_openedWithoutAShard_reportsThatItSkippedItsRecords() throws Exception {
     send(1, record("before"));
     fixture.stop(1);
     Tail tail = tail("");

@@ -33,7 +33,7 @@ class SlowQueriesTest {
     fixture.close();
   }
 
-  private void ask(String query) {
+  private void runQuery(String query) {
     var _ =
         fixture
             .stub(LogServiceBlockingStub.class)
@@ -49,11 +49,11 @@ class SlowQueriesTest {
 
   @Test
   void query_that_was_cut_short_is_listed_with_request_cost_and_plan() {
-    ask("heartbeat");
+    runQuery("heartbeat");
     assertThat(listed(QueryFixture.TENANT, 0)).isEmpty();
 
     fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos() / 2);
-    ask("order");
+    runQuery("order");
     // The plan has a second, too.
     fixture.nanosPerLook.set(0);
 
@@ -75,9 +75,9 @@ class SlowQueriesTest {
     long[] looks = {0};
     fixture.whileRunning =
         () -> fixture.nanosPerLook.set(looks[0]++ == 1 ? QueryFixture.TIMEOUT.toNanos() : 0);
-    ask("order");
+    runQuery("order");
     looks[0] = 0;
-    ask("heartbeat");
+    runQuery("heartbeat");
     fixture.whileRunning = () -> {};
 
     List<SlowQuery> queries = listed(QueryFixture.TENANT, 1);

@@ -88,13 +88,13 @@ public final class TestDetection implements Detection {
   /** Has a timestamp for each requested step. */
   @Override
   public GetExpectationResponse expectation(Call call, ExpectationQuery query) {
-    GetExpectationResponse.Builder answer =
+    GetExpectationResponse.Builder response =
         GetExpectationResponse.newBuilder().setStepNanos(query.stepSeconds() * 1_000_000_000L);
     for (int step = 0; step < query.steps(); step++) {
-      answer.addTimesUnixNano(
+      response.addTimesUnixNano(
           (query.startUnixSeconds() + (long) step * query.stepSeconds()) * 1_000_000_000L);
     }
-    return answer.build();
+    return response.build();
   }
 
   @Override

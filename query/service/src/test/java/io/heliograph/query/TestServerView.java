@@ -30,7 +30,7 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
 
   public final TestDetection detection = new TestDetection();
   public volatile boolean isCaughtUp = true;
-  public volatile CountDownLatch logAnswers = new CountDownLatch(0);
+  public volatile CountDownLatch logResponseLatch = new CountDownLatch(0);
   public final Semaphore strongReads = new Semaphore(0);
   public volatile Map<String, String> behind = Map.of();
   public final BlockingQueue<IngestEvent> events = new LinkedBlockingQueue<>();
@@ -90,7 +90,7 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
   @Override
   public boolean awaitApplied(Duration timeout) throws InterruptedException {
     strongReads.release();
-    logAnswers.await();
+    logResponseLatch.await();
     return isCaughtUp;
   }
 

@@ -79,7 +79,7 @@ class TraceAnalysisApiTest {
   }
 
   @Test
-  void trace_that_is_not_there_is_not_found() {
+  void unknown_trace_is_not_found() {
     Failures.failure(
         () ->
             traces.getCriticalPath(GetCriticalPathRequest.newBuilder().setTraceId(UNKNOWN).build()),
@@ -99,7 +99,7 @@ class TraceAnalysisApiTest {
   }
 
   @Test
-  void comparison_with_another_trace_has_both_beside_each_other() {
+  void comparison_with_another_trace_has_both_side_by_side() {
     CompareTracesResponse response =
         traces.compareTraces(compare(3).setOtherTraceId(Telemetry.traceIdText(5)).build());
 
@@ -147,7 +147,7 @@ class TraceAnalysisApiTest {
   }
 
   @Test
-  void comparison_is_with_the_newest_traces_that_a_query_finds_but_the_trace_itself() {
+  void comparison_uses_the_newest_matching_traces_except_the_trace_itself() {
     TraceCohort failed = TraceCohort.newBuilder().setQuery("{ status = error }").build();
     assertThat(traces.compareTraces(compare(5).setCohort(failed).build()).getTraceCount())
         .isEqualTo(5);
@@ -174,7 +174,7 @@ class TraceAnalysisApiTest {
   }
 
   @Test
-  void comparison_whose_time_runs_out_has_the_traces_read_by_then() {
+  void comparison_that_times_out_has_the_traces_read_so_far() {
     fixture.nanosPerLook.set(1);
     try {
       long looks = traces.compareTraces(compare(3).build()).getStatistics().getElapsedNanos();
@@ -189,7 +189,7 @@ class TraceAnalysisApiTest {
   }
 
   @Test
-  void spans_are_ranked_beside_those_of_their_operation() {
+  void spans_are_ranked_among_those_of_their_operation() {
     RankSpansRequest.Builder request =
         RankSpansRequest.newBuilder().setTraceId(Telemetry.traceIdText(29)).setLimit(1);
     RankSpansResponse longest = traces.rankSpans(request.build());
@@ -209,7 +209,7 @@ class TraceAnalysisApiTest {
   }
 
   @Test
-  void spans_that_were_chosen_come_with_histograms() {
+  void selected_spans_have_histograms() {
     RankSpansResponse chosen =
         traces.rankSpans(
             RankSpansRequest.newBuilder()

@@ -80,7 +80,7 @@ class TraceApiTest {
   }
 
   @Test
-  void trace_comes_as_sent_and_its_last_part_says_that_it_is_whole() {
+  void trace_is_returned_as_sent_and_its_last_part_marks_it_complete() {
     List<GetTraceResponse> parts = trace(traces, Telemetry.traceIdText(7));
 
     assertThat(spans(parts))
@@ -89,12 +89,12 @@ class TraceApiTest {
   }
 
   @Test
-  void trace_that_is_small_is_one_message() {
+  void small_trace_is_one_message() {
     assertThat(trace(traces, Telemetry.traceIdText(7))).hasSize(1);
   }
 
   @Test
-  void trace_that_is_large_comes_in_parts() {
+  void large_trace_is_returned_in_parts() {
     TracesData sent = Telemetry.largeTrace();
     fixture.send(Signal.TRACES, "large", sent);
     fixture.tick();
@@ -134,12 +134,12 @@ class TraceApiTest {
   }
 
   @Test
-  void trace_of_a_tenant_that_never_sent_is_not_found() {
-    TraceServiceBlockingStub nobody =
+  void trace_of_a_tenant_without_data_is_not_found() {
+    TraceServiceBlockingStub emptyTenant =
         fixture.stub(TraceServiceBlockingStub.class, "x-scope-orgid", "nobody");
 
-    Failures.failure(() -> trace(nobody, Telemetry.traceIdText(0)), Status.Code.NOT_FOUND);
-    assertThat(nobody.listServices(ListServicesRequest.getDefaultInstance()).getServicesList())
+    Failures.failure(() -> trace(emptyTenant, Telemetry.traceIdText(0)), Status.Code.NOT_FOUND);
+    assertThat(emptyTenant.listServices(ListServicesRequest.getDefaultInstance()).getServicesList())
         .isEmpty();
   }
 
@@ -155,14 +155,14 @@ class TraceApiTest {
   }
 
   @Test
-  void trace_id_that_is_none_is_refused() {
+  void invalid_trace_id_is_rejected() {
     Failures.rejected(() -> trace(traces, "abx"), "trace_id", "32 hexadecimal digits");
     Failures.rejected(() -> trace(traces, ""), "trace_id", "32 hexadecimal digits");
     Failures.rejected(() -> trace(traces, "x".repeat(32)), "trace_id", "32 hexadecimal digits");
   }
 
   @Test
-  void trace_is_found_without_the_zeros_that_its_id_begins_with() {
+  void trace_is_found_without_the_leading_zeros_of_its_id() {
     for (String text : List.of(Telemetry.traceIdText(7).substring(16), "ABC00007", "abc00007")) {
       assertThat(spans(trace(traces, text))).hasSize(2);
     }
@@ -170,7 +170,7 @@ class TraceApiTest {
   }
 
   @Test
-  void trace_is_found_by_the_last_digits_of_its_id_unless_they_are_another_ones_id() {
+  void trace_is_found_by_the_last_digits_of_its_id_unless_they_are_the_id_of_another_trace() {
     String digits = "b3b3b3b3b3b3b3b3";
     TraceServiceBlockingStub short64 =
         fixture.stub(TraceServiceBlockingStub.class, "x-scope-orgid", "b3");
@@ -216,7 +216,7 @@ class TraceApiTest {
   }
 
   @Test
-  void spans_are_those_asked_for() {
+  void only_requested_spans_are_returned() {
     var response =
         traces.getSpans(
             GetSpansRequest.newBuilder()
@@ -231,7 +231,7 @@ class TraceApiTest {
   }
 
   @Test
-  void spans_with_a_bad_id_or_too_many_are_refused() {
+  void spans_with_a_bad_id_or_too_many_are_rejected() {
     GetSpansRequest.Builder request =
         GetSpansRequest.newBuilder().setTraceId(Telemetry.traceIdText(4)).addSpanIds("12");
 
@@ -316,7 +316,7 @@ class TraceApiTest {
   }
 
   @Test
-  void search_with_a_foreign_cursor_is_refused() {
+  void search_with_a_foreign_cursor_is_rejected() {
     SearchTracesRequest.Builder request = SearchTracesRequest.newBuilder().setLimit(3);
     String cursor = traces.searchTraces(request.build()).getNextCursor();
 
@@ -336,7 +336,7 @@ class TraceApiTest {
   }
 
   @Test
-  void search_outside_its_limits_is_refused() {
+  void search_outside_its_limits_is_rejected() {
     Failures.rejected(
         () -> traces.searchTraces(SearchTracesRequest.newBuilder().setLimit(1_001).build()),
         "limit",
@@ -483,7 +483,7 @@ class TraceApiTest {
   }
 
   @Test
-  void operation_metrics_refuse_steps_without_end_and_too_many() {
+  void operation_metrics_reject_unbounded_and_too_many_steps() {
     GetOperationMetricsRequest.Builder request =
         GetOperationMetricsRequest.newBuilder().setStepNanos(1);
     Failures.rejected(
@@ -494,7 +494,7 @@ class TraceApiTest {
   }
 
   @Test
-  void service_graph_has_who_called_whom() {
+  void service_graph_has_callers_and_callees() {
     ServiceCalls calls =
         traces.getServiceGraph(GetServiceGraphRequest.getDefaultInstance()).getCalls(0);
 

@@ -27,7 +27,7 @@ class LiteralsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "5", "s", ".s", "5 s", "5x", "oops", "-", "1m2", "300y", "1..5s"})
-  void duration_inOtherForm_isNone(String text) {
+  void duration_inOtherForm_isNotParsed(String text) {
     assertThat(GoDuration.nanos(text)).isEmpty();
   }
 
@@ -54,7 +54,7 @@ class LiteralsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".", "-", "1e", "1x", "0x1", "1 ", "infinit", "1.2.3"})
-  void number_inOtherForm_isNone(String text) {
+  void number_inOtherForm_isNotParsed(String text) {
     assertThat(Decimal.parse(text)).isEmpty();
   }
 }

@@ -46,7 +46,7 @@ class RegexSizeTest {
         "(a{1000}[)]\\)\\Q)\\E){1000}",
         "(a{1000}[])][\\])][[:alpha:])]){1000}"
       })
-  void repetitions_withinEachOther_areRejected(String expression) {
+  void nestedRepetitions_areRejected(String expression) {
     assertThatThrownBy(() -> RegexSize.parts(expression))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageMatching(
@@ -54,7 +54,7 @@ class RegexSizeTest {
   }
 
   @Test
-  void repetitions_inARow_addUp_andWhatIsWrittenDoesNot() {
+  void repetitions_inARow_addUp_butLiteralTextDoesNot() {
     assertThat(RegexSize.parts("a{1000}".repeat(20) + "word|".repeat(20_000))).isEqualTo(120_000);
     assertThatThrownBy(() -> RegexSize.parts("a{1000}".repeat(21)))
         .isInstanceOf(IllegalArgumentException.class);

@@ -33,8 +33,8 @@ public final class GoTemplate {
     }
   }
 
-  static String message(SyntaxException mistake) {
-    return mistake.line() + ":" + mistake.column() + ": " + mistake.problem();
+  static String message(SyntaxException error) {
+    return error.line() + ":" + error.column() + ": " + error.problem();
   }
 
   /** Returns the template's source. */

@@ -147,7 +147,7 @@ final class TermParser {
       throw tokens.error(first.location(), problem);
     }
     if (member.of() instanceof Term.Dot && dotIsData) {
-      return mistake(first, problem);
+      return invalidTerm(first, problem);
     }
     arguments.addFirst(member.of());
     return new Term.Call(member.member(), arguments, member.slot());
@@ -186,7 +186,7 @@ final class TermParser {
     int count = arguments.size();
     if (count < function.argumentsMin() || count > function.argumentsMax()) {
       String expected = " (expected: " + function.expected() + ")";
-      return mistake(name, "arguments of " + name.text() + ": " + count + expected);
+      return invalidTerm(name, "arguments of " + name.text() + ": " + count + expected);
     }
     return switch (name.text()) {
       case "and" -> new Term.Decision(false, arguments);
@@ -196,12 +196,12 @@ final class TermParser {
   }
 
   /** Handles an error that Go reports only at run time. A strict dialect throws immediately. */
-  private Term mistake(Token token, String problem) {
-    SyntaxException mistake = tokens.error(token.location(), problem);
+  private Term invalidTerm(Token token, String problem) {
+    SyntaxException error = tokens.error(token.location(), problem);
     if (dialect.isStrict()) {
-      throw mistake;
+      throw error;
     }
-    return new Term.Invalid(GoTemplate.message(mistake));
+    return new Term.Invalid(GoTemplate.message(error));
   }
 
   /** Parses a value and the member accesses that directly follow it. */

@@ -213,7 +213,7 @@ class GoTemplateRandomizedTest {
   }
 
   @Test
-  void template_writesWhatItsModelSays() {
+  void template_outputMatchesItsModel() {
     for (int round = 0; round < ROUNDS; round++) {
       Part template = parts(4);
       StringBuilder expected = new StringBuilder();

@@ -147,7 +147,7 @@ class GoTemplateTest {
         "{{ html \"<a b='c'>\" }} {{ js \"'<\" }} {{ urlquery \"a b/*~\" }}"
             + " => &lt;a b=&#39;c&#39;&gt; \\'\\u003C a+b%2F%2A~"
       })
-  void function_givesWhatItDoesInGo(String template, String text) {
+  void function_returnsTheSameAsInGo(String template, String text) {
     assertThat(expand(template)).isEqualTo(text);
   }
 
@@ -241,7 +241,7 @@ class GoTemplateTest {
         "{{ } }} => 1:4: unexpected '}'",
         "{{ range $a, 1 := .b }} => 1:14: unexpected '1' in range (expected: a variable)"
       })
-  void templateThatMakesNoSense_isRejectedWithItsPlace(String template, String problem) {
+  void invalidTemplate_isRejectedWithItsPosition(String template, String problem) {
     assertThatThrownBy(() -> GoTemplate.parse(template.replace("\\n", "\n"), DIALECT))
         .isInstanceOf(TemplateException.class)
         .hasMessageContaining(problem);
@@ -258,7 +258,7 @@ class GoTemplateTest {
         "{{ .a | .b }} => 1:9: '.b' with an argument (expected: a function)",
         "{{ .a .b }} => 1:4: '.a' with an argument (expected: a function)"
       })
-  void mistakeThatGoFindsLater_isRejectedAtOnceIfTheDialectSaysSo(String template, String problem) {
+  void errorThatGoFindsAtRuntime_isRejectedAtOnceIfTheDialectRequiresIt(String template, String problem) {
     assertThatThrownBy(() -> GoTemplate.parse(template, STRICT)).hasMessage(problem);
     assertThatThrownBy(() -> expand(template)).hasMessage(problem);
     assertThat(expand("{{ if .empty }}" + template + "{{ end }}")).isEmpty();
@@ -313,7 +313,7 @@ class GoTemplateTest {
         "{{ define \"x\" }}{{ template \"x\" }}{{ end }}{{ template \"x\" }} => template: more than"
             + " 500 nested blocks and values"
       })
-  void template_thatCostsTooMuch_saysSo(String template, String limit) {
+  void template_overItsBudget_isReported(String template, String limit) {
     GoTemplate parsed = GoTemplate.parse(template, DIALECT);
     assertThatThrownBy(() -> parsed.expand(DATA, ""))
         .isInstanceOf(TemplateException.class)

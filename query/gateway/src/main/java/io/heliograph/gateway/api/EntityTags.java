@@ -44,22 +44,22 @@ record EntityTags(String header, List<String> tags) {
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the request names no version
    */
   static long baseVersion(ServiceRequestContext context, boolean mayBeNew) {
-    EntityTags changed = of(context, HttpHeaderNames.IF_MATCH);
-    EntityTags unknown = of(context, HttpHeaderNames.IF_NONE_MATCH);
-    if (mayBeNew && changed.tags.isEmpty() && unknown.tags.equals(List.of(ANY))) {
+    EntityTags ifMatch = of(context, HttpHeaderNames.IF_MATCH);
+    EntityTags ifNoneMatch = of(context, HttpHeaderNames.IF_NONE_MATCH);
+    if (mayBeNew && ifMatch.tags.isEmpty() && ifNoneMatch.tags.equals(List.of(ANY))) {
       return 0;
     }
     try {
-      if (changed.tags.size() == 1) {
-        return Long.parseUnsignedLong(changed.tags.getFirst());
+      if (ifMatch.tags.size() == 1) {
+        return Long.parseUnsignedLong(ifMatch.tags.getFirst());
       }
     } catch (NumberFormatException e) {
       // Reported below.
     }
     throw ApiErrors.invalid(
-        changed.header,
+        ifMatch.header,
         "'"
-            + String.join(", ", changed.tags)
+            + String.join(", ", ifMatch.tags)
             + "' (expected: the ETag of the version to update"
             + (mayBeNew ? ", or If-None-Match: * for a new document)" : ")"));
   }

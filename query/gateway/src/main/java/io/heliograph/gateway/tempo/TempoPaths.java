@@ -91,12 +91,12 @@ public final class TempoPaths {
         builder,
         "/api/metrics/query_range",
         (calls, parameters) ->
-            new SpanSeries(calls).range(TempoRequests.series(parameters, clock.instant())));
+            new SpanSeries(calls).range(TempoRequests.rangeQuery(parameters, clock.instant())));
     add(
         builder,
         "/api/metrics/query",
         (calls, parameters) ->
-            new SpanSeries(calls).instant(TempoRequests.values(parameters, clock.instant())));
+            new SpanSeries(calls).instant(TempoRequests.instantQuery(parameters, clock.instant())));
     builder.serviceUnder(ROOT, GrpcErrors::notServed);
     // Protobuf is not among the types that are compressed by default.
     builder.decoratorUnder(

@@ -107,7 +107,7 @@ final class TempoRequests {
   /**
    * @param now the default end of the range
    */
-  static QueryRangeRequest series(TempoParameters parameters, Instant now) {
+  static QueryRangeRequest rangeQuery(TempoParameters parameters, Instant now) {
     long end = parameters.time("end").orElse(nanos(now));
     long since = parameters.duration("since").orElse(SINCE_NANOS);
     return QueryRangeRequest.newBuilder()
@@ -120,8 +120,8 @@ final class TempoRequests {
   }
 
   /** Converts the parameters of an instant query. */
-  static QueryInstantRequest values(TempoParameters parameters, Instant now) {
-    QueryRangeRequest range = series(parameters, now);
+  static QueryInstantRequest instantQuery(TempoParameters parameters, Instant now) {
+    QueryRangeRequest range = rangeQuery(parameters, now);
     return QueryInstantRequest.newBuilder()
         .setQuery(range.getQuery())
         .setStart(range.getStart())

@@ -125,9 +125,9 @@ class ApiPathsTest {
           /traces?query=%7B%7D&limit=3&cursor=c         | SearchTraces range { } limit: 3 cursor: "c" query: "{}"
           """)
   void path_makes_the_call_that_its_comment_names(String path, String call) throws Exception {
-    HttpResponse<String> answer = get(path.replace("/T/", "/" + TRACE + "/"));
+    HttpResponse<String> response = get(path.replace("/T/", "/" + TRACE + "/"));
 
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(404);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(404);
     assertThat(CALLS.take().strip()).isEqualTo(call.replace("\"T\"", "\"" + TRACE + "\""));
   }
 
@@ -141,11 +141,11 @@ class ApiPathsTest {
           /traces/T/comparison?other=U&limit=3     | limit: unknown parameter (expected: other)
           /slow-queries?start=3                    | start: unknown parameter (expected: limit)
           """)
-  void parameter_that_means_nothing_is_refused(String path, String told) throws Exception {
-    HttpResponse<String> answer = get(path);
+  void unknown_parameter_is_rejected(String path, String expectedError) throws Exception {
+    HttpResponse<String> response = get(path);
 
-    assertThat(answer.statusCode()).isEqualTo(400);
-    assertThat(answer.body()).contains(told);
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(response.body()).contains(expectedError);
     assertThat(CALLS).isEmpty();
   }
 }

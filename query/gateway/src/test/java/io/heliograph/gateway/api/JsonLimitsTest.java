@@ -21,7 +21,7 @@ class JsonLimitsTest {
         "\"a\\\\\", 2 | 2",
         "\"a\\ | 1"
       })
-  void values_are_counted_outside_of_texts(String json, int values) {
+  void values_are_counted_outside_of_strings(String json, int values) {
     assertThat(JsonLimits.hasMoreValuesThan(values - 1, json)).isTrue();
     assertThat(JsonLimits.hasMoreValuesThan(values, json)).isFalse();
   }

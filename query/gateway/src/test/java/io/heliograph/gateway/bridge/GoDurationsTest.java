@@ -45,7 +45,7 @@ class GoDurationsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "1", "s", "1x", "1 s", "1s2", "-", ".s", "1e3s", "1.2.3s", "--1s", "1s "})
-  void whatIsNoDuration_isNotRead(String text) {
+  void invalidDuration_isNotParsed(String text) {
     assertThat(GoDurations.nanos(text)).isEmpty();
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class MessagePartsTest {
 
   @Test
-  void longList_isCutIntoPartsThatClientsTake() {
+  void longList_isSplitIntoPartsThatClientsAccept() {
     StringValue third = StringValue.of("x".repeat(400_000));
 
     assertThat(MessageParts.of(Collections.nCopies(7, third)))

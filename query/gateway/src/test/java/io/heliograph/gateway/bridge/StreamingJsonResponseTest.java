@@ -22,10 +22,10 @@ class StreamingJsonResponseTest {
   private final HttpResponseWriter response = HttpResponse.streaming();
   private final CompletableFuture<AggregatedHttpResponse> received = response.aggregate();
   private final Set<String> warnings = new HashSet<>();
-  private final StreamingJsonResponse answer = new StreamingJsonResponse(response, warnings);
+  private final StreamingJsonResponse jsonResponse = new StreamingJsonResponse(response, warnings);
 
   private void write(String text) throws IOException {
-    answer.json().writeString(text);
+    jsonResponse.json().writeString(text);
   }
 
   private void lacksSomething() {
@@ -33,44 +33,44 @@ class StreamingJsonResponseTest {
   }
 
   @Test
-  void answer_thatLacksSomething_saysSoInAHeader() throws IOException {
+  void partialResponse_isFlaggedInAHeader() throws IOException {
     write("small");
     lacksSomething();
-    answer.end();
+    jsonResponse.end();
 
     assertThat(received.join().contentUtf8()).isEqualTo("\"small\"");
     assertThat(received.join().headers().get(IncompleteHeader.NAME)).isEqualTo("gone: gr??e?");
   }
 
   @Test
-  void answer_thatHasBegun_saysSoBehindItsBody() throws IOException {
+  void startedResponse_isFlaggedAfterItsBody() throws IOException {
     write(LARGE);
     lacksSomething();
-    answer.end();
+    jsonResponse.end();
 
     assertThat(received.join().contentUtf8()).hasSize(2 + LARGE.length());
     assertThat(received.join().trailers().get(IncompleteHeader.NAME)).startsWith("gone: ");
   }
 
   @Test
-  void failure_beforeAnythingWasSent_isTheAnswer() throws IOException {
+  void failure_beforeAnythingWasSent_isTheResponse() throws IOException {
     write("small");
-    answer.fail(Status.UNAVAILABLE, MediaType.PLAIN_TEXT_UTF_8, HttpData.ofUtf8("closing"));
+    jsonResponse.fail(Status.UNAVAILABLE, MediaType.PLAIN_TEXT_UTF_8, HttpData.ofUtf8("closing"));
 
     assertThat(received.join().status().code()).isEqualTo(503);
     assertThat(received.join().contentUtf8()).isEqualTo("closing");
   }
 
   @Test
-  void failure_ofAnAnswerThatHasBegun_cutsItOff() throws IOException {
+  void failure_afterTheResponseStarted_abortsIt() throws IOException {
     write(LARGE);
-    answer.fail(Status.UNAVAILABLE, MediaType.PLAIN_TEXT_UTF_8, HttpData.empty());
+    jsonResponse.fail(Status.UNAVAILABLE, MediaType.PLAIN_TEXT_UTF_8, HttpData.empty());
 
     assertThatThrownBy(received::join).hasMessageContaining("UNAVAILABLE");
   }
 
   @Test
-  void client_thatHasGone_endsTheWork() {
+  void disconnectedClient_cancelsTheWork() {
     response.abort();
 
     assertThatThrownBy(() -> write(LARGE)).isInstanceOf(IOException.class);

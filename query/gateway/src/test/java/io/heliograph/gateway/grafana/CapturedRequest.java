@@ -37,12 +37,12 @@ record CapturedRequest(String name, Map<?, ?> request, Map<?, ?> expected) {
     /**
      * @param decoder the name of the decoder in the file
      */
-    Answer read(String decoder, HttpResponse<byte[]> response) throws IOException;
+    DecodedResponse read(String decoder, HttpResponse<byte[]> response) throws IOException;
   }
 
   /** The response as parsed by Grafana. */
   @FunctionalInterface
-  interface Answer {
+  interface DecodedResponse {
     /**
      * Fails if a condition is violated or unknown.
      *
@@ -90,12 +90,12 @@ record CapturedRequest(String name, Map<?, ?> request, Map<?, ?> expected) {
     assertThat(response.statusCode())
         .as(() -> new String(response.body(), UTF_8))
         .isEqualTo(expected.get("status"));
-    Answer answer = reader.read(expected.get("decode").toString(), response);
+    DecodedResponse decodedResponse = reader.read(expected.get("decode").toString(), response);
     for (String kind : List.of("wire", "data")) {
       if (expected.get(kind) instanceof List<?> predicates) {
         for (Object predicate : predicates) {
           String[] parts = predicate.toString().split(":", 2);
-          answer.require(parts[0], parts.length == 2 ? parts[1] : "");
+          decodedResponse.require(parts[0], parts.length == 2 ? parts[1] : "");
         }
       }
     }

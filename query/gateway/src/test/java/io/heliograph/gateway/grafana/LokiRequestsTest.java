@@ -57,7 +57,7 @@ class LokiRequestsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> requests_fromGrafana_areAnsweredAsItReadsThem() throws IOException {
+  Stream<DynamicTest> requests_fromGrafana_getTheResponsesThatItExpects() throws IOException {
     Map<String, String> places =
         Map.of(
             "START_NS", "" + (Telemetry.START_UNIX_NANOS - 60 * SECOND),
@@ -65,6 +65,6 @@ class LokiRequestsTest {
     return CapturedRequest.of("loki").stream()
         .map(request ->
             DynamicTest.dynamicTest(
-                request.name(), () -> request.check(gateway, "/loki", places, LokiAnswer::read)));
+                request.name(), () -> request.check(gateway, "/loki", places, DecodedLokiResponse::read)));
   }
 }

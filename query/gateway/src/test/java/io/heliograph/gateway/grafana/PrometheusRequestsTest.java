@@ -84,12 +84,12 @@ class PrometheusRequestsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> requests_fromGrafana_areAnsweredAsItReadsThem() throws IOException {
+  Stream<DynamicTest> requests_fromGrafana_getTheResponsesThatItExpects() throws IOException {
     Map<String, String> places = Map.of("START_UNIX", "" + START, "END_UNIX", "" + END);
     return CapturedRequest.of("prom").stream()
         .map(request ->
             DynamicTest.dynamicTest(
                 request.name(),
-                () -> request.check(gateway, "/prometheus", places, PrometheusAnswer::read)));
+                () -> request.check(gateway, "/prometheus", places, DecodedPrometheusResponse::read)));
   }
 }

@@ -61,7 +61,7 @@ class TempoRequestsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> requests_fromGrafana_areAnsweredAsItReadsThem() throws IOException {
+  Stream<DynamicTest> requests_fromGrafana_getTheResponsesThatItExpects() throws IOException {
     Map<String, String> places =
         Map.of(
             "START_UNIX", "" + START,
@@ -70,6 +70,6 @@ class TempoRequestsTest {
     return CapturedRequest.of("tempo").stream()
         .map(request ->
             DynamicTest.dynamicTest(
-                request.name(), () -> request.check(gateway, "/tempo", places, TempoAnswer::read)));
+                request.name(), () -> request.check(gateway, "/tempo", places, DecodedTempoResponse::read)));
   }
 }

@@ -167,8 +167,8 @@ class ApiV2Test {
     return spansOf(client.getTrace(GetTraceRequest.newBuilder().setTraceId(traceId).build()));
   }
 
-  private static List<Model.Span> spansOf(Iterator<SpansResponseChunk> answer) {
-    return Streams.stream(answer).flatMap(chunk -> chunk.getSpansList().stream()).toList();
+  private static List<Model.Span> spansOf(Iterator<SpansResponseChunk> response) {
+    return Streams.stream(response).flatMap(chunk -> chunk.getSpansList().stream()).toList();
   }
 
   @Test
@@ -180,7 +180,7 @@ class ApiV2Test {
   }
 
   @Test
-  void trace_that_is_not_there_is_not_found() {
+  void unknown_trace_is_not_found() {
     assertThatThrownBy(() -> trace(traceBytes(9))).hasMessage("NOT_FOUND: trace not found");
     assertThatThrownBy(() -> trace(ByteString.EMPTY)).hasMessageStartingWith("INVALID_ARGUMENT");
   }
@@ -247,14 +247,14 @@ class ApiV2Test {
   }
 
   @Test
-  void archive_is_refused() {
+  void archive_is_rejected() {
     assertThatThrownBy(() -> client.archiveTrace(ArchiveTraceRequest.getDefaultInstance()))
         .hasMessageStartingWith("UNIMPLEMENTED: archiving is not supported");
   }
 
   /** Clients reject messages above 4 MiB, and each span carries its process. */
   @Test
-  void large_trace_comes_in_messages_that_clients_take() {
+  void large_trace_is_split_into_messages_that_clients_accept() {
     Span.Builder[] many =
         IntStream.rangeClosed(1, 3_000)
             .mapToObj(number -> span(3, number, "step"))
@@ -277,7 +277,7 @@ class ApiV2Test {
   }
 
   @Test
-  void search_that_ended_early_is_not_taken_for_one_without_a_match() {
+  void search_that_ended_early_is_not_reported_as_empty() {
     fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos());
 
     assertThatThrownBy(() -> found(query -> query))

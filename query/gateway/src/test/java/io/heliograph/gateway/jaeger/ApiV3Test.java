@@ -129,7 +129,7 @@ class ApiV3Test {
   }
 
   @Test
-  void trace_that_is_not_there_is_not_found() throws Exception {
+  void unknown_trace_is_not_found() throws Exception {
     assertThat(fixture.get("/api/v3/traces/" + traceId(9)).statusCode()).isEqualTo(404);
     assertThat(fixture.get("/api/v3/traces/nonsense").statusCode()).isEqualTo(400);
   }
@@ -156,7 +156,7 @@ class ApiV3Test {
   }
 
   @Test
-  void grpc_answers_the_same() {
+  void grpc_returns_the_same_results() {
     TraceQueryParameters day =
         TraceQueryParameters.newBuilder()
             .setServiceName("front end")
@@ -199,7 +199,7 @@ class ApiV3Test {
   }
 
   @Test
-  void grpc_names_what_is_wrong() {
+  void grpc_error_names_the_cause() {
     assertThat(code(GetTraceRequest.newBuilder().setTraceId(traceId(9)).build()))
         .isEqualTo(Status.Code.NOT_FOUND);
     assertThat(code(GetTraceRequest.newBuilder().setTraceId("nonsense").build()))
@@ -217,7 +217,7 @@ class ApiV3Test {
   }
 
   @Test
-  void answer_that_is_not_whole_says_so() throws Exception {
+  void incomplete_response_is_flagged() throws Exception {
     for (int part = 0; part < 20; part++) {
       int first = part * 1_000;
       fixture.send(
@@ -240,7 +240,7 @@ class ApiV3Test {
   }
 
   @Test
-  void search_that_ended_early_is_not_taken_for_one_without_a_match() throws Exception {
+  void search_that_ended_early_is_not_reported_as_empty() throws Exception {
     fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos());
 
     HttpResponse<String> response = fixture.get("/api/v3/traces?" + DAY);

@@ -93,7 +93,7 @@ class MetricsTest {
   }
 
   @Test
-  void calls_are_a_rate_of_the_window_before() throws Exception {
+  void calls_are_a_rate_over_the_preceding_window() throws Exception {
     assertThat(metrics("calls?" + WINDOWS))
         .singleElement()
         .satisfies(metric ->
@@ -134,7 +134,7 @@ class MetricsTest {
 
   /** The request that the UI sends for the last two days. */
   @Test
-  void there_may_be_more_steps_than_a_call_of_the_api_has() throws Exception {
+  void steps_may_exceed_the_limit_of_one_api_call() throws Exception {
     List<Value> rates =
         values(
             metrics(
@@ -157,7 +157,7 @@ class MetricsTest {
     "calls?service=shop&endTs=1",
     "calls?service=shop&groupByOperation=perhaps"
   })
-  void mistake_is_named(String path) throws Exception {
+  void error_names_the_cause(String path) throws Exception {
     HttpResponse<String> response = fixture.get("/api/metrics/" + path);
 
     assertThat(response.statusCode()).isEqualTo(400);

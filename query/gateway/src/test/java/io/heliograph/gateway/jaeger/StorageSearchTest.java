@@ -96,7 +96,7 @@ class StorageSearchTest {
   }
 
   @Test
-  void search_without_a_service_finds_those_of_all() {
+  void search_without_a_service_covers_all_services() {
     store(
         spans("cross-a", span(30, 1, "left").addAttributes(text("marker", "yes"))),
         spans("cross-b", span(31, 1, "right").addAttributes(text("marker", "yes"))),
@@ -142,7 +142,7 @@ class StorageSearchTest {
     "span.kind, other, ''",
     "http.status_code, 50, ''"
   })
-  void attribute_is_found_wherever_it_is_and_as_text(String key, String value, String expected) {
+  void attribute_is_found_at_any_level_and_as_a_string(String key, String value, String expected) {
     assertThat(
             String.join(" ", names(service("places").addAttributes(text(key, value))).reversed()))
         .isEqualTo(expected);
@@ -230,7 +230,7 @@ class StorageSearchTest {
   }
 
   @Test
-  void search_finds_the_newest_of_the_range_as_many_as_wanted() {
+  void search_returns_the_newest_traces_of_the_range_up_to_the_limit() {
     store(
         spans("order", span(60, 1, "oldest")),
         spans("order", span(62, 1, "newest")),
@@ -246,7 +246,7 @@ class StorageSearchTest {
   }
 
   @Test
-  void search_may_be_deeper_than_a_call_of_the_api() {
+  void search_depth_may_exceed_the_limit_of_one_api_call() {
     TraceReaderBlockingStub deep =
         fixture.stub(TraceReaderBlockingStub.class, "x-scope-orgid", "deep");
     for (int trace = 0; trace < 1_300; trace++) {
@@ -294,7 +294,7 @@ class StorageSearchTest {
   }
 
   @Test
-  void condition_that_is_not_known_is_refused() {
+  void unknown_condition_is_rejected() {
     TraceQueryParameters.Builder filtered =
         service("any")
             .setUnknownFields(

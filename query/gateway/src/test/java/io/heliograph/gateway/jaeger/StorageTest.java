@@ -122,7 +122,7 @@ class StorageTest {
   }
 
   @Test
-  void trace_of_any_size_comes_whole() {
+  void trace_of_any_size_is_returned_completely() {
     TracesData large =
         spans(
             "large",
@@ -141,7 +141,7 @@ class StorageTest {
   }
 
   @Test
-  void spans_with_the_same_id_stay_unless_all_of_them_is_the_same() {
+  void spans_with_the_same_id_are_kept_unless_identical() {
     Span.Builder early = span(11, 1, "early");
     store(spans("twins", early, span(11, 1, "late")), spans("twins", early));
 
@@ -151,7 +151,7 @@ class StorageTest {
   }
 
   @Test
-  void traces_come_one_after_the_other_without_those_that_are_not_there() {
+  void traces_are_returned_in_sequence_and_unknown_ones_are_skipped() {
     for (int trace = 20; trace < 30; trace++) {
       fixture.store(spans("first", span(trace, 1, "a")));
       fixture.store(spans("second", span(trace, 2, "b")));
@@ -175,7 +175,7 @@ class StorageTest {
   }
 
   @Test
-  void trace_that_is_not_there_is_no_error() {
+  void unknown_trace_is_not_an_error() {
     assertThat(list(reader.getTraces(traces(99)))).isEmpty();
   }
 
@@ -214,7 +214,7 @@ class StorageTest {
   }
 
   @Test
-  void trace_that_could_not_be_read_whole_warns() {
+  void partially_read_trace_has_a_warning() {
     store(
         spans(
             "slow",
@@ -235,7 +235,7 @@ class StorageTest {
   }
 
   @Test
-  void capabilities_are_those_that_the_search_has() {
+  void capabilities_match_the_search_features() {
     var search =
         fixture
             .stub(CapabilitiesBlockingStub.class)

@@ -88,7 +88,7 @@ class UiTest {
 
   /** Grafana reads the first trace without checking that there is one. */
   @Test
-  void trace_that_is_not_there_is_not_found() throws Exception {
+  void unknown_trace_is_not_found() throws Exception {
     for (String path : new String[] {"/api/traces/", "/api/traces?traceID="}) {
       HttpResponse<String> response = fixture.get(path + traceId(9));
 
@@ -101,8 +101,8 @@ class UiTest {
   }
 
   @Test
-  void several_traces_come_with_those_that_are_missing() throws Exception {
-    Struct answer =
+  void response_for_several_traces_lists_the_missing_ones() throws Exception {
+    Struct responseJson =
         UpstreamFixtures.json(
             fixture
                 .get(
@@ -110,10 +110,10 @@ class UiTest {
                         .formatted(traceId(2), traceId(9), traceId(1)))
                 .body());
 
-    assertThat(answer.getFieldsOrThrow("data").getListValue().getValuesList())
+    assertThat(responseJson.getFieldsOrThrow("data").getListValue().getValuesList())
         .extracting(trace -> trace.getStructValue().getFieldsOrThrow("traceID").getStringValue())
         .containsExactly(traceId(2), traceId(1));
-    assertThat(answer.getFieldsOrThrow("errors").getListValue().getValuesList())
+    assertThat(responseJson.getFieldsOrThrow("errors").getListValue().getValuesList())
         .extracting(error -> error.getStructValue().getFieldsOrThrow("traceID").getStringValue())
         .containsExactly(traceId(9));
   }
@@ -167,7 +167,7 @@ class UiTest {
     "/api/quality-metrics, 404",
     "/search, 404"
   })
-  void mistake_is_an_error_of_the_same_form(String path, int status) throws Exception {
+  void error_has_the_same_response_format(String path, int status) throws Exception {
     HttpResponse<String> response = fixture.get(path);
 
     assertThat(response.statusCode()).as(response.body()).isEqualTo(status);

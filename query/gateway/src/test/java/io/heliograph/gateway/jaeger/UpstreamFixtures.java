@@ -54,7 +54,7 @@ final class UpstreamFixtures {
   }
 
   /** The {@code api_v3} responses, by method. */
-  Struct answer(String call) throws IOException {
+  Struct response(String call) throws IOException {
     return json(Files.readString(directory.resolve("apiv3/" + call + ".json")));
   }
 

@@ -163,7 +163,7 @@ class UpstreamStorageTest {
   }
 
   @Test
-  void all_data_is_there() throws IOException {
+  void all_data_is_stored() throws IOException {
     assertThat(stored).hasSize(32);
     assertThat(upstream.queries()).hasSize(25);
   }

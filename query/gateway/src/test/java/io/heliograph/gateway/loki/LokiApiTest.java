@@ -142,7 +142,7 @@ class LokiApiTest {
   }
 
   @Test
-  void lines_forWhomKnowsCategories_haveTheirOwnLabelsBesideThem() throws Exception {
+  void lines_withCategorizedLabels_haveTheirOwnLabelsAttached() throws Exception {
     HttpResponse<String> response =
         get(
             "/loki/api/v1/query_range?"
@@ -160,7 +160,7 @@ class LokiApiTest {
   }
 
   @Test
-  void lines_withoutLabelsOfTheirOwn_haveTheirPlaceStill() throws Exception {
+  void lines_withoutOwnLabels_keepTheLabelsElement() throws Exception {
     HttpResponse<String> response =
         get(
             "/loki/api/v1/query_range?"
@@ -195,7 +195,7 @@ class LokiApiTest {
     "2500ms, forward, 0 3 6 9",
     "4s, backward, 1 5 9"
   })
-  void lines_withAnInterval_areSoFarApart(String interval, String direction, String seconds)
+  void lines_withAnInterval_areSpacedByIt(String interval, String direction, String seconds)
       throws Exception {
     assertThat(secondsOf(interval, direction)).isEqualTo(seconds);
   }
@@ -310,7 +310,7 @@ class LokiApiTest {
   }
 
   @Test
-  void detectedLabels_areThoseWithUsefulValues() throws Exception {
+  void detectedLabels_haveUsefulValues() throws Exception {
     assertThat(body("/detected_labels?" + RANGE))
         .isEqualTo(
             "{\"detectedLabels\":[{\"label\":\"host_name\",\"cardinality\":2},"
@@ -353,7 +353,7 @@ class LokiApiTest {
   }
 
   @Test
-  void patterns_areThoseOfTheLinesThatTheFiltersLeave() throws Exception {
+  void patterns_coverOnlyLinesThatPassTheFilters() throws Exception {
     String filtered = "{service_name=\"shop\"} |= `\"id\":3` | json | user_id=\"3\"";
     assertThat(body("/patterns?step=10&" + RANGE + "&query=" + encoded(filtered)))
         .endsWith("\"samples\":[[%d,1]]}]}".formatted(START_SECONDS));

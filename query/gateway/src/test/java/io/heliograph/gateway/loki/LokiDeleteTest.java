@@ -87,8 +87,8 @@ class LokiDeleteTest {
   }
 
   private List<String> lines(String query) throws Exception {
-    String answer = gateway.send(at("query_range", query, RANGE)).body();
-    return LINE.matcher(answer).results().map(MatchResult::group).sorted().toList();
+    String response = gateway.send(at("query_range", query, RANGE)).body();
+    return LINE.matcher(response).results().map(MatchResult::group).sorted().toList();
   }
 
   /** Sends the request and runs the stores until the response arrives. */
@@ -97,16 +97,16 @@ class LokiDeleteTest {
   }
 
   private HttpResponse<String> delete(String query, String range, String form) throws Exception {
-    FutureTask<HttpResponse<String>> answer =
+    FutureTask<HttpResponse<String>> response =
         new FutureTask<>(() ->
             gateway.send(
                 at("delete", query, range).POST(HttpRequest.BodyPublishers.ofString(form))));
-    Thread.startVirtualThread(answer);
-    while (!answer.isDone()) {
+    Thread.startVirtualThread(response);
+    while (!response.isDone()) {
       gateway.tick();
       Thread.onSpinWait();
     }
-    return answer.get();
+    return response.get();
   }
 
   @ParameterizedTest
@@ -117,13 +117,13 @@ class LokiDeleteTest {
         "{service_name=\"bank\"} != \"card\" !~ \"2[45]\"",
         "{service_name=~\".+\"} |~ \"0.card\" | user_id=\"\" or nothing=\"x\""
       })
-  void lines_that_the_query_shows_are_gone_and_others_stay(String query) throws Exception {
+  void matching_lines_are_deleted_and_others_stay(String query) throws Exception {
     List<String> others = new ArrayList<>(lines("{}"));
     assertThat(others.removeAll(lines(query))).isTrue();
 
-    HttpResponse<String> answer = delete(query, RANGE);
+    HttpResponse<String> response = delete(query, RANGE);
 
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
     assertThat(lines("{}")).isNotEmpty().isEqualTo(others);
   }
 
@@ -135,7 +135,7 @@ class LokiDeleteTest {
   }
 
   @Test
-  void query_that_has_no_exact_filter_is_refused() throws Exception {
+  void query_that_has_no_exact_filter_is_rejected() throws Exception {
     LogRecord number =
         LogRecord.newBuilder()
             .setTimeUnixNano(START)
@@ -148,9 +148,9 @@ class LokiDeleteTest {
     for (String rest :
         List.of(
             "| json", "| user_id=\"u2\"", "!= \"4111\"", "| a > 1", "| detected_level!=\"x\"")) {
-      HttpResponse<String> answer = delete("{service_name=\"shop\"} " + rest, RANGE);
-      assertThat(answer.statusCode()).as(rest).isEqualTo(400);
-      assertThat(answer.body()).contains("a deletion cannot use");
+      HttpResponse<String> response = delete("{service_name=\"shop\"} " + rest, RANGE);
+      assertThat(response.statusCode()).as(rest).isEqualTo(400);
+      assertThat(response.body()).contains("a deletion cannot use");
     }
     assertThat(delete("{job=~\".*\"}", RANGE).body()).contains("matches every stream");
     assertThat(delete("{service_name=\"shop\"}", "").body()).contains("start: missing");
@@ -186,9 +186,9 @@ class LokiDeleteTest {
   void unambiguous_start_is_accepted_and_an_end_in_the_form_counts(String start) throws Exception {
     String shop = "{service_name=\"shop\"}";
 
-    HttpResponse<String> answer = delete(shop, "&start=" + start, "end=1790856000.000000003");
+    HttpResponse<String> response = delete(shop, "&start=" + start, "end=1790856000.000000003");
 
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
     assertThat(lines(shop)).containsExactly("line 14", "line 15");
   }
 

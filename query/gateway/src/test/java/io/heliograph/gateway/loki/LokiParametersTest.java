@@ -39,14 +39,14 @@ class LokiParametersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"yesterday", "NaN", "99999999999999999999", "+999999-01-01T00:00:00Z"})
-  void time_thatIsNone_isRejected(String text) {
+  void invalidTime_isRejected(String text) {
     QueryParams given = QueryParams.of("time", text);
     assertThatThrownBy(() -> new LokiParameters(given, Instant.EPOCH, false).time("time"))
         .hasMessageContaining("time: '" + text);
   }
 
   @Test
-  void count_ofNothing_isThePreset() {
+  void missingCount_usesTheDefault() {
     assertThat(parameters("").count("limit", 7)).isEqualTo(7);
     assertThat(parameters("limit=0").count("limit", 7)).isEqualTo(7);
     assertThat(parameters("limit=3").count("limit", 7)).isEqualTo(3);
@@ -96,7 +96,7 @@ class LokiParametersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0", "-1", "soon"})
-  void step_thatIsNone_isRejected(String text) {
+  void invalidStep_isRejected(String text) {
     LokiParameters parameters = parameters("step=" + text);
     assertThatThrownBy(() -> parameters.step(parameters.range())).hasMessageContaining("step: ");
   }

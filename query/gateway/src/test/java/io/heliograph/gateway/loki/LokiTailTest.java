@@ -96,7 +96,7 @@ class LokiTailTest {
   }
 
   @Test
-  void tail_beginsWithTheLatestLines_andGoesOnWithThoseThatArrive() throws Exception {
+  void tail_beginsWithTheLatestLines_andContinuesWithNewOnes() throws Exception {
     store("shop", 0, "order 1", "order 2", "order 3");
     Messages messages = new Messages();
     WebSocket socket =
@@ -135,7 +135,7 @@ class LokiTailTest {
   }
 
   @Test
-  void tail_thatMakesNoSense_isRejectedBeforeItBegins() {
+  void invalidTail_isRejectedBeforeItBegins() {
     for (String wrong : List.of(query("{a="), query("vector(1)"), "delay_for=6")) {
       assertThatThrownBy(() -> tail(wrong, new Messages()))
           .isInstanceOf(CompletionException.class)

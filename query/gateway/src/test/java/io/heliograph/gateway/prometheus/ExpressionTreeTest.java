@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 class ExpressionTreeTest {
 
   private static String tree(String query) {
-    byte[] answer =
+    byte[] response =
         ResponseEnvelope.success(
             out -> PrometheusJson.writeTree(out, ExpressionTree.of(Parser.parse(query))));
-    return new String(answer, UTF_8).replaceAll("^.*?\"data\":(.*)}$", "$1").replace('"', '\'');
+    return new String(response, UTF_8).replaceAll("^.*?\"data\":(.*)}$", "$1").replace('"', '\'');
   }
 
   @Test

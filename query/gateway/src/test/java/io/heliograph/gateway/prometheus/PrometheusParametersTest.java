@@ -30,7 +30,7 @@ class PrometheusParametersTest {
   }
 
   @Test
-  void time_farAway_isTheLastThatThereIs() {
+  void time_outOfRange_isClamped() {
     long last = Long.MAX_VALUE / 1_000_000 * 1_000_000;
     assertThat(given("99999999999").requiredTime("a")).isEqualTo(last);
     assertThat(given("292277025-08-18T07:12:54.999999999Z").requiredTime("a")).isEqualTo(last);
@@ -45,13 +45,13 @@ class PrometheusParametersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "NaN", "Inf", "1e300", "5m1"})
-  void duration_thatIsNone_isRejected(String text) {
+  void invalidDuration_isRejected(String text) {
     assertThatThrownBy(() -> given(text).requiredDuration("a")).hasMessageContaining("duration");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "NaN", "Inf", "2026-10-01"})
-  void time_thatIsNone_isRejected(String text) {
+  void invalidTime_isRejected(String text) {
     assertThatThrownBy(() -> given(text).requiredTime("a")).hasMessageContaining("timestamp");
   }
 

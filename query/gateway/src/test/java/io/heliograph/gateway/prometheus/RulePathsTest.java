@@ -65,22 +65,22 @@ class RulePathsTest {
   private static final RulePaths PATHS = new RulePaths(new FixedRules(GROUPS));
 
   private static String rules(QueryParams parameters) {
-    return ask(PATHS::groups, parameters, "default");
+    return responseOf(PATHS::groups, parameters, "default");
   }
 
   /** The status and body of a response. */
-  private static String ask(PrometheusCalls.Path path, QueryParams parameters, String tenant) {
+  private static String responseOf(PrometheusCalls.Path path, QueryParams parameters, String tenant) {
     HttpRequest request =
         HttpRequest.of(
             RequestHeaders.of(
                 HttpMethod.GET, "/?" + parameters.toQueryString(), "x-scope-orgid", tenant));
     try {
-      AggregatedHttpResponse answer =
+      AggregatedHttpResponse response =
           PrometheusCalls.service(path)
               .serve(ServiceRequestContext.of(request), request)
               .aggregate()
               .join();
-      return answer.status().code() + " " + answer.contentUtf8();
+      return response.status().code() + " " + response.contentUtf8();
     } catch (Exception e) {
       throw new AssertionError(e);
     }
@@ -108,7 +108,7 @@ class RulePathsTest {
 
   @Test
   void alerts_areThoseThatArePendingOrFiring() {
-    assertThat(ask(PATHS::alerts, QueryParams.of(), "default"))
+    assertThat(responseOf(PATHS::alerts, QueryParams.of(), "default"))
         .startsWith(SUCCESS + "{\"alerts\":[{\"labels\"")
         .contains("\"state\":\"pending\"")
         .contains("\"alertname\":\"Up\",\"job\":\"a\",\"team\":\"y\"")
@@ -118,15 +118,15 @@ class RulePathsTest {
 
   @Test
   void anotherTenant_hasNoneOfThem() {
-    assertThat(ask(PATHS::groups, QueryParams.of(), "other"))
+    assertThat(responseOf(PATHS::groups, QueryParams.of(), "other"))
         .isEqualTo(SUCCESS + "{\"groups\":[]}}");
-    assertThat(ask(PATHS::alerts, QueryParams.of(), "other"))
+    assertThat(responseOf(PATHS::alerts, QueryParams.of(), "other"))
         .isEqualTo(SUCCESS + "{\"alerts\":[]}}");
   }
 
   @Test
   void alertmanagers_areAllActive() {
-    assertThat(ask(PATHS::alertmanagers, QueryParams.of(), "default"))
+    assertThat(responseOf(PATHS::alertmanagers, QueryParams.of(), "default"))
         .isEqualTo(
             SUCCESS
                 + "{\"activeAlertmanagers\":[{\"url\":\"http://alertmanager.example/api/v2/alerts\"}],"
@@ -155,7 +155,7 @@ class RulePathsTest {
         "match[]={team=\"x\"};match[]={team=\"y\"};type=alert | second Up third Down",
         "unknown=1;rule_name[]=b | second b"
       })
-  void filters_leaveOutRules_andGroupsWithoutAny(String parameters, String names) {
+  void filters_omitRules_andEmptyGroups(String parameters, String names) {
     assertThat(String.join(" ", names(rules(parsed(parameters))))).isEqualTo(names);
   }
 
@@ -199,7 +199,7 @@ class RulePathsTest {
         "group_next_token=x | group_limit needs to be present",
         "group_limit=1;group_next_token=x | were rule groups changed?"
       })
-  void parameterThatMakesNoSense_isNamed(String parameters, String problem) {
+  void invalidParameter_isNamedInTheError(String parameters, String problem) {
     assertThat(rules(parsed(parameters)))
         .startsWith("400 {\"status\":\"error\",\"errorType\":\"bad_data\"")
         .contains(problem.replace("\"", "\\\""));

@@ -171,7 +171,7 @@ class SamplePathsTest {
   }
 
   @Test
-  void federation_hasTheNewestSamples_ofSeriesThatGoOn() throws Exception {
+  void federation_hasTheNewestSamples_ofActiveSeries() throws Exception {
     String path =
         "/federate?match%5B%5D=depth&match%5B%5D=%7B__name__=~%22depth%7Cended%7Cwait%22%7D";
 
@@ -195,7 +195,7 @@ class SamplePathsTest {
   }
 
   @Test
-  void corruptRequest_isReadOrRefused() {
+  void corruptRequest_isReadOrRejected() {
     var random = Seeds.random("SamplePathsTest.damage");
     int rejected = 0;
     for (int round = 0; round < 2_000; round++) {

@@ -44,7 +44,7 @@ class StreamingQuerierTest {
 
   /** Grafana's test of the connection. */
   @Test
-  void search_answersAtLeastOneMessage() {
+  void search_returnsAtLeastOneMessage() {
     List<SearchResponse> found =
         ImmutableList.copyOf(
             querier.search(
@@ -60,15 +60,15 @@ class StreamingQuerierTest {
 
     assertThat(found)
         .singleElement()
-        .satisfies(answer ->
-            assertThat(answer.getTraces(0).getTraceID()).isEqualTo(Telemetry.traceIdText(29)));
+        .satisfies(response ->
+            assertThat(response.getTraces(0).getTraceID()).isEqualTo(Telemetry.traceIdText(29)));
     assertThat(nothing)
         .singleElement()
-        .satisfies(answer -> assertThat(answer.getTracesList()).isEmpty());
+        .satisfies(response -> assertThat(response.getTracesList()).isEmpty());
   }
 
   @Test
-  void search_thatMakesNoSense_isAnInvalidArgument() {
+  void invalidSearch_isAnInvalidArgument() {
     assertThatThrownBy(
             () -> querier.search(SearchRequest.newBuilder().setQuery("{").build()).next())
         .isInstanceOfSatisfying(
@@ -78,7 +78,7 @@ class StreamingQuerierTest {
   }
 
   @Test
-  void tagsAndValues_areThoseOfHttp() {
+  void tagsAndValues_matchTheHttpApi() {
     SearchTagsRequest tags = SearchTagsRequest.newBuilder().setScope("span").build();
     SearchTagValuesRequest.Builder values = SearchTagValuesRequest.newBuilder();
 
@@ -101,7 +101,7 @@ class StreamingQuerierTest {
   }
 
   @Test
-  void series_areThoseOfHttp() {
+  void series_matchTheHttpApi() {
     long start = Telemetry.START_UNIX_NANOS;
     long end = start + 30_000_000_000L;
     QueryRangeRequest range =

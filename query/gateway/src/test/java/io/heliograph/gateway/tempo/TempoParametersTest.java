@@ -39,7 +39,7 @@ class TempoParametersTest {
   }
 
   @Test
-  void whatIsNoTime_isRejected() {
+  void invalidTime_isRejected() {
     assertThatThrownBy(() -> parameters("start=now").time("start"))
         .hasMessageContaining("start: 'now' (expected: unix seconds, unix nanoseconds or a date)");
   }
@@ -54,7 +54,7 @@ class TempoParametersTest {
     "start=1&end=2, 1, 2"
   })
   void range_isTheLastHourUnlessGiven(String query, long start, long end) {
-    QueryRangeRequest request = TempoRequests.series(parameters(query), NOW);
+    QueryRangeRequest request = TempoRequests.rangeQuery(parameters(query), NOW);
 
     assertThat(request.getStart()).isEqualTo(start * 1_000_000_000);
     assertThat(request.getEnd()).isEqualTo(end * 1_000_000_000);

@@ -110,7 +110,7 @@ class TempoSearchTest {
     "q=%7B%7D&start=1790856005&end=1790856007, 6 5",
     "'', 29 28 27 26 25 24 23 22 21 20 19 18 17 16 15 14 13 12 11 10"
   })
-  void search_findsTheTracesThatFit(String parameters, String found) throws Exception {
+  void search_findsMatchingTraces(String parameters, String found) throws Exception {
     List<String> expected =
         Stream.of(found.split(" "))
             .filter(number -> !number.isEmpty())
@@ -121,7 +121,7 @@ class TempoSearchTest {
   }
 
   @Test
-  void spansOfASet_areAsManyAsWanted() throws Exception {
+  void spansPerSpanset_followTheLimit() throws Exception {
     SpanSet one = search("q=%7B%7D&limit=1&spss=1").getFirst().getSpanSets(0);
     SpanSet all = search("q=%7B%7D&limit=1&spss=0").getFirst().getSpanSets(0);
 
@@ -131,7 +131,7 @@ class TempoSearchTest {
   }
 
   @Test
-  void searchThatRunsOutOfTime_saysSo() throws Exception {
+  void searchTimeout_isReported() throws Exception {
     tempo.nanosPerLook.set(TempoFixture.TIMEOUT.toNanos());
 
     HttpResponse<byte[]> response = tempo.get("/api/search?q=%7B%7D");
@@ -156,7 +156,7 @@ class TempoSearchTest {
     "limit=100000, 'limit: 100000 (expected: 1 to 10000, or none)'",
     "minDuration=soon, 'minDuration: ''soon'' (expected: a duration such as 15s)'"
   })
-  void searchThatMakesNoSense_isRejectedInPlainText(String parameters, String message)
+  void invalidSearch_isRejectedInPlainText(String parameters, String message)
       throws Exception {
     HttpResponse<byte[]> response = tempo.get("/api/search?" + parameters);
 

@@ -95,7 +95,7 @@ class TempoSeriesTest {
   }
 
   @Test
-  void labels_ofDurationsAndOfWhatIsMissing_areTexts() throws Exception {
+  void labels_ofDurationsAndMissingValues_areStrings() throws Exception {
     assertThat(values("{ span.order.number = 1 } | count_over_time() by (duration, span.none)"))
         .singleElement()
         .satisfies(one ->
@@ -111,7 +111,7 @@ class TempoSeriesTest {
     " with (exemplars = 5), &exemplars=7, 5",
     " with (exemplars = false), &exemplars=7, 0"
   })
-  void exemplars_areAsManyAsWantedOfAllSeries(String hint, String parameter, int count)
+  void exemplarLimit_appliesAcrossAllSeries(String hint, String parameter, int count)
       throws Exception {
     List<TimeSeries> found =
         series(
@@ -129,7 +129,7 @@ class TempoSeriesTest {
   }
 
   @Test
-  void queryThatMakesNoSeries_isRejectedInPlainText() throws Exception {
+  void nonMetricsQuery_isRejectedInPlainText() throws Exception {
     HttpResponse<byte[]> response = tempo.get("/api/metrics/query_range?q=%7B%7D");
 
     assertThat(response.statusCode()).isEqualTo(400);

@@ -65,7 +65,7 @@ class TempoTagsTest {
   }
 
   @Test
-  void tagsWithoutScopes_haveNoFieldsUnlessAskedForThem() throws Exception {
+  void tagsWithoutScopes_haveNoFieldsUnlessRequested() throws Exception {
     SearchTagsResponse.Builder all =
         tempo.read("/api/search/tags", SearchTagsResponse.newBuilder());
     SearchTagsResponse.Builder intrinsic =
@@ -115,7 +115,7 @@ class TempoTagsTest {
     "root.service.name, gateway",
     "none, ''"
   })
-  void valuesOfPlainTags_areTexts(String tag, String values) throws Exception {
+  void valuesOfPlainTags_areStrings(String tag, String values) throws Exception {
     SearchTagValuesResponse.Builder found =
         tempo.read("/api/search/tag/" + tag + "/values", SearchTagValuesResponse.newBuilder());
 

@@ -51,10 +51,10 @@ class TraceByIdTest {
     HttpResponse<byte[]> response = tempo.get("/api/v2/traces/" + ID, PROTOBUF);
 
     assertThat(response.headers().firstValue("content-type")).hasValue("application/protobuf");
-    TraceByIDResponse answer = TraceByIDResponse.parseFrom(response.body());
-    assertThat(answer.getTrace()).isEqualTo(expected());
-    assertThat(answer.getStatus()).isEqualTo(PartialStatus.COMPLETE);
-    assertThat(answer.hasMetrics()).isTrue();
+    TraceByIDResponse envelope = TraceByIDResponse.parseFrom(response.body());
+    assertThat(envelope.getTrace()).isEqualTo(expected());
+    assertThat(envelope.getStatus()).isEqualTo(PartialStatus.COMPLETE);
+    assertThat(envelope.hasMetrics()).isTrue();
     assertThat(Trace.parseFrom(tempo.get("/api/traces/" + ID, PROTOBUF).body()))
         .isEqualTo(expected());
   }
@@ -68,43 +68,43 @@ class TraceByIdTest {
   /** Protobuf's form, with IDs in Base64: the JSON readers of Tempo's clients have no other. */
   @Test
   void trace_asJson_isTheSameMessage() throws Exception {
-    TraceByIDResponse.Builder answer =
+    TraceByIDResponse.Builder envelope =
         tempo.read("/api/v2/traces/" + ID, TraceByIDResponse.newBuilder());
 
-    assertThat(answer.getTrace()).isEqualTo(expected());
-    assertThat(answer.hasMetrics()).isTrue();
+    assertThat(envelope.getTrace()).isEqualTo(expected());
+    assertThat(envelope.hasMetrics()).isTrue();
     assertThat(TempoFixture.text(tempo.get("/api/traces/" + ID)))
         .startsWith("{\"batches\":[{\"resource\":{\"attributes\":[{\"key\":\"service.name\"")
         .endsWith("}]}");
   }
 
   @Test
-  void traceId_withoutItsZeros_isTheSame() throws Exception {
+  void traceId_withoutLeadingZeros_findsTheSameTrace() throws Exception {
     String digits = ID.replaceFirst("^0+", "").toUpperCase(java.util.Locale.ROOT);
 
-    byte[] answer = tempo.get("/api/v2/traces/" + digits, PROTOBUF).body();
+    byte[] envelope = tempo.get("/api/v2/traces/" + digits, PROTOBUF).body();
 
-    assertThat(TraceByIDResponse.parseFrom(answer).getTrace()).isEqualTo(expected());
+    assertThat(TraceByIDResponse.parseFrom(envelope).getTrace()).isEqualTo(expected());
   }
 
   /** It comes in several parts, which a reader of protobuf joins. */
   @Test
-  void trace_ofManyBytes_isOneMessage() throws Exception {
+  void largeTrace_isOneMessage() throws Exception {
     String id = Telemetry.traceIdText(0);
 
-    TraceByIDResponse answer =
+    TraceByIDResponse envelope =
         TraceByIDResponse.parseFrom(tempo.get("/api/v2/traces/" + id, LARGE).body());
     TraceByIDResponse.Builder json =
         tempo.read(
             "/api/v2/traces/" + id, TraceByIDResponse.newBuilder(), "x-scope-orgid", "large");
 
-    assertThat(answer.getTrace().getResourceSpansList())
+    assertThat(envelope.getTrace().getResourceSpansList())
         .containsExactlyInAnyOrderElementsOf(Telemetry.largeTrace().getResourceSpansList());
-    assertThat(json.getTrace()).isEqualTo(answer.getTrace());
+    assertThat(json.getTrace()).isEqualTo(envelope.getTrace());
   }
 
   @Test
-  void trace_thatIsNotThere_isEmptyInItsEnvelopeAndAnErrorWithout() throws Exception {
+  void unknownTrace_isEmptyInItsEnvelopeAndAnErrorWithout() throws Exception {
     HttpResponse<byte[]> found = tempo.get("/api/v2/traces/1", PROTOBUF);
 
     assertThat(found.statusCode()).isEqualTo(200);
@@ -116,19 +116,19 @@ class TraceByIdTest {
 
   /** Version 1 is an error only if no span was read. */
   @Test
-  void trace_thatIsNotWhole_saysSoInItsEnvelopeAndIsAnErrorWithout() throws Exception {
+  void partialTrace_isFlaggedInItsEnvelopeAndAnErrorWithout() throws Exception {
     tempo.nanosPerLook.set(TempoFixture.TIMEOUT.toNanos() / 3);
 
-    TraceByIDResponse answer =
+    TraceByIDResponse envelope =
         TraceByIDResponse.parseFrom(tempo.get("/api/v2/traces/" + ID, PROTOBUF).body());
 
-    assertThat(answer.getStatus()).isEqualTo(PartialStatus.PARTIAL);
-    assertThat(answer.getMessage()).startsWith("search time limit exceeded");
+    assertThat(envelope.getStatus()).isEqualTo(PartialStatus.PARTIAL);
+    assertThat(envelope.getMessage()).startsWith("search time limit exceeded");
     assertThat(tempo.get("/api/traces/" + ID, PROTOBUF).statusCode()).isEqualTo(503);
   }
 
   @Test
-  void traceId_thatIsNone_isRejectedInPlainText() throws Exception {
+  void invalidTraceId_isRejectedInPlainText() throws Exception {
     HttpResponse<byte[]> response = tempo.get("/api/v2/traces/xyz");
 
     assertThat(response.statusCode()).isEqualTo(400);

@@ -141,7 +141,7 @@ final class HttpStorage extends StorageComponent
   @Override
   public Call<List<Span>> getTrace(String traceId) {
     return new HttpCall<>(() -> {
-      HttpResponse<String> response = ask("/api/v2/trace/" + traceId);
+      HttpResponse<String> response = fetch("/api/v2/trace/" + traceId);
       return response.statusCode() == 404 ? List.of() : spans(json(response));
     });
   }
@@ -243,11 +243,11 @@ final class HttpStorage extends StorageComponent
                     + "="
                     + URLEncoder.encode(String.valueOf(parameter.getValue()), UTF_8))
             .collect(Collectors.joining("&"));
-    return ask(path + "?" + query);
+    return fetch(path + "?" + query);
   }
 
   /** Queries in the format that the storage was built for; spans are always sent in one format. */
-  private HttpResponse<String> ask(String path) throws IOException {
+  private HttpResponse<String> fetch(String path) throws IOException {
     return send(isStrict ? path : "/short-trace-ids" + path, HttpRequest.newBuilder());
   }
 
@@ -281,7 +281,7 @@ final class HttpStorage extends StorageComponent
   private static final class HttpCall<V> extends Call.Base<V> {
 
     private interface Exchange<V> {
-      V answer() throws IOException;
+      V perform() throws IOException;
     }
 
     private final Exchange<V> exchange;
@@ -292,13 +292,13 @@ final class HttpStorage extends StorageComponent
 
     @Override
     protected V doExecute() throws IOException {
-      return exchange.answer();
+      return exchange.perform();
     }
 
     @Override
     protected void doEnqueue(Callback<V> callback) {
       try {
-        callback.onSuccess(exchange.answer());
+        callback.onSuccess(exchange.perform());
       } catch (IOException e) {
         callback.onError(e);
       }

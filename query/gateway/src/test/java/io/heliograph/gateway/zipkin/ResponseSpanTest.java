@@ -65,7 +65,7 @@ class ResponseSpanTest {
   }
 
   @Test
-  void span_thatSaysNothing_hasItsIdsAlone() throws IOException {
+  void emptySpan_hasOnlyItsIds() throws IOException {
     assertThat(json(span())).isEqualTo(IDS + "}");
   }
 
@@ -182,7 +182,7 @@ class ResponseSpanTest {
   }
 
   @Test
-  void remoteEndpoint_hasOnlyWhatIsAnAddress() throws IOException {
+  void remoteEndpoint_hasOnlyValidAddresses() throws IOException {
     KeyValue port = attribute("network.peer.port", AnyValue.newBuilder().setIntValue(5432));
     assertThat(json(client(text("network.peer.address", "10.1.2.3"), port)))
         .endsWith("\"remoteEndpoint\":{\"ipv4\":\"10.1.2.3\",\"port\":5432}}");

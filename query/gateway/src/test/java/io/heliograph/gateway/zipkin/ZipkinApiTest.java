@@ -56,20 +56,20 @@ class ZipkinApiTest {
             .setKind(SpanKind.SPAN_KIND_CLIENT)
             .addAttributes(Telemetry.text("server.address", "Orders.example"))
             .build();
-    Span answer =
+    Span serverSpan =
         span(2, "place").toBuilder()
             .setParentSpanId(call.getSpanId())
             .setKind(SpanKind.SPAN_KIND_SERVER)
             .build();
     Span query =
         span(3, "SELECT").toBuilder()
-            .setParentSpanId(answer.getSpanId())
+            .setParentSpanId(serverSpan.getSpanId())
             .setKind(SpanKind.SPAN_KIND_CLIENT)
             .addAttributes(Telemetry.text("peer.service", "DB"))
             .build();
     return TracesData.newBuilder()
         .addResourceSpans(spans("Shop", call))
-        .addResourceSpans(spans("Orders", answer, query))
+        .addResourceSpans(spans("Orders", serverSpan, query))
         .build();
   }
 
@@ -104,7 +104,7 @@ class ZipkinApiTest {
   }
 
   @Test
-  void names_areInLowerCase_andAskedForInAny() throws IOException {
+  void names_areInLowerCase_andQueriedInAnyCase() throws IOException {
     assertThat(ofShop("/api/v2/services")).isEqualTo("[\"orders\",\"shop\"]");
     assertThat(ofShop("/api/v2/spans?serviceName=SHOP")).isEqualTo("[\"place order\"]");
     assertThat(ofShop("/api/v2/spans?serviceName=")).isEqualTo("[]");
@@ -142,7 +142,7 @@ class ZipkinApiTest {
   }
 
   @Test
-  void trace_thatIsNotThere_isNotFound() throws IOException {
+  void unknownTrace_isNotFound() throws IOException {
     HttpResponse<String> response = get("/api/v2/trace/ff");
     assertThat(response.statusCode()).isEqualTo(404);
     assertThat(response.headers().firstValue("content-type").orElse("")).startsWith("text/plain");
@@ -150,7 +150,7 @@ class ZipkinApiTest {
   }
 
   @Test
-  void trace_ofAnySize_comesWhole() throws IOException {
+  void trace_ofAnySize_isReturnedCompletely() throws IOException {
     server.send(Signal.TRACES, "large", Telemetry.largeTrace());
     server.tick();
     HttpResponse<String> response = get("/api/v2/trace/" + TRACE_0, "x-scope-orgid", "large");
@@ -159,7 +159,7 @@ class ZipkinApiTest {
   }
 
   @Test
-  void trace_thatWasNotReadToItsEnd_saysSo() throws IOException {
+  void partiallyReadTrace_isFlagged() throws IOException {
     server.nanosPerLook.set(ZipkinServer.TIMEOUT.toNanos() / 3);
     try {
       assertThat(get("/api/v2/trace/" + TRACE_0).headers().firstValue(IncompleteHeader.NAME).get())
@@ -170,7 +170,7 @@ class ZipkinApiTest {
   }
 
   @Test
-  void manyTraces_areThoseThatAreThere() throws IOException {
+  void manyTraces_omitUnknownIds() throws IOException {
     assertThat(body("/api/v2/traceMany?traceIds=" + TRACE_0 + ",ff," + TRACE_1))
         .isEqualTo(
             "[" + body("/api/v2/trace/" + TRACE_0) + "," + body("/api/v2/trace/" + TRACE_1) + "]");
@@ -197,13 +197,13 @@ class ZipkinApiTest {
     "endTs=1790856000000, 1",
     "endTs=1790856002000&lookback=1000, 2"
   })
-  void search_findsTracesWithASpanLikeThis(String query, int traces) throws IOException {
+  void search_findsTracesWithAMatchingSpan(String query, int traces) throws IOException {
     String found = body("/api/v2/traces?" + query);
     assertThat(found.split("\\[\\{\"traceId\"", -1)).as(found).hasSize(traces + 1);
   }
 
   @Test
-  void search_answersWithWholeTraces_newestFirst() throws IOException {
+  void search_returnsWholeTraces_newestFirst() throws IOException {
     assertThat(body("/api/v2/traces?serviceName=orders&endTs=1790856001001"))
         .isEqualTo(
             "[" + body("/api/v2/trace/" + TRACE_1) + "," + body("/api/v2/trace/" + TRACE_0) + "]");
@@ -235,7 +235,7 @@ class ZipkinApiTest {
         "autocompleteValues",
         "dependencies"
       })
-  void request_thatMakesNoSense_isRejectedWithAText(String path) throws IOException {
+  void invalidRequest_isRejectedInPlainText(String path) throws IOException {
     HttpResponse<String> response = get("/api/v2/" + path);
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(response.body()).contains(": ").contains("expected: ").doesNotContain("{");
@@ -256,7 +256,7 @@ class ZipkinApiTest {
    * With whole traces, an orphan would be linked to the root; the service graph has no such link.
    */
   @Test
-  void dependencies_ofMoreSpansThanAreRead_areThoseOfTheServiceGraph() throws IOException {
+  void dependencies_beyondTheSpanLimit_comeFromTheServiceGraph() throws IOException {
     Span orphan =
         span(4, "far").toBuilder()
             .setParentSpanId(ByteString.fromHex(Telemetry.spanIdText(0, 5)))
@@ -288,17 +288,17 @@ class ZipkinApiTest {
   }
 
   @Test
-  void server_saysThatItIsWell() throws IOException {
+  void server_reportsThatItIsHealthy() throws IOException {
     assertThat(body("/health")).isEqualTo("{\"status\":\"UP\",\"zipkin\":{\"status\":\"UP\"}}");
   }
 
   @Test
-  void settingsOfZipkinsPage_areItsDefaults() throws IOException {
+  void zipkinUiSettings_areItsDefaults() throws IOException {
     assertThat(body("/config.json")).isEqualTo("{}");
   }
 
   @Test
-  void path_thatThereIsNot_isNotFound() throws IOException {
+  void unknownPath_isNotFound() throws IOException {
     assertThat(get("/api/v2/other").statusCode()).isEqualTo(404);
     assertThat(get("/api/v1/traces").body())
         .startsWith("unknown endpoint: GET /zipkin/api/v1/traces");

@@ -33,7 +33,7 @@ class ZipkinParametersTest {
   }
 
   @Test
-  void range_beyondTheTimesThatThereAre_endsWithThem() {
+  void range_beyondRepresentableTimes_isClamped() {
     assertThat(range("endTs=5000")).isEqualTo(nanos(0, 5_000_001_000L));
     assertThat(range("endTs=" + Long.MAX_VALUE).getEndUnixNano()).isEqualTo(Long.MAX_VALUE);
     assertThat(range("endTs=1", "lookback=" + Long.MAX_VALUE).getStartUnixNano()).isZero();
@@ -41,7 +41,7 @@ class ZipkinParametersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0", "-1", "1.5", "x", "9223372036854775808"})
-  void number_thatIsNotAboveZero_isRejected(String text) {
+  void nonPositiveNumber_isRejected(String text) {
     ZipkinParameters parameters = new ZipkinParameters(QueryParams.of("limit", text));
     assertThatThrownBy(() -> parameters.number("limit")).hasMessageContaining("limit: '" + text);
   }
@@ -58,7 +58,7 @@ class ZipkinParametersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "0", "00000000000000000000000000000000", "A", "g", "1 "})
-  void traceId_thatIsNone_isRejected(String text) {
+  void invalidTraceId_isRejected(String text) {
     assertThatThrownBy(() -> ZipkinParameters.traceId("traceId", text))
         .hasMessageContaining("expected: 1 to 32 digits");
   }

@@ -18,7 +18,7 @@ class ZipkinRandomizedTest {
   private static final int SPANS = 500;
 
   @Test
-  void spans_areEqualToWhatWasSent(@TempDir Path directory) throws IOException {
+  void spans_equalTheExportedSpans(@TempDir Path directory) throws IOException {
     RandomZipkinSpans random = new RandomZipkinSpans(Seeds.random("ZipkinRandomizedTest"));
     List<Span> spans = Stream.generate(random::next).limit(SPANS).toList();
     try (ZipkinServer server = ZipkinServer.open(directory, InstantSource.system())) {

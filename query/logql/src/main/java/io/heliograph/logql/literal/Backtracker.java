@@ -57,10 +57,10 @@ final class Backtracker {
   Backtracker(Part expression, int[] slots) {
     this.slots = slots;
     List<Part> parts = flatten(expression).toList();
-    List<Part> reading = parts.stream().filter(part -> !(part instanceof Save)).toList();
-    byte[] literal = literalAt(reading, 0);
+    List<Part> withoutSaves = parts.stream().filter(part -> !(part instanceof Save)).toList();
+    byte[] literal = literalAt(withoutSaves, 0);
     this.prefix = literal.length == 0 ? null : ByteSearch.of(literal, false);
-    this.isAnchored = !reading.isEmpty() && reading.getFirst() == Anchor.BEGIN;
+    this.isAnchored = !withoutSaves.isEmpty() && withoutSaves.getFirst() == Anchor.BEGIN;
     this.first = compile(parts, 0, at -> true);
   }
 

@@ -22,7 +22,7 @@ public final class JsonCursor {
     BOOLEAN,
     NULL,
     /** Malformed JSON. */
-    DAMAGED
+    MALFORMED
   }
 
   /** Maximum nesting depth. A deeper document counts as malformed. */
@@ -85,7 +85,7 @@ public final class JsonCursor {
       case '"' -> Kind.STRING;
       case 't', 'f' -> Kind.BOOLEAN;
       case 'n' -> Kind.NULL;
-      default -> next == '-' || isDigit(next) ? Kind.NUMBER : Kind.DAMAGED;
+      default -> next == '-' || isDigit(next) ? Kind.NUMBER : Kind.MALFORMED;
     };
   }
 

@@ -18,7 +18,7 @@ final class CounterSamples implements PartialAggregate {
   private static final double NANOS_PER_SECOND = 1e9;
 
   /** A gap of this many average intervals means that a sample is missing. */
-  private static final double MISSING = 1.1;
+  private static final double EXTRAPOLATION_THRESHOLD = 1.1;
 
   private record Sample(LinePosition position, double value) {}
 
@@ -50,19 +50,19 @@ final class CounterSamples implements PartialAggregate {
     long firstNanos = samples.getFirst().position.unixNanos();
     long lastNanos = samples.getLast().position.unixNanos();
     double first = samples.getFirst().value;
-    double sampled = (double) lastNanos - firstNanos;
+    double sampledNanos = (double) lastNanos - firstNanos;
     double increase = samples.getLast().value - first + lostByResets();
-    if (sampled == 0) {
+    if (sampledNanos == 0) {
       return increase / rangeNanos * NANOS_PER_SECOND;
     }
-    double interval = sampled / (samples.size() - 1);
+    double interval = sampledNanos / (samples.size() - 1);
     double toStart = extrapolated(firstNanos - (endUnixNanos - rangeNanos), interval);
     if (increase > 0 && first >= 0) {
       // A counter does not start below zero.
-      toStart = Math.min(toStart, sampled * first / increase);
+      toStart = Math.min(toStart, sampledNanos * first / increase);
     }
     double toEnd = extrapolated(endUnixNanos - lastNanos, interval);
-    return increase * (sampled + toStart + toEnd) / sampled / rangeNanos * NANOS_PER_SECOND;
+    return increase * (sampledNanos + toStart + toEnd) / sampledNanos / rangeNanos * NANOS_PER_SECOND;
   }
 
   private double lostByResets() {
@@ -75,7 +75,7 @@ final class CounterSamples implements PartialAggregate {
   }
 
   private static double extrapolated(long nanos, double interval) {
-    return nanos >= interval * MISSING ? interval / 2 : (double) nanos;
+    return nanos >= interval * EXTRAPOLATION_THRESHOLD ? interval / 2 : (double) nanos;
   }
 
   @Override

@@ -29,7 +29,7 @@ class LiteralsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "MB", "5 MX", "5bb", "-5MB", "5ib", "."})
-  void size_inOtherForm_isNone(String text) {
+  void size_inOtherForm_isNotParsed(String text) {
     assertThat(ByteSize.parse(text)).isEmpty();
   }
 

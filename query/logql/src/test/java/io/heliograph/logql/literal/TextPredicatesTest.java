@@ -129,7 +129,7 @@ class TextPredicatesTest {
   }
 
   @Test
-  void regexes_ofASearch_arePaidForTogether() {
+  void regexes_ofASearch_shareOneBudget() {
     String large = "(a{1000}){15}";
     try (SearchBudget budget =
         SearchBudget.unlimited(new MemoryBudget(2 << 20), System::nanoTime)) {

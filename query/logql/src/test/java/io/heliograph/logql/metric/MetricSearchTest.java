@@ -86,7 +86,7 @@ class MetricSearchTest {
 
   /** The query of Grafana's Logs Drilldown must not fail because of the "oops" line. */
   @Test
-  void values_thatCannotBeRead_countZeroInSeriesOfTheirOwn() {
+  void unparsableValues_countAsZeroInSeparateSeries() {
     EvaluationSteps end = EvaluationSteps.at(60_000);
     String values = "({} | logfmt | duration != \"\" | unwrap duration(duration) [1m])";
     assertThat(text("sum by (level) (sum_over_time" + values + ")", end))
@@ -100,7 +100,7 @@ class MetricSearchTest {
   }
 
   @Test
-  void values_thatCannotBeRead_giveAWarning_alsoIfASumHidesTheirSeries() {
+  void unparsableValues_giveAWarning_evenIfASumHidesTheirSeries() {
     String values = "sum(sum_over_time({} | logfmt | unwrap duration(duration) %s [1m]))";
     assertThat(warnings(values.formatted("")))
         .singleElement()
@@ -189,7 +189,7 @@ class MetricSearchTest {
 
   /** Lines between the ranges are not needed. */
   @Test
-  void lines_ofRangesFarApart_areReadApart() {
+  void lines_ofDistantRanges_areReadSeparately() {
     run("sum(rate({}[1m])) / sum(rate({}[1m] offset 7d))", EvaluationSteps.at(60_000));
     assertThat(logs.requests()).hasSize(2);
   }

@@ -45,7 +45,7 @@ class LineSearchTest {
 
   /** The examples of Loki's documentation. */
   @Test
-  void stages_ofDocumentation_doAsItSays() {
+  void documentedStages_behaveAsDocumented() {
     assertThat(run("| json", JSON))
         .endsWith(
             "{job=\"varlogs\"}{protocol=HTTP/2.0, request_headers_User_Agent=curl/7.68.0,"
@@ -133,7 +133,7 @@ class LineSearchTest {
   }
 
   @Test
-  void labels_ofThreeKinds_stayApart() {
+  void labels_ofThreeKinds_staySeparate() {
     LogLine line =
         new LogLine(
             5,
@@ -173,16 +173,16 @@ class LineSearchTest {
         "|= \"a\" | distinct b |= \"c\" → |= \"a\"",
         "| unpack |= \"a\" | b=\"c\" → ",
       })
-  void source_isAskedForWhatIsStored(String stages, String expected) {
+  void source_isQueriedForStoredFields(String stages, String expected) {
     MemoryLogs logs = new MemoryLogs(List.of());
     assertThat(search("{} " + stages, logs)).isEmpty();
-    String asked = Printer.print(Parser.parse("{} " + (expected == null ? "" : expected)));
+    String expectedQuery = Printer.print(Parser.parse("{} " + (expected == null ? "" : expected)));
     LogSource.Request request = logs.requests().getFirst();
-    assertThat(Printer.print(new LogQuery(request.matchers(), request.filters()))).isEqualTo(asked);
+    assertThat(Printer.print(new LogQuery(request.matchers(), request.filters()))).isEqualTo(expectedQuery);
   }
 
   @Test
-  void search_thatTakesTooLong_ends() {
+  void slowSearch_timesOut() {
     MemoryLogs logs = new MemoryLogs(List.of());
     for (int i = 0; i < 5_000; i++) {
       logs.with(i, "{}", "x");

@@ -66,9 +66,9 @@ class EngineRandomizedTest {
       long start = RandomLines.START / 1_000_000 + random.nextInt(5_000);
       EvaluationSteps steps =
           new EvaluationSteps(start, 500 + random.nextInt(9_000), 1 + random.nextInt(6));
-      PromqlResult answer =
+      PromqlResult queryResult =
           new MetricSearch(text, expression, steps, 1_000).run(logs(lines), MemoryLogs.execution());
-      List<SeriesValues> series = ((PromqlResult.Value.Vector) answer.value()).series();
+      List<SeriesValues> series = ((PromqlResult.Value.Vector) queryResult.value()).series();
       Map<LogQuery, List<PlainPipeline.Result>> passed = new HashMap<>();
       for (int step = 0; step < steps.count(); step++) {
         long nanos = (steps.start() + step * steps.interval()) * 1_000_000;

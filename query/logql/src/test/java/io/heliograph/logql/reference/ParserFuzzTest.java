@@ -66,7 +66,7 @@ class ParserFuzzTest {
   }
 
   @Test
-  void query_outOfGrammar_isReadWrittenAndReadAgain() {
+  void query_generatedFromGrammar_roundTrips() {
     for (int round = 0; round < ROUNDS / 4; round++) {
       String text = query();
       requireSame(text, Parser.parse(text));

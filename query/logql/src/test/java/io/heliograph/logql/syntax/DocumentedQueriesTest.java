@@ -22,7 +22,7 @@ class DocumentedQueriesTest {
 
   @ParameterizedTest
   @MethodSource("queries")
-  void query_written_isReadAsEqualOne(String text) {
+  void printedQuery_parsesToAnEqualQuery(String text) {
     Expr query = Parser.parse(text);
     for (String written : List.of(Printer.print(query), LogqlPrettyPrinter.print(query))) {
       assertThat(Parser.parse(written))

@@ -143,13 +143,13 @@ class ParserTest {
         "vector(1) * on(a) group_left(a) vector(1) → 11 → a label must not occur in both on() and the group clause",
         "1e999 → 1 → number is too large: 1e999 (expected: < 1.8e308)",
       })
-  void mistake_isNamedWithItsPlace(String query, int column, String problem) {
+  void error_hasItsCauseAndPosition(String query, int column, String problem) {
     assertThatThrownBy(() -> Parser.parse(query))
         .hasMessageStartingWith("parse error at line 1, col " + column + ": " + problem);
   }
 
   @Test
-  void place_countsLines() {
+  void position_countsLines() {
     assertThatThrownBy(() -> Parser.parse("{}\n\n  | json | ?"))
         .asInstanceOf(InstanceOfAssertFactories.type(SyntaxException.class))
         .satisfies(e -> assertThat(e.line()).isEqualTo(3))

@@ -148,7 +148,7 @@ class LineTemplateTest {
         "{{ 1x }} → 1:4: invalid number '1x' (expected: a number such as 1.5)",
         "{{ } }} → 1:4: unexpected '}' in action",
       })
-  void mistake_isNamedWithItsPlace(String template, String problem) {
+  void error_hasItsCauseAndPosition(String template, String problem) {
     assertThatThrownBy(() -> LineTemplate.parse(template))
         .isInstanceOf(TemplateException.class)
         .hasMessage(problem);
@@ -173,7 +173,7 @@ class LineTemplateTest {
         "{{ $a := fromJson (printf \"[%s0]\" (repeat 1000 \"0,\")) }}{{range $a}}{{range"
             + " $a}}{{range $a}}{{end}}{{end}}{{end}}",
       })
-  void template_thatCannotBeApplied_saysSo(String template) {
+  void templateFailure_isReported(String template) {
     LineTemplate parsed = LineTemplate.parse(template);
     assertThatThrownBy(() -> parsed.apply(SCOPE)).isInstanceOf(TemplateException.class);
   }

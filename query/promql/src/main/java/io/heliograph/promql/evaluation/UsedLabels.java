@@ -36,7 +36,7 @@ final class UsedLabels {
   String text(Expr expression) {
     StringBuilder text = new StringBuilder();
     append(expression, text);
-    return text.chars().allMatch(letter -> letter == ';') ? "" : text.toString();
+    return text.chars().allMatch(character -> character == ';') ? "" : text.toString();
   }
 
   private void append(Expr expression, StringBuilder text) {
@@ -117,22 +117,22 @@ final class UsedLabels {
   }
 
   private void call(Call call, Set<String> names) {
-    List<String> texts =
+    List<String> stringArguments =
         switch (call.function().name()) {
           case "label_replace", "label_join" ->
               call.arguments().stream().skip(1).map(Expr::string).toList();
           default -> List.of();
         };
-    if (texts.isEmpty()) {
+    if (stringArguments.isEmpty()) {
       call.arguments().forEach(argument -> collect(argument, names));
       return;
     }
     Set<String> needed = new HashSet<>(names);
-    needed.remove(texts.getFirst());
+    needed.remove(stringArguments.getFirst());
     needed.addAll(
         call.function().name().equals("label_join")
-            ? texts.subList(2, texts.size())
-            : texts.subList(2, 3));
+            ? stringArguments.subList(2, stringArguments.size())
+            : stringArguments.subList(2, 3));
     collect(call.arguments().getFirst(), needed);
   }
 }

@@ -83,12 +83,12 @@ final class OverTime {
 
   /** The maximum for a positive sign, or the minimum for a negative one. */
   static RangeFunction extreme(int sign) {
-    return ofFloats(window -> window.floatAt(greatest(window, sign, false)));
+    return ofFloats(window -> window.floatAt(indexOfExtreme(window, sign, false)));
   }
 
   /** The last timestamp of the maximum or minimum, in Unix seconds. */
   static RangeFunction timeOfExtreme(int sign) {
-    return ofFloats(window -> window.floatTime(greatest(window, sign, true)) / 1e3);
+    return ofFloats(window -> window.floatTime(indexOfExtreme(window, sign, true)) / 1e3);
   }
 
   /**
@@ -97,12 +97,12 @@ final class OverTime {
    *
    * @param takesLast whether the last of several equal values wins
    */
-  private static int greatest(Window window, int sign, boolean takesLast) {
+  private static int indexOfExtreme(Window window, int sign, boolean takesLast) {
     int best = 0;
     for (int i = 1; i < window.floatCount(); i++) {
       double value = window.floatAt(i) * sign;
-      double known = window.floatAt(best) * sign;
-      if (value > known || Double.isNaN(known) || (takesLast && value == known)) {
+      double bestValue = window.floatAt(best) * sign;
+      if (value > bestValue || Double.isNaN(bestValue) || (takesLast && value == bestValue)) {
         best = i;
       }
     }

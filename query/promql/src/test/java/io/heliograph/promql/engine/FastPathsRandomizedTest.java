@@ -247,13 +247,13 @@ class FastPathsRandomizedTest {
             EvaluationBudget.UNLIMITED));
   }
 
-  private static List<SeriesValues> vector(PromqlResult answer) {
-    return ((PromqlResult.Value.Vector) answer.value()).series();
+  private static List<SeriesValues> vector(PromqlResult queryResult) {
+    return ((PromqlResult.Value.Vector) queryResult.value()).series();
   }
 
-  private static Map<Labels, List<String>> values(PromqlResult answer) {
+  private static Map<Labels, List<String>> values(PromqlResult queryResult) {
     Map<Labels, List<String>> byLabels = new TreeMap<>();
-    for (SeriesValues series : vector(answer)) {
+    for (SeriesValues series : vector(queryResult)) {
       StepValues values = series.values();
       byLabels.put(
           series.labels(),

@@ -99,7 +99,7 @@ class QueryEvaluationTest {
           SOURCE.select(matchers, from, to, sink);
         };
     String text = "max(up) / (max(up) + sum(up{instance=\"a\"}) + min(up))";
-    PromqlResult answer =
+    PromqlResult queryResult =
         QueryEvaluation.evaluate(
             new PromqlQuery(
                 text,
@@ -109,8 +109,8 @@ class QueryEvaluationTest {
                 PromqlQuery.Settings.DEFAULT,
                 EvaluationBudget.UNLIMITED));
     assertThat(selected).hasSize(2);
-    assertThat(answer.parts().getFirst().expression()).isEqualTo(Printer.print(Parser.parse(text)));
-    assertThat(answer.parts()).filteredOn(part -> part.expression().equals("up")).isNotEmpty();
+    assertThat(queryResult.parts().getFirst().expression()).isEqualTo(Printer.print(Parser.parse(text)));
+    assertThat(queryResult.parts()).filteredOn(part -> part.expression().equals("up")).isNotEmpty();
   }
 
   /**
@@ -118,10 +118,10 @@ class QueryEvaluationTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {" + up", " or up", " * up"})
-  void greatestExpression_isEvaluated(String operation) {
+  void largestExpression_isEvaluated(String operation) {
     int nested = 98;
     String text = "sum(".repeat(nested) + "up" + operation.repeat(200) + ")".repeat(nested);
-    PromqlResult answer =
+    PromqlResult queryResult =
         QueryEvaluation.evaluate(
             new PromqlQuery(
                 text,
@@ -130,7 +130,7 @@ class QueryEvaluationTest {
                 SOURCE,
                 PromqlQuery.Settings.DEFAULT,
                 EvaluationBudget.UNLIMITED));
-    assertThat(answer.parts()).hasSizeGreaterThan(nested);
+    assertThat(queryResult.parts()).hasSizeGreaterThan(nested);
     assertThatThrownBy(() -> Parser.parse("(" + text + ")")).hasMessageContaining("more than 100");
     assertThatThrownBy(() -> Parser.parse(text + operation)).hasMessageContaining("more than 200");
   }

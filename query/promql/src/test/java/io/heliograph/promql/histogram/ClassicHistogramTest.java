@@ -98,7 +98,7 @@ class ClassicHistogramTest {
   }
 
   @Test
-  void toNative_noBucketUpToInfinity_putsTheRestThere() {
+  void toNative_noInfinityBucket_putsTheRemainderInIt() {
     ClassicHistogram incomplete = classic(new double[] {1, 2}, 3, 5);
 
     assertThat(incomplete.toNative(incomplete.count(), 0).positive())

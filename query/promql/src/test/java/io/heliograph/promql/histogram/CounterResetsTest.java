@@ -21,10 +21,10 @@ class CounterResetsTest {
         + " {{schema:-53 count:4 custom_values:[2] buckets:[4]}}",
     "more bounds, {{schema:-53 count:4 custom_values:[2] buckets:[4]}},"
         + " {{schema:-53 count:4 custom_values:[1 2] buckets:[2 2]}}",
-    "told so, {{count:4 buckets:[4]}}, {{count:1 buckets:[1] counter_reset_hint:not_reset}}"
+    "explicit hint, {{count:4 buckets:[4]}}, {{count:1 buckets:[1] counter_reset_hint:not_reset}}"
   })
-  void isResetSince_counterWentOn_isFalse(String what, String previous, String next) {
-    assertThat(isReset(previous, next)).as(what).isFalse();
+  void isResetSince_counterIncreased_isFalse(String description, String previous, String next) {
+    assertThat(isReset(previous, next)).as(description).isFalse();
   }
 
   @ParameterizedTest(name = "{0}: {1} -> {2}")
@@ -42,9 +42,9 @@ class CounterResetsTest {
     "common bucket fell, {{schema:-53 count:15 custom_values:[2 4 6] buckets:[1 2 5 7]}},"
         + " {{schema:-53 count:15 custom_values:[2 3 4 6] buckets:[1 0 1 5 8]}}",
     "gauge fell, {{count:4 buckets:[4]}}, {{count:3 buckets:[3] counter_reset_hint:gauge}}",
-    "told so, {{count:4 buckets:[4]}}, {{count:9 buckets:[9] counter_reset_hint:reset}}"
+    "explicit hint, {{count:4 buckets:[4]}}, {{count:9 buckets:[9] counter_reset_hint:reset}}"
   })
-  void isResetSince_counterLostObservations_isTrue(String what, String previous, String next) {
-    assertThat(isReset(previous, next)).as(what).isTrue();
+  void isResetSince_counterLostObservations_isTrue(String description, String previous, String next) {
+    assertThat(isReset(previous, next)).as(description).isTrue();
   }
 }

@@ -132,7 +132,7 @@ class DistributionTest {
   }
 
   @Test
-  void fraction_customBuckets_leavesOutCutBucketsWithoutEnd() {
+  void fraction_customBuckets_omitsCutUnboundedBuckets() {
     assertThat(histogram(CUSTOM).fraction(2.5, 7.5) * 7).isCloseTo(1.5, TINY);
     assertThat(histogram(CUSTOM).fraction(10, 30) * 7).isCloseTo(1, TINY);
     assertThat(histogram(CUSTOM).fraction(30, Double.POSITIVE_INFINITY) * 7).isCloseTo(3, TINY);
@@ -166,7 +166,7 @@ class DistributionTest {
     "{{count:7 sum:Inf buckets:[7]}}, Infinity",
     "{{count:7 sum:NaN buckets:[7]}}, NaN"
   })
-  void variance_anyBuckets_isTakenFromTheirMiddles(String literal, double expected) {
+  void variance_anyBuckets_usesTheirMidpoints(String literal, double expected) {
     FloatHistogram histogram = histogram(literal);
 
     assertThat(AlmostEqual.test(expected, histogram.variance())).isTrue();

@@ -49,7 +49,7 @@ class FloatHistogramRandomizedTest {
   }
 
   @Test
-  void subtraction_ofWhatWasAdded_leavesTheRest() {
+  void subtraction_ofAnAddend_leavesTheRest() {
     for (int i = 0; i < ROUNDS; i++) {
       FloatHistogram added = nextHistogram();
       FloatHistogram sum = new HistogramSum(nextHistogram()).add(added).total();

@@ -133,7 +133,7 @@ class FloatHistogramTest {
   }
 
   @Test
-  void construction_indexNoDoubleFallsInto_isRejected() {
+  void construction_indexOutsideDoubleRange_isRejected() {
     assertThat(histogram("{{schema:8 offset:262145 buckets:[1]}}").buckets())
         .extracting(Bucket::upper)
         .containsExactly(Double.POSITIVE_INFINITY);

@@ -20,7 +20,7 @@ class HistogramSumTest {
   }
 
   @Test
-  void add_bucketsInDifferentPlaces_unitesThem() {
+  void add_disjointBuckets_unitesThem() {
     assertThat(
             sum("{{count:4 sum:5 buckets:[1 2 1]}}", "{{count:2 sum:40 offset:4 buckets:[2]}}")
                 .total())
@@ -40,7 +40,7 @@ class HistogramSumTest {
   }
 
   @Test
-  void add_widerZeroBucket_swallowsWhatItCovers() {
+  void add_widerZeroBucket_absorbsCoveredBuckets() {
     String narrow = "{{count:9 z_bucket:1 z_bucket_w:0.25 buckets:[1 2 3] n_buckets:[2]}}";
     String wide = "{{count:7 z_bucket:7 z_bucket_w:1}}";
     FloatHistogram expected =
@@ -105,7 +105,7 @@ class HistogramSumTest {
   }
 
   @Test
-  void subtract_moreThanThereIs_goesBelowZero() {
+  void subtract_largerHistogram_goesBelowZero() {
     HistogramSum difference = sum("{{count:41 sum:9 z_bucket:5 buckets:[1 3 1]}}");
     difference.subtract(histogram("{{schema:1 count:11 sum:4 z_bucket:3 buckets:[0 2 1 4]}}"));
 
@@ -145,7 +145,7 @@ class HistogramSumTest {
   }
 
   @Test
-  void total_greatNumbersThatCancelOut_keepsSmallOnes() {
+  void total_largeNumbersThatCancelOut_keepsSmallOnes() {
     HistogramSum sum =
         sum(
             "{{sum:5.3 buckets:[1]}}",
@@ -160,7 +160,7 @@ class HistogramSumTest {
 
   /** Merging buckets to a coarser schema must not drop the compensation terms. */
   @Test
-  void total_coarserSchemaAfterGreatNumbers_keepsSmallOnes() {
+  void total_coarserSchemaAfterLargeNumbers_keepsSmallOnes() {
     HistogramSum sum =
         sum(
             "{{schema:1 offset:1 buckets:[1 5]}}",
@@ -172,7 +172,7 @@ class HistogramSumTest {
   }
 
   @Test
-  void total_zeroBucketWidenedAfterGreatNumbers_keepsSmallOnes() {
+  void total_zeroBucketWidenedAfterLargeNumbers_keepsSmallOnes() {
     HistogramSum sum =
         sum("{{buckets:[5]}}", "{{buckets:[1e100]}}", "{{z_bucket_w:1}}", "{{buckets:[-1e100]}}");
 
@@ -205,7 +205,7 @@ class HistogramSumTest {
   }
 
   @Test
-  void total_infiniteOrUndefinedCounts_stayThat() {
+  void total_infiniteOrUndefinedCounts_arePreserved() {
     assertThat(sum("{{count:Inf sum:NaN}}", "{{count:1 sum:1}}").total())
         .isEqualTo(histogram("{{count:Inf sum:NaN}}"));
     assertThat(sum("{{sum:Inf}}", "{{sum:-Inf}}").total().sum()).isNaN();

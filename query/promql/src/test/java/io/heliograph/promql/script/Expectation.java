@@ -104,13 +104,13 @@ final class Expectation {
   }
 
   /** Describes how a result differs from the expectation, if it does. */
-  Optional<String> check(PromqlResult answer, EvaluationSteps steps) {
+  Optional<String> check(PromqlResult queryResult, EvaluationSteps steps) {
     if (hasAny("fail")) {
       return Optional.of("did not fail");
     }
-    return check("warn", answer.annotations().warnings())
-        .or(() -> check("info", answer.annotations().infos()))
-        .or(() -> check(answer.value(), steps));
+    return check("warn", queryResult.annotations().warnings())
+        .or(() -> check("info", queryResult.annotations().infos()))
+        .or(() -> check(queryResult.value(), steps));
   }
 
   private Optional<String> check(String kind, List<String> actual) {

@@ -92,14 +92,14 @@ public final class ScriptRunner {
     Expectation expectation = new Expectation(command);
     series.reportResets(command.query().startsWith("histogram_count("));
     Expr expression;
-    PromqlResult answer;
+    PromqlResult queryResult;
     try {
       expression = Parser.parse(command.query());
-      answer = answer(command.query(), expression, command.steps());
+      queryResult = runQuery(command.query(), expression, command.steps());
     } catch (SyntaxException | EvaluationException e) {
       return expectation.check(e);
     }
-    Optional<String> wrong = expectation.check(answer, command.steps());
+    Optional<String> wrong = expectation.check(queryResult, command.steps());
     boolean isOfAnyTime =
         command.steps().count() == 1
             && expectation.isOfSteps()
@@ -117,7 +117,7 @@ public final class ScriptRunner {
     return expectation.isOrdered()
         ? Optional.empty()
         : expectation
-            .checkStep(answer(command.query(), expression, steps).value(), 1)
+            .checkStep(runQuery(command.query(), expression, steps).value(), 1)
             .map(wrong -> "in a range: " + wrong);
   }
 
@@ -132,13 +132,13 @@ public final class ScriptRunner {
     return Stream.of(-10 * time - 1_000, 0L, time / 5, 10 * time + 1_000)
         .map(other ->
             expectation
-                .checkStep(answer(fixed, Parser.parse(fixed), EvaluationSteps.at(other)).value(), 0)
+                .checkStep(runQuery(fixed, Parser.parse(fixed), EvaluationSteps.at(other)).value(), 0)
                 .map(wrong -> "with a fixed time, at " + other + " ms: " + wrong))
         .flatMap(Optional::stream)
         .findFirst();
   }
 
-  private PromqlResult answer(String query, Expr expression, EvaluationSteps steps) {
+  private PromqlResult runQuery(String query, Expr expression, EvaluationSteps steps) {
     return QueryEvaluation.evaluate(
         new PromqlQuery(
             query,

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ScriptsTest {
 
   @Test
-  void evaluations_giveWhatIsExpected() throws IOException, URISyntaxException {
+  void evaluations_giveTheExpectedResults() throws IOException, URISyntaxException {
     check(new ScriptRunner(UnaryOperator.identity()));
   }
 

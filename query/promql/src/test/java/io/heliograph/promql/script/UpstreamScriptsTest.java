@@ -11,7 +11,7 @@ class UpstreamScriptsTest {
 
   @SuppressWarnings("SystemOut") // prints the counts for the developer
   @Test
-  void evaluations_giveWhatIsExpected() throws IOException {
+  void evaluations_giveTheExpectedResults() throws IOException {
     ScriptRunner runner = new ScriptRunner(UnaryOperator.identity());
     runner.runUpstream();
     System.out.printf(

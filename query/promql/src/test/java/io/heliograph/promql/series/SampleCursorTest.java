@@ -26,7 +26,7 @@ class SampleCursorTest {
   }
 
   @Test
-  void cursor_findsWhatASearchFindsWhicheverWayItGoes() {
+  void cursor_matchesASearchInEitherDirection() {
     long[] times = random.longs(300, 0, 10_000).distinct().sorted().toArray();
     SampleCursor cursor = new SampleCursor(times);
     for (int i = 0; i < 1_000; i++) {

@@ -54,7 +54,7 @@ class SeriesTextTest {
         "up{job!=\"a\"} 1 | (expected: name=\"value\")",
         "up{job=\"a\" 1 | parse error"
       })
-  void whatMakesNoSense_isNamed(String text, String problem) {
+  void invalidInput_isNamedInTheError(String text, String problem) {
     assertThatThrownBy(() -> SeriesText.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(problem);

@@ -99,14 +99,14 @@ class ParserTest {
         "a ? b → 1:3 → unexpected '?'",
         "(1)[5m] → 1:1 → ranges are allowed only for vector selectors",
       })
-  void mistake_isNamedWithItsPlace(String query, String place, String problem) {
+  void error_hasItsCauseAndPosition(String query, String place, String problem) {
     assertThatThrownBy(() -> Parser.parse(query))
         .isInstanceOf(SyntaxException.class)
         .hasMessage(place + ": parse error: " + problem);
   }
 
   @Test
-  void place_countsLines() {
+  void position_countsLines() {
     assertThatThrownBy(() -> Parser.parse("a\n + foo(b)"))
         .hasMessageStartingWith("2:4: parse error: unknown function");
   }

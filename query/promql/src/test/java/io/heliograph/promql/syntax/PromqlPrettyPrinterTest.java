@@ -13,7 +13,7 @@ class PromqlPrettyPrinterTest {
   }
 
   @Test
-  void expression_thatFitsIntoALine_isOne() {
+  void shortExpression_staysOnOneLine() {
     assertThat(printed("sum(a)by(b)")).isEqualTo("sum by (b) (a)");
   }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Runs calls. Each waits for a query slot (a "turn") on a virtual thread, and then executes on one
+ * Runs calls. Each waits for a query slot on a virtual thread, and then executes on one
  * of the {@link QueryThreads}. Thread-safe.
  */
 public final class CallRunner implements AutoCloseable {

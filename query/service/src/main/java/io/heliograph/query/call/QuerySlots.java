@@ -13,7 +13,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Limits the number of concurrent calls and queues the rest. A "turn" is one slot. Thread-safe.
+ * Limits the number of concurrent calls and queues the rest. Thread-safe.
  *
  * <p>Queueing is fair: each tenant has its own queue, and slots are granted round-robin. A tenant
  * gets another slot only while it holds fewer than three times as many as are free. A single tenant

@@ -67,7 +67,7 @@ public final class RootCauses {
     }
     GetChangesRequest operations =
         wanted.clone().setWithoutTraces(true).setWithoutLogs(true).setWithoutMetrics(true).build();
-    return new CauseQuery(wanted.build(), sources.changes.answer(call, operations));
+    return new CauseQuery(wanted.build(), sources.changes.find(call, operations));
   }
 
   /** Adds the root cause to the response of a GetChanges request. */

@@ -61,13 +61,13 @@ public final class DetectionApi implements BindableService {
             (tenant, request) ->
                 detection
                     .incident(tenant, request.getId())
-                    .orElseThrow(() -> unknown(request.getId())))
+                    .orElseThrow(() -> incidentNotFound(request.getId())))
         .awaited(
             DetectionServiceGrpc.getLabelIncidentMethod(),
             (tenant, request) ->
                 detection
                     .label(tenant, request.getId(), label(request, Principal.current()))
-                    .orElseThrow(() -> unknown(request.getId())))
+                    .orElseThrow(() -> incidentNotFound(request.getId())))
         .awaited(DetectionServiceGrpc.getAcknowledgeIncidentMethod(), this::acknowledge)
         .awaited(DetectionServiceGrpc.getLabelRootCauseMethod(), this::labelRootCause)
         .unary(
@@ -94,17 +94,17 @@ public final class DetectionApi implements BindableService {
 
   private ListIncidentsResponse list(String tenant, ListIncidentsRequest request) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_INCIDENTS, MAX_INCIDENTS);
-    IncidentFilter choice = IncidentFilter.of(request);
+    IncidentFilter incidentFilter = IncidentFilter.of(request);
     List<Incident> found =
         detection.incidents(tenant).stream()
             .map(GetIncidentResponse::getIncident)
-            .filter(choice::has)
+            .filter(incidentFilter::has)
             .sorted(IncidentFilter.ORDER)
             .toList();
     return ListIncidentsResponse.newBuilder()
         .addAllIncidents(found.stream().limit(limit).toList())
         .setTotal(found.size())
-        .addAllWarnings(missing())
+        .addAllWarnings(lagWarnings())
         .build();
   }
 
@@ -113,7 +113,7 @@ public final class DetectionApi implements BindableService {
     Incident incident =
         detection
             .acknowledge(tenant, request.getId(), request.getWithdraw(), Principal.current())
-            .orElseThrow(() -> unknown(request.getId()));
+            .orElseThrow(() -> incidentNotFound(request.getId()));
     return AcknowledgeIncidentResponse.newBuilder().setIncident(incident).build();
   }
 
@@ -128,7 +128,7 @@ public final class DetectionApi implements BindableService {
     Incident incident =
         detection
             .labelRootCause(tenant, request.getId(), service, Principal.current())
-            .orElseThrow(() -> unknown(request.getId()));
+            .orElseThrow(() -> incidentNotFound(request.getId()));
     return LabelRootCauseResponse.newBuilder().setIncident(incident).build();
   }
 
@@ -151,12 +151,12 @@ public final class DetectionApi implements BindableService {
   }
 
   /** A warning if incidents may be missing because the document store is lagging. */
-  private List<String> missing() {
+  private List<String> lagWarnings() {
     return Optional.ofNullable(watermark.behind().get(DocumentStore.NAME)).stream().toList();
   }
 
-  private RuntimeException unknown(String id) {
-    return ApiErrors.notFound("incident: " + shortened(id), missing());
+  private RuntimeException incidentNotFound(String id) {
+    return ApiErrors.notFound("incident: " + shortened(id), lagWarnings());
   }
 
   private static String shortened(String value) {

@@ -118,27 +118,27 @@ public final class LogApi implements BindableService {
     Filter filter = LogFilters.of(request.getFilter(), request.getQuery(), isKey);
     LogSearch.Order order = order(request.getOrder());
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_RECORDS, LogSearch.LIMIT_MAX);
-    int left = limit;
+    int remaining = limit;
     String cursor = request.getCursor();
     while (true) {
-      int wanted = Math.min(left, CHUNK_RECORDS);
+      int chunkSize = Math.min(remaining, CHUNK_RECORDS);
       LogSearchResult result =
-          found(
+          searchChunk(
               call,
               new LogSearch(
                   ApiConversions.range(request.getRange(), "range"),
                   filter,
                   order,
-                  wanted,
+                  chunkSize,
                   cursor));
-      left -= result.batch().entries().size();
+      remaining -= result.batch().entries().size();
       cursor = result.nextCursor();
-      boolean isLast = left <= 0 || cursor.isEmpty() || !result.statistics().complete();
+      boolean isLast = remaining <= 0 || cursor.isEmpty() || !result.statistics().complete();
       SearchLogsResponse.Builder response =
           SearchLogsResponse.newBuilder().setBatch(LogMessages.batch(result.batch()));
       if (isLast) {
-        if (request.getCursor().isEmpty() && left == limit) {
-          addReading(request.getQuery(), isKey, response);
+        if (request.getCursor().isEmpty() && remaining == limit) {
+          addInterpretation(request.getQuery(), isKey, response);
         }
         responses.send(
             response
@@ -156,7 +156,7 @@ public final class LogApi implements BindableService {
   }
 
   /** Reports how a query with no results was interpreted, if it is ambiguous. */
-  private static void addReading(
+  private static void addInterpretation(
       String query, Predicate<String> isKey, SearchLogsResponse.Builder response) {
     LogFilters.reading(query, isKey)
         .ifPresent(reading ->
@@ -168,7 +168,7 @@ public final class LogApi implements BindableService {
                     .setOtherQuery(reading.otherQuery())));
   }
 
-  private LogSearchResult found(Call call, LogSearch search) {
+  private LogSearchResult searchChunk(Call call, LogSearch search) {
     try {
       return logs.search(call, search);
     } catch (IllegalArgumentException e) {

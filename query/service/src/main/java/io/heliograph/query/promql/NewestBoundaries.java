@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 final class NewestBoundaries {
 
-  private static final long FIRST_STRETCH_NANOS = Duration.ofMinutes(5).toNanos();
+  private static final long FIRST_LOOKBACK_NANOS = Duration.ofMinutes(5).toNanos();
   private static final int NO_RECORDED_VALUE = 1;
 
   /** The bound of a histogram's last bucket, which OTLP leaves implicit. */
@@ -66,8 +66,8 @@ final class NewestBoundaries {
     TimeRange extent = owned.extent(range);
     long start = extent.startUnixNanos();
     long end = extent.endUnixNanos();
-    for (long stretch = FIRST_STRETCH_NANOS; start < end && !missing.isEmpty(); stretch *= 2) {
-      long from = Math.max(start, end - stretch);
+    for (long lookback = FIRST_LOOKBACK_NANOS; start < end && !missing.isEmpty(); lookback *= 2) {
+      long from = Math.max(start, end - lookback);
       read(filter(missing), new TimeRange(from, end));
       missing.removeAll(ofMetrics.keySet());
       end = from;
@@ -80,8 +80,8 @@ final class NewestBoundaries {
         in("type", Stream.of("histogram", "summary")));
   }
 
-  private static Filter in(String field, Stream<String> texts) {
-    return new Filter.In(Field.intrinsic(field), texts.distinct().map(Value::of).toList());
+  private static Filter in(String field, Stream<String> strings) {
+    return new Filter.In(Field.intrinsic(field), strings.distinct().map(Value::of).toList());
   }
 
   private void read(Filter filter, TimeRange range) {

@@ -12,7 +12,7 @@ import io.heliograph.query.shard.ShardStream;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 
-/** Borrows the series that a selector needs. */
+/** A request to another shard for copies of the series that a selector needs. */
 record SelectorLoan(SeriesLoan loan, List<LabelMatcher> matchers) {
 
   static final ShardStream<SelectorLoan, LentSeries> LEND =

@@ -100,7 +100,7 @@ public final class ShardUsage {
         totals(shard, tenant));
   }
 
-  /** A query reads from one replica of each shard, so every replica is asked, one per round. */
+  /** A query reads from one replica of each shard, so every replica is queried, one per round. */
   private static Set<String> readAnywhere(Shards shards, Call call, Names names) {
     Map<Integer, List<Replica>> others = new HashMap<>();
     shards.numbers().stream()

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SlowQueryTextTest {
 
   @Test
-  void request_with_a_million_clauses_is_shown_by_its_begin() {
+  void request_with_a_million_clauses_is_truncated() {
     FilterList clauses =
         FilterList.newBuilder()
             .addAllFilters(Collections.nCopies(1_000_000, Filter.getDefaultInstance()))
@@ -28,21 +28,21 @@ class SlowQueryTextTest {
   }
 
   @Test
-  void request_is_shown_with_the_signs_that_were_typed() {
+  void request_is_shown_with_the_characters_that_were_typed() {
     assertThat(
             RequestText.of(SearchLogsRequest.newBuilder().setQuery("a<b & 'c'=\\u003d\n").build()))
         .isEqualTo("{\"query\":\"a<b & 'c'=\\\\u003d\\n\"}");
   }
 
   @Test
-  void line_of_the_log_has_no_character_that_breaks_or_turns_it() {
+  void log_line_has_no_line_break_or_bidi_character() {
     assertThat(SlowQueryLog.sanitize("a\nb\u001b[31m\u202e\u2028é日\uD83D\uDE00"))
         .isEqualTo("a?b?[31m??é日\uD83D\uDE00");
     assertThat(SlowQueryLog.sanitize("x".repeat(10_000))).hasSize(501);
   }
 
   @Test
-  void queries_of_a_tenant_take_bounded_memory_and_leave_those_of_others() {
+  void queries_of_a_tenant_take_bounded_memory_and_keep_those_of_others() {
     SlowQuery query = SlowQuery.newBuilder().setRequest("x".repeat(90)).build();
     RecentQueries recent = new RecentQueries(10 * query.getSerializedSize());
     recent.add("other", query);

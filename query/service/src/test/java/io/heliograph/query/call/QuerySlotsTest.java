@@ -26,10 +26,10 @@ class QuerySlotsTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
   private final MemoryBudget memory = new MemoryBudget(4_000);
-  private final QuerySlots turns = new QuerySlots("queries", COUNT, WAITING_MAX, memory);
+  private final QuerySlots slots = new QuerySlots("queries", COUNT, WAITING_MAX, memory);
 
   /** A client that sends a request and may disconnect. */
-  private static final class Asker implements Client {
+  private static final class FakeClient implements Client {
 
     private final CompletableFuture<Runnable> waiting = new CompletableFuture<>();
     private volatile boolean isGone;
@@ -51,22 +51,22 @@ class QuerySlotsTest {
   }
 
   private QuerySlots.Slot take(String tenant) throws InterruptedException {
-    return turns.take(tenant, 1, new Asker(), Duration.ZERO);
+    return slots.take(tenant, 1, new FakeClient(), Duration.ZERO);
   }
 
   /** Requests a query slot, and returns once the request is queued. */
-  private CompletableFuture<QuerySlots.Slot> await(String tenant, Asker asker) {
-    CompletableFuture<QuerySlots.Slot> turn = new CompletableFuture<>();
+  private CompletableFuture<QuerySlots.Slot> await(String tenant, FakeClient client) {
+    CompletableFuture<QuerySlots.Slot> slot = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(() -> {
           try {
-            turn.complete(turns.take(tenant, 1, asker, LONG));
+            slot.complete(slots.take(tenant, 1, client, LONG));
           } catch (InterruptedException | RuntimeException e) {
-            turn.completeExceptionally(e);
+            slot.completeExceptionally(e);
           }
         });
-    CompletableFuture.anyOf(asker.waiting, turn).exceptionally(e -> null).join();
-    return turn;
+    CompletableFuture.anyOf(client.waiting, slot).exceptionally(e -> null).join();
+    return slot;
   }
 
   private List<QuerySlots.Slot> takeAll(String tenant) throws InterruptedException {
@@ -81,68 +81,68 @@ class QuerySlotsTest {
   }
 
   @Test
-  void tenant_that_takes_all_it_can_leaves_a_turn_for_each_next_one() throws InterruptedException {
+  void greedy_tenant_leaves_a_slot_for_each_further_tenant() throws InterruptedException {
     assertThat(takeAll("greedy")).hasSize(6);
     assertThat(takeAll("second")).hasSize(2);
-    assertThat(turns.load().running()).isEqualTo(COUNT);
+    assertThat(slots.load().running()).isEqualTo(COUNT);
   }
 
   @Test
-  void hundred_that_wait_of_one_tenant_are_not_before_the_first_of_another()
+  void hundred_queued_queries_of_one_tenant_do_not_precede_the_first_of_another()
       throws InterruptedException {
     List<QuerySlots.Slot> running = takeAll("greedy");
     running.addAll(takeAll("second"));
-    List<CompletableFuture<QuerySlots.Slot>> line = new ArrayList<>();
+    List<CompletableFuture<QuerySlots.Slot>> queue = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
-      line.add(await("greedy", new Asker()));
+      queue.add(await("greedy", new FakeClient()));
     }
-    CompletableFuture<QuerySlots.Slot> other = await("third", new Asker());
+    CompletableFuture<QuerySlots.Slot> other = await("third", new FakeClient());
 
     running.getFirst().close();
 
     assertThat(other.join()).isNotNull();
-    assertThat(line).noneMatch(CompletableFuture::isDone);
+    assertThat(queue).noneMatch(CompletableFuture::isDone);
   }
 
   @Test
-  void each_in_line_gets_a_turn_in_the_end() throws InterruptedException {
+  void each_queued_query_eventually_gets_a_slot() throws InterruptedException {
     List<QuerySlots.Slot> running = takeAll("greedy");
-    List<CompletableFuture<QuerySlots.Slot>> line = new ArrayList<>();
+    List<CompletableFuture<QuerySlots.Slot>> queue = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
-      line.add(await("greedy", new Asker()));
+      queue.add(await("greedy", new FakeClient()));
     }
     running.forEach(QuerySlots.Slot::close);
-    line.forEach(turn -> turn.join().close());
+    queue.forEach(slot -> slot.join().close());
 
-    assertThat(turns.load()).isEqualTo(new QueryLoad(0, 0, 1));
+    assertThat(slots.load()).isEqualTo(new QueryLoad(0, 0, 1));
     assertThat(memory.usedBytes()).isZero();
   }
 
   @Test
-  void client_that_goes_away_leaves_its_place_at_once() throws InterruptedException {
+  void disconnected_client_leaves_the_queue_at_once() throws InterruptedException {
     takeAll("greedy");
-    Asker asker = new Asker();
-    CompletableFuture<QuerySlots.Slot> turn = await("greedy", asker);
-    assertThat(turns.load().waiting()).isEqualTo(1);
+    FakeClient client = new FakeClient();
+    CompletableFuture<QuerySlots.Slot> slot = await("greedy", client);
+    assertThat(slots.load().waiting()).isEqualTo(1);
 
-    asker.leave();
+    client.leave();
 
-    assertThatThrownBy(turn::join)
+    assertThatThrownBy(slot::join)
         .isInstanceOf(CompletionException.class)
         .hasCauseInstanceOf(StatusRuntimeException.class)
         .hasMessageContaining("CANCELLED");
-    assertThat(turns.load().waiting()).isZero();
+    assertThat(slots.load().waiting()).isZero();
   }
 
   @Test
-  void one_tenant_cannot_fill_the_line() throws InterruptedException {
+  void one_tenant_cannot_fill_the_queue() throws InterruptedException {
     takeAll("greedy");
     takeAll("second");
     for (int i = 0; i < 6; i++) {
-      var _ = await("greedy", new Asker());
+      var _ = await("greedy", new FakeClient());
     }
 
-    assertThatThrownBy(() -> turns.take("greedy", 1, new Asker(), LONG))
+    assertThatThrownBy(() -> slots.take("greedy", 1, new FakeClient(), LONG))
         .isInstanceOfSatisfying(
             StatusRuntimeException.class,
             e -> assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED))
@@ -151,19 +151,19 @@ class QuerySlotsTest {
                 .singleElement()
                 .matches(detail -> detail.is(RetryInfo.class)))
         .hasMessageContaining("(8 running, 6 queued); retry later");
-    var _ = await("second", new Asker());
-    assertThat(turns.load().waiting()).isEqualTo(7);
+    var _ = await("second", new FakeClient());
+    assertThat(slots.load().waiting()).isEqualTo(7);
   }
 
   /** Small nested messages take twenty times their encoded size in memory. */
   @Test
   void requests_take_memory_while_they_wait_but_not_that_of_other_tenants()
       throws InterruptedException {
-    try (QuerySlots.Slot turn = turns.take("greedy", 140, new Asker(), LONG)) {
-      assertThat(turn.memory().limitBytes()).isEqualTo(3_000);
-      assertThatThrownBy(() -> turns.take("greedy", 20, new Asker(), LONG))
+    try (QuerySlots.Slot slot = slots.take("greedy", 140, new FakeClient(), LONG)) {
+      assertThat(slot.memory().limitBytes()).isEqualTo(3_000);
+      assertThatThrownBy(() -> slots.take("greedy", 20, new FakeClient(), LONG))
           .isInstanceOf(CapacityExceededException.class);
-      turns.take("second", 20, new Asker(), LONG).close();
+      slots.take("second", 20, new FakeClient(), LONG).close();
     }
     assertThat(memory.usedBytes()).isZero();
   }

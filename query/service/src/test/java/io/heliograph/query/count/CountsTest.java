@@ -22,7 +22,7 @@ class CountsTest {
   }
 
   @Test
-  void madeUpTenants_pushOutThoseThatWereCountedLongestAgo() {
+  void inventedTenants_evictTheLeastRecentlyCounted() {
     RecentTenants<long[]> tenants = new RecentTenants<>(() -> new long[1]);
     for (int i = 0; i < 2 * RecentTenants.TENANTS_MAX; i++) {
       tenants.count("steady", own -> own[0]++);

@@ -94,7 +94,7 @@ class DependencyApiTest {
             .stub(TraceServiceBlockingStub.class)
             .getServiceGraph(GetServiceGraphRequest.newBuilder().setWithNodes(true).build());
     GetDependencyResponse production =
-        ask(api ->
+        runQuery(api ->
             api.getDependency(
                 GetDependencyRequest.newBuilder()
                     .setName("db1")
@@ -341,12 +341,12 @@ class DependencyApiTest {
   }
 
   private List<Dependency> list() {
-    return ask(api -> api.listDependencies(ListDependenciesRequest.getDefaultInstance()))
+    return runQuery(api -> api.listDependencies(ListDependenciesRequest.getDefaultInstance()))
         .getDependenciesList();
   }
 
   private RankStatementsResponse statements(String name) {
-    return ask(api -> api.rankStatements(RankStatementsRequest.newBuilder().setName(name).build()));
+    return runQuery(api -> api.rankStatements(RankStatementsRequest.newBuilder().setName(name).build()));
   }
 
   private GetQueueDelayResponse delay() {
@@ -356,10 +356,10 @@ class DependencyApiTest {
             .setRange(range(-1_000, 10_000))
             .setStepNanos(1_000 * MILLI)
             .build();
-    return ask(api -> api.getQueueDelay(request));
+    return runQuery(api -> api.getQueueDelay(request));
   }
 
-  private <R extends Message> R ask(Function<DependencyServiceBlockingStub, R> query) {
+  private <R extends Message> R runQuery(Function<DependencyServiceBlockingStub, R> query) {
     R response = query.apply(single.stub(DependencyServiceBlockingStub.class));
     R ofShards = query.apply(cluster.front().stub(DependencyServiceBlockingStub.class));
     var statistics = response.getDescriptorForType().findFieldByName("statistics");

@@ -60,13 +60,13 @@ class ExplainRandomizedTest {
   }
 
   @Test
-  void spans_are_compared_like_one_by_one() {
+  void span_comparison_matches_the_reference() {
     check(Signal.TRACES, 3);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void log_records_are_compared_like_one_by_one(int shards) {
+  void log_record_comparison_matches_the_reference(int shards) {
     check(Signal.LOGS, shards);
   }
 

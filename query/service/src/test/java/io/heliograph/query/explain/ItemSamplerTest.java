@@ -133,7 +133,7 @@ class ItemSamplerTest {
   }
 
   @Test
-  void ofMoreItems_aPartIsRead() {
+  void moreItems_areSampled() {
     ItemSampler<Page, String> reading = new ItemSampler<>(selected(50), new Pages());
     assertThat(reading.read(new Source(1_010, 0))).isTrue();
     assertThat(reading.size().items()).isEqualTo(PackedCounts.of(101 * 50, 101 * 9_950));
@@ -150,7 +150,7 @@ class ItemSamplerTest {
   }
 
   @Test
-  void itemsThatAreRead_dontDependOnWhatIsEvaluatedAhead() {
+  void sampledItems_dontDependOnLookahead() {
     Pages one = new Pages();
     Pages other = new Pages();
     assertThat(new ItemSampler<>(selected(2), one).read(new Source(2_000, 0))).isTrue();

@@ -140,7 +140,7 @@ class FilterTranslatorTest {
 
   @ParameterizedTest
   @MethodSource("badFilters")
-  void filter_that_makes_no_sense_is_refused_with_its_path(
+  void invalid_filter_is_rejected_with_its_path(
       FilteredItem item, String text, String path, String description) throws Exception {
     Filter filter = TextFormat.parse(text, Filter.class);
 
@@ -198,7 +198,7 @@ class FilterTranslatorTest {
   }
 
   @Test
-  void not_matching_asks_for_the_attribute() throws Exception {
+  void not_matching_requires_the_attribute() throws Exception {
     Field field = Field.anyAttribute("a");
 
     assertThat(

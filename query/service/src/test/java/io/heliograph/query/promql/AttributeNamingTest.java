@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class AttributeNamingTest {
 
   @Test
-  void list_isJson_whateverItsTextsHave() {
+  void list_isJson_whateverItsStringsContain() {
     AnyValue text = AnyValue.newBuilder().setStringValue("a\t\"b\"").build();
     AnyValue list =
         AnyValue.newBuilder()

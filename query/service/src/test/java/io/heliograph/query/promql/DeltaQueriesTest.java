@@ -38,33 +38,33 @@ class DeltaQueriesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[5m]", "[1h]", "[1h] anchored", "[1h] smoothed", "[3h]"})
-  void increase_isWhatWasCounted(String range) {
+  void increase_equalsTheCountedTotal(String range) {
     sendOrders();
-    assertThat(queries.ask("sum(increase(orders_total" + range + "))"))
+    assertThat(queries.runQuery("sum(increase(orders_total" + range + "))"))
         .isEqualTo(Map.of("{}", 12.0));
   }
 
   @Test
-  void rate_isTheIncreaseByTheLengthOfTheRange() {
+  void rate_isTheIncreaseDividedByTheLengthOfTheRange() {
     sendOrders();
-    assertThat(queries.ask("sum(rate(orders_total[5m]))")).isEqualTo(Map.of("{}", 12.0 / 300));
+    assertThat(queries.runQuery("sum(rate(orders_total[5m]))")).isEqualTo(Map.of("{}", 12.0 / 300));
   }
 
   @Test
   void seriesOfOnePoint_hasAnIncrease() {
     queries.send(attributes(), deltas("mails", point(130, 120, 3)));
-    assertThat(queries.ask("increase(mails_total[5m])")).isEqualTo(Map.of("{}", 3.0));
-    assertThat(queries.ask("increase(mails_total[1m])")).isEmpty();
+    assertThat(queries.runQuery("increase(mails_total[5m])")).isEqualTo(Map.of("{}", 3.0));
+    assertThat(queries.runQuery("increase(mails_total[1m])")).isEmpty();
   }
 
   /** A delta that straddles the start of a range counts only in the range where it ends. */
   @Test
   void neighbouringRanges_addUp() {
     queries.send(attributes(), deltas("mails", point(90, 30, 6), point(30, 0, 1)));
-    assertThat(queries.ask("increase(mails_total[1m])")).isEqualTo(Map.of("{}", 7.0));
-    assertThat(queries.ask("increase(mails_total[1m] offset 1m)")).isEmpty();
-    assertThat(queries.ask("increase(mails_total[1m] smoothed)")).isEqualTo(Map.of("{}", 4.0));
-    assertThat(queries.ask("increase(mails_total[1m] smoothed offset 1m)"))
+    assertThat(queries.runQuery("increase(mails_total[1m])")).isEqualTo(Map.of("{}", 7.0));
+    assertThat(queries.runQuery("increase(mails_total[1m] offset 1m)")).isEmpty();
+    assertThat(queries.runQuery("increase(mails_total[1m] smoothed)")).isEqualTo(Map.of("{}", 4.0));
+    assertThat(queries.runQuery("increase(mails_total[1m] smoothed offset 1m)"))
         .isEqualTo(Map.of("{}", 3.0));
   }
 
@@ -85,10 +85,10 @@ class DeltaQueriesTest {
               .addBucketCounts(1));
     }
     queries.send(attributes(), Metric.newBuilder().setName("load").setHistogram(histogram).build());
-    assertThat(queries.ask("increase(load_count[5m])")).isEqualTo(Map.of("{}", 6.0));
-    assertThat(queries.ask("increase(load_bucket{le=\"1\"}[5m])"))
+    assertThat(queries.runQuery("increase(load_count[5m])")).isEqualTo(Map.of("{}", 6.0));
+    assertThat(queries.runQuery("increase(load_bucket{le=\"1\"}[5m])"))
         .isEqualTo(Map.of("{le=\"1\"}", 3.0));
-    assertThat(queries.ask("histogram_count(increase(load[5m]))")).isEqualTo(Map.of("{}", 6.0));
-    assertThat(queries.ask("histogram_sum(rate(load[5m]))")).isEqualTo(Map.of("{}", 9.0 / 300));
+    assertThat(queries.runQuery("histogram_count(increase(load[5m]))")).isEqualTo(Map.of("{}", 6.0));
+    assertThat(queries.runQuery("histogram_sum(rate(load[5m]))")).isEqualTo(Map.of("{}", 9.0 / 300));
   }
 }

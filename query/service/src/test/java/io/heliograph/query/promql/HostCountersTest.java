@@ -35,14 +35,14 @@ class HostCountersTest {
   }
 
   private double value(String query) {
-    return queries.ask("sum(" + query + ")").getOrDefault("{}", Double.NaN);
+    return queries.runQuery("sum(" + query + ")").getOrDefault("{}", Double.NaN);
   }
 
   @Test
   void firstPoint_isNoIncrease() {
     queries.send(attributes(), counter(DISK, points(SINCE_BOOT, 167, 165, 105, 45)));
 
-    assertThat(queries.ask("increase(system_disk_io_total[4m])", 150)).isEmpty();
+    assertThat(queries.runQuery("increase(system_disk_io_total[4m])", 150)).isEmpty();
     assertThat(value("increase(system_disk_io_total[4m])")).isCloseTo(195, within(1e-6));
   }
 

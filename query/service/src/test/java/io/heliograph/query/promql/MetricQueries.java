@@ -131,19 +131,19 @@ final class MetricQueries implements AutoCloseable {
   }
 
   /** The result of an instant query at the current time, as values by labels. */
-  Map<String, Double> ask(String query) {
-    return ask(query, 0);
+  Map<String, Double> runQuery(String query) {
+    return runQuery(query, 0);
   }
 
-  Map<String, Double> ask(String query, long secondsAgo) {
-    Map<String, Double> answer = new TreeMap<>();
-    for (SeriesValues series : ask(query, EvaluationSteps.at(nanos(secondsAgo) / 1_000_000))) {
-      answer.put(series.labels().toString(), series.values().floatAt(0));
+  Map<String, Double> runQuery(String query, long secondsAgo) {
+    Map<String, Double> queryResult = new TreeMap<>();
+    for (SeriesValues series : runQuery(query, EvaluationSteps.at(nanos(secondsAgo) / 1_000_000))) {
+      queryResult.put(series.labels().toString(), series.values().floatAt(0));
     }
-    return answer;
+    return queryResult;
   }
 
-  List<SeriesValues> ask(String query, EvaluationSteps steps) {
+  List<SeriesValues> runQuery(String query, EvaluationSteps steps) {
     ShardedSeries source =
         new ShardedSeries(
             OneStore.metrics(store),

@@ -44,13 +44,13 @@ class PrometheusOriginTest {
 
   /** Other exporters also report the type, for metrics with OpenTelemetry names. */
   @Test
-  void type_alone_does_not_say_who_named_the_metric() {
+  void type_alone_does_not_identify_the_origin_of_the_name() {
     assertThat(ALL.match(counter(text("prometheus.type", "counter"))).name(""))
         .isEqualTo("http_requests_seconds_total");
   }
 
   @Test
-  void labels_stay_as_they_were() {
+  void labels_are_unchanged() {
     OtlpBytes attributes = list(text("_a", "1"), text("http.method", "GET"));
 
     assertThat(AttributeNaming.ofPoints(attributes, new PrometheusOrigin("", "")).labels())

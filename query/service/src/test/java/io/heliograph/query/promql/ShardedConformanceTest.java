@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ShardedConformanceTest {
 
   @Test
-  void evaluations_onThreeShards_giveWhatIsExpected() throws IOException {
+  void evaluations_onThreeShards_giveTheExpectedResults() throws IOException {
     ShardCodec<FragmentResult> codec = PromqlCodecs.ALL.of(FragmentResult.class);
     ScriptRunner runner =
         new ScriptRunner(

@@ -63,7 +63,7 @@ class StoreSeriesRandomizedTest {
               List.of(
                   EvaluationSteps.at(end),
                   EvaluationSteps.between(end - random.nextLong(900_000), end, 45_000))) {
-            requireSame(query, stored.ask(query, steps), expected(query, steps));
+            requireSame(query, stored.runQuery(query, steps), expected(query, steps));
           }
         }
       }

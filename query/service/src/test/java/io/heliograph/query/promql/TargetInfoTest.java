@@ -47,20 +47,20 @@ class TargetInfoTest {
   void deployment_replacesTheOldVersion() {
     send(version("1.0"), 300, 90, 3);
     send(version("1.1"), 90, 0, 4);
-    assertThat(queries.ask(BY_VERSION, 91)).isEqualTo(Map.of("{service_version=\"1.0\"}", 3.0));
+    assertThat(queries.runQuery(BY_VERSION, 91)).isEqualTo(Map.of("{service_version=\"1.0\"}", 3.0));
     for (int ago : List.of(90, 80, 0)) {
-      assertThat(queries.ask(BY_VERSION, ago)).isEqualTo(Map.of("{service_version=\"1.1\"}", 4.0));
+      assertThat(queries.runQuery(BY_VERSION, ago)).isEqualTo(Map.of("{service_version=\"1.1\"}", 4.0));
     }
-    assertThat(queries.ask("target_info{service_version=\"1.0\"}")).isEmpty();
+    assertThat(queries.runQuery("target_info{service_version=\"1.0\"}")).isEmpty();
   }
 
   @Test
-  void deploymentThatIsTakenBack_replacesTheNewVersion() {
+  void rolledBackDeployment_replacesTheNewVersion() {
     send(version("1.0"), 300, 200, 3);
     send(version("1.1"), 200, 90, 4);
     send(version("1.0"), 90, 0, 5);
-    assertThat(queries.ask(BY_VERSION, 100)).isEqualTo(Map.of("{service_version=\"1.1\"}", 4.0));
-    assertThat(queries.ask(BY_VERSION)).isEqualTo(Map.of("{service_version=\"1.0\"}", 5.0));
+    assertThat(queries.runQuery(BY_VERSION, 100)).isEqualTo(Map.of("{service_version=\"1.1\"}", 4.0));
+    assertThat(queries.runQuery(BY_VERSION)).isEqualTo(Map.of("{service_version=\"1.0\"}", 5.0));
   }
 
   /** The old process sends its last point when the new one has begun. */
@@ -69,24 +69,24 @@ class TargetInfoTest {
     send(version("1.0"), 300, 60, 3);
     send(version("1.1"), 95, 0, 4);
     for (int ago = 95; ago >= 0; ago--) {
-      assertThat(queries.ask("count by (service_version) (target_info)", ago))
+      assertThat(queries.runQuery("count by (service_version) (target_info)", ago))
           .isEqualTo(Map.of("{service_version=\"1.1\"}", 1.0));
     }
   }
 
   @Test
-  void replicasWithoutInstance_areAllThere() {
+  void replicasWithoutInstance_areAllListed() {
     send(attributes("service.name", "api", "k8s.pod.name", "a"), 300, 0, 3);
     send(attributes("service.name", "api", "k8s.pod.name", "b"), 20, 0, 4);
-    assertThat(queries.ask("sum(target_info)")).isEqualTo(Map.of("{}", 2.0));
-    assertThat(queries.ask("sum(target_info)", 18)).isEqualTo(Map.of("{}", 2.0));
+    assertThat(queries.runQuery("sum(target_info)")).isEqualTo(Map.of("{}", 2.0));
+    assertThat(queries.runQuery("sum(target_info)", 18)).isEqualTo(Map.of("{}", 2.0));
   }
 
   @Test
   void processWithoutInstance_isReplaced() {
     send(attributes("service.name", "api", "process.pid", "1"), 300, 90, 3);
     send(attributes("service.name", "api", "process.pid", "2"), 80, 0, 4);
-    assertThat(queries.ask("count by (process_pid) (target_info)"))
+    assertThat(queries.runQuery("count by (process_pid) (target_info)"))
         .isEqualTo(Map.of("{process_pid=\"2\"}", 1.0));
   }
 }

@@ -68,7 +68,7 @@ class TraceqlRandomizedTest {
   private record Found(String traceId, List<String> spans, Map<String, KeyValue> labels) {}
 
   @Test
-  void answers_areThoseOfTheReference() {
+  void results_matchTheReference() {
     try (QueryFixture fixture = new QueryFixture(directory)) {
       TraceServiceBlockingStub api = fixture.stub(TraceServiceBlockingStub.class);
       for (int round = 0; round < ROUNDS; round++) {

@@ -22,7 +22,7 @@ class TextFilesTest {
   }
 
   @Test
-  void codePage_isRejectedWithItsPlace_orReadAsLatin1() {
+  void codePage_isRejectedWithItsPosition_orReadAsLatin1() {
     byte[] bytes = "a\rkey=grün".getBytes(ISO_8859_1);
 
     assertThatThrownBy(() -> TextFiles.decode(bytes)).hasMessageStartingWith("2:7: encoding");

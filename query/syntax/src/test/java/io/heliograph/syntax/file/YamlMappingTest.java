@@ -67,7 +67,7 @@ class YamlMappingTest {
         "a: 1;---;b: 2 | 3 | more than one YAML document",
         "a:1 | 1 | a space after ':'"
       })
-  void mistake_namesItsLineAndCause(String lines, int line, String cause) {
+  void error_namesItsLineAndCause(String lines, int line, String cause) {
     assertThatThrownBy(() -> YamlMapping.parse(lines.replace(';', '\n')))
         .isInstanceOf(FileSyntaxException.class)
         .hasMessageStartingWith(line + ":")
@@ -75,7 +75,7 @@ class YamlMappingTest {
   }
 
   @Test
-  void mutatedFile_isReadOrRejectedWithAPlace() {
+  void mutatedFile_isReadOrRejectedWithAPosition() {
     String signs = "&*!-:[]{}\"'|>%#\\$ \n\r\t\u00A0\uFEFF";
     SplittableRandom random = new SplittableRandom(36);
     int read = 0;

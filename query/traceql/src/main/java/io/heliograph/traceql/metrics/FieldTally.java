@@ -26,7 +26,7 @@ final class FieldTally {
 
   private static final int VALUES_MAX = 10_000;
   private static final int VALUE_BYTES = 128;
-  private static final int LETTER_BYTES = 2;
+  private static final int CHAR_BYTES = 2;
   private static final int MIX = 0x9E3779B9;
 
   private static final String TYPE = "__meta_type";
@@ -34,29 +34,29 @@ final class FieldTally {
       new Label("__meta_error", new FieldValue.Text("__too_many_values__"));
 
   /** Counts per step, for the baseline and the selection. */
-  private record Sides(Counts others, Counts selection) {
+  private record Sides(Counts baseline, Counts selection) {
 
     void add(int step, boolean isSelected) {
-      (isSelected ? selection : others).add(step, 1);
+      (isSelected ? selection : baseline).add(step, 1);
     }
 
     void merge(Sides more) {
-      others.add(more.others);
+      baseline.add(more.baseline);
       selection.add(more.selection);
     }
 
     void encode(ByteOutput out) {
-      PartialCodec.write(others, out);
+      PartialCodec.write(baseline, out);
       PartialCodec.write(selection, out);
     }
 
     void merge(ByteInput in) {
-      PartialCodec.addCounts(in, () -> others);
+      PartialCodec.addCounts(in, () -> baseline);
       PartialCodec.addCounts(in, () -> selection);
     }
 
     Counts of(boolean isSelection) {
-      return isSelection ? selection : others;
+      return isSelection ? selection : baseline;
     }
   }
 
@@ -103,7 +103,7 @@ final class FieldTally {
         count(byCode[code], stepsOfRows[row], selected.contains(row));
       }
     }
-    thinOut();
+    downsample();
   }
 
   private void count(@Nullable Sides sides, int step, boolean isSelected) {
@@ -116,15 +116,15 @@ final class FieldTally {
   private Sides sides(FieldValue value) {
     Sides known = values.get(value);
     if (known == null) {
-      int letters = value instanceof FieldValue.Text(String text) ? text.length() : 0;
-      memory.take(VALUE_BYTES + LETTER_BYTES * letters);
+      int charCount = value instanceof FieldValue.Text(String text) ? text.length() : 0;
+      memory.take(VALUE_BYTES + CHAR_BYTES * charCount);
       known = newSides();
       values.put(value, known);
     }
     return known;
   }
 
-  private void thinOut() {
+  private void downsample() {
     while (values.size() > VALUES_MAX) {
       mask = mask * 2 + 1;
       values.keySet().removeIf(value -> !isCounted(value));
@@ -140,7 +140,7 @@ final class FieldTally {
       }
     });
     totals.merge(other.totals);
-    thinOut();
+    downsample();
   }
 
   void encode(ByteOutput out) {
@@ -161,7 +161,7 @@ final class FieldTally {
       FieldValue value = PartialCodec.readValue(in);
       (isCounted(value) ? sides(value) : newSides()).merge(in);
     }
-    thinOut();
+    downsample();
   }
 
   /**
@@ -170,7 +170,7 @@ final class FieldTally {
    * @param name the field's name
    */
   void write(String name, int valuesMax, List<SpanMetricSeries> out) {
-    Label nothing = new Label(name, FieldValue.nil());
+    Label nilLabel = new Label(name, FieldValue.nil());
     boolean hasMore = false;
     for (boolean isSelection : new boolean[] {false, true}) {
       String type = isSelection ? "selection" : "baseline";
@@ -178,14 +178,14 @@ final class FieldTally {
       hasMore |= found.size() > valuesMax;
       for (var entry : found.subList(0, Math.min(valuesMax, found.size()))) {
         Label value = new Label(name, entry.getKey());
-        out.add(series(typed(type), value, entry.getValue().of(isSelection)));
+        out.add(series(typeLabel(type), value, entry.getValue().of(isSelection)));
       }
-      out.add(series(typed(type + "_total"), nothing, totals.of(isSelection)));
+      out.add(series(typeLabel(type + "_total"), nilLabel, totals.of(isSelection)));
     }
     if (hasMore) {
       out.add(
           new SpanMetricSeries(
-              List.of(TOO_MANY, nothing), memory.values(steps.count(), step -> 0), List.of()));
+              List.of(TOO_MANY, nilLabel), memory.values(steps.count(), step -> 0), List.of()));
     }
   }
 
@@ -201,7 +201,7 @@ final class FieldTally {
         .thenComparing(Map.Entry::getKey, LabelOrder.VALUES);
   }
 
-  private static Label typed(String type) {
+  private static Label typeLabel(String type) {
     return new Label(TYPE, new FieldValue.Text(type));
   }
 

@@ -51,11 +51,11 @@ record MetricParser(Tokens tokens, FieldParser fields) {
   }
 
   private double quantile() {
-    Token written = tokens.peek();
+    Token firstToken = tokens.peek();
     FieldValue quantile = fields.signedNumber();
     double value = quantile.toDouble();
     if (quantile instanceof FieldValue.Duration || value < 0 || value > 1) {
-      throw tokens.error(written.location(), "invalid quantile: " + value + " (expected: 0 to 1)");
+      throw tokens.error(firstToken.location(), "invalid quantile: " + value + " (expected: 0 to 1)");
     }
     return value;
   }
@@ -63,27 +63,27 @@ record MetricParser(Tokens tokens, FieldParser fields) {
   private MetricExpr comparison(SpansetExpr spans) {
     SpansetExpr.Filter selection = fields.filter();
     int valuesMax =
-        tokens.take(",") ? (int) whole(COMPARE, VALUES_MAX) : MetricExpr.Comparison.VALUES_DEFAULT;
+        tokens.take(",") ? (int) positiveInteger(COMPARE, VALUES_MAX) : MetricExpr.Comparison.VALUES_DEFAULT;
     Optional<MetricExpr.Window> window = Optional.empty();
     if (tokens.take(",")) {
-      long start = whole(COMPARE, Long.MAX_VALUE);
+      long start = positiveInteger(COMPARE, Long.MAX_VALUE);
       tokens.expect(",", COMPARE);
-      window = Optional.of(new MetricExpr.Window(start, whole(COMPARE, Long.MAX_VALUE)));
+      window = Optional.of(new MetricExpr.Window(start, positiveInteger(COMPARE, Long.MAX_VALUE)));
     }
     tokens.expect(")", COMPARE);
     SourceRange location = tokens.since(spans.location());
     return new MetricExpr.Comparison(spans, selection, valuesMax, window, location);
   }
 
-  private long whole(String where, long max) {
-    Token written = tokens.peek();
+  private long positiveInteger(String where, long max) {
+    Token firstToken = tokens.peek();
     if (fields.signedNumber() instanceof FieldValue.Int(long number)
         && number >= 1
         && number <= max) {
       return number;
     }
     throw tokens.error(
-        written.location(),
+        firstToken.location(),
         "invalid argument of " + where + " (expected: an integer from 1 to " + max + ")");
   }
 
@@ -108,9 +108,9 @@ record MetricParser(Tokens tokens, FieldParser fields) {
 
   private MetricExpr threshold(MetricExpr series) {
     FieldOperator comparison = comparison().orElseThrow();
-    Token written = tokens.operator();
+    Token firstToken = tokens.operator();
     FieldValue number = fields.signedNumber();
-    SourceRange location = series.location().to(tokens.since(written.location()));
+    SourceRange location = series.location().to(tokens.since(firstToken.location()));
     return new MetricExpr.Threshold(series, comparison, number, location);
   }
 
@@ -121,7 +121,7 @@ record MetricParser(Tokens tokens, FieldParser fields) {
           name.location(), "unexpected " + name.described() + " (expected: topk or bottomk)");
     }
     int count =
-        tokens.inParentheses(name.text(), () -> (int) whole(name.text(), Integer.MAX_VALUE));
+        tokens.inParentheses(name.text(), () -> (int) positiveInteger(name.text(), Integer.MAX_VALUE));
     return new MetricExpr.Ranking(
         series, name.isWord("topk"), count, series.location().to(tokens.since(name.location())));
   }

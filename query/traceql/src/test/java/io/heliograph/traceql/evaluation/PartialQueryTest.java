@@ -31,12 +31,12 @@ class PartialQueryTest {
         "{ span.http.method = && resource.service.name = \"a\" }",
         "{resource.service.name=\"a\"",
       })
-  void finishedConditions_areMeant(String query) {
+  void finishedConditions_areApplied(String query) {
     assertThat(PartialQuery.conditions(query)).isEqualTo(SERVICE);
   }
 
   @Test
-  void alternatives_areMeantIfBothAreFinished() {
+  void alternatives_areAppliedIfBothAreFinished() {
     String query = "{ resource.service.name = \"a\" || status = ok ";
 
     assertThat(PartialQuery.conditions(query + "}")).isEqualTo(Filter.or(SERVICE, OK));
@@ -59,7 +59,7 @@ class PartialQueryTest {
   }
 
   @Test
-  void anyBeginOfAQuery_isUnderstood() {
+  void anyPrefixOfAQuery_isUnderstood() {
     SplittableRandom random = Seeds.random("UnfinishedQueryTest");
     RandomQueries queries = new RandomQueries(random);
     for (int i = 0; i < 5_000; i++) {

@@ -147,14 +147,14 @@ class ParserTest {
         "{} | compare({}) > 1 → 1:18 → unexpected '>' in query "
             + "(expected: end of input after compare())",
       })
-  void mistake_isNamedWithItsPlace(String query, String place, String problem) {
+  void error_hasItsCauseAndPosition(String query, String place, String problem) {
     assertThatThrownBy(() -> Parser.parse(query == null ? "" : query))
         .isInstanceOf(SyntaxException.class)
         .hasMessageStartingWith(place + ": parse error: " + problem);
   }
 
   @Test
-  void place_countsLines() {
+  void position_countsLines() {
     assertThatThrownBy(() -> Parser.parse("{\n  .a ==\n}"))
         .isInstanceOfSatisfying(
             SyntaxException.class,

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ValueDictionaryTest {
 
   @Test
-  void malformedTexts_thatDecodeAlike_haveOneNumber() {
+  void malformedStrings_thatDecodeAlike_haveOneNumber() {
     ValueDictionary dictionary = new ValueDictionary(bytes -> {});
 
     int number = dictionary.addText(new byte[] {'a', (byte) 0xff}, 0, 2);

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * @param response an empty message of the call's response type
  */
 record JaegerCall(
-    JaegerApiVersion dialect,
+    JaegerApiVersion apiVersion,
     StoredTraces traces,
     Fields request,
     Message response,
@@ -44,9 +44,9 @@ record JaegerCall(
   }
 
   private void trace() {
-    PrefetchingTraceReader found = traces.read(List.of(dialect.traceId(request)));
+    PrefetchingTraceReader found = traces.read(List.of(apiVersion.traceId(request)));
     if (!found.hasNext()) {
-      throw dialect == JaegerApiVersion.API_V2
+      throw apiVersion == JaegerApiVersion.API_V2
           ? Status.NOT_FOUND.withDescription("trace not found").asRuntimeException()
           : PrefetchingTraceReader.notFound();
     }
@@ -54,11 +54,11 @@ record JaegerCall(
   }
 
   private void tracesById() {
-    sendTraces(request.parts("query").stream().map(dialect::traceId).toList());
+    sendTraces(request.parts("query").stream().map(apiVersion::traceId).toList());
   }
 
   private StoredTraces.Found search() {
-    return traces.search(dialect.query(request.part("query")));
+    return traces.search(apiVersion.query(request.part("query")));
   }
 
   private void traceIds() {
@@ -68,15 +68,15 @@ record JaegerCall(
   private void summaries() {
     search()
         .batches()
-        .forEach(batch -> send(Map.of("summaries", Lists.transform(batch, dialect::summary))));
+        .forEach(batch -> send(Map.of("summaries", Lists.transform(batch, apiVersion::summary))));
   }
 
   private void operations() {
-    send(dialect.operations(traces.operations(request.text("service"), request.text("span_kind"))));
+    send(apiVersion.operations(traces.operations(request.text("service"), request.text("span_kind"))));
   }
 
   private void dependencies() {
-    TimeRange range = dialect.range(request, "request", "start_time", "end_time");
+    TimeRange range = apiVersion.range(request, "request", "start_time", "end_time");
     send(
         Map.of(
             "dependencies",
@@ -98,7 +98,7 @@ record JaegerCall(
   }
 
   private void sendSpans(TracesData spans) {
-    if (dialect == JaegerApiVersion.API_V2) {
+    if (apiVersion == JaegerApiVersion.API_V2) {
       MessageParts.of(SpanMessages.of(spans)).forEach(part -> send(Map.of("spans", part)));
     } else {
       responses.send(spans);

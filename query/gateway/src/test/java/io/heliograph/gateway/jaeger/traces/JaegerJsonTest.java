@@ -81,7 +81,7 @@ class JaegerJsonTest {
   }
 
   @Test
-  void answer_of_any_size_comes_whole() throws Exception {
+  void response_of_any_size_is_complete() throws Exception {
     assertThat(get("count=3").body()).isEqualTo("[0,1,2]");
     assertThat(get("count=" + MANY).body()).startsWith("[0,1,2,").endsWith("," + (MANY - 1) + "]");
   }
@@ -95,7 +95,7 @@ class JaegerJsonTest {
   }
 
   @Test
-  void failure_after_that_cuts_the_answer_off() {
+  void failure_after_the_first_bytes_aborts_the_response() {
     assertThatThrownBy(() -> get("fail=true&count=" + MANY)).isInstanceOf(IOException.class);
   }
 }

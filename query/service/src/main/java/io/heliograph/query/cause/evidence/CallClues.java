@@ -12,7 +12,7 @@ import java.util.List;
 final class CallClues {
 
   /** Spans that have not been exported yet make a few of the latest calls look unanswered. */
-  private static final double UNANSWERED_MIN = 0.5;
+  private static final double MISSING_SERVER_SPAN_SHARE_MIN = 0.5;
 
   private record Route(OperationName operation, GraphNode target) {
     GraphNode caller() {
@@ -35,7 +35,7 @@ final class CallClues {
     CallClues found = new CallClues();
     calls
         .groupBy(call -> new Route(call.operation(), targets.of(call)))
-        .forEach((route, ofRoute) -> found.addUnanswered(route, ofRoute));
+        .forEach((route, ofRoute) -> found.addMissingServerSpans(route, ofRoute));
     // A producer waits for its broker, not for the consumer.
     calls
         .groupBy(call ->
@@ -44,23 +44,23 @@ final class CallClues {
         .forEach((route, ofRoute) -> {
           found.addFailures(route, ofRoute);
           ofRoute
-              .groupBy(CallClues::isAnswered)
-              .forEach((isAnswered, alike) -> found.addTimes(route, isAnswered, alike));
+              .groupBy(CallClues::hasServerSpan)
+              .forEach((hasServerSpan, alike) -> found.addTimes(route, hasServerSpan, alike));
         });
     found.clues.addAll(found.times.blamed());
     found.clues.addAll(found.failures.blamed());
     return found.clues;
   }
 
-  private static boolean isAnswered(SpanNode call) {
+  private static boolean hasServerSpan(SpanNode call) {
     return !call.isProducer() && call.callee().isPresent();
   }
 
-  private void addTimes(Route route, boolean isAnswered, Compared<SpanNode> calls) {
+  private void addTimes(Route route, boolean hasServerSpan, Compared<SpanNode> calls) {
     if (calls.hasBoth()) {
       TimingShift shift = TimingShift.of(calls.map(call -> new Timing(call, transitNanos(call))));
       String subject =
-          isAnswered ? "The time between client and server spans of " : "The duration of ";
+          hasServerSpan ? "The time between client and server spans of " : "The duration of ";
       times.add(
           route.caller(),
           route.target(),
@@ -115,11 +115,11 @@ final class CallClues {
             .orElse(true);
   }
 
-  private void addUnanswered(Route route, Compared<SpanNode> calls) {
+  private void addMissingServerSpans(Route route, Compared<SpanNode> calls) {
     ShareShift shift = ShareShift.of(calls, call -> call, call -> call.callee().isEmpty());
     double strength = Clue.strength(shift.deviations());
     if (strength > 0
-        && shift.now().value() - shift.before().value() >= UNANSWERED_MIN
+        && shift.now().value() - shift.before().value() >= MISSING_SERVER_SPAN_SHARE_MIN
         && route.target().isService()
         && !route.target().equals(route.caller())) {
       String text =

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Collects the exceptions of one store's pages. Confined to one thread at a time. */
 final class ExceptionScan<T> implements Accumulator<T, ExceptionScan<T>> {
 
-  /** A scan for sightings alone stops reading pages after this time; the next scan continues. */
+  /** A scan that needs only {@link Sighting}s stops reading after this time; the next resumes. */
   private static final Duration HISTORY_TIME = Duration.ofSeconds(5);
 
   private static final String HISTORY_WARNING =
@@ -28,7 +28,7 @@ final class ExceptionScan<T> implements Accumulator<T, ExceptionScan<T>> {
   private final Request request;
   private final SearchBudget budget;
   private final Duration timeLeftAtStart;
-  private final ExceptionCollector found;
+  private final ExceptionCollector collector;
 
   ExceptionScan(
       ExceptionStore<T> store, PageExceptionCache cache, Request request, SearchBudget budget) {
@@ -37,7 +37,7 @@ final class ExceptionScan<T> implements Accumulator<T, ExceptionScan<T>> {
     this.request = request;
     this.budget = budget;
     this.timeLeftAtStart = budget.timeLeft();
-    this.found = new ExceptionCollector(budget);
+    this.collector = new ExceptionCollector(budget);
   }
 
   @Override
@@ -51,7 +51,7 @@ final class ExceptionScan<T> implements Accumulator<T, ExceptionScan<T>> {
     } else if (request.sampled.isPresent() || hasTimeForHistory()) {
       collect(cache.load(store, page, request.sampled.isPresent()));
     } else {
-      found.warn(List.of(HISTORY_WARNING));
+      collector.warn(List.of(HISTORY_WARNING));
     }
     return true;
   }
@@ -77,10 +77,10 @@ final class ExceptionScan<T> implements Accumulator<T, ExceptionScan<T>> {
   }
 
   private void collect(PageExceptions page) {
-    page.sightings().forEach(found::add);
+    page.sightings().forEach(collector::add);
     for (Recordings recordings : page.recordings()) {
       if (isSampled(recordings.source())) {
-        found.add(recordings, request.range);
+        collector.add(recordings, request.range);
       }
     }
   }
@@ -91,11 +91,11 @@ final class ExceptionScan<T> implements Accumulator<T, ExceptionScan<T>> {
 
   @Override
   public void merge(ExceptionScan<T> other) {
-    found.add(other.found.finish());
+    collector.add(other.collector.finish());
   }
 
   FoundExceptions finish(List<String> warnings) {
-    found.warn(warnings);
-    return found.finish();
+    collector.warn(warnings);
+    return collector.finish();
   }
 }

@@ -10,16 +10,16 @@ import java.util.List;
 public record GroupSample(int level, List<Recordings> sources) {
 
   /** The subset of this sample at a level that is at least its own. */
-  public GroupSample at(int deeper) {
-    return deeper == level
+  public GroupSample at(int newLevel) {
+    return newLevel == level
         ? this
         : new GroupSample(
-            deeper,
+            newLevel,
             sources.stream()
                 .map(each ->
                     new Recordings(
                         each.source(),
-                        each.list().stream().filter(one -> one.key().isSampled(deeper)).toList()))
+                        each.list().stream().filter(one -> one.key().isSampled(newLevel)).toList()))
                 .toList());
   }
 }

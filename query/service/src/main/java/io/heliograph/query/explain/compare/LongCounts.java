@@ -10,22 +10,22 @@ final class LongCounts {
   private final LongNumbers keys = new LongNumbers();
   private long[] counts = new long[8];
 
-  /** Receives a number and its counts. */
+  /** Receives a key and its counts. */
   @FunctionalInterface
   interface Visitor {
     void accept(long key, long counts);
   }
 
-  /** Adds to the counts of a number. */
-  void add(long key, long more) {
+  /** Adds to the counts of a key. */
+  void add(long key, long increment) {
     int number = keys.number(key);
     if (number == counts.length) {
       counts = Arrays.copyOf(counts, 2 * number);
     }
-    counts[number] += more;
+    counts[number] += increment;
   }
 
-  /** How many different numbers there are. */
+  /** The number of distinct keys. */
   int size() {
     return keys.size();
   }
@@ -34,20 +34,20 @@ final class LongCounts {
     return keys.sizeBytes() + (long) Long.BYTES * counts.length;
   }
 
-  /** Visits all numbers in insertion order. */
+  /** Visits all keys in insertion order. */
   void forEach(Visitor visitor) {
     for (int number = 0; number < size(); number++) {
       visitor.accept(keys.key(number), counts[number]);
     }
   }
 
-  /** The counts of a number; 0 if it was never added. */
+  /** The counts of a key; 0 if it was never added. */
   long get(long key) {
     int number = keys.find(key);
     return number == LongMap.ABSENT ? 0 : counts[number];
   }
 
-  /** All numbers in ascending order. */
+  /** All keys in ascending order. */
   long[] ordered() {
     long[] ordered = new long[size()];
     Arrays.setAll(ordered, keys::key);

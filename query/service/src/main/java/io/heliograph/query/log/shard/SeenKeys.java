@@ -48,13 +48,13 @@ final class SeenKeys {
   }
 
   private boolean has(Shards shards, Call call, String key) {
-    TenantKey asked = new TenantKey(call.tenant(), key);
-    if (seen.contains(asked)) {
+    TenantKey tenantKey = new TenantKey(call.tenant(), key);
+    if (seen.contains(tenantKey)) {
       return true;
     }
     List<Presence> parts = shards.all(call, HAS_KEY, key).values();
     if (parts.stream().anyMatch(part -> part.exists.orElse(false)) && seen.size() < KEYS_MAX) {
-      seen.add(asked);
+      seen.add(tenantKey);
     }
     // Assume the key exists: an archived object is read only if its summary has the key.
     return parts.stream().anyMatch(part -> part.exists.orElse(true));

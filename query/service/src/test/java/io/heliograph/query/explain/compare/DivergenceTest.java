@@ -16,7 +16,7 @@ class DivergenceTest {
   }
 
   @Test
-  void distributionsWithoutACommonGroup_areAsFarApartAsCanBe() {
+  void distributionsWithoutACommonGroup_haveMaximalDivergence() {
     assertThat(Divergence.of(new long[] {PackedCounts.of(7, 0), PackedCounts.of(0, 3)}))
         .isEqualTo(1);
   }

@@ -64,7 +64,7 @@ class OpenSloImportTest {
   }
 
   @Test
-  void files_are_read_as_editors_and_people_write_them() {
+  void files_are_read_as_editors_and_users_write_them() {
     assertThat(
             List.of(
                 read(checkout.split("---\n")),

@@ -56,7 +56,7 @@ class CriticalPathTest {
   }
 
   @Test
-  void span_waitsForTheLastOfThoseThatRunTogether() {
+  void span_waitsForTheLastOfItsConcurrentChildren() {
     span(0, 0, 100).span(1, 10, 60).span(1, 20, 95).span(1, 5, 15);
     assertThat(path()).isEqualTo("1:0-5 4:5-15 1:15-20 3:20-95 1:95-100");
   }
@@ -69,7 +69,7 @@ class CriticalPathTest {
   }
 
   @Test
-  void child_thatGoesOnByItself_wasNotWaitedFor() {
+  void asynchronousChild_wasNotWaitedFor() {
     span(0, 0, 100).span(1, 10, 20).span(2, 15, 90);
     assertThat(path()).isEqualTo("1:0-10 2:10-20 1:20-100");
   }
@@ -87,7 +87,7 @@ class CriticalPathTest {
   }
 
   @Test
-  void roots_followEachOther_asWhatEndedLast() {
+  void roots_followEachOther_byLatestEnd() {
     span(0, 0, 20).span(0, 5, 10).span(0, 30, 60).span(0, 50, 55);
     assertThat(path()).isEqualTo("1:0-20 3:20-60");
   }
@@ -99,7 +99,7 @@ class CriticalPathTest {
   }
 
   @Test
-  void trace_thatTookNoTime_hasNoPath() {
+  void zeroDurationTrace_hasNoPath() {
     span(0, 5, 5).span(1, 5, 3);
     assertThat(path()).isEmpty();
   }

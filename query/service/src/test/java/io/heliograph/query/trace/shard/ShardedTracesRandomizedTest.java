@@ -492,9 +492,9 @@ class ShardedTracesRandomizedTest {
     check("response", rpc);
   }
 
-  private void check(String what, Function<TraceServiceBlockingStub, Message> rpc) {
+  private void check(String description, Function<TraceServiceBlockingStub, Message> rpc) {
     assertThat(withoutCost(rpc.apply(both.actual)))
-        .as(what)
+        .as(description)
         .isEqualTo(withoutCost(rpc.apply(both.expected)));
   }
 

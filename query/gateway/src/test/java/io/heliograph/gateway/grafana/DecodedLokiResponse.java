@@ -14,22 +14,22 @@ import java.util.Objects;
  * @param members the members of the object that contains the result, or of the whole response if it
  *     has no envelope
  */
-record LokiAnswer(Map<?, ?> members) implements CapturedRequest.Answer {
+record DecodedLokiResponse(Map<?, ?> members) implements CapturedRequest.DecodedResponse {
 
   private static final String CATEGORIES = "categorize-labels";
 
-  static LokiAnswer read(String decoder, HttpResponse<byte[]> response) {
+  static DecodedLokiResponse read(String decoder, HttpResponse<byte[]> response) {
     Map<?, ?> body = members(Json.read(new String(response.body(), UTF_8)));
     return switch (decoder) {
       case "loki-envelope" -> {
         assertThat(body.get("status")).isEqualTo("success");
-        LokiAnswer answer = new LokiAnswer(members(body.get("data")));
-        if ("streams".equals(answer.members.get("resultType"))) {
-          answer.readLines();
+        DecodedLokiResponse decoded = new DecodedLokiResponse(members(body.get("data")));
+        if ("streams".equals(decoded.members.get("resultType"))) {
+          decoded.readLines();
         }
-        yield answer;
+        yield decoded;
       }
-      case "loki-detected-fields" -> new LokiAnswer(body);
+      case "loki-detected-fields" -> new DecodedLokiResponse(body);
       default -> throw new IllegalArgumentException("reader: " + decoder);
     };
   }
@@ -71,7 +71,7 @@ record LokiAnswer(Map<?, ?> members) implements CapturedRequest.Answer {
         requireMost(values(parts[0], parts[1]), parts[2]);
       }
       case "fields-min" -> assertThat(fields()).hasSizeGreaterThanOrEqualTo(number(argument));
-      case "fields-shape" -> assertThat(fields()).allSatisfy(LokiAnswer::requireField);
+      case "fields-shape" -> assertThat(fields()).allSatisfy(DecodedLokiResponse::requireField);
       case "field-typed" -> {
         String[] parts = argument.split("=");
         assertThat(fields())
@@ -94,7 +94,7 @@ record LokiAnswer(Map<?, ?> members) implements CapturedRequest.Answer {
   private List<? extends List<?>> lines() {
     return result().stream()
         .flatMap(stream -> list(members(stream).get("values")).stream())
-        .map(LokiAnswer::list)
+        .map(DecodedLokiResponse::list)
         .toList();
   }
 

@@ -14,9 +14,9 @@ import java.util.Objects;
  *
  * @param data the data member of the envelope: a result, or a list of names, series or metrics
  */
-record PrometheusAnswer(Object data) implements CapturedRequest.Answer {
+record DecodedPrometheusResponse(Object data) implements CapturedRequest.DecodedResponse {
 
-  static PrometheusAnswer read(String decoder, HttpResponse<byte[]> response) {
+  static DecodedPrometheusResponse read(String decoder, HttpResponse<byte[]> response) {
     Map<?, ?> envelope = (Map<?, ?>) Json.read(new String(response.body(), UTF_8));
     assertThat(envelope.get("status")).isEqualTo("success");
     Object data = Objects.requireNonNull(envelope.get("data"), "data");
@@ -27,7 +27,7 @@ record PrometheusAnswer(Object data) implements CapturedRequest.Answer {
           default -> throw new IllegalArgumentException("reader: " + decoder);
         };
     assertThat(data).isInstanceOf(form);
-    return new PrometheusAnswer(data);
+    return new DecodedPrometheusResponse(data);
   }
 
   @Override

@@ -27,9 +27,9 @@ import java.util.Map;
  *
  * @param members the members of a JSON response; some Grafana components read them unchanged
  */
-record TempoAnswer(Message message, Map<?, ?> members) implements CapturedRequest.Answer {
+record DecodedTempoResponse(Message message, Map<?, ?> members) implements CapturedRequest.DecodedResponse {
 
-  static TempoAnswer read(String decoder, HttpResponse<byte[]> response) throws IOException {
+  static DecodedTempoResponse read(String decoder, HttpResponse<byte[]> response) throws IOException {
     return switch (decoder) {
       case "tempo-trace-v2-proto" -> protobuf(TraceByIDResponse.newBuilder(), response);
       case "tempo-trace-v1-proto" -> protobuf(Trace.newBuilder(), response);
@@ -39,21 +39,21 @@ record TempoAnswer(Message message, Map<?, ?> members) implements CapturedReques
     };
   }
 
-  private static TempoAnswer protobuf(Message.Builder message, HttpResponse<byte[]> response)
+  private static DecodedTempoResponse protobuf(Message.Builder message, HttpResponse<byte[]> response)
       throws IOException {
     assertThat(response.headers().firstValue("content-type")).hasValue("application/protobuf");
     message.mergeFrom(response.body());
     assertThat(message.getUnknownFields().asMap()).isEmpty();
-    return new TempoAnswer(message.build(), Map.of());
+    return new DecodedTempoResponse(message.build(), Map.of());
   }
 
-  private static TempoAnswer json(
+  private static DecodedTempoResponse json(
       Message.Builder message, String list, HttpResponse<byte[]> response) throws IOException {
     String text = new String(response.body(), UTF_8);
     JsonFormat.parser().merge(text, message);
     Map<?, ?> members = (Map<?, ?>) Json.read(text);
     assertThat(members.get(list)).isInstanceOf(Collection.class);
-    return new TempoAnswer(message.build(), members);
+    return new DecodedTempoResponse(message.build(), members);
   }
 
   @Override

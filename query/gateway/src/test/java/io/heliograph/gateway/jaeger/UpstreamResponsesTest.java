@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The {@code api_v3} responses that Jaeger's tests expect, each in its own tenant. */
-class UpstreamAnswersTest {
+class UpstreamResponsesTest {
 
   private static final ByteString TRACE_ID = ByteString.fromHex("00000000000000000000000000000001");
 
@@ -96,7 +96,7 @@ class UpstreamAnswersTest {
     "FindTraces, trace, /traces",
     "FindTraceSummaries, summary, /trace-summaries"
   })
-  void answer_is_what_jaeger_answers(String call, String tenant, String path) throws Exception {
+  void response_matches_jaeger(String call, String tenant, String path) throws Exception {
     String range =
         "?query.startTimeMin=1970-01-01T00:00:00Z&query.startTimeMax=2000-01-01T00:00:00Z";
 
@@ -109,7 +109,7 @@ class UpstreamAnswersTest {
   }
 
   private static Struct expected(String call) throws IOException {
-    return upstream.answer(call);
+    return upstream.response(call);
   }
 
   /** Jaeger has objects for a resource and a scope that were not sent. */
