@@ -42,7 +42,7 @@ function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
   const [failure, setFailure] = useState(() =>
     loginErrorText(new URLSearchParams(searchStr).get(LOGIN_ERROR)),
   );
-  const [isAsking, setAsking] = useState(false);
+  const [isSubmitting, setSubmitting] = useState(false);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const token = field.current?.value.trim() ?? "";
@@ -51,9 +51,9 @@ function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
       history.replace(BASE_PATH + withoutLoginError(href));
     }
     setFailure(undefined);
-    setAsking(true);
+    setSubmitting(true);
     setFailure(await logIn(token));
-    setAsking(false);
+    setSubmitting(false);
     field.current?.focus();
   };
   return (
@@ -95,7 +95,7 @@ function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
           autoFocus={!hasProvider}
         />
       </label>
-      <Button look={hasProvider ? "plain" : "primary"} type="submit" disabled={isAsking}>
+      <Button look={hasProvider ? "plain" : "primary"} type="submit" disabled={isSubmitting}>
         Log in
       </Button>
       <p className="text3">

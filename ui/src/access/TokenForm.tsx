@@ -49,7 +49,7 @@ export function TokenForm({ identity, made }: TokenFormProps) {
     days: 90,
   });
   const [failure, setFailure] = useState<string>();
-  const [isAsking, setAsking] = useState(false);
+  const [isSubmitting, setSubmitting] = useState(false);
   const change = (part: Partial<TokenDraft>) => setDraft({ ...draft, ...part });
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -59,10 +59,10 @@ export function TokenForm({ identity, made }: TokenFormProps) {
       return;
     }
     setFailure(undefined);
-    setAsking(true);
+    setSubmitting(true);
     void createToken(http, wanted)
       .then(made, (error: Error) => setFailure(error.message))
-      .finally(() => setAsking(false));
+      .finally(() => setSubmitting(false));
   };
   return (
     <form className={css.form} onSubmit={submit} aria-label="New token">
@@ -141,7 +141,7 @@ export function TokenForm({ identity, made }: TokenFormProps) {
         </p>
       )}
       <div>
-        <Button look="primary" type="submit" disabled={isAsking}>
+        <Button look="primary" type="submit" disabled={isSubmitting}>
           Create token
         </Button>
       </div>

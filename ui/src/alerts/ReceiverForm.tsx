@@ -16,7 +16,7 @@ import {
   type ReceiverKind,
 } from "./receiverDraft";
 import { RouteFields } from "./RouteFields";
-import { TestAnswer } from "./TestAnswer";
+import { TestResponse } from "./TestResponse";
 import { TextField } from "./TextField";
 import { useChange } from "./useKept";
 import css from "./receivers.module.css";
@@ -131,7 +131,7 @@ export function ReceiverForm({ kept, done }: ReceiverFormProps) {
           Cancel
         </Button>
       </div>
-      <TestAnswer trial={trial} />
+      <TestResponse trial={trial} />
       {save.error && (
         <p role="alert" className="errorText">
           {save.error.message}

@@ -8,7 +8,7 @@ import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar } from "../controls/states";
 import { kindOf, KINDS, routesText } from "./receiverDraft";
 import { ReceiverForm } from "./ReceiverForm";
-import { TestAnswer } from "./TestAnswer";
+import { TestResponse } from "./TestResponse";
 import { useChange, useKept } from "./useKept";
 import css from "./receivers.module.css";
 
@@ -102,7 +102,7 @@ function ReceiverLine({ kept }: { readonly kept: Kept<"alert-receiver"> }) {
           Delete
         </GuardedButton>
       </span>
-      <TestAnswer trial={trial} />
+      <TestResponse trial={trial} />
       {change.error && (
         <p role="alert" className="errorText">
           {change.error.message}

@@ -14,12 +14,12 @@ import { LinkedText } from "../controls/LinkedText";
 import { plainText } from "../controls/plainText";
 import { Strip } from "../controls/states";
 import { useGrid } from "../metrics/useMetrics";
-import { askSeries } from "../series/askSeries";
+import { querySeries } from "../series/querySeries";
 import { formatQuantity } from "../series/quantity";
 import type { SeriesSet } from "../series/seriesSet";
 import { TimeChart } from "../series/TimeChart";
 import { useSeriesChoice } from "../series/useSeriesChoice";
-import { usualGround, useUsual } from "../series/useUsual";
+import { baselineGround, useBaselines } from "../series/useBaselines";
 import { formatAge, formatDuration, formatStep } from "../time/format";
 import { ownLabels, type PlacedRule } from "./board";
 import { RuleActions } from "./RuleActions";
@@ -115,7 +115,7 @@ export function RuleDetails({
           <Measured
             set={measured.data}
             threshold={query.limit}
-            usual={query.isUsual ? query.text : undefined}
+            baselineQuery={query.showsBaseline ? query.text : undefined}
             unit={unit}
             name={rule.name}
           />
@@ -165,7 +165,7 @@ interface MeasuredQuery {
   readonly text: string;
   readonly limit?: number | undefined;
   /** Whether the query is compared with its baseline. */
-  readonly isUsual?: boolean;
+  readonly showsBaseline?: boolean;
 }
 
 /** Splits a rule into its query and its threshold or baseline condition. */
@@ -176,7 +176,7 @@ function measuredOf({ query }: Rule, kept: Kept<"alert-rule"> | undefined): Meas
       language: draft.language,
       text: draft.expression,
       limit: limitOf(draft),
-      isUsual: draft.unusual !== undefined,
+      showsBaseline: draft.unusual !== undefined,
     };
   }
   const threshold = thresholdOf(query);
@@ -190,7 +190,7 @@ function useSeries({ language, text }: MeasuredQuery, grid: TimeGrid, isWanted: 
     enabled: isWanted,
     structuralSharing: false,
     retry: false,
-    queryFn: ({ signal }) => askSeries(http.tenant, { language, text, grid }, signal),
+    queryFn: ({ signal }) => querySeries(http.tenant, { language, text, grid }, signal),
   });
 }
 
@@ -198,12 +198,12 @@ interface MeasuredProps {
   readonly set: SeriesSet;
   readonly threshold: number | undefined;
   /** The expression, if it is compared with its baseline. */
-  readonly usual: string | undefined;
+  readonly baselineQuery: string | undefined;
   readonly unit: string;
   readonly name: string;
 }
 
-function Measured({ set, threshold, usual, unit, name }: MeasuredProps) {
+function Measured({ set, threshold, baselineQuery, unit, name }: MeasuredProps) {
   const { range } = useSession();
   const palette = usePalette();
   const { lines } = useSeriesChoice(set, set.names);
@@ -221,9 +221,12 @@ function Measured({ set, threshold, usual, unit, name }: MeasuredProps) {
           ],
     [lines, threshold, palette, set],
   );
-  const { values } = useUsual(usual === undefined ? NONE : [usual], set.frame.grid);
+  const { values } = useBaselines(
+    baselineQuery === undefined ? NONE : [baselineQuery],
+    set.frame.grid,
+  );
   const ground = useMemo(
-    () => usualGround(lines, set.frame.grid, [set], values),
+    () => baselineGround(lines, set.frame.grid, [set], values),
     [lines, set, values],
   );
   return set.names.length === 0 ? (

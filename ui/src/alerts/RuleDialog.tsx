@@ -18,12 +18,12 @@ import {
   type RuleDraft,
   type RuleLanguage,
   type RuleQuery,
-  type UnusualSide,
+  type AnomalySide,
 } from "./ruleDraft";
 import { RulePreview } from "./RulePreview";
 import { exampleThreshold } from "./thresholdText";
 import { useChange } from "./useKept";
-import { WhoIsTold } from "./WhoIsTold";
+import { ReceiverSummary } from "./ReceiverSummary";
 import css from "./ruleDialog.module.css";
 
 interface RuleDialogProps {
@@ -224,7 +224,7 @@ export default function RuleDialog({ queries, kept, close }: RuleDialogProps) {
             Invalid label: {wrongLabel} (expected: name=value)
           </p>
         )}
-        <WhoIsTold />
+        <ReceiverSummary />
         {save.error && (
           <p role="alert" className="errorText">
             {save.error.message}
@@ -241,12 +241,12 @@ export default function RuleDialog({ queries, kept, close }: RuleDialogProps) {
   );
 }
 
-const UNUSUAL: readonly UnusualSide[] = ["outside", "above", "below"];
+const ANOMALY_CHOICES: readonly AnomalySide[] = ["outside", "above", "below"];
 
 /** The draft fields for a choice in the condition menu. */
 function comparedWith(choice: string): Partial<RuleDraft> {
   return {
-    unusual: UNUSUAL.find((one) => choice === `usual ${one}`),
+    unusual: ANOMALY_CHOICES.find((one) => choice === `usual ${one}`),
     isBelow: choice.endsWith("below"),
   };
 }

@@ -7,13 +7,13 @@ import { SessionRange, useSession } from "../app/session";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { useSettled } from "../controls/useSettled";
-import { askSeries } from "../series/askSeries";
+import { querySeries } from "../series/querySeries";
 import { stepNanosFor } from "../series/chartData";
 
 import type { SeriesSet } from "../series/seriesSet";
 import { TimeChart } from "../series/TimeChart";
 import { useSeriesChoice } from "../series/useSeriesChoice";
-import { usualGround, useUsual } from "../series/useUsual";
+import { baselineGround, useBaselines } from "../series/useBaselines";
 import type { ResolvedRange } from "../time/range";
 import { DAY, HOUR, unixNanos, unixNanosOfMillis } from "../time/units";
 import {
@@ -100,7 +100,7 @@ function Measured({ draft, change }: RulePreviewProps) {
     retry: false,
     placeholderData: keepPreviousData,
     queryFn: ({ signal }) =>
-      askSeries(http.tenant, { language: draft.language, text, grid }, signal),
+      querySeries(http.tenant, { language: draft.language, text, grid }, signal),
   });
   const set = result.data;
   const unit = unitOf(draft);
@@ -147,9 +147,12 @@ function Lines({
   const { lines } = useSeriesChoice(set, set.names);
   const limit = limitOf(draft);
   const text = useSettled(draft.expression.trim());
-  const { values, error } = useUsual(draft.unusual === undefined ? NONE : [text], set.frame.grid);
+  const { values, error } = useBaselines(
+    draft.unusual === undefined ? NONE : [text],
+    set.frame.grid,
+  );
   const ground = useMemo(
-    () => usualGround(lines, set.frame.grid, [set], values) ?? { moments: [], limit },
+    () => baselineGround(lines, set.frame.grid, [set], values) ?? { moments: [], limit },
     [lines, set, values, limit],
   );
   if (error) {
@@ -183,14 +186,14 @@ function Fired({
   readonly length: string;
 }) {
   const { http, key } = useSession();
-  const asked = useSettled(JSON.stringify(ruleOf({ ...draft, title: "preview", summary: "" })));
+  const ruleJson = useSettled(JSON.stringify(ruleOf({ ...draft, title: "preview", summary: "" })));
   const result = useQuery({
-    queryKey: ["rule preview", asked, ...key],
+    queryKey: ["rule preview", ruleJson, ...key],
     enabled: draft.expression.trim() !== "",
     placeholderData: keepPreviousData,
     retry: false,
     structuralSharing: false,
-    queryFn: ({ signal }) => previewRule(http, JSON.parse(asked), range, signal),
+    queryFn: ({ signal }) => previewRule(http, JSON.parse(ruleJson), range, signal),
   });
   if (result.error) {
     // Query errors are shown above. An older server does not support previews.

@@ -43,7 +43,7 @@ test("a rule that is changed keeps what its form does not have", () => {
   });
 });
 
-test("a rule about what is usual has no limit, and begins so where a chart shows it", () => {
+test("a baseline rule has no threshold, and is the default for a chart that shows its baseline", () => {
   const rule = {
     title: "Odd",
     language: "promql",
@@ -59,13 +59,12 @@ test("a rule about what is usual has no limit, and begins so where a chart shows
     unusual: undefined,
     threshold: { value: 3 },
   });
-  expect(draftOf({ language: "promql", text: "a", name: "a", isUsual: true })).toMatchObject({
+  expect(draftOf({ language: "promql", text: "a", name: "a", showsBaseline: true })).toMatchObject({
     unusual: "outside",
   });
-  expect(draftOf({ language: "promql", text: "a > 1", name: "a", isUsual: true })).toMatchObject({
-    unusual: undefined,
-    limit: "1",
-  });
+  expect(
+    draftOf({ language: "promql", text: "a > 1", name: "a", showsBaseline: true }),
+  ).toMatchObject({ unusual: undefined, limit: "1" });
 });
 
 test("labels are read, and what is none is named", () => {

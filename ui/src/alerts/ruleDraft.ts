@@ -19,11 +19,11 @@ export interface RuleQuery {
   /** Labels, in the form's format. */
   readonly labels?: string;
   /** Whether the page shows the query's baseline, which then becomes the default condition. */
-  readonly isUsual?: boolean;
+  readonly showsBaseline?: boolean;
 }
 
 /** The side of the baseline on which the rule fires. */
-export type UnusualSide = "above" | "below" | "outside";
+export type AnomalySide = "above" | "below" | "outside";
 
 /** The form state of a rule. Numbers and labels are strings until it is saved. */
 export interface RuleDraft {
@@ -36,7 +36,7 @@ export interface RuleDraft {
   /** The threshold as typed, such as `5%`. If empty, any value fires. */
   readonly limit: string;
   /** Set if values are compared with the baseline instead of the threshold. */
-  readonly unusual?: UnusualSide | undefined;
+  readonly unusual?: AnomalySide | undefined;
   readonly holdSeconds: number;
   readonly severity: string;
   /** Comma-separated `name=value` pairs. */
@@ -52,11 +52,11 @@ export function draftOf({
   unit,
   summary = "",
   labels = "",
-  isUsual,
+  showsBaseline,
 }: RuleQuery): RuleDraft {
   const compared = language === "traceql" ? undefined : thresholdOf(text);
   const isSimple = compared?.operator === ">" || compared?.operator === "<";
-  const unusual = isUsual && !isSimple ? "outside" : undefined;
+  const unusual = showsBaseline && !isSimple ? "outside" : undefined;
   const expression = isSimple ? compared.measured : text;
   return {
     title: name,
@@ -93,7 +93,7 @@ export function hasInvalidLimit(draft: RuleDraft): boolean {
   return draft.unusual === undefined && draft.limit.trim() !== "" && limitOf(draft) === undefined;
 }
 
-const UNUSUAL_SIDES = {
+const ANOMALY_SIDES = {
   above: "SIDE_ABOVE",
   below: "SIDE_BELOW",
   outside: "SIDE_UNSPECIFIED",
@@ -113,7 +113,7 @@ export function ruleOf(draft: RuleDraft, before: AlertRuleJson = {}): AlertRuleJ
       limit === undefined
         ? undefined
         : { side: draft.isBelow ? "SIDE_BELOW" : "SIDE_ABOVE", value: limit },
-    unusual: draft.unusual && { side: UNUSUAL_SIDES[draft.unusual] },
+    unusual: draft.unusual && { side: ANOMALY_SIDES[draft.unusual] },
     forNanos: String(BigInt(draft.holdSeconds) * BigInt(SECOND)),
     labels: {
       ...labelsOf(draft.labels),

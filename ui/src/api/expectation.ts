@@ -105,7 +105,7 @@ function readExpectation(json: GetExpectationResponseJson): Expectation | null {
 }
 
 /** The baseline range of each series of an expression, per grid timestamp; NaN where unknown. */
-export interface UsualValues {
+export interface BaselineValues {
   readonly grid: TimeGrid;
   readonly series: readonly {
     readonly labels: Labels;
@@ -115,12 +115,12 @@ export interface UsualValues {
 }
 
 /** Fetches the baselines of a PromQL expression's series. The grid may extend into the future. */
-export async function getUsualValues(
+export async function getBaselineValues(
   http: HttpClient,
   query: string,
   grid: TimeGrid,
   signal?: AbortSignal,
-): Promise<UsualValues> {
+): Promise<BaselineValues> {
   const range = {
     start: grid.start,
     end: unixNanos(grid.start + BigInt(grid.steps) * BigInt(grid.stepNanos) - 1n),

@@ -119,21 +119,21 @@ export function firstTenant(identity: Identity | undefined): string {
 
 let known: Identity | undefined;
 let shown: Identity | undefined;
-let lastAsked = 0;
-let lastAnswered = 0;
+let lastRequest = 0;
+let lastResponse = 0;
 const listeners = new Set<() => void>();
 
 const RETRY_MILLIS = 2_000;
 
 /** Fetches the identity, retrying until the server responds. Superseded responses are ignored. */
 export async function refreshIdentity(): Promise<void> {
-  const asked = ++lastAsked;
+  const request = ++lastRequest;
   try {
     const answer = readIdentity(
       (await new HttpClient("").getJson("/identity")) as GetIdentityResponseJson,
     );
-    if (asked > lastAnswered) {
-      lastAnswered = asked;
+    if (request > lastResponse) {
+      lastResponse = request;
       known = answer;
       shown =
         answer.requiresAuthentication && answer.principal === "" && shown?.principal
@@ -142,7 +142,7 @@ export async function refreshIdentity(): Promise<void> {
       listeners.forEach((listener) => listener());
     }
   } catch {
-    setTimeout(() => asked === lastAsked && void refreshIdentity(), RETRY_MILLIS);
+    setTimeout(() => request === lastRequest && void refreshIdentity(), RETRY_MILLIS);
   }
 }
 

@@ -1,7 +1,7 @@
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { lazy, Suspense, useEffect, useRef } from "react";
 import { Failure, LoadingBar, Message } from "../controls/states";
-import { BroughtDashboard } from "./BroughtDashboard";
+import { UnsavedDashboard } from "./UnsavedDashboard";
 import { useDashboardSearch } from "./DashboardFrame";
 import { EditableDashboard } from "./EditableDashboard";
 import { DeletedDashboard } from "./history/DeletedDashboard";
@@ -42,7 +42,7 @@ function Named({ name }: { readonly name: string }) {
   }
   if (linked && !isKnown) {
     return (
-      <BroughtDashboard
+      <UnsavedDashboard
         name={name}
         dashboard={linked}
         from="link"
@@ -61,7 +61,7 @@ function Named({ name }: { readonly name: string }) {
     return <EditableDashboard copy={copy} dashboard={dashboard} leavingRef={leavingRef} />;
   }
   if (own) {
-    return <BroughtDashboard name={name} dashboard={own} from="browser" isOther={false} />;
+    return <UnsavedDashboard name={name} dashboard={own} from="browser" isOther={false} />;
   }
   if (copy.error) {
     return (

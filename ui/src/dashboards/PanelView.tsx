@@ -7,7 +7,7 @@ import type { RuleQuery } from "../alerts/ruleDraft";
 import { traceRule } from "../alerts/traceRule";
 import type { SharedSearch } from "../app/search";
 import { plainText } from "../controls/plainText";
-import { askedQuery, isWaiting } from "./askedQuery";
+import { resolvedQuery, isWaiting } from "./resolvedQuery";
 import { interpolate, type Chosen } from "./interpolate";
 import type { Panel, PanelQuery } from "./model";
 import { SeriesPanel } from "./SeriesPanel";
@@ -47,7 +47,7 @@ export function PanelView({
     () =>
       panel.queries
         .filter((one) => one.language === "search" || one.text.trim() !== "")
-        .map((one) => askedQuery(one, panel, chosen)),
+        .map((one) => resolvedQuery(one, panel, chosen)),
     [panel, chosen],
   );
   const title = interpolate(panel.title, chosen, "text");

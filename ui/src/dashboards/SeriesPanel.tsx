@@ -10,14 +10,14 @@ import { formatQuantity, unitOfQuery } from "../series/quantity";
 import { orderedBy, type SeriesSet } from "../series/seriesSet";
 import { TimeChart } from "../series/TimeChart";
 import { useSeriesChoice } from "../series/useSeriesChoice";
-import { usualGround, useUsual } from "../series/useUsual";
+import { baselineGround, useBaselines } from "../series/useBaselines";
 import { Legend } from "./Legend";
 import { mappingOf } from "./mappings";
 import { LEVEL_TEXTS, levelOf, useLimits } from "./thresholds";
 import { usePanelSeries } from "./usePanelSeries";
 import { useZoom } from "./useZoom";
 import {
-  canBeUsual,
+  supportsBaseline,
   type Mapping,
   type Panel,
   type PanelQuery,
@@ -39,8 +39,8 @@ interface SeriesPanelProps {
 /** Renders time series results in the panel's visualization. */
 export function SeriesPanel({ panel, show, queries: written }: SeriesPanelProps) {
   const { queries, sets, joined, ...results } = usePanelSeries(written, show === "heatmap");
-  const usual = useUsual(
-    panel.usual && canBeUsual({ show, queries }) ? queries.map((one) => one.text) : NO_TEXTS,
+  const baselines = useBaselines(
+    panel.usual && supportsBaseline({ show, queries }) ? queries.map((one) => one.text) : NO_TEXTS,
     useGrid(),
   );
   if (results.error) {
@@ -78,7 +78,7 @@ export function SeriesPanel({ panel, show, queries: written }: SeriesPanelProps)
       unit={unit}
       thresholds={panel.thresholds ?? NONE}
       sets={sets}
-      usual={usual}
+      baselines={baselines}
     />
   );
 }
@@ -123,7 +123,7 @@ interface ShownProps {
 interface DrawnProps extends ShownProps {
   /** One per query. */
   readonly sets: readonly (SeriesSet | undefined)[];
-  readonly usual: ReturnType<typeof useUsual>;
+  readonly baselines: ReturnType<typeof useBaselines>;
 }
 
 function Shown({
@@ -135,14 +135,14 @@ function Shown({
   thresholds,
   mappings,
   sets,
-  usual: { values, error },
+  baselines: { values, error },
 }: DrawnProps) {
   const { range } = useSession();
   const choice = useSeriesChoice(set, names);
   const { lines } = choice;
   const drawn = useLimits(lines, thresholds, set, unit);
   const ground = useMemo(
-    () => usualGround(lines, set.frame.grid, sets, values),
+    () => baselineGround(lines, set.frame.grid, sets, values),
     [lines, set, sets, values],
   );
   const zoomTo = useZoom();

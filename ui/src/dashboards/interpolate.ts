@@ -28,13 +28,13 @@ const REFERENCE = /\$(\w+)|\$\{(\w+)(?::(\w+))?\}|\[\[(\w+)(?::(\w+))?\]\]/g;
  * Splits a string into text and the variables that it references without a format. References with
  * a format become text, and unknown names are left unchanged.
  *
- * @param usualFormat the format of references that name none
+ * @param defaultFormat the format of references that name none
  */
-export function piecesOf(text: string, chosen: Chosen, usualFormat?: string): Piece[] {
+export function piecesOf(text: string, chosen: Chosen, defaultFormat?: string): Piece[] {
   const pieces: Piece[] = [];
   let end = 0;
   for (const match of text.matchAll(REFERENCE)) {
-    const [name, format = usualFormat] = [nameOf(match), match[3] ?? match[5]];
+    const [name, format = defaultFormat] = [nameOf(match), match[3] ?? match[5]];
     if (Object.hasOwn(chosen, name)) {
       const selection = selectionOf(name, chosen);
       const shown = format === "text" ? chosen[`${name} text`] : undefined;
@@ -61,9 +61,9 @@ function selectionOf(name: string, chosen: Chosen): Selection {
 export function interpolate(
   text: string,
   chosen: Chosen,
-  usualFormat: "text" | "raw" | "pattern" | "percentencode",
+  defaultFormat: "text" | "raw" | "pattern" | "percentencode",
 ): string {
-  return piecesOf(text, chosen, usualFormat).join("");
+  return piecesOf(text, chosen, defaultFormat).join("");
 }
 
 /** The variable names that a string references. */

@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { canBeUsual, parseDashboard, readDashboard, withPanel, type Dashboard } from "./model";
+import {
+  parseDashboard,
+  readDashboard,
+  supportsBaseline,
+  withPanel,
+  type Dashboard,
+} from "./model";
 
 const PANEL = {
   title: "p",
@@ -14,7 +20,7 @@ const DASHBOARD = {
   panels: [PANEL],
 } as const;
 
-test("a document is read as it is, and what it leaves out has its usual value", () => {
+test("a document is read unchanged, and omitted fields get their defaults", () => {
   expect(readDashboard(DASHBOARD)).toEqual(DASHBOARD);
   expect(
     readDashboard({ title: "t", panels: [{ at: [0, 0, 1, 1], queries: [{ text: "up" }] }] }),
@@ -49,13 +55,13 @@ test.each([
   expect(() => parseDashboard(text)).toThrow(message),
 );
 
-test("what is usual is kept with a panel, and belongs to lines of PromQL", () => {
+test("the baseline option is saved with a panel, and requires a PromQL line chart", () => {
   const usual = { ...DASHBOARD, panels: [{ ...PANEL, usual: true }] };
   expect(readDashboard(usual)).toEqual(usual);
-  expect(canBeUsual(PANEL)).toBe(true);
-  expect(canBeUsual({ ...PANEL, show: "stacked" })).toBe(false);
+  expect(supportsBaseline(PANEL)).toBe(true);
+  expect(supportsBaseline({ ...PANEL, show: "stacked" })).toBe(false);
   expect(
-    canBeUsual({ ...PANEL, queries: [...PANEL.queries, { language: "logql", text: "" }] }),
+    supportsBaseline({ ...PANEL, queries: [...PANEL.queries, { language: "logql", text: "" }] }),
   ).toBe(false);
 });
 

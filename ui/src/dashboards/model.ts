@@ -312,7 +312,7 @@ export function defined<T extends object>(value: T): T {
 }
 
 /** Whether a panel supports baselines: it must draw PromQL series as lines, areas or bars. */
-export function canBeUsual({ show, queries }: Pick<Panel, "show" | "queries">): boolean {
+export function supportsBaseline({ show, queries }: Pick<Panel, "show" | "queries">): boolean {
   return (
     (show === "lines" || show === "area" || show === "bars") &&
     queries.every((one) => one.language === "promql")

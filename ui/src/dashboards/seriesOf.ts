@@ -1,6 +1,6 @@
 import type { TimeGrid } from "../api/queried";
 import type { Session } from "../app/session";
-import { askSeries } from "../series/askSeries";
+import { querySeries } from "../series/querySeries";
 import type { PanelQuery } from "./model";
 
 /** The query options for a panel's query, so that all components on a page share one request. */
@@ -8,7 +8,7 @@ export function seriesOf({ http, key }: Session, grid: TimeGrid, { language, tex
   return {
     queryKey: ["series", language, text, ...key],
     queryFn: ({ signal }: { signal: AbortSignal }) =>
-      askSeries(
+      querySeries(
         http.tenant,
         {
           language: language === "search" ? "logql" : language,

@@ -5,7 +5,7 @@ import { useSession } from "../app/session";
 import { timeVariables, type Chosen } from "./interpolate";
 import type { Variable } from "./model";
 import { inOrderOfNeed, knownOf, withVariable, type KnownVariable } from "./variables/choice";
-import { findValues, type Asked } from "./variables/findValues";
+import { findValues, type RequestedValues } from "./variables/findValues";
 
 /**
  * Values may contain commas, so each is encoded. A lone comma means no value, or the empty string.
@@ -30,15 +30,15 @@ export function useVariables(
 ): { readonly known: readonly KnownVariable[]; readonly chosen: Chosen } {
   const { http, range, listKey } = useSession();
   const client = useQueryClient();
-  const asked: Asked = Object.fromEntries(
+  const requested: RequestedValues = Object.fromEntries(
     variables.map((one) => [one.name, readChosen(search[`var.${one.name}`])]),
   );
   const { data } = useQuery({
-    queryKey: ["variables", ...listKey, variables, asked],
+    queryKey: ["variables", ...listKey, variables, requested],
     enabled: variables.some((one) => one.query !== undefined),
     placeholderData: keepPreviousData,
     queryFn: () =>
-      findValues(variables, asked, timeVariables(range), (variable) =>
+      findValues(variables, requested, timeVariables(range), (variable) =>
         client.fetchQuery({
           queryKey: ["variable", ...listKey, variable],
           retry: false,
@@ -50,7 +50,7 @@ export function useVariables(
   const known = (variable: Variable) =>
     knownOf(
       variable,
-      asked[variable.name],
+      requested[variable.name],
       variable.query === undefined ? undefined : data?.[variable.name],
     );
   const text = JSON.stringify(

@@ -43,7 +43,7 @@ export function HomePage() {
     <div className={css.home}>
       <h1 className="hidden">Home</h1>
       <OpenIncidents shared={shared} />
-      <Lamps status={status.data} askedMillis={status.dataUpdatedAt} feed={undefined} />
+      <Lamps status={status.data} fetchedMillis={status.dataUpdatedAt} feed={undefined} />
       <WhatChanged newest={status.data.stores.traces.newest} />
     </div>
   );

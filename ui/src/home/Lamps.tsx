@@ -37,12 +37,12 @@ export function useLiveStatus() {
 interface LampsProps {
   readonly status: ServerStatus | undefined;
   /** When the status was fetched. */
-  readonly askedMillis: number;
+  readonly fetchedMillis: number;
   readonly feed: Feed | undefined;
 }
 
 /** One indicator per signal: off, amber if data was rejected, or green. */
-export function Lamps({ status, askedMillis, feed }: LampsProps) {
+export function Lamps({ status, fetchedMillis, feed }: LampsProps) {
   return (
     <div className={css.lamps}>
       {SIGNALS.map(({ signal, name, items, waiting }) => {
@@ -55,7 +55,7 @@ export function Lamps({ status, askedMillis, feed }: LampsProps) {
         const isDropping =
           signal === "metrics" &&
           status !== undefined &&
-          isDroppingPoints(status, unixNanosOfMillis(askedMillis));
+          isDroppingPoints(status, unixNanosOfMillis(fetchedMillis));
         const state =
           store?.failure || isDropping || rejected > 0 ? "warn" : count > 0 ? "on" : "off";
         return (
@@ -70,7 +70,7 @@ export function Lamps({ status, askedMillis, feed }: LampsProps) {
             </p>
             <p className="text3">
               {store && store.newest > 0n
-                ? `newest ${formatAge(Math.max(0, Number(unixNanosOfMillis(askedMillis) - store.newest)))}`
+                ? `newest ${formatAge(Math.max(0, Number(unixNanosOfMillis(fetchedMillis) - store.newest)))}`
                 : "listening"}
             </p>
             {store?.failure && <p className="errorText">{store.failure}</p>}

@@ -62,7 +62,7 @@ export function SendDataPage() {
           </Step>
         </div>
         <aside className={css.side} aria-label="Incoming data">
-          <Lamps status={status} askedMillis={dataUpdatedAt} feed={feed} />
+          <Lamps status={status} fetchedMillis={dataUpdatedAt} feed={feed} />
           <IngestFeed feed={feed} paused={paused} setPaused={setPaused} />
           <NewestTrace newest={status?.stores.traces.newest} />
           <NothingArrives endpoints={endpoints} />

@@ -54,12 +54,12 @@ const portOf = ({ file }: Language) =>
  */
 export function needsOf(language: Language, guards: Guards | undefined): readonly Need[] {
   const { name } = portOf(language);
-  const asked = {
+  const required = {
     token: guards?.requiresAuthentication,
     tls: guards?.tlsPorts.includes(name),
     certificate: guards?.clientCertificatePorts.includes(name),
   };
-  return (["token", "tls", "certificate"] as const).filter((need) => asked[need]);
+  return (["token", "tls", "certificate"] as const).filter((need) => required[need]);
 }
 
 /**

@@ -3,7 +3,7 @@ import { plainText } from "../controls/plainText";
 import { ServiceSquare } from "../controls/text";
 import { formatQuantity } from "../series/quantity";
 import { formatCount, formatWall } from "../time/format";
-import { isAnomalous, partOf, SIGNAL_UNITS, signalText, usualText } from "./findingText";
+import { isAnomalous, partOf, SIGNAL_UNITS, signalText, baselineText } from "./findingText";
 import css from "./incidents.module.css";
 
 interface FindingListProps {
@@ -56,7 +56,7 @@ export function FindingList({ findings, chosen, choose }: FindingListProps) {
           >
             {formatQuantity(one.seen, SIGNAL_UNITS[one.signal])}
           </b>
-          <span className="number text2">{usualText(one)}</span>
+          <span className="number text2">{baselineText(one)}</span>
           <span className="number text3">
             {one.signal === "climb" ? "" : formatCount(one.callCount)}
           </span>

@@ -11,7 +11,7 @@ import type { UnixNanos } from "../time/units";
 import { SIGNAL_NAMES, SIGNAL_UNITS } from "./findingText";
 import { heldBand } from "./heldBand";
 import { useExpectation } from "./useExpectation";
-import { UsualLegend } from "./UsualLegend";
+import { BaselineLegend } from "./BaselineLegend";
 import css from "./incidents.module.css";
 
 interface IncidentChartProps {
@@ -40,7 +40,7 @@ export function IncidentChart({ finding, range, start }: IncidentChartProps) {
           },
         ],
         ground: {
-          usual: [signal === "errors" ? heldBand(series, grid, start) : series],
+          baselines: [signal === "errors" ? heldBand(series, grid, start) : series],
           moments: [start],
         },
       },
@@ -58,7 +58,7 @@ export function IncidentChart({ finding, range, start }: IncidentChartProps) {
         </span>
         <span className="grow" />
         <CreateAlert isIcon queries={operationQueries(service, operation)} />
-        {result.data?.isLearned && <UsualLegend began />}
+        {result.data?.isLearned && <BaselineLegend began />}
       </h2>
       {drawn && result.data ? (
         <TimeChart

@@ -25,7 +25,7 @@ import { timesOf } from "./incidentTimes";
 import { RuleChart } from "./RuleChart";
 import { SilenceMenu } from "./SilenceMenu";
 import { Verdicts } from "./Verdicts";
-import { WhatElse } from "./WhatElse";
+import { RelatedData } from "./RelatedData";
 import css from "./incidents.module.css";
 
 const ExplainPanel = lazy(() => import("../explain/ExplainPanel"));
@@ -177,8 +177,8 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
             <Verdicts
               incident={incident}
               service={service}
-              asked={search.label}
-              answered={() =>
+              proposed={search.label}
+              onClose={() =>
                 void navigate({
                   search: (before) => ({ ...before, label: undefined }),
                   replace: true,
@@ -186,7 +186,7 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
               }
             />
             <SessionRange range={during}>
-              <WhatElse
+              <RelatedData
                 service={service}
                 findings={findings}
                 events={events}

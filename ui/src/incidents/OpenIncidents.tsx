@@ -11,7 +11,7 @@ import {
   SIGNAL_UNITS,
   signalText,
   symptomsOf,
-  usualText,
+  baselineText,
 } from "./findingText";
 import { servicesOfIncident } from "../alerts/rows";
 import { useOpenIncidents } from "../alerts/useIncidents";
@@ -127,7 +127,7 @@ function OpenIncident({
                 <b className="errorText">
                   {formatQuantity(one.seen, SIGNAL_UNITS[one.signal])}
                 </b>{" "}
-                <span className="text3">baseline {usualText(one)}</span>
+                <span className="text3">baseline {baselineText(one)}</span>
               </span>
             ))}
           {!isNormal && symptoms.length > SYMPTOMS_SHOWN && (

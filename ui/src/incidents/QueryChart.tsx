@@ -4,7 +4,7 @@ import type { FiredRule } from "../api/incidents";
 import { useSession } from "../app/session";
 import { usePalette } from "../app/theme";
 import { useGrid } from "../metrics/useMetrics";
-import { askSeries } from "../series/askSeries";
+import { querySeries } from "../series/querySeries";
 import type { SeriesSet } from "../series/seriesSet";
 import { TimeChart } from "../series/TimeChart";
 import { useSeriesChoice } from "../series/useSeriesChoice";
@@ -33,7 +33,7 @@ export function QueryChart({
     queryKey: ["series", language, text, ...key],
     structuralSharing: false,
     retry: false,
-    queryFn: ({ signal }) => askSeries(http.tenant, { language, text, grid }, signal),
+    queryFn: ({ signal }) => querySeries(http.tenant, { language, text, grid }, signal),
   });
   return result.data && result.data.names.length > 0 ? (
     <Measured set={result.data} {...chart} />

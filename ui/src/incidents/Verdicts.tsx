@@ -15,8 +15,8 @@ interface VerdictsProps {
   readonly incident: Incident;
   readonly service: string;
   /** A verdict passed in a link; the user must confirm it. */
-  readonly asked: IncidentVerdict | undefined;
-  readonly answered: () => void;
+  readonly proposed: IncidentVerdict | undefined;
+  readonly onClose: () => void;
 }
 
 const VERDICTS: readonly IncidentVerdict[] = ["problem", "expected", "noise"];
@@ -49,7 +49,7 @@ function effectOf(verdict: IncidentVerdict, { rule }: Incident, service: string)
 }
 
 /** Three feedback buttons, each with its effect, and an undo button. */
-export function Verdicts({ incident, service, asked, answered }: VerdictsProps) {
+export function Verdicts({ incident, service, proposed, onClose }: VerdictsProps) {
   const { http } = useSession();
   const queries = useQueryClient();
   const refusal = useRefusal("write");
@@ -68,13 +68,13 @@ export function Verdicts({ incident, service, asked, answered }: VerdictsProps) 
         queries.invalidateQueries({ queryKey: ["incidents", http.tenant] }),
       ]),
   });
-  const said = incident.label;
-  const asking = open ?? asked;
+  const current = incident.label;
+  const pending = open ?? proposed;
   const close = () => {
     setOpen(undefined);
-    answered();
+    onClose();
   };
-  const say = (verdict: IncidentVerdict | undefined, reason = "") => {
+  const submit = (verdict: IncidentVerdict | undefined, reason = "") => {
     label.mutate({ verdict, reason });
     close();
   };
@@ -85,23 +85,24 @@ export function Verdicts({ incident, service, asked, answered }: VerdictsProps) 
         <button
           key={verdict}
           type="button"
-          aria-pressed={said?.verdict === verdict}
+          aria-pressed={current?.verdict === verdict}
           disabled={label.isPending || refusal !== undefined}
-          onClick={() => (verdict === "expected" ? setOpen(verdict) : say(verdict))}
+          onClick={() => (verdict === "expected" ? setOpen(verdict) : submit(verdict))}
         >
           <b>{NAMES[verdict]}</b>
           <span>{effectOf(verdict, incident, plainText(service))}</span>
         </button>
       ))}
       {refusal && <p className="text2">{refusal}</p>}
-      {said && (
+      {current && (
         <p role="status">
-          {said.isFromRule
+          {current.isFromRule
             ? "A rule that fired for the same service"
-            : plainText(said.principal) || "A user"}{" "}
-          marked this as {said.verdict}
-          {said.reason !== "" && ` (${plainText(said.reason)})`} at {formatClock(said.time)}.
-          <GuardedButton needs="write" look="ghost" onClick={() => say(undefined)}>
+            : plainText(current.principal) || "A user"}{" "}
+          marked this as {current.verdict}
+          {current.reason !== "" && ` (${plainText(current.reason)})`} at{" "}
+          {formatClock(current.time)}.
+          <GuardedButton needs="write" look="ghost" onClick={() => submit(undefined)}>
             Undo
           </GuardedButton>
         </p>
@@ -116,11 +117,11 @@ export function Verdicts({ incident, service, asked, answered }: VerdictsProps) 
           {label.error.message}
         </p>
       )}
-      {asking && !refusal && (
-        <Asked
-          verdict={asking}
-          effect={effectOf(asking, incident, plainText(service))}
-          say={(reason) => say(asking, reason)}
+      {pending && !refusal && (
+        <ConfirmVerdict
+          verdict={pending}
+          effect={effectOf(pending, incident, plainText(service))}
+          submit={(reason) => submit(pending, reason)}
           close={close}
         />
       )}
@@ -128,24 +129,24 @@ export function Verdicts({ incident, service, asked, answered }: VerdictsProps) 
   );
 }
 
-interface AskedProps {
+interface ConfirmVerdictProps {
   readonly verdict: IncidentVerdict;
   /** The effect of the verdict. */
   readonly effect: string;
-  readonly say: (reason: string) => void;
+  readonly submit: (reason: string) => void;
   readonly close: () => void;
 }
 
 /** Confirms a verdict, and asks for a reason if it is "expected". */
-function Asked({ verdict, effect, say, close }: AskedProps) {
+function ConfirmVerdict({ verdict, effect, submit, close }: ConfirmVerdictProps) {
   const [reason, setReason] = useState("");
   return (
     <Dialog label={`Mark this incident as ${verdict}?`} close={close}>
       <form
-        className={css.asked}
+        className={css.confirmVerdict}
         onSubmit={(event) => {
           event.preventDefault();
-          say(reason.trim());
+          submit(reason.trim());
         }}
       >
         <h2>Mark this incident as {verdict}?</h2>

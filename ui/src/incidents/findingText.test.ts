@@ -1,12 +1,14 @@
 import { expect, test } from "vitest";
-import { findingQuery, signalText, usualText } from "./findingText";
+import { findingQuery, signalText, baselineText } from "./findingText";
 
-test("what is usual has its unit once, unless the ends differ in it", () => {
-  expect(usualText({ signal: "errors", usualLow: 0.003, usualHigh: 0.009 })).toBe("0.3 to 0.9 %");
-  expect(usualText({ signal: "duration", usualLow: 0.0008, usualHigh: 0.0012 })).toBe(
+test("a baseline range shows its unit once, unless its bounds have different units", () => {
+  expect(baselineText({ signal: "errors", usualLow: 0.003, usualHigh: 0.009 })).toBe(
+    "0.3 to 0.9 %",
+  );
+  expect(baselineText({ signal: "duration", usualLow: 0.0008, usualHigh: 0.0012 })).toBe(
     "800 µs to 1.2 ms",
   );
-  expect(usualText({ signal: "traffic", usualLow: 12, usualHigh: 12 })).toBe("about 12/s");
+  expect(baselineText({ signal: "traffic", usualLow: 12, usualHigh: 12 })).toBe("about 12/s");
 });
 
 test("errors are looked for among failed spans, all else among all", () => {

@@ -51,7 +51,7 @@ export function signalText({
 }
 
 /** `0.3 to 0.9 %`, with the unit once where both ends have the same. */
-export function usualText({
+export function baselineText({
   signal,
   usualLow,
   usualHigh,

@@ -14,12 +14,12 @@ import type { LogSource } from "./source";
 interface EmptyLogsProps {
   readonly source: LogSource;
   readonly reading: QueryReading | undefined;
-  readonly ask: (query: string) => void;
+  readonly runQuery: (query: string) => void;
   readonly zoomTo: (range: ResolvedRange) => void;
 }
 
 /** Why there is no record: none ever, expired, filtered away, or none in this range. */
-export function EmptyLogs({ source, reading, ask, zoomTo }: EmptyLogsProps) {
+export function EmptyLogs({ source, reading, runQuery, zoomTo }: EmptyLogsProps) {
   const { nowMillis } = useSession();
   const { store, isPastRetention } = useEmptyStore("logs", source.query !== "");
   if (store?.itemCount === 0) {
@@ -50,7 +50,7 @@ export function EmptyLogs({ source, reading, ask, zoomTo }: EmptyLogsProps) {
     );
   }
   if (source.query !== "") {
-    return <NothingMatches source={source} reading={reading} ask={ask} />;
+    return <NothingMatches source={source} reading={reading} runQuery={runQuery} />;
   }
   return (
     <Message
@@ -92,8 +92,8 @@ const PARTS_MAX = 5;
 function NothingMatches({
   source: { language, query, range },
   reading,
-  ask,
-}: Pick<EmptyLogsProps, "source" | "reading" | "ask">) {
+  runQuery,
+}: Pick<EmptyLogsProps, "source" | "reading" | "runQuery">) {
   const { http, key } = useSession();
   const parts = language === "search" ? partsOf(query).slice(0, PARTS_MAX) : [];
   const counts = useQuery({
@@ -113,16 +113,16 @@ function NothingMatches({
   const actions = (
     <>
       {telling.map((one) => (
-        <Button key={one.part} onClick={() => ask(one.rest)}>
+        <Button key={one.part} onClick={() => runQuery(one.rest)}>
           without <code className="mono">{one.part}</code> {formatCount(one.count)}
         </Button>
       ))}
-      <Button onClick={() => ask("")}>Clear the query</Button>
+      <Button onClick={() => runQuery("")}>Clear the query</Button>
     </>
   );
   return (
     <Message title="No matching records" actions={actions}>
-      {reading && <OtherReading reading={reading} ask={ask} />}
+      {reading && <OtherReading reading={reading} runQuery={runQuery} />}
       <p>
         {telling.length > 0
           ? "Remove one of these conditions to get results:"
@@ -134,10 +134,10 @@ function NothingMatches({
 
 function OtherReading({
   reading: { part, name, isText, otherQuery },
-  ask,
+  runQuery,
 }: {
   readonly reading: QueryReading;
-  readonly ask: (query: string) => void;
+  readonly runQuery: (query: string) => void;
 }) {
   return (
     <p>
@@ -150,7 +150,7 @@ function OtherReading({
         </>
       )}
       .{" "}
-      <Button onClick={() => ask(otherQuery)}>
+      <Button onClick={() => runQuery(otherQuery)}>
         Search for{" "}
         {isText ? (
           <>

@@ -25,7 +25,7 @@ export function useLogsUrl() {
     const change = (part: LogsSearch, replace = false) =>
       void navigate({ replace, search: (before) => ({ ...before, ...part }) });
     // Another search begins at its top.
-    const ask = (q: string, part: LogsSearch = {}) =>
+    const runQuery = (q: string, part: LogsSearch = {}) =>
       change({ q: q === "" ? undefined : q, at: undefined, open: undefined, ...part });
     const isLogql = language === "logql";
     const actions: FieldActions = {
@@ -37,7 +37,7 @@ export function useLogsUrl() {
           ),
         }),
       filter: (field, value, isNegated) =>
-        ask(
+        runQuery(
           isLogql
             ? `${query} | ${field.replace(/\W/g, "_")}${isNegated ? "!=" : "="}${JSON.stringify(value)}`
             : withCondition(query, field, value, isNegated),
@@ -51,10 +51,12 @@ export function useLogsUrl() {
       at: search.at,
       opened: readMark(search.open),
       shared: keepShared(search),
-      ask,
+      runQuery,
       setLanguage: (next: LogLanguage) =>
         next !== language &&
-        ask(next === "logql" ? logqlOf(query) : "", { lang: next === "logql" ? next : undefined }),
+        runQuery(next === "logql" ? logqlOf(query) : "", {
+          lang: next === "logql" ? next : undefined,
+        }),
       setView: (view: LogsSearch["view"]) => change({ view }),
       setAt: (time: UnixNanos | undefined) =>
         change({ at: time === undefined ? undefined : String(time) }, true),
@@ -64,9 +66,9 @@ export function useLogsUrl() {
           record !== undefined && search.open !== undefined,
         ),
       toggleFacet: (field: string, value: string) =>
-        ask(isLogql ? toggleMatcher(query, field, value) : toggleValue(query, field, value)),
+        runQuery(isLogql ? toggleMatcher(query, field, value) : toggleValue(query, field, value)),
       choosePattern: (template: string) =>
-        ask(
+        runQuery(
           isLogql
             ? `${query} ${patternLineFilter(template)}`
             : withTerm(query, patternCondition(template)),

@@ -11,7 +11,7 @@ import { thinned } from "../series/thinned";
 import type { Exemplars } from "../series/exemplarMarks";
 import { TimeChart } from "../series/TimeChart";
 import type { SeriesChoice } from "../series/useSeriesChoice";
-import { usualGround, type useUsual } from "../series/useUsual";
+import { baselineGround, type useBaselines } from "../series/useBaselines";
 import type { ResolvedRange } from "../time/range";
 import type { AnsweredQuery, JoinedSeries } from "./joinedSets";
 import { useExemplars } from "./useMetrics";
@@ -27,7 +27,7 @@ interface MetricChartsProps {
   readonly shape: Shape;
   readonly shared: SharedSearch;
   /** The baselines of each query's series, if enabled and available. */
-  readonly usual: ReturnType<typeof useUsual>["values"];
+  readonly baselines: ReturnType<typeof useBaselines>["values"];
   readonly zoomTo: (range: ResolvedRange) => void;
 }
 
@@ -38,7 +38,7 @@ export function MetricCharts({
   choice,
   shape,
   shared,
-  usual,
+  baselines,
   zoomTo,
 }: MetricChartsProps) {
   const { range } = useSession();
@@ -50,15 +50,15 @@ export function MetricCharts({
       return {
         unit,
         lines,
-        ground: usualGround(
+        ground: baselineGround(
           lines,
           grid,
           answers.map((one) => one.set),
-          usual,
+          baselines,
         ),
       };
     });
-  }, [joined, choice.lines, grid, answers, usual]);
+  }, [joined, choice.lines, grid, answers, baselines]);
   const heats = useMemo(
     () =>
       answers.flatMap((answer) => {

@@ -18,7 +18,7 @@ interface MetricEditorsProps {
 
 /** The page's PromQL queries, one below the other. Enter runs all of them. */
 export function MetricEditors({ url, errors }: MetricEditorsProps) {
-  const { expressions, ask } = url;
+  const { expressions, runQuery } = url;
   /** The query count when an empty editor was added. That editor stays until its query is run. */
   const [extendedFrom, setExtendedFrom] = useState(-1);
   const isAdding = extendedFrom === expressions.length;
@@ -27,7 +27,7 @@ export function MetricEditors({ url, errors }: MetricEditorsProps) {
     texts.current = [...expressions];
   }, [expressions]);
   const shown = expressions.length === 0 || isAdding ? [...expressions, ""] : expressions;
-  const run = () => ask(texts.current);
+  const run = () => runQuery(texts.current);
   return (
     <div className={css.editors} role="search">
       {shown.map((text, index) => (
@@ -40,9 +40,11 @@ export function MetricEditors({ url, errors }: MetricEditorsProps) {
           change={(edited) => {
             texts.current[index] = edited;
           }}
-          choose={(chosen) => ask(Object.assign([...texts.current], { [index]: chosen }))}
+          choose={(chosen) => runQuery(Object.assign([...texts.current], { [index]: chosen }))}
           remove={
-            shown.length > 1 ? () => ask(texts.current.filter((_, at) => at !== index)) : undefined
+            shown.length > 1
+              ? () => runQuery(texts.current.filter((_, at) => at !== index))
+              : undefined
           }
         >
           {index === 0 && (
@@ -111,7 +113,7 @@ function MetricEditor({
         </div>
         {children}
       </div>
-      {!problem && text !== "" && <QueryBuilder text={text} ask={choose} />}
+      {!problem && text !== "" && <QueryBuilder text={text} runQuery={choose} />}
       {problem && (
         <p className={css.problem} role="alert">
           At character {problem.start + 1}: {problem.message}

@@ -25,12 +25,12 @@ const NO_VARIABLES: BuilderVariables = { offered: [], interpolate: (selector) =>
 interface QueryBuilderProps {
   /** The current PromQL query. */
   readonly text: string;
-  readonly ask: (text: string) => void;
+  readonly runQuery: (text: string) => void;
   readonly variables?: BuilderVariables;
 }
 
 /** A form for a query's function, grouping and filters, kept in sync with the PromQL above it. */
-export function QueryBuilder({ text, ask, variables = NO_VARIABLES }: QueryBuilderProps) {
+export function QueryBuilder({ text, runQuery, variables = NO_VARIABLES }: QueryBuilderProps) {
   const type = useMetricType(text);
   const built = readQuery(text, type);
   const selector = built ? variables.interpolate(selectorOf(built)) : "";
@@ -38,7 +38,7 @@ export function QueryBuilder({ text, ask, variables = NO_VARIABLES }: QueryBuild
   if (!built) {
     return null;
   }
-  const change = (part: Partial<BuiltQuery>) => ask(writeQuery({ ...built, ...part }, type));
+  const change = (part: Partial<BuiltQuery>) => runQuery(writeQuery({ ...built, ...part }, type));
   const choices = choicesOf(type);
   const free = names.filter((one) => one !== "__name__" && one !== "le");
   return (

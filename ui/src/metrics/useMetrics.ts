@@ -10,7 +10,7 @@ import {
 } from "../api/metrics";
 import { gridOf, type TimeGrid } from "../api/queried";
 import { useSession } from "../app/session";
-import { askSeries } from "../series/askSeries";
+import { querySeries } from "../series/querySeries";
 import { stepNanosFor } from "../series/chartData";
 import { SECOND } from "../time/units";
 import type { AnsweredQuery } from "./joinedSets";
@@ -110,7 +110,7 @@ export function useSeriesOf(expressions: readonly string[], grid: TimeGrid) {
       queryKey: ["metric series", text, ...key],
       queryFn: async ({ signal }: { signal: AbortSignal }) => ({
         text,
-        set: await askSeries(
+        set: await querySeries(
           http.tenant,
           { language: "promql", text, grid, environment: http.environment, bypassCache: true },
           signal,

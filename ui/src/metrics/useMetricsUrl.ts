@@ -18,7 +18,7 @@ export function useMetricsUrl() {
     );
     const change = (part: MetricsSearch) =>
       void navigate({ search: (before) => ({ ...before, ...part }) });
-    const ask = (next: readonly string[], part: MetricsSearch = {}) => {
+    const runQuery = (next: readonly string[], part: MetricsSearch = {}) => {
       const [expr, expr2, expr3, expr4] = next.map((one) => one.trim()).filter((one) => one !== "");
       change({ expr, expr2, expr3, expr4, ...part });
     };
@@ -27,14 +27,14 @@ export function useMetricsUrl() {
       expressions,
       shape,
       view: search.view,
-      isUsual: search.usual === "on",
+      showsBaseline: search.usual === "on",
       shared: keepShared(search),
-      ask,
+      runQuery,
       /** Replaces an expression, or appends one. */
       setExpression: (index: number, text: string) =>
-        ask(Object.assign([...expressions], { [index]: text })),
+        runQuery(Object.assign([...expressions], { [index]: text })),
       setShape: (next: Shape) => change({ shape: next === "lines" ? undefined : next }),
-      setUsual: (isOn: boolean) => change({ usual: isOn ? "on" : undefined }),
+      setBaseline: (isOn: boolean) => change({ usual: isOn ? "on" : undefined }),
       setView: (view: MetricsSearch["view"]) => change({ view }),
       zoomTo: (range: ResolvedRange) =>
         change({ from: formatIso(range.start), to: formatIso(range.end) }),

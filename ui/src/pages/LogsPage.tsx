@@ -65,7 +65,7 @@ export function LogsPage() {
   const hasPosition = (url.at ?? url.opened) !== undefined;
   useHoldsClock(hasPosition && url.view === undefined && !live);
   const run = (text: string) => {
-    url.ask(text);
+    url.runQuery(text);
     // Only the position changes in the URL, which does not advance the clock.
     if (hasPosition && text === query) {
       refresh();
@@ -176,7 +176,7 @@ export function LogsPage() {
                 <EmptyLogs
                   source={source}
                   reading={newest.data.reading}
-                  ask={url.ask}
+                  runQuery={url.runQuery}
                   zoomTo={url.zoomTo}
                 />
               )}

@@ -12,12 +12,12 @@ import { CreateAlert } from "../alerts/CreateAlert";
 import type { RuleQuery } from "../alerts/ruleDraft";
 import { AddToDashboard } from "../dashboards/AddToDashboard";
 import { problemIn } from "../editor/problem";
-import { UsualLegend } from "../incidents/UsualLegend";
+import { BaselineLegend } from "../incidents/BaselineLegend";
 import { SeriesList } from "../series/SeriesList";
 import type { Shape } from "../series/chartData";
 import { ValueTable } from "../series/ValueTable";
 import { useSeriesChoice } from "../series/useSeriesChoice";
-import { useUsual } from "../series/useUsual";
+import { useBaselines } from "../series/useBaselines";
 import { formatCount, formatDuration, formatStep } from "../time/format";
 import { CardinalityView } from "../metrics/CardinalityView";
 import { MetricNames, MetricTable } from "../metrics/Catalogue";
@@ -156,9 +156,9 @@ function Answers({ url, answers, joined }: AnswersProps) {
   const choice = useSeriesChoice(joined.set, joined.names);
   const histograms = answers.filter((one) => one.set.frame.histograms);
   // Stacked lines are not drawn at their values, so a baseline would not line up.
-  const canBeUsual = joined.names.length > 0 && url.shape !== "stacked";
-  const usual = useUsual(
-    url.isUsual && canBeUsual ? answers.map((one) => one.text) : NONE,
+  const supportsBaseline = joined.names.length > 0 && url.shape !== "stacked";
+  const baselines = useBaselines(
+    url.showsBaseline && supportsBaseline ? answers.map((one) => one.text) : NONE,
     joined.set.frame.grid,
   );
   const notes = answers.flatMap((one) => [...one.set.frame.warnings, ...one.set.frame.infos]);
@@ -170,7 +170,7 @@ function Answers({ url, answers, joined }: AnswersProps) {
   return (
     <>
       {notes.length > 0 && <Strip>{[...new Set(notes)].join(" ")}</Strip>}
-      {usual.error && <Strip>Could not load the baseline: {usual.error.message}</Strip>}
+      {baselines.error && <Strip>Could not load the baseline: {baselines.error.message}</Strip>}
       {isNothing ? (
         <Message title="No series">
           <p>No series match the query in this range.</p>
@@ -184,13 +184,13 @@ function Answers({ url, answers, joined }: AnswersProps) {
                 : "Distribution"}
             </b>
             <span className="text3">step {formatStep(joined.set.frame.grid.stepNanos)}</span>
-            {usual.values.some((one) => one !== undefined) && <UsualLegend />}
+            {baselines.values.some((one) => one !== undefined) && <BaselineLegend />}
             <span className="grow" />
-            {canBeUsual && (
+            {supportsBaseline && (
               <Button
                 look="ghost"
-                aria-pressed={url.isUsual}
-                onClick={() => url.setUsual(!url.isUsual)}
+                aria-pressed={url.showsBaseline}
+                onClick={() => url.setBaseline(!url.showsBaseline)}
               >
                 <Waves size={13} aria-hidden="true" /> Baseline
               </Button>
@@ -213,7 +213,7 @@ function Answers({ url, answers, joined }: AnswersProps) {
                 title: "",
                 show: joined.names.length === 0 ? "heatmap" : url.shape,
                 queries: answers.map((one) => ({ language: "promql", text: one.text })),
-                ...(url.isUsual && { usual: true }),
+                ...(url.showsBaseline && { usual: true }),
               }}
             />
             <CreateAlert
@@ -221,7 +221,7 @@ function Answers({ url, answers, joined }: AnswersProps) {
                 language: "promql",
                 text: one.text,
                 name: one.text.slice(0, 80),
-                isUsual: url.isUsual,
+                showsBaseline: url.showsBaseline,
               }))}
             />
             {joined.names.length > 0 && (
@@ -246,7 +246,7 @@ function Answers({ url, answers, joined }: AnswersProps) {
               choice={choice}
               shape={url.shape}
               shared={url.shared}
-              usual={usual.values}
+              baselines={baselines.values}
               zoomTo={url.zoomTo}
             />
           </div>

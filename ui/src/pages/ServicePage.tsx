@@ -13,7 +13,7 @@ import { LoadingBar } from "../controls/states";
 import { Cost, StatusBar } from "../controls/StatusBar";
 import { traceCondition } from "../explain/condition";
 import type { Selection } from "../explain/selection";
-import { UsualLegend } from "../incidents/UsualLegend";
+import { BaselineLegend } from "../incidents/BaselineLegend";
 import { useExpectation } from "../incidents/useExpectation";
 import { conditionText } from "../query/edit";
 import { quoteIfNeeded } from "../query/syntax";
@@ -66,7 +66,7 @@ export function ServicePage() {
   const now = useServiceChart(charted, range);
   const before = useServiceChart(hasBaseline ? charted : undefined, baseline?.baseline ?? range);
   const changes = useChanges(service, search.cmp);
-  const usual = useExpectation({
+  const expectation = useExpectation({
     service,
     operation: search.op ?? "",
     kind: undefined,
@@ -160,7 +160,7 @@ export function ServicePage() {
             total={total}
             now={now}
             before={hasBaseline ? before.data : undefined}
-            usual={usual}
+            expectation={expectation}
             deploys={deploys ?? []}
             box={box}
             select={(next) => go({ box: next && boxText(next) }, box !== undefined)}
@@ -215,7 +215,7 @@ export function ServicePage() {
         <span>
           {hasBaseline ? "Dashed" : "Not compared"}: {baselineName(range, search.cmp, baseline)}
         </span>
-        {usual?.isLearned && <UsualLegend />}
+        {expectation?.isLearned && <BaselineLegend />}
         <Cost statistics={statistics} />
       </StatusBar>
     </>

@@ -22,7 +22,7 @@ import { boxCondition, boxText, type Box } from "../traces/box";
 import { Facets } from "../traces/Facets";
 import { Results } from "../traces/Results";
 import {
-  asked,
+  listRequest,
   countedRange,
   plotted,
   selectionsOf,
@@ -55,9 +55,9 @@ export function TracesPage() {
   const view = useMemo(() => viewOf(search), [search]);
   useHoldsClock(view.box !== undefined);
   const isSeries = view.query.language === "traceql" && makesSeries(view.query.text);
-  const isAsked = !isSeries && (view.query.language === "traceql" || isFilter(view.query.text));
-  const result = useTraceSearch(asked(view, range), view.order, isAsked);
-  const heat = useHeat(plotted(view, range), isAsked);
+  const canSearch = !isSeries && (view.query.language === "traceql" || isFilter(view.query.text));
+  const result = useTraceSearch(listRequest(view, range), view.order, canSearch);
+  const heat = useHeat(plotted(view, range), canSearch);
   const series = useSpanSeries(view.query.text, isSeries);
   const data = useLasting(
     JSON.stringify([view.query, view.order, search.box, search.tenant]),
@@ -71,27 +71,27 @@ export function TracesPage() {
 
   const go = (change: Partial<TracesSearch>, replace = false) =>
     void navigate({ search: (before) => ({ ...before, ...change }), replace });
-  const ask = ({ language, text }: TraceQuery) =>
+  const runQuery = ({ language, text }: TraceQuery) =>
     go({
       q: text || undefined,
       lang: language === "traceql" && text !== "" ? "traceql" : undefined,
       group: undefined,
     });
   const run = (query: TraceQuery) => {
-    ask(query);
+    runQuery(query);
     // Only the selected group changes in the URL, which does not advance the clock.
     if (view.group !== "" && query.text === view.query.text) {
       refresh();
     }
   };
-  const narrow = (condition: string) => ask(withCondition(view.query, condition));
+  const narrow = (condition: string) => runQuery(withCondition(view.query, condition));
   const select = (box: Box | undefined) =>
     go(
       { box: box && boxText(box), explain: box && "on" },
       box !== undefined && view.box !== undefined,
     );
   const selections =
-    isAsked && view.explaining
+    canSearch && view.explaining
       ? selectionsOf(view, range, result.isPlaceholderData ? NO_TRACES : traces)
       : [];
   useKeys({
@@ -177,7 +177,7 @@ export function TracesPage() {
       </FilterBar>
       <LoadingBar on={result.isFetching || heat.isFetching || series.isFetching} />
       <div className={css.page} data-explaining={selections.length > 0 || undefined}>
-        <Facets range={range} query={view.query} change={ask} />
+        <Facets range={range} query={view.query} change={runQuery} />
         {isSeries ? (
           <Suspense>
             <SeriesResult query={view.query.text} result={series} />
@@ -191,7 +191,7 @@ export function TracesPage() {
             heat={heat}
             traces={traces}
             shared={shared}
-            actions={{ go, ask, narrow, select, explainErrors }}
+            actions={{ go, runQuery, narrow, select, explainErrors }}
           >
             {boxActions}
           </Results>

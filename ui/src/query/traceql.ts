@@ -130,8 +130,8 @@ function fieldsOf(key: Literal, form: Form): string[] {
   if (level !== undefined) {
     return [attribute(level, key.text.slice(dot + 1))];
   }
-  const usual = key.text.startsWith("exception.") ? ["", "event"] : [""];
-  const levels = form === "short" ? usual : ["", "event", "link", "instrumentation"];
+  const defaults = key.text.startsWith("exception.") ? ["", "event"] : [""];
+  const levels = form === "short" ? defaults : ["", "event", "link", "instrumentation"];
   return levels.map((one) => attribute(one, key.text));
 }
 

@@ -14,7 +14,7 @@ import css from "./series.module.css";
 /** The background that lines are drawn against. */
 export interface Ground {
   /** A band a line, or one that is not of any. */
-  readonly usual?: readonly Band[] | undefined;
+  readonly baselines?: readonly Band[] | undefined;
   /** Start times of events to mark. */
   readonly moments: readonly UnixNanos[];
   readonly limit?: number | undefined;
@@ -71,7 +71,7 @@ export function TimeChart({
           palette,
           unit,
           shape,
-          usual: ground.usual ?? NO_BANDS,
+          baselines: ground.baselines ?? NO_BANDS,
           moments: ground.moments,
           limit: ground.limit,
           from: Number(range.start) / 1e9,

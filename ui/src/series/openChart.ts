@@ -22,7 +22,7 @@ export interface ChartStyle {
   readonly unit: string;
   readonly shape: Shape;
   /** The baseline bands, drawn behind the lines. */
-  readonly usual: readonly Band[];
+  readonly baselines: readonly Band[];
   readonly moments: readonly UnixNanos[];
   /** A value that can be dragged. */
   readonly limit: number | undefined;
@@ -65,11 +65,13 @@ export function openChart(
           style.limit !== undefined &&
           openLimit(drawn, { value: style.limit, move: events.moveLimit }),
       ],
-      drawAxes: [(drawn) => style.usual.forEach((band) => drawBand(drawn, band, style.palette))],
+      drawAxes: [
+        (drawn) => style.baselines.forEach((band) => drawBand(drawn, band, style.palette)),
+      ],
       draw: [
         (drawn) => {
           drawMoments(drawn, style.moments, style.palette);
-          style.usual.forEach((band) => drawLeft(drawn, band, style.palette));
+          style.baselines.forEach((band) => drawLeft(drawn, band, style.palette));
           marks = exemplarMarks(drawn, exemplars?.list ?? [], exemplars?.isMeasured ?? false);
           drawExemplars(drawn, marks, style.palette);
         },
@@ -141,7 +143,7 @@ function chartOptions(
       x: { range: [from, to] },
       y: {
         range: (_, least, most) => {
-          const [min, max] = withBands(least, most, style.usual, style.limit);
+          const [min, max] = withBands(least, most, style.baselines, style.limit);
           return min === null || max === null || (min === 0 && max === 0)
             ? [0, 1]
             : uPlot.rangeNum(shape === "lines" ? min : Math.min(0, min), max, 0.08, true);

@@ -25,7 +25,7 @@ self.onmessage = async ({ data: request }: MessageEvent<SeriesRequest>) => {
   try {
     const { environment = "", bypassCache } = request.query;
     const http = new EnvironmentClient(request.tenant, environment, "", bypassCache);
-    const set = seriesSetOf(await ask(http, request.query, abort.signal));
+    const set = seriesSetOf(await fetchSeries(http, request.query, abort.signal));
     reply({ id: request.id, set }, [set.frame.values.buffer as ArrayBuffer]);
   } catch (error) {
     const known = error instanceof ApiError ? error : undefined;
@@ -41,7 +41,7 @@ self.onmessage = async ({ data: request }: MessageEvent<SeriesRequest>) => {
   }
 };
 
-async function ask(
+async function fetchSeries(
   http: HttpClient,
   { language, text, grid }: SeriesQuery,
   signal: AbortSignal,

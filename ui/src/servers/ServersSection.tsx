@@ -96,8 +96,8 @@ function Lease({ lease, now }: { readonly lease: Cluster["lease"]; readonly now:
     <>
       <h2>Lease</h2>
       <p>
-        The leader holds the lease. It evaluates rules, detects incidents and sends notifications
-        for the cluster.
+        The leader holds the lease. Followers also evaluate rules and detect anomalies, but only the
+        leader writes rule results and incidents and sends notifications.
       </p>
       <dl className={settings.facts}>
         <Fact name="Leader" value={lease ? plainText(lease.holder) : "none"} />

@@ -56,18 +56,18 @@ test.each<[string, ClusterStatusJson, string, string, RegExp[]]>([
   ["there is no leader", kafka("IIO"), "error", "2 servers, no writes", [/no leader/]],
   ["Kafka does not answer", kafka(""), "error", "2 servers, no writes", [/is unreachable/]],
   [
-    "nobody has the lease",
+    "no server holds the lease",
     { leaseHolder: "" },
     "warn",
     "2 servers, warning",
-    [/^No server holds the lease/],
+    [/^No server holds the lease: incidents and rule results are not written/],
   ],
   [
-    "its holder is silent",
+    "the leader is silent",
     { ...withB({ state: "STATE_SILENT" }), leaseHolder: "b" },
     "warn",
     "1 of 2 servers",
-    [/leader is silent/, /^b is silent/],
+    [/leader is silent: incidents and rule results are not written/, /^b is silent/],
   ],
   [
     "a server is behind",

@@ -108,7 +108,7 @@ function leaseProblems({ lease, servers }: Cluster): Problem[] {
     return [
       {
         tone: "warn",
-        text: "No server holds the lease: rule evaluation and notifications are paused until one acquires it.",
+        text: "No server holds the lease: incidents and rule results are not written, and notifications may be delayed, until one acquires it.",
       },
     ];
   }
@@ -116,7 +116,7 @@ function leaseProblems({ lease, servers }: Cluster): Problem[] {
     ? [
         {
           tone: "warn",
-          text: `The leader is ${state}: rule evaluation is paused until another server acquires the lease.`,
+          text: `The leader is ${state}: incidents and rule results are not written, and notifications may be delayed, until another server acquires the lease.`,
         },
       ]
     : [];

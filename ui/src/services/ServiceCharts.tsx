@@ -9,7 +9,7 @@ import type { Heat } from "../traces/heat";
 import { SpanPlot, type Behind } from "../traces/SpanPlot";
 import type { Compared } from "./comparison";
 import type { Deploy } from "../traces/deploys";
-import { drawUsual } from "./drawUsual";
+import { drawBaseline } from "./drawBaseline";
 import { formatRate, isFailing } from "./durations";
 import type { useServiceChart } from "./useService";
 import css from "./services.module.css";
@@ -20,7 +20,7 @@ interface ServiceChartsProps {
   readonly now: ReturnType<typeof useServiceChart>;
   readonly before: Heat | undefined;
   /** Null if there is no trained baseline. */
-  readonly usual: Expectation | null | undefined;
+  readonly expectation: Expectation | null | undefined;
   readonly deploys: readonly Deploy[];
   readonly box: Box | undefined;
   readonly select: (box: Box | undefined) => void;
@@ -39,7 +39,7 @@ export function ServiceCharts({
   total,
   now,
   before,
-  usual,
+  expectation,
   deploys,
   box,
   select,
@@ -50,9 +50,9 @@ export function ServiceCharts({
     () =>
       CHARTS.map(([kind]): Behind => ({
         before,
-        draw: usual ? drawUsual(usual, kind) : undefined,
+        draw: expectation ? drawBaseline(expectation, kind) : undefined,
       })),
-    [before, usual],
+    [before, expectation],
   );
   if (now.error && !heat) {
     return (

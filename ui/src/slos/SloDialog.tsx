@@ -5,7 +5,7 @@ import type { SloJson } from "../api/slos";
 import { badLabel } from "../alerts/ruleDraft";
 import form from "../alerts/ruleDialog.module.css";
 import { useChange } from "../alerts/useKept";
-import { WhoIsTold } from "../alerts/WhoIsTold";
+import { ReceiverSummary } from "../alerts/ReceiverSummary";
 import { Dialog } from "../app/Dialog";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
@@ -136,7 +136,7 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
             Invalid label: {wrongLabel} (expected: name=value)
           </p>
         )}
-        {draft.hasAlerts && <WhoIsTold />}
+        {draft.hasAlerts && <ReceiverSummary />}
         {save.error && (
           <p role="alert" className="errorText">
             {plainText(save.error.message)}

@@ -1,5 +1,5 @@
 import { download, downloadUrl } from "../app/download";
-import { askWorker } from "./loadTrace";
+import { callWorker } from "./loadTrace";
 import type { TraceSource } from "./source";
 
 /** Saves a trace as OTLP JSON. The browser fetches it by itself where the request needs no header for the tenant. */
@@ -11,6 +11,6 @@ export async function downloadTrace({ http }: TraceSource, traceId: string): Pro
   }
   const bytes = http
     ? await http.getBytes(`/traces/${traceId}`)
-    : JSON.stringify(await askWorker("spansFromFile", { traceId, spanIds: [] }));
+    : JSON.stringify(await callWorker("spansFromFile", { traceId, spanIds: [] }));
   download(`${traceId}.json`, "application/json", bytes);
 }

@@ -17,11 +17,11 @@ export function warmUp(): void {
 }
 
 export function loadTrace(tenant: string, traceId: string): Promise<LoadedTrace> {
-  return askWorker("load", { traceId, tenant });
+  return callWorker("load", { traceId, tenant });
 }
 
 /** Runs a task in the worker; rejects with an ApiError on failure. */
-export function askWorker<K extends TaskName>(
+export function callWorker<K extends TaskName>(
   task: K,
   input: Tasks[K]["input"],
 ): Promise<Tasks[K]["output"]> {

@@ -4,7 +4,7 @@ import { findSpans, type WantedAttribute } from "../api/findSpans";
 import type { HttpClient } from "../api/http";
 import { getSpans, readResourceSpans, type SpanDetails } from "../api/spans";
 import { unixNanos } from "../time/units";
-import { askWorker } from "./loadTrace";
+import { callWorker } from "./loadTrace";
 import type { Skeleton } from "./skeleton";
 
 /** The source of a trace's span details. */
@@ -43,7 +43,7 @@ export function serverSource(http: HttpClient): TraceSource {
 }
 
 async function fileSpans(traceId: string, spanIds: readonly string[]): Promise<SpanDetails[]> {
-  const { resourceSpans } = await askWorker("spansFromFile", { traceId, spanIds });
+  const { resourceSpans } = await callWorker("spansFromFile", { traceId, spanIds });
   return readResourceSpans(resourceSpans as readonly ResourceSpansJson[]);
 }
 

@@ -6,7 +6,7 @@ import { ApiError } from "../api/http";
 import { isLeaving } from "../app/isLeaving";
 import { useSession } from "../app/session";
 import type { TraceSearch } from "../app/search";
-import { askWorker, loadTrace } from "./loadTrace";
+import { callWorker, loadTrace } from "./loadTrace";
 import type { LoadedTrace } from "./loadedTrace";
 import { useSource } from "./source";
 import { viewFromUrl, viewKey, viewToUrl, type ViewSearch } from "./urlState";
@@ -57,7 +57,7 @@ export function useCalls(trace: LoadedTrace) {
   const { skeleton, structure } = trace;
   return useQuery({
     queryKey: ["calls", skeleton.traceId, skeleton.spanCount],
-    queryFn: () => askWorker("calls", { skeleton, structure }),
+    queryFn: () => callWorker("calls", { skeleton, structure }),
     structuralSharing: false,
     staleTime: Infinity,
     gcTime: KEEP_MILLIS,

@@ -37,7 +37,7 @@ const OWN: readonly Facet[] = [
 const OPEN_AT_FIRST: readonly string[] = OWN.map((one) => one.key);
 
 /** Attributes that most systems have and most questions are about; the others are found by name. */
-const USUAL: readonly string[] = [
+const DEFAULT_KEYS: readonly string[] = [
   "service.version",
   "deployment.environment.name",
   "deployment.environment",
@@ -111,7 +111,7 @@ export function Facets({ range, query, change }: FacetsProps) {
 function attributeFacets(known: readonly KnownKey[], wanted: string): Facet[] {
   const listed =
     wanted === ""
-      ? USUAL.flatMap((key) => known.filter((one) => one.key === key))
+      ? DEFAULT_KEYS.flatMap((key) => known.filter((one) => one.key === key))
       : known
           .filter((one) => one.key.toLowerCase().includes(wanted.toLowerCase()))
           .slice(0, FOUND_MAX);

@@ -12,7 +12,7 @@ import { plainText } from "../controls/plainText";
 import { formatCount, formatRough, formatPercent } from "../time/format";
 import { patternsOf, type Pattern } from "./patterns";
 import { TraceRow } from "./TraceRow";
-import type { Asked } from "./traceView";
+import type { ListRequest } from "./traceView";
 import { rangeKey } from "./useTraceSearch";
 import css from "./lists.module.css";
 
@@ -21,7 +21,7 @@ const TRACES_MAX = 1_000;
 const EXAMPLES = 5;
 
 interface PatternListProps {
-  readonly asked: Asked;
+  readonly request: ListRequest;
   readonly order: TraceOrder;
   readonly shared: SharedSearch;
 }
@@ -29,8 +29,8 @@ interface PatternListProps {
 type Line = { readonly pattern: Pattern } | { readonly trace: TraceSummary };
 
 /** The paths that traces took through the services; expanding a path shows its longest traces. */
-export default function PatternList({ asked, order, shared }: PatternListProps) {
-  const result = useTraces(asked, order);
+export default function PatternList({ request, order, shared }: PatternListProps) {
+  const result = useTraces(request, order);
   const traces = result.data;
   const patterns = useMemo(() => patternsOf(traces ?? []), [traces]);
   const [open, setOpen] = useRemembered<readonly string[]>("open patterns", []);
@@ -185,20 +185,20 @@ function PatternLine({ pattern, top, total, isOpen, isActive, toggle }: PatternL
   );
 }
 
-function useTraces(asked: Asked, order: TraceOrder) {
+function useTraces(request: ListRequest, order: TraceOrder) {
   const { http, nowMillis } = useSession();
   return useQuery({
     queryKey: [
       "trace patterns",
       http.tenant,
-      rangeKey(asked.range),
+      rangeKey(request.range),
       nowMillis,
-      asked.filter,
-      asked.query,
+      request.filter,
+      request.query,
       order,
     ],
     queryFn: async ({ signal }) =>
-      (await searchTraces(http, { ...asked, order, limit: TRACES_MAX }, "", signal)).traces,
+      (await searchTraces(http, { ...request, order, limit: TRACES_MAX }, "", signal)).traces,
     placeholderData: keepPreviousData,
   });
 }

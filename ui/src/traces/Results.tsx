@@ -16,7 +16,7 @@ import type { Box } from "./box";
 import { PlotSection } from "./PlotSection";
 import { SkeletonRows } from "./SkeletonRows";
 import { TraceList } from "./TraceList";
-import { asked, asksForErrors, listed, type ListKind, type TraceView } from "./traceView";
+import { listRequest, selectsErrors, listed, type ListKind, type TraceView } from "./traceView";
 import type { useHeat, useTraceSearch } from "./useTraceSearch";
 import css from "./traces.module.css";
 
@@ -41,7 +41,7 @@ interface ResultsProps {
   readonly shared: SharedSearch;
   readonly actions: {
     readonly go: (change: Partial<TracesSearch>, replace?: boolean) => void;
-    readonly ask: (query: TraceQuery) => void;
+    readonly runQuery: (query: TraceQuery) => void;
     readonly narrow: (condition: string) => void;
     readonly select: (box: Box | undefined) => void;
     readonly explainErrors: () => void;
@@ -62,8 +62,8 @@ export function Results({
   actions,
   children,
 }: ResultsProps) {
-  const { go, ask, narrow, select, explainErrors } = actions;
-  const hasErrors = asksForErrors(view.query) || (heat.data?.heat.tally().errors ?? 0) > 0;
+  const { go, runQuery, narrow, select, explainErrors } = actions;
+  const hasErrors = selectsErrors(view.query) || (heat.data?.heat.tally().errors ?? 0) > 0;
   const queries = useQueryClient();
   const cancel = () =>
     ["traces", "heat"].forEach((key) => void queries.cancelQueries({ queryKey: [key] }));
@@ -170,7 +170,9 @@ export function Results({
   /** The content shown when there is no list. */
   function insteadOf(): React.ReactNode {
     if (data) {
-      return traces.length === 0 && !view.box && <EmptyResult query={view.query} change={ask} />;
+      return (
+        traces.length === 0 && !view.box && <EmptyResult query={view.query} change={runQuery} />
+      );
     }
     if (problemOf(view.query, result.error)) {
       return (
@@ -220,7 +222,9 @@ export function Results({
           />
         );
       case "patterns":
-        return <PatternList asked={asked(view, range)} order={view.order} shared={shared} />;
+        return (
+          <PatternList request={listRequest(view, range)} order={view.order} shared={shared} />
+        );
       case "traces":
         return data ? (
           <TraceList

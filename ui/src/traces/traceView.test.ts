@@ -3,7 +3,7 @@ import type { TraceSummary } from "../api/traces";
 import { unixNanos } from "../time/units";
 import { groupStep } from "./groups";
 import { heatStep } from "./heat";
-import { asked, countedRange, listed, plotted, selectionsOf, viewOf } from "./traceView";
+import { listRequest, countedRange, listed, plotted, selectionsOf, viewOf } from "./traceView";
 
 const range = { start: unixNanos(1000n), end: unixNanos(9000n) };
 
@@ -23,7 +23,7 @@ test("a box narrows the lists in time and duration, and is explained beside the 
     query: '{ resource.service.name = "ledger" && duration >= 100ns && duration < 200ns }',
   };
   expect(listed(view, range)).toEqual(part);
-  expect(asked(view, range)).toEqual({ ...part, filter: undefined });
+  expect(listRequest(view, range)).toEqual({ ...part, filter: undefined });
   expect(selectionsOf(view, range, [])).toEqual([
     {
       items: "spans",
@@ -35,11 +35,11 @@ test("a box narrows the lists in time and duration, and is explained beside the 
 });
 
 test("without a box the list uses the typed query", () => {
-  expect(asked(viewOf({ q: "status:error" }), range)).toMatchObject({
+  expect(listRequest(viewOf({ q: "status:error" }), range)).toMatchObject({
     query: "",
     filter: { condition: { intrinsic: "status" } },
   });
-  expect(asked(viewOf({ q: "{} >> {}", lang: "traceql" }), range)).toEqual({
+  expect(listRequest(viewOf({ q: "{} >> {}", lang: "traceql" }), range)).toEqual({
     range,
     query: "{} >> {}",
     filter: undefined,

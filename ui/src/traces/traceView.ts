@@ -91,13 +91,13 @@ export function listed(view: TraceView, range: ResolvedRange): Spans {
 }
 
 /** The request for the list of traces. */
-export interface Asked {
+export interface ListRequest {
   readonly range: ResolvedRange;
   readonly filter: FilterJson | undefined;
   readonly query: string;
 }
 
-export function asked(view: TraceView, range: ResolvedRange): Asked {
+export function listRequest(view: TraceView, range: ResolvedRange): ListRequest {
   return view.box
     ? { ...listed(view, range), filter: undefined }
     : { range, ...serverQuery(view.query) };
@@ -149,13 +149,13 @@ export function selectionsOf(
 }
 
 /** Whether a query selects failed spans. */
-export function asksForErrors(query: TraceQuery): boolean {
+export function selectsErrors(query: TraceQuery): boolean {
   return chosenValues(query, "status", ["error"]).includes("error");
 }
 
 /** The same query, restricted to failed spans. */
 export function withErrors(query: TraceQuery): TraceQuery {
-  return asksForErrors(query) ? query : withToggledValue(query, "status", "error");
+  return selectsErrors(query) ? query : withToggledValue(query, "status", "error");
 }
 
 /** Keys that failures have by definition, which would trivially explain them. */
@@ -185,7 +185,7 @@ function failuresOf(
   range: ResolvedRange,
   traces: readonly TraceSummary[],
 ): Selection[] {
-  const whole = spansOf(asksForErrors(query) ? withToggledValue(query, "status", "error") : query);
+  const whole = spansOf(selectsErrors(query) ? withToggledValue(query, "status", "error") : query);
   const failed: Selection = {
     items: "spans",
     part: { range, query: narrowed(whole, "status = error") },

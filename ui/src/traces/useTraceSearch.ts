@@ -9,7 +9,7 @@ import { deploysOf, VERSIONS_QUERY } from "./deploys";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos, type UnixNanos } from "../time/units";
 import { failureQuery, Heat, heatQuery, heatStep } from "./heat";
-import type { Asked, Spans } from "./traceView";
+import type { ListRequest, Spans } from "./traceView";
 
 const PAGE_SIZE = 200;
 const HINTS_MAX = 5;
@@ -25,17 +25,17 @@ export function rangeKey({ start, end }: ResolvedRange): string {
 }
 
 /** The matching traces, page by page. All pages see the same data as the first. */
-export function useTraceSearch(asked: Asked, order: TraceOrder, enabled = true) {
+export function useTraceSearch(request: ListRequest, order: TraceOrder, enabled = true) {
   const { http, nowMillis } = useSession();
-  const search = { ...asked, order, limit: PAGE_SIZE };
+  const search = { ...request, order, limit: PAGE_SIZE };
   return useInfiniteQuery({
     queryKey: [
       "traces",
       http.tenant,
-      rangeKey(asked.range),
+      rangeKey(request.range),
       nowMillis,
-      asked.filter,
-      asked.query,
+      request.filter,
+      request.query,
       order,
     ],
     queryFn: ({ pageParam, signal }) => searchTraces(http, search, pageParam, signal),
@@ -54,11 +54,11 @@ export function useHeat(spans: Spans, enabled: boolean) {
   return useQuery({
     queryKey: ["heat", http.tenant, rangeKey(spans.range), nowMillis, spans.query],
     queryFn: async ({ signal }) => {
-      const ask = (query: string) =>
+      const fetchSeries = (query: string) =>
         querySpanSeries(http, { range: spans.range, query, stepNanos }, signal);
       const [answer, failures] = await Promise.all([
-        ask(heatQuery(spans.query, spans.areRoots ? "traceDuration" : "duration")),
-        spans.areRoots ? ask(failureQuery(spans.query)) : undefined,
+        fetchSeries(heatQuery(spans.query, spans.areRoots ? "traceDuration" : "duration")),
+        spans.areRoots ? fetchSeries(failureQuery(spans.query)) : undefined,
       ]);
       return {
         heat: Heat.read(answer, spans.range, stepNanos, failures),

@@ -5,7 +5,7 @@ import { useCatalogue, usePromqlNames } from "../../metrics/useMetrics";
 import css from "./edit.module.css";
 
 /** Starts a query from a metric, for users who do not write PromQL. */
-export function MetricStart({ ask }: { readonly ask: (text: string) => void }) {
+export function MetricStart({ runQuery }: { readonly runQuery: (text: string) => void }) {
   const metrics = useCatalogue().data?.metrics ?? [];
   const names = usePromqlNames();
   const listId = useId();
@@ -20,7 +20,7 @@ export function MetricStart({ ask }: { readonly ask: (text: string) => void }) {
         onChange={(event) => {
           const metric = metrics.find((one) => one.name === event.target.value);
           if (metric) {
-            ask(startQuery(metric, names));
+            runQuery(startQuery(metric, names));
           }
         }}
       />

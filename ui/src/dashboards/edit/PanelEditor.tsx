@@ -5,7 +5,7 @@ import { useKeys } from "../../app/keys";
 import { keepShared } from "../../app/search";
 import { Button } from "../../controls/Button";
 import { StatusBar } from "../../controls/StatusBar";
-import { askedQuery } from "../askedQuery";
+import { resolvedQuery } from "../resolvedQuery";
 import { defined, type Dashboard, type Panel, type PanelQuery } from "../model";
 import { PanelView } from "../PanelView";
 import { useVariables } from "../useVariables";
@@ -102,7 +102,7 @@ export default function PanelEditor({
               key={at}
               label={`Query ${String.fromCharCode(65 + at)}`}
               query={query}
-              asked={seen.queries[at] ? askedQuery(seen.queries[at], seen, chosen).text : ""}
+              resolved={seen.queries[at] ? resolvedQuery(seen.queries[at], seen, chosen).text : ""}
               variables={variables}
               languages={languages}
               hasSeries={hasSeries}

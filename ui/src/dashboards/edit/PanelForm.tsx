@@ -21,7 +21,7 @@ import { Button } from "../../controls/Button";
 import controls from "../../controls/controls.module.css";
 import {
   canBeMapped,
-  canBeUsual,
+  supportsBaseline,
   SHOWN_AS,
   type Level,
   type Panel,
@@ -115,7 +115,7 @@ export function PanelForm({ panel, change }: PanelFormProps) {
           </datalist>
         </label>
       )}
-      {canBeUsual(panel) && (
+      {supportsBaseline(panel) && (
         <label className={css.check}>
           <input
             type="checkbox"

@@ -19,7 +19,7 @@ interface QueryFieldProps {
   readonly label: string;
   readonly query: PanelQuery;
   /** The last query sent, with variables substituted. */
-  readonly asked: string;
+  readonly resolved: string;
   readonly variables: BuilderVariables;
   readonly languages: readonly PanelLanguage[];
   /** Whether it gives series, which have names. */
@@ -39,7 +39,7 @@ const PLACEHOLDERS: Readonly<Record<PanelLanguage, string>> = {
 export function QueryField({
   label,
   query,
-  asked,
+  resolved,
   variables,
   languages,
   hasSeries,
@@ -48,15 +48,15 @@ export function QueryField({
 }: QueryFieldProps) {
   const language = useEditorLanguage(query.language);
   const { error } = useQuery({
-    ...seriesOf(useSession(), useGrid(), { ...query, text: asked }),
-    enabled: hasSeries && asked.trim() !== "",
+    ...seriesOf(useSession(), useGrid(), { ...query, text: resolved }),
+    enabled: hasSeries && resolved.trim() !== "",
   });
   // The server reports error positions in the query that it received.
   const problem = useMemo(
-    () => (asked === query.text ? problemIn(error, asked) : undefined),
-    [error, asked, query.text],
+    () => (resolved === query.text ? problemIn(error, resolved) : undefined),
+    [error, resolved, query.text],
   );
-  const ask = (text: string) => change({ ...query, text });
+  const runQuery = (text: string) => change({ ...query, text });
   return (
     <div className={css.query}>
       <div className={css.queryText}>
@@ -99,9 +99,9 @@ export function QueryField({
       </div>
       {query.language === "promql" &&
         (query.text === "" ? (
-          <MetricStart ask={ask} />
+          <MetricStart runQuery={runQuery} />
         ) : (
-          <QueryBuilder text={query.text} ask={ask} variables={variables} />
+          <QueryBuilder text={query.text} runQuery={runQuery} variables={variables} />
         ))}
       {hasSeries && (
         <label className={css.legend}>

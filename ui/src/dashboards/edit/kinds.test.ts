@@ -20,4 +20,4 @@ test.each([
   expect(shownAs(LINES, show).queries).toEqual([{ language, text: "" }]),
 );
 
-test("a text asks nothing", () => expect(shownAs(LINES, "text").queries).toEqual([]));
+test("a text panel has no queries", () => expect(shownAs(LINES, "text").queries).toEqual([]));

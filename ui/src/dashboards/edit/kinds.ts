@@ -24,7 +24,7 @@ export function isSeries(show: ShownAs): boolean {
 /** Changes a panel's type, and resets queries that do not fit the new type. */
 export function shownAs(panel: Panel, show: ShownAs): Panel {
   const languages = languagesOf(show);
-  const [usual] = languages;
+  const [first] = languages;
   // LogQL returns records or values, and TraceQL traces or values, so a query for one does not fit
   // the other.
   const isKept = isSeries(show) === isSeries(panel.show);
@@ -32,6 +32,6 @@ export function shownAs(panel: Panel, show: ShownAs): Panel {
   return {
     ...panel,
     show,
-    queries: queries.length > 0 || usual === undefined ? queries : [{ language: usual, text: "" }],
+    queries: queries.length > 0 || first === undefined ? queries : [{ language: first, text: "" }],
   };
 }

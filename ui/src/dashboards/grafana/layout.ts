@@ -66,11 +66,11 @@ function gridTile(json: unknown): Tile {
 }
 
 /** Old rows are 12 spans wide and have their height in pixels. */
-const SPAN = { columns: 2, usual: 4, usualPixels: 250, leastPixels: 90, rowPixels: 38 };
+const SPAN = { columns: 2, default: 4, defaultPixels: 250, leastPixels: 90, rowPixels: 38 };
 
 function spanTile(json: unknown, row: unknown, index: number): Tile {
-  const pixels = numberAt(json, "height") || numberAt(row, "height") || SPAN.usualPixels;
-  const width = Math.floor(numberAt(json, "span") || SPAN.usual) * SPAN.columns;
+  const pixels = numberAt(json, "height") || numberAt(row, "height") || SPAN.defaultPixels;
+  const width = Math.floor(numberAt(json, "span") || SPAN.default) * SPAN.columns;
   return {
     json,
     x: index === 0 ? 0 : undefined,

@@ -25,17 +25,17 @@ interface AlertsPanelProps {
 /** The alerts of rules as they are now, whatever the range; each leads to its rule. */
 export default function AlertsPanel({ choice, chosen, shared }: AlertsPanelProps) {
   const { http } = useSession();
-  const asked = {
+  const criteria = {
     name: interpolate(choice?.name ?? "", chosen, "raw"),
     labels: interpolateQuery(choice?.labels ?? "", "promql", chosen),
     quiet: choice?.quiet,
   };
   const { data, error, dataUpdatedAt } = useQuery({
-    queryKey: ["panel alerts", http.tenant, asked],
+    queryKey: ["panel alerts", http.tenant, criteria],
     refetchInterval: REFRESH_MILLIS,
     placeholderData: keepPreviousData,
     queryFn: async ({ signal }) =>
-      alertLinesOf(await listRules(http, signal), asked, extractInWorker),
+      alertLinesOf(await listRules(http, signal), criteria, extractInWorker),
   });
   if (error) {
     return (

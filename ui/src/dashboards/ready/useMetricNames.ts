@@ -3,7 +3,7 @@ import { HttpClient } from "../../api/http";
 import { listLabelValues } from "../../api/metrics";
 import { useSession } from "../../app/session";
 
-interface Whose {
+interface MetricNamesOptions {
   readonly selector?: string;
   /** Absent: the one on display. */
   readonly tenant?: string;
@@ -13,15 +13,15 @@ interface Whose {
 const asSet = (names: readonly string[]): ReadonlySet<string> => new Set(names);
 
 /** The PromQL names of metrics with data in the range. Keeps the last result while loading. */
-export function useMetricNames({ selector, tenant, enabled }: Whose = {}) {
+export function useMetricNames({ selector, tenant, enabled }: MetricNamesOptions = {}) {
   const { http, range, key } = useSession();
-  const asked = tenant ?? http.tenant;
-  const whose = JSON.stringify([asked, selector]);
+  const owner = tenant ?? http.tenant;
+  const scope = JSON.stringify([owner, selector]);
   return useQuery({
-    queryKey: ["metric names", whose, ...key],
+    queryKey: ["metric names", scope, ...key],
     queryFn: ({ signal }) =>
-      listLabelValues(new HttpClient(asked), "__name__", selector ? [selector] : [], range, signal),
-    placeholderData: (data, before) => (before?.queryKey[1] === whose ? data : undefined),
+      listLabelValues(new HttpClient(owner), "__name__", selector ? [selector] : [], range, signal),
+    placeholderData: (data, before) => (before?.queryKey[1] === scope ? data : undefined),
     select: asSet,
     enabled,
   });

@@ -24,7 +24,7 @@ export type Found = Pick<KnownVariable, "values" | "error">;
  */
 export function knownOf(
   variable: Variable,
-  asked: readonly string[] | undefined,
+  requested: readonly string[] | undefined,
   found: Found | undefined,
 ): KnownVariable {
   const { query, several, filters, chosen = [] } = variable;
@@ -32,7 +32,7 @@ export function knownOf(
     return {
       variable,
       values: [],
-      chosen: (asked ?? chosen).flatMap((one) => matchersOf(one) ?? []).map(matcherText),
+      chosen: (requested ?? chosen).flatMap((one) => matchersOf(one) ?? []).map(matcherText),
     };
   }
   const values = found?.values ?? variable.values ?? [];
@@ -41,13 +41,14 @@ export function knownOf(
     query === undefined || values.length === 0
       ? chosen
       : chosen.filter((one) => one === ALL || values.includes(one));
-  const usual = several ? [ALL] : [values[0] ?? ""];
+  const defaults = several ? [ALL] : [values[0] ?? ""];
   return {
     variable,
     values,
     error: found?.error,
     chosen:
-      asked ?? (isPending && (chosen.length > 0 || !several) ? [] : kept.length > 0 ? kept : usual),
+      requested ??
+      (isPending && (chosen.length > 0 || !several) ? [] : kept.length > 0 ? kept : defaults),
   };
 }
 

@@ -4,7 +4,7 @@ import { inOrderOfNeed, knownOf, needsOf, withVariable, type Found } from "./cho
 import { interpolateQuery } from "./interpolateQuery";
 
 /** The viewer's selections, by variable name. */
-export type Asked = Readonly<Record<string, readonly string[] | undefined>>;
+export type RequestedValues = Readonly<Record<string, readonly string[] | undefined>>;
 
 type Lister = (
   variable: Pick<Variable, "query" | "regex" | "language">,
@@ -16,7 +16,7 @@ type Lister = (
  */
 export async function findValues(
   variables: readonly Variable[],
-  asked: Asked,
+  requested: RequestedValues,
   times: Chosen,
   list: Lister,
 ): Promise<Record<string, Found>> {
@@ -38,7 +38,7 @@ export async function findValues(
         (error: Error) => ({ values: [], error: error.message }),
       );
     }
-    return withVariable(before, knownOf(variable, asked[name], found[name]), false);
+    return withVariable(before, knownOf(variable, requested[name], found[name]), false);
   };
   inOrderOfNeed(variables).forEach((one) => settled.set(one.name, settle(one)));
   await Promise.all(settled.values());

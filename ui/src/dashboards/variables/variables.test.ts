@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { askedQuery, isWaiting } from "../askedQuery";
+import { resolvedQuery, isWaiting } from "../resolvedQuery";
 import { ALL, type Chosen } from "../interpolate";
 import type { Panel, Variable } from "../model";
 import { dependentsOf, knownOf, withVariable } from "./choice";
@@ -46,10 +46,10 @@ test("a filter from an address is a matcher or nothing", () => {
     undefined,
   );
   const chosen = withVariable({}, known, false);
-  expect(askedQuery({ language: "promql", text: "up" }, {}, chosen).text).toBe(
+  expect(resolvedQuery({ language: "promql", text: "up" }, {}, chosen).text).toBe(
     'up{"k8s.pod"=~"a\\"b", c!="d"}',
   );
-  expect(askedQuery({ language: "logql", text: '{a="b"}' }, {}, chosen).text).toBe('{a="b"}');
+  expect(resolvedQuery({ language: "logql", text: '{a="b"}' }, {}, chosen).text).toBe('{a="b"}');
   expect([matchersOf("{}"), matchersOf('a="\\q"'), matchersOf("a")]).toEqual([
     [],
     undefined,

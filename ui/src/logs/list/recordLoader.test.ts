@@ -16,7 +16,7 @@ class FakeSource implements LogSource {
   readonly language = "search";
   readonly query = "";
   readonly range = RANGE;
-  readonly asked: {
+  readonly requests: {
     readonly what: string;
     readonly signal: AbortSignal;
     answer(): void;
@@ -27,7 +27,7 @@ class FakeSource implements LogSource {
 
   load(range: ResolvedRange, limit: number, signal: AbortSignal): Promise<readonly LogRecord[]> {
     const length = Math.min(limit, Number(range.end - range.start));
-    return this.ask(`load ${length}`, signal, () =>
+    return this.enqueue(`load ${length}`, signal, () =>
       Array.from(
         { length },
         (_, k) =>
@@ -42,7 +42,7 @@ class FakeSource implements LogSource {
   histogram(range: ResolvedRange, buckets: number, signal: AbortSignal) {
     const bound = (k: number) =>
       unixNanos(range.start + ((range.end - range.start) * BigInt(k)) / BigInt(buckets));
-    return this.ask(`count ${buckets}`, signal, () => ({
+    return this.enqueue(`count ${buckets}`, signal, () => ({
       buckets: Array.from({ length: buckets }, (_, k) => ({
         start: bound(k),
         end: bound(k + 1),
@@ -60,9 +60,9 @@ class FakeSource implements LogSource {
     }));
   }
 
-  private ask<T>(what: string, signal: AbortSignal, result: () => T): Promise<T> {
+  private enqueue<T>(what: string, signal: AbortSignal, result: () => T): Promise<T> {
     return new Promise((resolve, reject) =>
-      this.asked.push({
+      this.requests.push({
         what,
         signal,
         answer: () => resolve(result()),
@@ -73,7 +73,7 @@ class FakeSource implements LogSource {
 
   /** Completes all requests, including follow-up requests. */
   async settle(): Promise<void> {
-    for (let open = this.asked.splice(0); open.length > 0; open = this.asked.splice(0)) {
+    for (let open = this.requests.splice(0); open.length > 0; open = this.requests.splice(0)) {
       open.forEach((one) => one.answer());
       await new Promise((resolve) => setTimeout(resolve));
     }
@@ -92,7 +92,7 @@ function begin(): [FakeSource, RecordLoader] {
 test("any row is reached by dividing what is around it, not by loading what is before it", async () => {
   const [source, loader] = begin();
   loader.look(60_000, 60_040);
-  expect(source.asked.map((one) => one.what)).toEqual(["count 667"]);
+  expect(source.requests.map((one) => one.what)).toEqual(["count 667"]);
   await source.settle();
   const { timeline } = loader.snapshot();
   expect([timeline.count, timeline.at(60_000)?.id, timeline.at(60_039)?.id]).toEqual([
@@ -108,7 +108,7 @@ test("requests for rows that are no longer visible are cancelled", async () => {
   loader.look(0, 40);
   await source.settle();
   loader.look(50_000, 50_040);
-  const [left] = source.asked;
+  const [left] = source.requests;
   loader.look(90_000, 90_040);
   expect(left.signal.aborted).toBe(true);
   await source.settle();
@@ -118,11 +118,11 @@ test("requests for rows that are no longer visible are cancelled", async () => {
 test("a failure is reported and retried only on request", async () => {
   const [source, loader] = begin();
   loader.look(0, 40);
-  source.asked.splice(0)[0].fail();
+  source.requests.splice(0)[0].fail();
   await new Promise((resolve) => setTimeout(resolve));
   expect(loader.snapshot().error).toEqual(new Error("busy"));
   loader.look(1, 41);
-  expect(source.asked).toEqual([]);
+  expect(source.requests).toEqual([]);
   loader.retry();
   expect(loader.snapshot().error).toBeUndefined();
   await source.settle();

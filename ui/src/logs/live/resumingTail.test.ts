@@ -31,12 +31,12 @@ function follow(open: OpenTail): readonly string[] {
 }
 
 test("a lost tail is opened again behind its last cursor, also after a refusal", async () => {
-  const asked: string[] = [];
+  const cursors: string[] = [];
   const told = follow(async function* (cursor, signal) {
-    asked.push(cursor);
-    if (asked.length === 1) {
+    cursors.push(cursor);
+    if (cursors.length === 1) {
       yield* [at("a"), at("b")];
-    } else if (asked.length === 2) {
+    } else if (cursors.length === 2) {
       throw new Error("this server is behind");
     } else {
       yield at("c");
@@ -44,7 +44,7 @@ test("a lost tail is opened again behind its last cursor, also after a refusal",
     }
   });
   await vi.advanceTimersByTimeAsync(2 * RECONNECT_MILLIS);
-  expect(asked).toEqual(["", "b", "b"]);
+  expect(cursors).toEqual(["", "b", "b"]);
   expect(told).toEqual([
     "a",
     "b",

@@ -29,11 +29,11 @@ export function toggleMatcher(query: string, label: string, value: string): stri
     operator: one[2],
     text: one[0],
   }));
-  const isAsked = matchedValue(query, label) === value;
+  const isSelected = matchedValue(query, label) === value;
   const others = matchers.filter((one) => one.label !== label || one.operator.startsWith("!"));
   const wanted = [
     ...others.map((one) => one.text),
-    ...(isAsked ? [] : [`${label}=${JSON.stringify(value)}`]),
+    ...(isSelected ? [] : [`${label}=${JSON.stringify(value)}`]),
   ];
   // A selector needs at least one matcher.
   const selector = `{${wanted.length === 0 ? 'service_name=~".+"' : wanted.join(", ")}}`;

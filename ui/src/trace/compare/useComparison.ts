@@ -3,7 +3,7 @@ import { compareWithTypical, type Comparison } from "../../api/comparison";
 import { readStatistics } from "../../api/statistics";
 import { useSession } from "../../app/session";
 import { isOpened } from "../file/opened";
-import { askWorker, loadTrace } from "../loadTrace";
+import { callWorker, loadTrace } from "../loadTrace";
 import type { LoadedTrace } from "../loadedTrace";
 import type { Skeleton } from "../skeleton";
 import { compareCalls } from "./compareCalls";
@@ -25,7 +25,7 @@ export function useComparison(
 ): UseQueryResult<ComparedTraces> {
   const { http } = useSession();
   const load = (id: string): Promise<LoadedTrace> =>
-    isOpened(id) ? askWorker("loadFromFile", { traceId: id }) : loadTrace(http.tenant, id);
+    isOpened(id) ? callWorker("loadFromFile", { traceId: id }) : loadTrace(http.tenant, id);
   return useQuery({
     queryKey: ["comparison", http.tenant, traceId, otherId],
     structuralSharing: false,
@@ -55,5 +55,5 @@ export function useComparison(
 }
 
 async function callsOf({ skeleton, structure }: LoadedTrace) {
-  return { calls: await askWorker("calls", { skeleton, structure }), skeleton };
+  return { calls: await callWorker("calls", { skeleton, structure }), skeleton };
 }

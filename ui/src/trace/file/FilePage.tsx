@@ -9,7 +9,7 @@ import { plainText } from "../../controls/plainText";
 import { Failure, LoadingBar, Message } from "../../controls/states";
 import { formatCount, formatWall } from "../../time/format";
 import { unixNanos } from "../../time/units";
-import { askWorker } from "../loadTrace";
+import { callWorker } from "../loadTrace";
 import { fileSource, SourceContext } from "../source";
 import { TraceView } from "../TraceView";
 import { isOpened, openedTraces, openTraceFile } from "./opened";
@@ -29,7 +29,7 @@ export function FilePage() {
 function OpenTrace({ traceId, search }: { readonly traceId: string; readonly search: FileSearch }) {
   const query = useQuery({
     queryKey: ["file trace", traceId],
-    queryFn: () => askWorker("loadFromFile", { traceId }),
+    queryFn: () => callWorker("loadFromFile", { traceId }),
     structuralSharing: false,
     staleTime: Infinity,
     gcTime: 0,

@@ -67,7 +67,7 @@ export function TableView({ view, search, change }: TableViewProps) {
         </div>
       </div>
       {grouping === "unusual" ? (
-        <UnusualSpans view={view} />
+        <OutlierSpans view={view} />
       ) : (
         <Groups view={view} by={grouping} search={search} change={change} />
       )}
@@ -210,7 +210,7 @@ function GroupRow({ view, group, column, share, place, top, isSelected }: GroupR
 }
 
 /** The spans that were slowest relative to other spans of the same operation around that time. */
-function UnusualSpans({ view }: { readonly view: WaterfallView }) {
+function OutlierSpans({ view }: { readonly view: WaterfallView }) {
   const { http, key } = useSource();
   const { skeleton } = view.trace;
   const { selected } = useParts(view, ["selected"]);

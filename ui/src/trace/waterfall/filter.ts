@@ -31,11 +31,11 @@ const ABOVE = 1;
 const MATCH = 2;
 
 export function isFiltering(filter: SpanFilter): boolean {
-  return asksForSpans(filter) || filter.hidden.length > 0;
+  return selectsSpans(filter) || filter.hidden.length > 0;
 }
 
 /** Whether the filter selects spans, as opposed to only hiding services. */
-export function asksForSpans({ errors, criticalPath, long }: SpanFilter): boolean {
+export function selectsSpans({ errors, criticalPath, long }: SpanFilter): boolean {
   return errors || criticalPath || long;
 }
 

@@ -3,7 +3,7 @@ import type { LoadedTrace } from "../loadedTrace";
 import { runsAround, summaryOf, type RunSummary } from "../repeats";
 import { around, pan, within, wholeTrace, zoom, TimeScale, type TimeWindow } from "../timeScale";
 import type { Spot } from "./drawNames";
-import { asksForSpans, maskOf, NO_FILTER, type SpanFilter } from "./filter";
+import { selectsSpans, maskOf, NO_FILTER, type SpanFilter } from "./filter";
 import { Folding } from "./folding";
 import { markOfSpan, snapped, withMark } from "./measure";
 import { Rows } from "./rows";
@@ -216,7 +216,7 @@ export class WaterfallView {
   showOnly(filter: SpanFilter): void {
     const { filter: before, folding: kept } = this.snapshot();
     const folding =
-      asksForSpans(before) === asksForSpans(filter) ? kept : firstFolding(this.trace, filter);
+      selectsSpans(before) === selectsSpans(filter) ? kept : firstFolding(this.trace, filter);
     this.choose({ filter, mask: maskOf(this.trace, filter), folding });
   }
 
@@ -347,5 +347,5 @@ function scrollableTo(
 
 /** When the filter selects spans, all of them are visible: only repeats are collapsed. */
 export function firstFolding(trace: LoadedTrace, filter: SpanFilter): Folding {
-  return asksForSpans(filter) ? Folding.open(trace) : Folding.first(trace);
+  return selectsSpans(filter) ? Folding.open(trace) : Folding.first(trace);
 }

@@ -3,7 +3,7 @@ import { plainText } from "../controls/plainText";
 import { formatRough } from "../time/format";
 
 /** A receiver's response to a test notification. */
-export function TestAnswer({
+export function TestResponse({
   trial: { data, error, isPending },
 }: {
   readonly trial: {

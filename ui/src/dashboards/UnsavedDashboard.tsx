@@ -10,7 +10,7 @@ import { createDashboard } from "./stored";
 import { dashboardKey } from "./useWorkingCopy";
 import css from "./dashboards.module.css";
 
-interface BroughtDashboardProps {
+interface UnsavedDashboardProps {
   readonly name: string;
   readonly dashboard: Dashboard;
   /** The source of this dashboard, which is not saved on the server. */
@@ -20,7 +20,7 @@ interface BroughtDashboardProps {
 }
 
 /** A dashboard that is not stored on the server. It can be viewed and saved. */
-export function BroughtDashboard({ name, dashboard, from, isOther }: BroughtDashboardProps) {
+export function UnsavedDashboard({ name, dashboard, from, isOther }: UnsavedDashboardProps) {
   const { http } = useSession();
   const navigate = useNavigate({ from: "/dashboards/$id" });
   const queries = useQueryClient();

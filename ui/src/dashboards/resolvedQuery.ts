@@ -5,7 +5,7 @@ import { filtersKey } from "./variables/choice";
 import { interpolateQuery } from "./variables/interpolateQuery";
 
 /** The query to send, with variables substituted and ad hoc filters applied. */
-export function askedQuery(
+export function resolvedQuery(
   query: PanelQuery,
   { intervalSeconds = 0 }: Pick<Panel, "intervalSeconds">,
   chosen: Chosen,

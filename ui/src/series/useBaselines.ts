@@ -1,27 +1,28 @@
 import { keepPreviousData, useQueries } from "@tanstack/react-query";
-import { getUsualValues } from "../api/expectation";
+import { getBaselineValues } from "../api/expectation";
 import type { TimeGrid } from "../api/queried";
 import { useSession } from "../app/session";
 import type { Line } from "./chartData";
 import type { SeriesSet } from "./seriesSet";
 import type { Ground } from "./TimeChart";
-import { askedGrid, bandsOf } from "./usualBands";
+import { requestGrid, bandsOf } from "./baselineBands";
 
 /** Fetches the baselines of PromQL expressions. An empty list sends no request. */
-export function useUsual(expressions: readonly string[], grid: TimeGrid) {
+export function useBaselines(expressions: readonly string[], grid: TimeGrid) {
   const { http } = useSession();
-  const asked = askedGrid(grid);
+  const request = requestGrid(grid);
   return useQueries({
     queries: expressions.map((text) => ({
       queryKey: [
         "usual values",
         http.tenant,
         text,
-        String(asked.start),
-        asked.stepNanos,
-        asked.steps,
+        String(request.start),
+        request.stepNanos,
+        request.steps,
       ],
-      queryFn: ({ signal }: { signal: AbortSignal }) => getUsualValues(http, text, asked, signal),
+      queryFn: ({ signal }: { signal: AbortSignal }) =>
+        getBaselineValues(http, text, request, signal),
       placeholderData: keepPreviousData,
       structuralSharing: false as const,
       retry: false,
@@ -34,18 +35,18 @@ export function useUsual(expressions: readonly string[], grid: TimeGrid) {
   });
 }
 
-/** The same behind a chart's lines; undefined where there is nothing to draw. */
-export function usualGround(
+/** The baseline bands behind a chart's lines, or undefined if there are none. */
+export function baselineGround(
   lines: readonly Line[],
   grid: TimeGrid,
   sets: readonly (SeriesSet | undefined)[],
-  usual: ReturnType<typeof useUsual>["values"],
+  baselines: ReturnType<typeof useBaselines>["values"],
 ): Ground | undefined {
   const bands = bandsOf(
     lines,
     grid,
     sets.map((one) => one?.frame.labels ?? []),
-    usual,
+    baselines,
   );
-  return bands.length === 0 ? undefined : { usual: bands, moments: [] };
+  return bands.length === 0 ? undefined : { baselines: bands, moments: [] };
 }

@@ -8,7 +8,7 @@ import { useChanges } from "../services/useServices";
 import { formatClock, formatWall } from "../time/format";
 import css from "./incidents.module.css";
 
-interface WhatElseProps {
+interface RelatedDataProps {
   readonly service: string;
   readonly findings: readonly IncidentFinding[];
   readonly events: readonly IncidentEvent[];
@@ -19,7 +19,7 @@ interface WhatElseProps {
 const PATTERNS = 6;
 
 /** Changes in the session's range, and the incident's history. */
-export function WhatElse({ service, findings, events, shared, explain }: WhatElseProps) {
+export function RelatedData({ service, findings, events, shared, explain }: RelatedDataProps) {
   const versions = new Map(
     findings
       .filter((one) => one.version !== "")
@@ -68,7 +68,7 @@ export function WhatElse({ service, findings, events, shared, explain }: WhatEls
   );
 }
 
-function Patterns({ service, shared }: Pick<WhatElseProps, "service" | "shared">) {
+function Patterns({ service, shared }: Pick<RelatedDataProps, "service" | "shared">) {
   const changes = useChanges(service, undefined);
   if (changes.error && !changes.data) {
     return <p className="errorText">{changes.error.message}</p>;

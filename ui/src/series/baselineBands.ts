@@ -1,4 +1,4 @@
-import type { UsualValues } from "../api/expectation";
+import type { BaselineValues } from "../api/expectation";
 import type { Labels, TimeGrid } from "../api/queried";
 import { MINUTE, unixNanos } from "../time/units";
 import type { Band } from "./band";
@@ -9,7 +9,7 @@ import type { Line } from "./chartData";
  * to cover the time until the next request. The server recomputes the baseline per request, and a
  * live chart advances every few seconds.
  */
-export function askedGrid({ start, stepNanos, steps }: TimeGrid): TimeGrid {
+export function requestGrid({ start, stepNanos, steps }: TimeGrid): TimeGrid {
   const more = Math.max(1, Math.ceil(MINUTE / stepNanos));
   const length = BigInt(more) * BigInt(stepNanos);
   // Not all charts begin at a multiple of their step.
@@ -25,16 +25,17 @@ export function askedGrid({ start, stepNanos, steps }: TimeGrid): TimeGrid {
  * The baseline bands of lines, with the points where the lines leave them.
  *
  * @param labels of the series that each query returned
- * @param usual the baselines of each query's series, if available
+ * @param baselines the baselines of each query's series, if available
  */
 export function bandsOf(
   lines: readonly Line[],
   grid: TimeGrid,
   labels: readonly (readonly Labels[])[],
-  usual: readonly (UsualValues | undefined)[],
+  baselines: readonly (BaselineValues | undefined)[],
 ): readonly Band[] {
   const known = labels.flatMap((all, query) => {
-    const answer = usual[query]?.grid.stepNanos === grid.stepNanos ? usual[query] : undefined;
+    const answer =
+      baselines[query]?.grid.stepNanos === grid.stepNanos ? baselines[query] : undefined;
     const series = new Map(answer?.series.map((one) => [keyOf(one.labels), one]));
     return all.map((one) => ({ answer, found: series.get(keyOf(one)) }));
   });

@@ -2,13 +2,16 @@ import type { Expectation } from "../api/expectation";
 import type { Behind } from "../traces/SpanPlot";
 import { unixNanos } from "../time/units";
 
-type UsualKind = "rate" | "errors" | "percentiles";
+type BaselineKind = "rate" | "errors" | "percentiles";
 
 const ALPHA = 0.2;
 const MARK_PIXELS = 3;
 
 /** Draws the baseline band, and marks anomalous steps along the bottom. */
-export function drawUsual({ grid, ...signals }: Expectation, kind: UsualKind): Behind["draw"] {
+export function drawBaseline(
+  { grid, ...signals }: Expectation,
+  kind: BaselineKind,
+): Behind["draw"] {
   const { low, high, score } =
     signals[kind === "rate" ? "traffic" : kind === "errors" ? "errors" : "duration"];
   // Plots have durations in nanoseconds.

@@ -12,7 +12,7 @@ let worker: Worker | undefined;
 let lastId = 0;
 
 /** Runs a series query in any language; rejects with an ApiError. */
-export function askSeries(
+export function querySeries(
   tenant: string,
   query: SeriesQuery,
   signal: AbortSignal,

@@ -1,23 +1,23 @@
 import { expect, test } from "vitest";
-import type { UsualValues } from "../api/expectation";
+import type { BaselineValues } from "../api/expectation";
 import { MINUTE, SECOND, unixNanos } from "../time/units";
-import { askedGrid, bandsOf } from "./usualBands";
+import { requestGrid, bandsOf } from "./baselineBands";
 
 const grid = { start: unixNanos(BigInt(130 * SECOND)), stepNanos: 10 * SECOND, steps: 3 };
 
 test("a live chart fetches baselines once a minute, including future times", () => {
-  const asked = askedGrid(grid);
-  expect(asked).toEqual({ start: BigInt(2 * MINUTE), stepNanos: 10 * SECOND, steps: 15 });
-  expect(askedGrid({ ...grid, start: unixNanos(BigInt(170 * SECOND)) })).toEqual(asked);
-  expect(askedGrid({ ...grid, start: unixNanos(BigInt(133 * SECOND)) }).start).toBe(
+  const request = requestGrid(grid);
+  expect(request).toEqual({ start: BigInt(2 * MINUTE), stepNanos: 10 * SECOND, steps: 15 });
+  expect(requestGrid({ ...grid, start: unixNanos(BigInt(170 * SECOND)) })).toEqual(request);
+  expect(requestGrid({ ...grid, start: unixNanos(BigInt(133 * SECOND)) }).start).toBe(
     BigInt(123 * SECOND),
   );
   expect(
-    askedGrid({ ...grid, start: unixNanos(BigInt(2 * MINUTE)), stepNanos: 2 * MINUTE }),
+    requestGrid({ ...grid, start: unixNanos(BigInt(2 * MINUTE)), stepNanos: 2 * MINUTE }),
   ).toEqual({ start: BigInt(2 * MINUTE), stepNanos: 2 * MINUTE, steps: 5 });
 });
 
-const usual: UsualValues = {
+const baselines: BaselineValues = {
   grid: { start: unixNanos(BigInt(120 * SECOND)), stepNanos: 10 * SECOND, steps: 3 },
   series: [
     {
@@ -34,7 +34,7 @@ test("a line finds its band by labels, and is marked where it left it", () => {
     [line],
     grid,
     [[{ job: "other" }], [{ zone: "1", job: "a" }]],
-    [undefined, usual],
+    [undefined, baselines],
   );
   expect(bands).toEqual([
     {
@@ -47,14 +47,16 @@ test("a line finds its band by labels, and is marked where it left it", () => {
 });
 
 test("nothing is drawn for other series, or with other steps", () => {
-  expect(bandsOf([line], grid, [[{}], [{ job: "a" }]], [undefined, usual])).toEqual([]);
+  expect(bandsOf([line], grid, [[{}], [{ job: "a" }]], [undefined, baselines])).toEqual([]);
   expect(
     bandsOf(
       [line],
       { ...grid, stepNanos: SECOND },
       [[{}], [{ zone: "1", job: "a" }]],
-      [undefined, usual],
+      [undefined, baselines],
     ),
   ).toEqual([]);
-  expect(bandsOf([{ ...line, series: undefined }], grid, [[], []], [undefined, usual])).toEqual([]);
+  expect(bandsOf([{ ...line, series: undefined }], grid, [[], []], [undefined, baselines])).toEqual(
+    [],
+  );
 });

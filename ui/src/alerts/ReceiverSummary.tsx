@@ -7,7 +7,7 @@ import { useKept } from "./useKept";
 import css from "./ruleDialog.module.css";
 
 /** Lists the active receivers and lets the user add one. */
-export function WhoIsTold() {
+export function ReceiverSummary() {
   const receivers = useKept("alert-receiver");
   const [isAdding, setAdding] = useState(false);
   const active = (receivers.data ?? []).filter((one) => !one.json.paused);
