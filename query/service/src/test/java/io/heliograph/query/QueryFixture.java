@@ -92,7 +92,7 @@ public class QueryFixture implements AutoCloseable {
 
   /**
    * @param requestTimeout the port's timeout for requests that do not set their own
-   * @param paths adds to the port what is served beside gRPC, as a client of the given channel
+   * @param paths adds the HTTP routes to the port; they call gRPC through the given channel
    */
   public QueryFixture(
       Path directory, Duration requestTimeout, BiConsumer<Channel, ServerBuilder> paths) {

@@ -28,12 +28,12 @@ final class JsonPaths {
   }
 
   static Map<String, List<String>> of(String line) {
-    JsonPaths read = new JsonPaths(line);
-    read.cursor.begin(read.line, 0, read.line.length);
-    if (read.cursor.kind() == Kind.OBJECT) {
-      read.object();
+    JsonPaths parser = new JsonPaths(line);
+    parser.cursor.begin(parser.line, 0, parser.line.length);
+    if (parser.cursor.kind() == Kind.OBJECT) {
+      parser.object();
     }
-    return read.paths;
+    return parser.paths;
   }
 
   private void object() {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Remote read and federation. Answers are read as trees of field numbers. */
+/** Remote read and federation. Responses are read as trees of field numbers. */
 @Timeout(60)
 class SamplePathsTest {
 

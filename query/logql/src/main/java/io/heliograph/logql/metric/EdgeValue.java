@@ -9,7 +9,7 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import org.jspecify.annotations.Nullable;
 
-/** The value of the first or of the last line. */
+/** The value of the first or last line, for first_over_time and last_over_time. */
 final class EdgeValue implements PartialAggregate {
 
   private final boolean isFirst;

@@ -16,8 +16,8 @@ final class CustomSchema extends BucketSchema {
   CustomSchema(double... upperBounds) {
     this.upperBounds = upperBounds.clone();
     for (int i = 0; i < upperBounds.length; i++) {
-      boolean isRising = i == 0 || upperBounds[i] > upperBounds[i - 1];
-      if (!isRising || !(upperBounds[i] < Double.POSITIVE_INFINITY)) {
+      boolean isAscending = i == 0 || upperBounds[i] > upperBounds[i - 1];
+      if (!isAscending || !(upperBounds[i] < Double.POSITIVE_INFINITY)) {
         throw new IllegalArgumentException(
             "invalid custom bounds: "
                 + Arrays.toString(upperBounds)

@@ -33,7 +33,7 @@ final class Script {
     record Load(long interval, boolean convertsClassic, List<String> lines) implements Command {}
 
     /**
-     * A query with what is expected of it.
+     * A query with its expected result.
      *
      * @param kind the suffix after {@code eval}, such as {@code _fail}
      * @param place file and line

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** The evaluations in Prometheus's own tests give what they expect. */
+/** The evaluations in Prometheus's own tests give the expected results. */
 class UpstreamScriptsTest {
 
   @SuppressWarnings("SystemOut") // prints the counts for the developer

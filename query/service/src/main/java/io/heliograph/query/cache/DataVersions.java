@@ -72,7 +72,7 @@ public final class DataVersions {
     return 64L * byShard.size();
   }
 
-  /** Asks all shards for their changes. With a missing shard or a new map, all times differ. */
+  /** Queries all shards for their changes. With a missing shard or a new map, all times differ. */
   Update update(Shards shards, Call call, ChangedStore store) {
     byShard.forEach((shard, version) -> call.shards().prefer(shard, version.replica));
     long currentMap = shards.map().version();

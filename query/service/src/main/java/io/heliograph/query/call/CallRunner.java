@@ -111,11 +111,11 @@ public final class CallRunner implements AutoCloseable {
   /** The load on the query slots. Calls that wait for the stores count as waiting. */
   public QueryLoad load() {
     QueryLoad slotLoad = slots.load();
-    QueryLoad before = storeWaits.load();
+    QueryLoad storeWaitLoad = storeWaits.load();
     return new QueryLoad(
         slotLoad.running(),
-        slotLoad.waiting() + before.running(),
-        slotLoad.rejected() + before.rejected());
+        slotLoad.waiting() + storeWaitLoad.running(),
+        slotLoad.rejected() + storeWaitLoad.rejected());
   }
 
   /** Waits for cancelled calls to end, so that the stores can be closed. */
@@ -163,7 +163,7 @@ public final class CallRunner implements AutoCloseable {
         (context, responses) -> {
           try {
             rates.admit(context.tenant());
-            slotLoad(context, responses, precondition, body);
+            runInSlot(context, responses, precondition, body);
           } catch (RetryableRejection e) {
             rates.rejected(context.tenant());
             throw e;
@@ -222,7 +222,7 @@ public final class CallRunner implements AutoCloseable {
     }
   }
 
-  private <T> void slotLoad(
+  private <T> void runInSlot(
       CallContext context,
       ResponseStream<T> responses,
       Precondition precondition,

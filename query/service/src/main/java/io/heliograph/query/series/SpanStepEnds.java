@@ -41,7 +41,7 @@ public final class SpanStepEnds {
   record Progress(Map<String, Long> ends, long logUnixNanos) {
 
     static Progress of(MetricStore store) {
-      // The time first: a tenant that appears meanwhile has no steps before it.
+      // Read the time first: a tenant that appears meanwhile has no steps before it.
       long logUnixNanos = store.appliedUnixNanos();
       return new Progress(
           store.spanTenants().stream()
@@ -73,14 +73,14 @@ public final class SpanStepEnds {
     this.shards = metrics.shards();
   }
 
-  /** Asks all shards for their progress, and returns the tenants that have span metrics. */
+  /** Queries all shards for their progress, and returns the tenants that have span metrics. */
   public Set<String> refresh() {
     if (shards.isSingle()) {
       return shards.local().metrics().spanTenants();
     }
     MemoryBudget memory = new MemoryBudget(LIMITS.memoryBytes());
     try (SearchBudget budget = new SearchBudget(LIMITS, memory, System::nanoTime)) {
-      ends = least(shards.all(new Call(ShardMap.TENANT, budget), ENDS, new Request()).values());
+      ends = earliestEnds(shards.all(new Call(ShardMap.TENANT, budget), ENDS, new Request()).values());
       if (isWaiting) {
         LOG.info("all shards respond again; anomaly detection continues");
       }
@@ -94,7 +94,7 @@ public final class SpanStepEnds {
     return ends.keySet();
   }
 
-  private static Map<String, Long> least(List<Progress> all) {
+  private static Map<String, Long> earliestEnds(List<Progress> all) {
     return all.stream()
         .flatMap(shard -> shard.ends.keySet().stream())
         .distinct()

@@ -18,7 +18,7 @@ public final class TableView implements ColumnResolver {
   private final SpanColumnTable spans;
   private final Sources sources;
   private final SearchBudget budget;
-  private final Map<Field, List<Values>> known = new HashMap<>();
+  private final Map<Field, List<Values>> resolved = new HashMap<>();
   private @Nullable Structure structure;
   private Structure.@Nullable NestedSets nestedSets;
   private int @Nullable [] traces;
@@ -46,11 +46,11 @@ public final class TableView implements ColumnResolver {
   /** The values of a field of {@link Sources}. */
   @Override
   public List<Values> resolve(Field field) {
-    List<Values> values = known.get(field);
+    List<Values> values = resolved.get(field);
     if (values == null) {
       budget.checkTime();
       values = sources.get(field).in(this);
-      known.put(field, values);
+      resolved.put(field, values);
     }
     return values;
   }

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Compares what queries find with what the reference finds. */
+/** Compares query results with those of the reference. */
 class SpansetQueryRandomizedTest {
 
   private static final int TABLES = Rounds.of(60, 150);

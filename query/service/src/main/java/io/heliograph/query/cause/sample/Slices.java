@@ -65,7 +65,7 @@ public record Slices(TimeRange range, List<TimeRange> all) {
   /**
    * Shortens the slices.
    *
-   * @param ends the latest end of the slice with an index
+   * @param ends maps the index of a slice to its latest allowed end
    */
   Slices cut(IntToLongFunction ends) {
     return withEnds(i -> Math.min(all.get(i).endUnixNanos(), ends.applyAsLong(i)));

@@ -24,7 +24,7 @@ import java.util.Set;
 
 /**
  * A live tail of all shards. Each shard runs its own {@link LogTail}, and their batches are
- * interleaved as they arrive. After a lost connection a shard resumes behind the last batch that
+ * interleaved as they arrive. After a lost connection a shard resumes after the last batch that
  * was returned, so no record is repeated. Confined to the reading thread.
  */
 public final class RecordTail implements AutoCloseable {
@@ -71,11 +71,11 @@ public final class RecordTail implements AutoCloseable {
   }
 
   /** See {@link Logs#tail}. */
-  static RecordTail open(Shards shards, Call call, Filter filter, String resumed, int capacity) {
+  static RecordTail open(Shards shards, Call call, Filter filter, String resumeCursor, int capacity) {
     Partials<String> now = shards.all(call, POSITION, filter);
-    TailCursor cursor = resumed.isEmpty() ? new TailCursor() : TailCursor.parse(resumed);
+    TailCursor cursor = resumeCursor.isEmpty() ? new TailCursor() : TailCursor.parse(resumeCursor);
     Set<Integer> starting = new HashSet<>();
-    if (resumed.isEmpty()) {
+    if (resumeCursor.isEmpty()) {
       now.missing().forEach(shard -> cursor.put(shard, ""));
       for (Partial<String> position : now.list()) {
         cursor.put(position.shard(), position.value());

@@ -47,7 +47,7 @@ public record LatencyThreshold(long nanos) {
             bucket.apply(GoNumbers.plain(upper)));
   }
 
-  /** Says that counts are estimates, unless the threshold is a bucket's bound. */
+  /** A notice that counts are estimates, unless the threshold is a bucket's bound. */
   public Optional<String> notice() {
     int index = Collections.binarySearch(SECONDS, nanos / 1e9);
     return index >= 0

@@ -49,7 +49,7 @@ public final class RedApi {
         traces
             .red(call)
             .serviceOverview(
-                given(request.getEnvironment()),
+                nonEmpty(request.getEnvironment()),
                 ApiErrors.checked("step_nanos", () -> new Steps(range, request.getStepNanos())));
     ListServicesResponse.Builder response =
         ListServicesResponse.newBuilder()
@@ -79,7 +79,7 @@ public final class RedApi {
     return message.build();
   }
 
-  private static Optional<String> given(String text) {
+  private static Optional<String> nonEmpty(String text) {
     return Optional.of(text).filter(some -> !some.isEmpty());
   }
 
@@ -87,7 +87,7 @@ public final class RedApi {
     TimeRange range = ApiConversions.range(request.getRange(), "range");
     OperationSeriesRequest series =
         new OperationSeriesRequest(
-            SpanChoice.of(given(request.getEnvironment()), given(request.getService())),
+            SpanChoice.of(nonEmpty(request.getEnvironment()), nonEmpty(request.getService())),
             ApiErrors.checked("step_nanos", () -> new Steps(range, request.getStepNanos())),
             ApiErrors.limit(
                 "limit", request.getLimit(), DEFAULT_OPERATIONS, OperationSeriesRequest.LIMIT_MAX));
@@ -116,7 +116,7 @@ public final class RedApi {
         traces
             .red(call)
             .serviceGraph(
-                given(request.getEnvironment()), ApiConversions.range(request.getRange(), "range"));
+                nonEmpty(request.getEnvironment()), ApiConversions.range(request.getRange(), "range"));
     List<ServiceCall> edges = found.entries().stream().limit(limit).toList();
     GetServiceGraphResponse.Builder response =
         GetServiceGraphResponse.newBuilder()
