@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class AccessCommand implements Callable<Integer> {
 
-  /** The data for one turn. A warm server ingests each signal in one or two seconds. */
+  /** The data that each server receives per turn. A warm server ingests each signal in one or two seconds. */
   private static final DataSetSize TURN = new DataSetSize(6_000, 200_000, 20_000, 15);
 
   private static final Duration PHASE = Duration.ofSeconds(115);

@@ -25,7 +25,7 @@ final class CauseScores {
    *
    * @param given the suspects of GetChanges with the healthy baseline
    * @param byDefault its suspects without a baseline
-   * @param all more suspects, for the healthy baseline
+   * @param all a longer list of suspects with the healthy baseline, used for reranking
    */
   record Trial(
       RecordedFault fault, List<Suspect> given, List<Suspect> byDefault, List<Suspect> all) {}

@@ -212,7 +212,7 @@ final class RecordingReplay {
 
   private void export(Signal signal, Message request) throws IOException, InterruptedException {
     byte[] bytes = request.toByteArray();
-    while (target.send(signal, bytes, 0) == OtlpTarget.Outcome.PUSHED_BACK) {
+    while (target.send(signal, bytes, 0) == OtlpTarget.Outcome.THROTTLED) {
       Thread.sleep(BACKOFF);
     }
   }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The facts about a fleet that its alerts are scored against.
  *
- * @param callsPerSecond of each service's busiest operation
+ * @param callsPerSecond the call rate of each service's busiest operation
  */
 record GroundTruth(
     FleetCallTree calls,

@@ -29,8 +29,8 @@ final class OperationPlan {
   final double[] addedTailShare = new double[END];
 
   /**
-   * @param weekendFactor of the traffic
-   * @param amplitude of the traffic's daily cycle
+   * @param weekendFactor the traffic multiplier on weekends
+   * @param amplitude the amplitude of the traffic's daily cycle
    */
   OperationPlan(
       int service,

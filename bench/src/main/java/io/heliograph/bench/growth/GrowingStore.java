@@ -82,7 +82,7 @@ final class GrowingStore {
     }
     bytesOfItem = (double) DirectoryTree.sizeBytes(files) / items;
     figures.add(Figure.of(subject, "disk per item", bytesOfItem, "B"));
-    if (PageCache.forget(files)) {
+    if (PageCache.evict(files)) {
       startCold(subject, figures);
     }
   }

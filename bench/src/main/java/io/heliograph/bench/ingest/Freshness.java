@@ -55,7 +55,7 @@ final class Freshness implements AutoCloseable {
 
   private void probe(Probe probe) throws IOException, InterruptedException {
     byte[] request = probe.request();
-    while (target.send(signal, request, 0) == OtlpTarget.Outcome.PUSHED_BACK) {
+    while (target.send(signal, request, 0) == OtlpTarget.Outcome.THROTTLED) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
     long ackedNanos = System.nanoTime();

@@ -59,7 +59,7 @@ final class ConsumedLog implements OtlpTarget {
       appended.incrementAndGet();
       return Outcome.ACKNOWLEDGED;
     }
-    return Outcome.PUSHED_BACK;
+    return Outcome.THROTTLED;
   }
 
   /** Appends a frame without waiting. */

@@ -90,7 +90,7 @@ public final class GrpcTarget implements OtlpTarget {
       return Outcome.ACKNOWLEDGED;
     } catch (StatusRuntimeException e) {
       return switch (e.getStatus().getCode()) {
-        case UNAVAILABLE, RESOURCE_EXHAUSTED -> Outcome.PUSHED_BACK;
+        case UNAVAILABLE, RESOURCE_EXHAUSTED -> Outcome.THROTTLED;
         default -> throw new IOException("export failed: " + e.getStatus(), e);
       };
     }

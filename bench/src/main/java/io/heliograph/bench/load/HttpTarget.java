@@ -70,7 +70,7 @@ public final class HttpTarget implements OtlpTarget {
             HttpResponse.BodyHandlers.ofString());
     return switch (response.statusCode()) {
       case 200, 202, 204 -> Outcome.ACKNOWLEDGED;
-      case 429, 503 -> Outcome.PUSHED_BACK;
+      case 429, 503 -> Outcome.THROTTLED;
       default ->
           throw new IOException(
               "export: " + response.statusCode() + " " + response.body() + " (expected: 200)");

@@ -10,7 +10,7 @@ public interface OtlpTarget extends AutoCloseable {
   enum Outcome {
     ACKNOWLEDGED,
     /** The server applied backpressure, so the request must be retried later. */
-    PUSHED_BACK
+    THROTTLED
   }
 
   /**

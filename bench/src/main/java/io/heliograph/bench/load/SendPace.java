@@ -9,7 +9,7 @@ final class SendPace {
   private final double nanosPerItem;
   private final long startNanos;
   private final long endNanos;
-  private final boolean isEndless;
+  private final boolean hasDuration;
   private final AtomicLong itemsDue = new AtomicLong();
 
   /**
@@ -18,17 +18,17 @@ final class SendPace {
   SendPace(LoadOptions options, long startNanos) {
     this.nanosPerItem = options.itemsPerSecond() == 0 ? 0 : 1e9 / options.itemsPerSecond();
     this.startNanos = startNanos;
-    this.isEndless = !options.duration().isZero();
+    this.hasDuration = !options.duration().isZero();
     this.endNanos = startNanos + options.duration().toNanos();
   }
 
   /** Returns whether a sender repeats its requests after the last one. */
   boolean repeats() {
-    return isEndless;
+    return hasDuration;
   }
 
   boolean isOver() {
-    return isEndless && System.nanoTime() - endNanos >= 0;
+    return hasDuration && System.nanoTime() - endNanos >= 0;
   }
 
   /** Waits until a request with this many items is due, and returns its scheduled time. */

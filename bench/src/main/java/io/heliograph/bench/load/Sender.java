@@ -49,7 +49,7 @@ final class Sender implements Callable<@Nullable Void> {
   private void send(int request) throws IOException, InterruptedException {
     byte[] payload = source.request(request);
     long dueNanos = pace.awaitDue(source.items(request));
-    while (target.send(source.signal(), payload, lane) == OtlpTarget.Outcome.PUSHED_BACK) {
+    while (target.send(source.signal(), payload, lane) == OtlpTarget.Outcome.THROTTLED) {
       if (pace.isOver()) {
         return;
       }

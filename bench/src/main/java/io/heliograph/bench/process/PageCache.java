@@ -14,7 +14,7 @@ public final class PageCache {
    *
    * @return whether the eviction succeeded
    */
-  public static boolean forget(Path directory) throws IOException, InterruptedException {
+  public static boolean evict(Path directory) throws IOException, InterruptedException {
     for (Path file : DirectoryTree.files(directory)) {
       Process dd =
           new ProcessBuilder("dd", "if=" + file, "iflag=nocache", "count=0")

@@ -89,7 +89,7 @@ final class CalendarEvent {
   }
 
   /**
-   * A timed event gives either the hours that are closed or, from the morning, those of trading.
+   * The closing time. A timed event covers the closed hours or, if it starts in the morning, the trading hours.
    */
   private OptionalInt closingMinute(LocalDateTime from) {
     if (isWholeDays()) {

@@ -4,7 +4,7 @@ import java.util.OptionalInt;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Recognizes a short day by its title, as exchanges publish them. */
+/** Recognizes an early market close from the event titles that exchanges publish. */
 final class EarlyClose {
 
   private static final Pattern TITLE =
@@ -15,10 +15,10 @@ final class EarlyClose {
       Pattern.compile(
           "(?i)\\b(2[0-3]|[01]?\\d)(?:[:.]([0-5]\\d))? ?(?:([ap])\\.?m\\b|(?<=:\\d\\d)(?!\\d))");
 
-  /** An earlier time is an opening time. */
+  /** The earliest closing time. A time before it is treated as an opening time. */
   static final int EARLIEST_MINUTE = 11 * 60;
 
-  /** An earlier hour without "am" or "pm" is in the afternoon. */
+  /** An hour below this one, without "am" or "pm", is read as afternoon. */
   private static final int FIRST_MORNING_HOUR = 7;
 
   private EarlyClose() {}

@@ -16,7 +16,7 @@ final class CallGraph {
   private static final long WEEK_SECONDS = 7 * 86_400;
 
   /** The maximum number of edges; further edges are dropped. */
-  private static final int MOST = 50_000;
+  private static final int EDGES_MAX = 50_000;
 
   /** When each edge was last seen, by caller and callee. */
   private final Map<String, Map<String, Long>> callees = new TreeMap<>();
@@ -29,7 +29,7 @@ final class CallGraph {
     }
     Map<String, Long> own = callees.get(caller);
     boolean isKnown = own != null && own.containsKey(callee);
-    if (!isKnown && size == MOST) {
+    if (!isKnown && size == EDGES_MAX) {
       return;
     }
     if (own == null) {
@@ -76,7 +76,7 @@ final class CallGraph {
     state
         .all(
             edges,
-            MOST,
+            EDGES_MAX,
             () -> new Edge("", "", 0),
             edge ->
                 new Edge(state.of(edge.caller), state.of(edge.callee), state.of(edge.unixSeconds)))

@@ -128,9 +128,9 @@ public final class Detector {
         services.all().forEach(this::follow);
       }
     } else if (step.isIncomplete()) {
-      services.all().forEach(service -> service.models().leaveOut());
+      services.all().forEach(service -> service.models().discardCounts());
     } else {
-      services.all().forEach(this::leaveOutAsMissing);
+      services.all().forEach(this::discardAsMissing);
     }
     return incidents.takeChanges(now);
   }
@@ -163,9 +163,9 @@ public final class Detector {
     }
   }
 
-  private void leaveOutAsMissing(ServiceDetector service) {
-    service.operations().forEach(OperationModel::leaveOutAsMissing);
-    service.models().leaveOut();
+  private void discardAsMissing(ServiceDetector service) {
+    service.operations().forEach(OperationModel::discardAsMissing);
+    service.models().discardCounts();
     if (service.skip(1) == AlertState.Change.CLOSED) {
       close(service, unixSeconds);
     }

@@ -10,17 +10,17 @@ final class EvidenceLog {
   private static final long WEEK_SECONDS = 7 * 86_400;
 
   /** The minimum evidence that is kept. Lower values count as recovered at every threshold. */
-  private static final double LEAST = 0.6;
+  private static final double EVIDENCE_MIN = 0.6;
 
   /** The maximum number of steps kept. A service with more gets the highest threshold anyway. */
-  private static final int MOST = 8_192;
+  private static final int ENTRIES_MAX = 8_192;
 
   private long[] times = new long[16];
   private float[] values = new float[16];
   private int size;
 
   void add(long unixSeconds, double evidence) {
-    if (evidence < LEAST) {
+    if (evidence < EVIDENCE_MIN) {
       return;
     }
     if (size == times.length) {
@@ -35,14 +35,14 @@ final class EvidenceLog {
     while (old < size && times[old] <= unixSeconds - WEEK_SECONDS) {
       old++;
     }
-    if (old == 0 && size == MOST) {
-      old = MOST / 8;
+    if (old == 0 && size == ENTRIES_MAX) {
+      old = ENTRIES_MAX / 8;
     }
     System.arraycopy(times, old, times, 0, size - old);
     System.arraycopy(values, old, values, 0, size - old);
     size -= old;
-    if (size > times.length / 2 && times.length < MOST) {
-      int length = Math.min(MOST, 2 * times.length);
+    if (size > times.length / 2 && times.length < ENTRIES_MAX) {
+      int length = Math.min(ENTRIES_MAX, 2 * times.length);
       times = Arrays.copyOf(times, length);
       values = Arrays.copyOf(values, length);
     }
@@ -70,7 +70,7 @@ final class EvidenceLog {
   }
 
   void transfer(State state) {
-    size = state.count(size, MOST);
+    size = state.count(size, ENTRIES_MAX);
     if (size > times.length) {
       times = new long[size];
       values = new float[size];

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Monitors {
 
   /** The maximum number of monitors per role. */
-  private static final int MOST = 200;
+  private static final int MONITORS_MAX = 200;
 
   /** A monitor can be replaced after this long without data. */
   private static final long IDLE_SECONDS = 600;
@@ -43,7 +43,7 @@ final class Monitors {
     }
     List<Monitor> sameRole =
         all().stream().filter(one -> one.operation().kind().equals(operation.kind())).toList();
-    if (!mayGrow || sameRole.size() >= MOST) {
+    if (!mayGrow || sameRole.size() >= MONITORS_MAX) {
       Monitor idlest =
           sameRole.stream()
               .filter(one -> one.countedCalls() == 0)

@@ -25,8 +25,7 @@ final class ServiceModels {
   private static final double COMPLETE_SHARE = 0.75;
 
   /**
-   * A pause of this length does not count as training time for operations that were observed for
-   * less: a few spans yesterday are no baseline for today.
+   * A pause of this length does not count as training time for an operation with a shorter history, because a few spans from yesterday are not a usable baseline.
    */
   private static final long LONG_PAUSE_SECONDS = 3_600;
 
@@ -103,7 +102,7 @@ final class ServiceModels {
     monitors.all().forEach(monitor -> monitor.step(sampled));
   }
 
-  /** Whether a young operation sits out a pause of the whole tenant. Postpones its training. */
+  /** Whether a new operation skips this step because the whole tenant has no spans. A long pause also postpones its training. */
   private static boolean waits(OperationModel operation, long unixSeconds, long pauseSeconds) {
     boolean isYoung =
         unixSeconds - pauseSeconds - operation.firstUnixSeconds() < LONG_PAUSE_SECONDS;
@@ -144,13 +143,13 @@ final class ServiceModels {
             1,
             Peers.NONE);
     complete.forEach(operation -> operation.step(step));
-    leaveOut();
+    discardCounts();
     return complete;
   }
 
   /** Discards the counts of the current step. */
-  void leaveOut() {
-    all().forEach(Monitor::leaveOut);
+  void discardCounts() {
+    all().forEach(Monitor::discardCounts);
   }
 
   /** The baseline and the count of the current step. Operations in training have no baseline. */
@@ -166,7 +165,7 @@ final class ServiceModels {
     return new MissingSpansDetector.Load(service, time.isClosed() ? 0 : baseline, counted);
   }
 
-  /** A service without operations, such as one that sends only logs, trains for as long. */
+  /** Whether no operation is trained yet. A service without operations, such as one that sends only logs, has the same training period. */
   boolean isTraining(long unixSeconds, DetectorSettings settings) {
     for (OperationModel operation : operations) {
       if (operation.isTrained(unixSeconds, settings.learningSeconds())) {

@@ -3,7 +3,7 @@ package io.heliograph.detection.detector;
 import io.heliograph.detection.calendar.LocalStep;
 
 /**
- * The circumstances of a tenant in a step, which all its services share.
+ * The tenant-wide values of one step, shared by all of the tenant's services.
  *
  * @param pauseSeconds how long the tenant has had no spans, including this step
  * @param level the tenant's traffic relative to its baseline; see {@link

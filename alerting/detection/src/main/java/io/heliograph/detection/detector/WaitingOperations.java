@@ -19,7 +19,7 @@ final class WaitingOperations {
   private static final int HOUR_SECONDS = 3_600;
 
   /** The maximum number of waiting operations that are counted. */
-  private static final int MOST = 1_000;
+  private static final int OPERATIONS_MAX = 1_000;
 
   /** How many times busier a replacement must be, to prevent flapping. */
   private static final double BUSIER = 2;
@@ -38,7 +38,7 @@ final class WaitingOperations {
   }
 
   void count(Step.Counts counts) {
-    if (calls.size() < MOST || calls.containsKey(counts.operation())) {
+    if (calls.size() < OPERATIONS_MAX || calls.containsKey(counts.operation())) {
       calls.merge(counts.operation(), counts.spans(), Long::sum);
     }
   }
@@ -79,10 +79,10 @@ final class WaitingOperations {
     state
         .all(
             counts,
-            MOST,
+            OPERATIONS_MAX,
             () -> Map.entry(Operation.NONE, 0L),
             count -> Map.entry(state.of(count.getKey()), state.of(count.getValue())))
         .forEach(count -> calls.put(count.getKey(), count.getValue()));
-    displaced.addAll(state.all(displaced, MOST, () -> Operation.NONE, state::of));
+    displaced.addAll(state.all(displaced, OPERATIONS_MAX, () -> Operation.NONE, state::of));
   }
 }

@@ -11,11 +11,11 @@ final class SlidingQuantiles {
   private int oldest;
 
   /**
-   * @param most the window size
+   * @param size the window size
    */
-  SlidingQuantiles(int most) {
-    latest = new float[most];
-    sorted = new float[most];
+  SlidingQuantiles(int size) {
+    latest = new float[size];
+    sorted = new float[size];
   }
 
   void add(double number) {

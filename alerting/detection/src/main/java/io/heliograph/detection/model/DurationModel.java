@@ -9,7 +9,7 @@ final class DurationModel extends WindowedModel {
   static final double SMALLEST_RISE = 0.10;
 
   /** The minimum effective number of calls in a window. */
-  private static final double FEWEST = 8;
+  private static final double CALLS_MIN = 8;
 
   /** The log of the slowdown that a new version's startup can explain: a factor of two. */
   private static final double START_SLOWDOWN = StrictMath.log(2);
@@ -143,7 +143,7 @@ final class DurationModel extends WindowedModel {
     lastMean = value;
     lastCalls = spans;
     if (spans > hours.longestWindowCalls()) {
-      // As at a market's open: the level of the last minutes rests on too few calls to judge these.
+      // After a traffic jump, such as a market open, the recent level is based on too few calls.
       minutes.restart(hours.level());
     }
     hours.step(spans, forecast.beyond(value - hours.level()), variance, 1.0 / steps, stepDeviations);
@@ -179,7 +179,7 @@ final class DurationModel extends WindowedModel {
 
   @Override
   boolean isReportable(Window window) {
-    return square(window.expected()) / window.size() >= FEWEST
+    return square(window.expected()) / window.size() >= CALLS_MIN
         && window.all() > smallestRise * window.expected();
   }
 

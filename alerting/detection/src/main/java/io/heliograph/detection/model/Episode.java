@@ -12,16 +12,16 @@ final class Episode {
   private static final double SLACK = 0.75;
 
   /** The cap on one step's deviation, in both directions. */
-  private static final double STEP = 3;
+  private static final double STEP_DEVIATIONS_MAX = 3;
 
   /** The cap on the sum, so that an episode ends soon after the signal recovers. */
-  private static final double MOST = 12;
+  private static final double SUM_MAX = 12;
 
   /** The sum at which an episode is significant, so that its end is reported. */
-  private static final double SURE = 8;
+  private static final double SIGNIFICANT_SUM = 8;
 
   private double sum;
-  private boolean isSure;
+  private boolean isSignificant;
   private long startUnixSeconds;
   private long steps;
   private double calls;
@@ -34,23 +34,23 @@ final class Episode {
    * @param deviations the deviations of this step alone, positive in the anomalous direction
    */
   boolean step(long unixSeconds, double deviations, Observation step) {
-    sum = Math.min(MOST, sum + Math.clamp(deviations, -STEP, STEP) - SLACK);
+    sum = Math.min(SUM_MAX, sum + Math.clamp(deviations, -STEP_DEVIATIONS_MAX, STEP_DEVIATIONS_MAX) - SLACK);
     if (sum <= 0) {
-      boolean wasSure = isSure;
-      isSure = false;
+      boolean wasSignificant = isSignificant;
+      isSignificant = false;
       sum = 0;
       startUnixSeconds = unixSeconds + Step.SECONDS;
       steps = 0;
       calls = 0;
       seen = 0;
       baseline = 0;
-      return wasSure;
+      return wasSignificant;
     }
     if (startUnixSeconds == 0) {
       // The signal is anomalous from its first step, like a new error pattern.
       startUnixSeconds = unixSeconds;
     }
-    isSure |= sum >= SURE;
+    isSignificant |= sum >= SIGNIFICANT_SUM;
     steps++;
     calls += step.calls();
     seen += step.seen();
@@ -84,7 +84,7 @@ final class Episode {
 
   void transfer(State state) {
     sum = state.of(sum);
-    isSure = state.of(isSure);
+    isSignificant = state.of(isSignificant);
     startUnixSeconds = state.of(startUnixSeconds);
     steps = state.of(steps);
     calls = state.of(calls);

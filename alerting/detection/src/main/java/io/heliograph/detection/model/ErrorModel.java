@@ -6,21 +6,21 @@ import io.heliograph.detection.DetectionSignal;
 sealed class ErrorModel extends WindowedModel permits TailModel {
 
   /** The minimum excess of failed calls, in effective counts: about three recent ones. */
-  private static final double FEWEST = 5;
+  private static final double EXCESS_ERRORS_MIN = 5;
 
   /** The increase in the error ratio that a new version's startup can explain. */
   private static final double START_ERRORS = 0.03;
 
-  /** Low, because a short burst of errors also lifts the longer windows. */
+  /** The score bonus per time scale; see {@link Window#weight}. Low, because a short burst of errors also lifts the longer windows. */
   private static final double[] BONUS = {0, 0.05, 0.25};
 
-  /** Error ratios drift by factors, so one that drifts must rise by up to this factor. */
+  /** Drift is multiplicative: a drifting error ratio must rise by a factor to be reported. This caps that factor. */
   private static final double DRIFT_FACTOR_MAX = 3.5;
 
   private static final double DRIFT_DEVIATIONS = 4.4;
 
   /**
-   * The most effective counts that one failed call is worth. After traffic stops, the variance
+   * The maximum weight of one failed call, in effective counts. After traffic stops, the variance
    * decays faster than the sums, so a single failure at night would look like many.
    */
   private static final double CALL_WORTH_MAX = 2.4;
@@ -70,7 +70,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
       if (expected[i] > 0) {
         double errors =
             expected[i] + thresholdDeviations / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
-        double fewest = FEWEST * chance[i] / expected[i];
+        double fewest = EXCESS_ERRORS_MIN * chance[i] / expected[i];
         smallest = Math.min(smallest, Math.max(errors, fewest) / calls[i]);
       }
     }
@@ -123,7 +123,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
         (errors - expectedNow) / spread);
     double cappedErrors = errors;
     if (errors > each && errors > expectedNow) {
-      double most = mostOfStep(expectedNow, chanceNow, stepDeviations);
+      double most = maxStepErrors(expectedNow, chanceNow, stepDeviations);
       cappedErrors = Math.min(errors, Math.max(each, most));
     }
     for (int i = 0; i < Decay.SCALES; i++) {
@@ -145,7 +145,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
   }
 
   /** The errors in a step that raise the shortest sum's score by {@code stepDeviations}. */
-  private double mostOfStep(double expectedNow, double chanceNow, double stepDeviations) {
+  private double maxStepErrors(double expectedNow, double chanceNow, double stepDeviations) {
     double keep = Decay.ofScale(0);
     double baseline = keep * expected[0] + expectedNow;
     Window shortest = window(0);
@@ -207,7 +207,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
   final boolean isReportable(Window window) {
     double drifted =
         StrictMath.exp(DRIFT_DEVIATIONS * Math.sqrt(window.drift()) / window.expected());
-    return excess(window) * window.expected() / window.chance() >= FEWEST
+    return excess(window) * window.expected() / window.chance() >= EXCESS_ERRORS_MIN
         && window.all() > Math.min(drifted, DRIFT_FACTOR_MAX) * window.expected()
         && window.all() > window.size() * smallestReported(window.expected() / window.size());
   }

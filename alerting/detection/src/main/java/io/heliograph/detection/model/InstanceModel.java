@@ -42,7 +42,7 @@ final class InstanceModel extends Monitor {
   void score(ServiceStep step) {
     Peers peers = step.peers();
     if (peers.calls() == 0) {
-      leaveOut();
+      discardCounts();
     }
     comparedSteps += calls > 0 ? 1 : 0;
     long now = step.time().unixSeconds();

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * The signals of one {@linkplain Operation.Role part} of a service. In each step, the caller adds
- * the counts, calls {@link #begin}, and then either {@link #step} or {@link #leaveOut}.
+ * the counts, calls {@link #begin}, and then either {@link #step} or {@link #discardCounts}.
  */
 public abstract sealed class Monitor
     permits OperationModel, InstanceModel, ErrorPatternModel, ResourceModel {
@@ -116,13 +116,13 @@ public abstract sealed class Monitor
       markSeen(step.time().unixSeconds());
     }
     score(step);
-    leaveOut();
+    discardCounts();
   }
 
   abstract void score(ServiceStep step);
 
   /** Discards the counts of the current step. */
-  public final void leaveOut() {
+  public final void discardCounts() {
     calls = 0;
     failed = 0;
     sumLogMillis = 0;

@@ -107,11 +107,11 @@ public final class OperationModel extends Monitor {
   }
 
   /** Discards a step in which spans are missing. Only a gap that recurs enters the baseline. */
-  public void leaveOutAsMissing() {
+  public void discardAsMissing() {
     if (season.isKnown()) {
       season.count(calls, sumLogMillis, 0, true);
     }
-    leaveOut();
+    discardCounts();
   }
 
   /** Raises the scores that a service's other operations confirm. All must have been scored. */

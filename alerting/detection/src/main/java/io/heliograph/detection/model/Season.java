@@ -244,7 +244,7 @@ final class Season {
     return isFaulty ? 0 : Math.max(0.25, 1.0 / (seen[slot] + 1));
   }
 
-  /** A large change in traffic is learned in full if it recurs, even if it was no fault. */
+  /** A large change in traffic is learned in full if it recurs, even if it was not a fault. */
   private void learnCalls(double gain, double weight) {
     double mean = slotCalls / slotSteps;
     double known = calls[slot];
@@ -270,8 +270,7 @@ final class Season {
   }
 
   /**
-   * Moves all slots to a clock that is so many seconds ahead. Weekend slots that move past midnight
-   * are forgotten, because one of the two days behind them was a weekday.
+   * Shifts all slots to a time zone that is {@code seconds} ahead. Weekend slots that cross midnight are cleared, because one of their two source days was a weekday.
    */
   void shift(int seconds) {
     int distance = Math.round((float) seconds / SLOT_SECONDS);

@@ -7,23 +7,22 @@ import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.DurationCounts;
 
 /**
- * Detects a rise in tail latency. It learns an operation's p99, and scores calls that take about
- * twice as long or longer like errors. The bound is relative, so it works at any speed.
+ * Detects a rise in tail latency. It learns an operation's p99, and scores slow calls, which take at least about twice the p99, in the same way as errors. The bound is relative, so it works at any speed.
  */
 final class TailModel extends ErrorModel {
 
-  /** The fraction of calls above the p99. With as many above the bound, the p99 has passed it. */
+  /** The fraction of calls above the p99. If this fraction is slow, the p99 exceeds the bound. */
   private static final double TAIL = 0.01;
 
   /** The calls needed to estimate a p99. */
-  private static final double FEWEST_CALLS = 500;
+  private static final double CALLS_MIN = 500;
 
   /** The bound is reviewed once per hour. */
   private static final int REVIEW_STEPS = 360;
 
   private static final double REVIEW_DECAY = StrictMath.pow(Decay.DAY, REVIEW_STEPS);
 
-  /** In doublings above the p99: a new bound's least distance, and the range of a kept one. */
+  /** Distances above the p99, in doublings. A new bound is at least this far above it. An existing bound is kept while its distance is between the next two constants. */
   private static final double NEW_DISTANCE = 0.75;
 
   private static final double LEAST_DISTANCE = 0.5;
@@ -86,7 +85,7 @@ final class TailModel extends ErrorModel {
 
   private void review() {
     double calls = callsFrom(FIRST);
-    if (calls >= FEWEST_CALLS && deviations < OperationModel.FAULTY) {
+    if (calls >= CALLS_MIN && deviations < OperationModel.FAULTY) {
       double p99 = log2P99(calls);
       if (slowBucket - p99 < LEAST_DISTANCE || slowBucket - p99 > MOST_DISTANCE) {
         slowBucket = (int) Math.ceil(p99 + NEW_DISTANCE);
@@ -116,7 +115,7 @@ final class TailModel extends ErrorModel {
     return bucket + 1 - left / buckets[bucket - FIRST];
   }
 
-  /** The baseline is so low that one fault would hide the next ones for days. */
+  /** Faults are not learned: the baseline is so low that one would hide the next ones for days. */
   @Override
   boolean learnsDrift() {
     return deviations < OperationModel.FAULTY;

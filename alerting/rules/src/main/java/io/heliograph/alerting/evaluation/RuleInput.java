@@ -127,7 +127,7 @@ final class RuleInput {
             .map(VectorSample::labels)
             .toList();
       } catch (RuntimeException e) {
-        // More labels can break a join. The rule's own result is valid all the same.
+        // More labels can break a join. The rule's own result is still valid.
         log.debug("cannot match the alerts of {} to series with labels {}", rule.name(), names, e);
         return List.of();
       }

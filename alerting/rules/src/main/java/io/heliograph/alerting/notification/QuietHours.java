@@ -47,7 +47,7 @@ public record QuietHours(ZoneId zone, Set<DayOfWeek> days, LocalTime start, Loca
     try {
       return ZoneId.of(name);
     } catch (DateTimeException e) {
-      throw wrong("time_zone", name, "such as Europe/Berlin or UTC");
+      throw invalid("time_zone", name, "such as Europe/Berlin or UTC");
     }
   }
 
@@ -55,7 +55,7 @@ public record QuietHours(ZoneId zone, Set<DayOfWeek> days, LocalTime start, Loca
     return Arrays.stream(DayOfWeek.values())
         .filter(day -> day.name().equalsIgnoreCase(name))
         .findFirst()
-        .orElseThrow(() -> wrong("days", name, "monday to sunday"));
+        .orElseThrow(() -> invalid("days", name, "monday to sunday"));
   }
 
   private static LocalTime time(String field, String text) {
@@ -63,12 +63,12 @@ public record QuietHours(ZoneId zone, Set<DayOfWeek> days, LocalTime start, Loca
       return LocalTime.MIDNIGHT;
     }
     if (!text.matches("([01]\\d|2[0-3]):[0-5]\\d")) {
-      throw wrong(field, text, "00:00 to 23:59");
+      throw invalid(field, text, "00:00 to 23:59");
     }
     return LocalTime.parse(text);
   }
 
-  private static IllegalArgumentException wrong(String field, String value, String expected) {
+  private static IllegalArgumentException invalid(String field, String value, String expected) {
     return new IllegalArgumentException(
         "quiet_hours.%s: '%s' (expected: %s)".formatted(field, value, expected));
   }

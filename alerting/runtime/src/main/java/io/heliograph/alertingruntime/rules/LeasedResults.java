@@ -21,7 +21,7 @@ final class LeasedResults implements ResultWriter {
   /** Well above the time that the cluster can be without a leader. */
   private static final Duration KEPT = Duration.ofMinutes(2);
 
-  /** Some tens of megabytes. */
+  /** Limits the buffer to some tens of megabytes. */
   private static final int SAMPLES_MAX = 100_000;
 
   private final ResultWriter log;

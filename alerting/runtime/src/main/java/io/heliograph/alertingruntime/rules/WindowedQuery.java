@@ -81,7 +81,7 @@ final class WindowedQuery {
   }
 
   /**
-   * The values that are alerts, at the times of their evaluations.
+   * Returns the values that meet the alert condition, timestamped with their evaluation times.
    *
    * @param evaluations the evaluation times; each covers the {@link EvaluationSteps#interval}
    *     before it, even if there is only one
@@ -111,8 +111,7 @@ final class WindowedQuery {
   }
 
   /**
-   * An evaluation has an alert if both the delayed window and the newest one have it. The first has
-   * the data that was still being exported, the second the data that has only just begun.
+   * An evaluation has an alert if both the delayed window and the newest one have it. The delayed window includes data that arrived late; the newest one includes data that has just started to arrive.
    */
   private List<ValueSeries> ofAbsence(
       Call call, EvaluationSteps evaluations, Collection<String> warnings) {

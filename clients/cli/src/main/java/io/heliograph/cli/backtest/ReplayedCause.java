@@ -10,7 +10,7 @@ import java.util.Locale;
 /**
  * An incident of a replay with its root cause.
  *
- * @param suspects the most likely first; empty if all services are silent
+ * @param suspects the most likely first; empty if the spans of all services are missing
  * @param evidence the evidence for the first suspect
  */
 record ReplayedCause(Incident incident, Source source, List<String> suspects, String evidence) {

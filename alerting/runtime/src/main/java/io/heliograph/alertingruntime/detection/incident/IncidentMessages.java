@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A detector's findings as messages of the API. */
+/** Converts a detector's incidents and findings to API messages. */
 public final class IncidentMessages {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;

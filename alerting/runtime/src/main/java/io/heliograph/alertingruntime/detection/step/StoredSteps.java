@@ -76,8 +76,7 @@ public final class StoredSteps {
   }
 
   /**
-   * As {@link #read}, for a chart: it reads only operations, steps may be open, and the call
-   * reports missing shards.
+   * As {@link #read}, for a chart: reads only operations, includes steps that are still open, and reports missing shards through {@code call}.
    */
   public Collection<SeenStep> readAvailable(
       Call call, long startUnixSeconds, long endUnixSeconds, Filter which) {

@@ -7,7 +7,7 @@ import io.heliograph.detection.detector.Detector;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class LimitLearnerTest {
+class ThresholdLearnerTest {
 
   private static final Change FAULT = new Change(1, 0.05, 1);
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service whose models have drifted is retrained on its last two weeks. */
-class RelearningTest {
+class RetrainingTest {
 
   private static final String TENANT = DetectionFixture.TENANT;
   private static final Operation POST = new Operation("ledger", "Post", "SPAN_KIND_SERVER");
