@@ -219,7 +219,7 @@ $(describe_run "$(cat "$state/commit")")
 | kills | $(tally_sum kills 2) | $(tally_sum kills 3) | 0 | 0 |
 | power losses | $(tally_sum 'power losses' 2) | $(tally_sum 'power losses' 3) | 0 | 0 |
 
-What the storage was doing when it was killed, often several things at once:
+Storage operations in progress at the kill, often several at once:
 
 | stage | storage kills |
 |---|---|
