@@ -133,13 +133,13 @@ public final class LogTail {
   public Arrived next(Duration timeout, SearchBudget budget) throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
-      long looked = visibleFrames.offset();
+      long visibleOffset = visibleFrames.offset();
       Arrived arrived = poll(budget);
       long leftNanos = deadline - System.nanoTime();
       if (!arrived.batch().entries().isEmpty()
           || !budget.exceeded().isEmpty()
           || leftNanos <= 0
-          || !visibleFrames.await(looked + 1, leftNanos)) {
+          || !visibleFrames.await(visibleOffset + 1, leftNanos)) {
         return arrived;
       }
     }

@@ -4,8 +4,8 @@ import static io.heliograph.logindex.LogIndexFixture.START_UNIX_NANOS;
 import static io.heliograph.logindex.LogIndexFixture.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.ingestlog.store.EvictedAnswers;
-import io.heliograph.ingestlog.store.EvictedAnswers.Answer;
+import io.heliograph.ingestlog.store.EvictedResults;
+import io.heliograph.ingestlog.store.EvictedResults.Answer;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.result.LogContext;
@@ -44,7 +44,7 @@ class EvictedRecordsRandomizedTest {
   private final SplittableRandom random = Seeds.random("EvictedRecordsRandomizedTest");
   private final FaultFileSystem files = FaultFileSystem.create();
   private final MemoryObjects objects = new MemoryObjects(files.path("/scratch"));
-  private final EvictedAnswers answers = new EvictedAnswers(objects, random);
+  private final EvictedResults answers = new EvictedResults(objects, random);
   private final RandomLogs logs = new RandomLogs(random, START_UNIX_NANOS, TIME_SPREAD);
   private final LogIndexFixture fixture = open("/own", 30);
 
@@ -75,7 +75,7 @@ class EvictedRecordsRandomizedTest {
   }
 
   @Test
-  void everyAnswer_isAsBeforeTheEviction_orSaysWhatItLacks() throws IOException {
+  void everyResult_isUnchangedByEviction_orReportsMissingData() throws IOException {
     String start = index().tail(TENANT, Filter.ALL, 1).cursor();
     try (LogIndexFixture other = open("/other", 11)) {
       fill(List.of(fixture, other));
@@ -85,21 +85,21 @@ class EvictedRecordsRandomizedTest {
         Filter ofTrace =
             Filter.equal(
                 LogFields.TRACE_ID, Value.of(Bytes.copyOf(RandomLogs.traceId(i).toByteArray())));
-        ask(range, i < 2 ? Filter.ALL : ofTrace);
+        addQuery(range, i < 2 ? Filter.ALL : ofTrace);
       }
-      askContext(fixture.records.get(random.nextInt(fixture.records.size())).id());
-      ask("tail", budget -> tail(start, budget));
+      addContextQuery(fixture.records.get(random.nextInt(fixture.records.size())).id());
+      addQuery("tail", budget -> tail(start, budget));
       answers.evict(fixture.sealedStore(objects), other.sealedStore(objects), fixture::tick);
     }
     answers.check();
   }
 
-  private void ask(TimeRange range, Filter filter) {
+  private void addQuery(TimeRange range, Filter filter) {
     for (LogSearch.Order order : LogSearch.Order.values()) {
       LogSearch first = new LogSearch(range, filter, order, 7, "");
       String cursor = read(budget -> index().search(TENANT, first, budget)).nextCursor();
       for (LogSearch search : List.of(first, new LogSearch(range, filter, order, 70, cursor))) {
-        ask(
+        addQuery(
             search.toString(),
             budget -> {
               LogSearchResult answer = index().search(TENANT, search, budget);
@@ -109,33 +109,33 @@ class EvictedRecordsRandomizedTest {
             });
       }
     }
-    ask(
+    addQuery(
         "histogram",
         budget -> {
           LogHistogram histogram = new IndexReads(index(), budget).histogram(range, filter, 5);
           return answer(histogram.total(), histogram.statistics());
         });
-    ask(
+    addQuery(
         "facets",
         budget -> {
           LogFacets facets =
               index().facets(TENANT, range, filter, List.of(), Sampling.NONE, budget).top(5);
           return answer(facets.total(), facets.statistics());
         });
-    ask(
+    addQuery(
         "patterns",
         budget -> {
           LogPatterns patterns =
               new IndexReads(index(), budget).patterns(range, filter, 5, 5, Sampling.NONE);
           return answer(patterns.total(), patterns.statistics());
         });
-    ask(
+    addQuery(
         "streams",
         budget -> {
           LogStreams streams = index().streams(TENANT, range, Filter.ALL, filter, budget);
           return answer(streams.streams().size(), streams.statistics());
         });
-    ask(
+    addQuery(
         "keys",
         budget -> {
           LogKeys keys = index().keys(TENANT, TimeRange.ALL, budget);
@@ -143,8 +143,8 @@ class EvictedRecordsRandomizedTest {
         });
   }
 
-  private void askContext(LogRecordId id) {
-    ask(
+  private void addContextQuery(LogRecordId id) {
+    addQuery(
         "context",
         budget -> {
           try {
@@ -180,8 +180,8 @@ class EvictedRecordsRandomizedTest {
     }
   }
 
-  private void ask(String what, Function<SearchBudget, Answer> question) {
-    answers.ask(what, () -> read(question));
+  private void addQuery(String description, Function<SearchBudget, Answer> question) {
+    answers.addQuery(description, () -> read(question));
   }
 
   private static Answer answer(Object content, ResultStatistics statistics) {
@@ -201,7 +201,7 @@ class EvictedRecordsRandomizedTest {
     assertThat(index().hasKey(TENANT, "nobody.has.it")).contains(false);
     assertThat(objects.reads()).isZero();
 
-    objects.awayWhen(() -> true);
+    objects.unavailableWhen(() -> true);
     assertThat(index().hasKey(TENANT, KEY).orElse(true)).isTrue();
   }
 }

@@ -29,7 +29,7 @@ class LogCorruptionTest {
 
   @TempDir private Path directory;
 
-  private static List<ResultStatistics> ask(LogIndexFixture fixture) {
+  private static List<ResultStatistics> runQueries(LogIndexFixture fixture) {
     LogIndex index = fixture.index();
     try (SearchBudget budget = fixture.budget()) {
       return List.of(
@@ -63,7 +63,7 @@ class LogCorruptionTest {
 
   /** With any byte corrupt, every query returns a response that reports the missing data. */
   @Test
-  void corruptPage_isLeftOutOfEveryAnswer() throws IOException {
+  void corruptPage_isOmittedFromEveryResult() throws IOException {
     try (LogIndexFixture fixture = new LogIndexFixture(LogIndexConfig.DEFAULT, directory)) {
       fixture.disableColumnCache();
       List<LogRecord> records = new ArrayList<>();
@@ -72,14 +72,14 @@ class LogCorruptionTest {
       }
       fixture.send(Requests.of("gateway", records));
       fixture.pass(Duration.ofSeconds(11));
-      assertThat(ask(fixture)).allMatch(ResultStatistics::complete);
+      assertThat(runQueries(fixture)).allMatch(ResultStatistics::complete);
 
-      int[] lacking = new int[ask(fixture).size()];
+      int[] lacking = new int[runQueries(fixture).size()];
       try (FileChannel file =
           FileChannel.open(pages(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
         for (long at = 0; at < file.size(); at += STEP_BYTES) {
           invert(file, at);
-          List<ResultStatistics> answers = ask(fixture);
+          List<ResultStatistics> answers = runQueries(fixture);
           invert(file, at);
           for (int question = 0; question < lacking.length; question++) {
             lacking[question] += answers.get(question).complete() ? 0 : 1;

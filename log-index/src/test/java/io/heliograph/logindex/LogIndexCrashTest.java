@@ -37,7 +37,7 @@ class LogIndexCrashTest {
    * After the log is replayed, every record is present exactly once.
    */
   @Test
-  void crashAtAnyOperation_losesAndDoublesNothing() {
+  void crashAtAnyOperation_losesAndDuplicatesNothing() {
     long operations = undisturbed();
     for (int crash = 0; crash < CRASHES; crash++) {
       long step = operations * crash / CRASHES;
@@ -74,7 +74,7 @@ class LogIndexCrashTest {
   }
 
   private void crashAt(long operation) {
-    String what = "crash at operation " + operation;
+    String description = "crash at operation " + operation;
     FaultFileSystem disk = FaultFileSystem.create();
     disk.failOperation(operation, DiskFault.CRASH);
     long needed = runUntilCrash(disk);
@@ -85,9 +85,9 @@ class LogIndexCrashTest {
       run = new Run(after, needed);
       run.work();
     } catch (RuntimeException e) {
-      throw new AssertionError(what, e);
+      throw new AssertionError(description, e);
     }
-    run.assertComplete(what);
+    run.assertComplete(description);
     run.close();
   }
 
@@ -141,9 +141,9 @@ class LogIndexCrashTest {
       }
     }
 
-    void assertComplete(String what) {
+    void assertComplete(String description) {
       List<LogRecordId> expected = fixture.records.stream().map(ModelRecord::id).toList();
-      assertThat(found()).as(what).containsExactlyInAnyOrderElementsOf(expected);
+      assertThat(found()).as(description).containsExactlyInAnyOrderElementsOf(expected);
     }
 
     void close() {

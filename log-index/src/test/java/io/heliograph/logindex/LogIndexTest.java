@@ -130,7 +130,7 @@ class LogIndexTest {
   }
 
   @Test
-  void paging_doesNotSeeWhatArrivesMeanwhile() {
+  void paging_doesNotSeeNewRecords() {
     for (int i = 0; i < 50; i++) {
       fixture.send(Requests.of("gateway", at(i, "a" + i)));
     }
@@ -153,7 +153,7 @@ class LogIndexTest {
   }
 
   @Test
-  void cursor_isRejectedForAnotherQuestion() {
+  void cursor_isRejectedForAnotherQuery() {
     fixture.send(Requests.of("gateway", at(1, "a"), at(2, "b")));
     String cursor = search("", 1).nextCursor();
 
@@ -166,7 +166,7 @@ class LogIndexTest {
   }
 
   @Test
-  void cursor_isGoodAfterARestart() {
+  void cursor_isValidAfterARestart() {
     fixture.send(Requests.of("gateway", at(1, "a"), at(2, "b"), at(3, "c")));
     LogSearchResult first = search("", 1);
     fixture.restart();
@@ -176,7 +176,7 @@ class LogIndexTest {
   }
 
   @Test
-  void trace_isGivenOldestFirst() {
+  void trace_isReturnedOldestFirst() {
     fixture.send(
         Requests.of(
             "gateway",
@@ -193,7 +193,7 @@ class LogIndexTest {
   }
 
   @Test
-  void badIds_areLostAndTheirRecordKept() {
+  void invalidIds_areDroppedAndTheirRecordKept() {
     fixture.send(
         Requests.of(
             "gateway",
@@ -210,7 +210,7 @@ class LogIndexTest {
   }
 
   @Test
-  void time_isElseObservedElseReceived() {
+  void time_fallsBackToObservedThenReceived() {
     long received = fixture.clock.unixNanos();
     fixture.send(
         Requests.of(
@@ -378,7 +378,7 @@ class LogIndexTest {
   }
 
   @Test
-  void oneTenantTooMany_isPassedOverAndCounted() {
+  void tenantAboveTheLimit_isSkippedAndCounted() {
     LogIndexConfig one =
         new LogIndexConfig(10, LogIndexConfig.DEFAULT.pages().keeping(Retention.UNLIMITED, 1));
     try (LogIndexFixture narrow = new LogIndexFixture(one, directory.resolve("narrow"))) {
@@ -401,7 +401,7 @@ class LogIndexTest {
   }
 
   @Test
-  void hugeAnswer_isRejectedBeforeMemoryRunsOut() {
+  void hugeResult_isRejectedBeforeMemoryRunsOut() {
     String large = "x".repeat(MIB);
     for (int i = 0; i < 8; i++) {
       fixture.send(Requests.of("gateway", at(i, large)));
@@ -436,7 +436,7 @@ class LogIndexTest {
   }
 
   @Test
-  void usedUpBudget_givesWhatWasFound() {
+  void exhaustedBudget_returnsPartialResults() {
     for (int i = 0; i < 1_000; i++) {
       fixture.send(TENANT, Requests.of("gateway", at(i, "order " + i)));
     }
@@ -459,7 +459,7 @@ class LogIndexTest {
    * letter. The clock advances 10 ms each time the search reads it.
    */
   @Test
-  void hostileExpression_endsWithTheTime() throws SearchBoxException {
+  void expensiveRegex_stopsAtTheTimeout() throws SearchBoxException {
     SplittableRandom random = new SplittableRandom(1);
     StringBuilder text = new StringBuilder(MIB);
     for (int i = 0; i < MIB; i++) {
@@ -575,7 +575,7 @@ class LogIndexTest {
   }
 
   @Test
-  void position_afterReopening_isBehindTheLastFrameKept() {
+  void position_afterReopening_isAfterTheLastFrameKept() {
     fixture.send(Requests.of("gateway", at(1, "a")));
     fixture.send(Requests.of("gateway", at(2, "b")));
     fixture.reopen();
@@ -602,7 +602,7 @@ class LogIndexTest {
   }
 
   @Test
-  void resourcesAndScopes_areGivenOnce() {
+  void resourcesAndScopes_areReturnedOnce() {
     LogsData.Builder request = LogsData.newBuilder();
     for (int i = 0; i < 20; i++) {
       ResourceLogs logs = Requests.of("s" + i % 2, at(i, "x")).getResourceLogs(0);
@@ -616,7 +616,7 @@ class LogIndexTest {
   }
 
   @Test
-  void value_isComparedAtTheLevelAsked() {
+  void value_isComparedAtTheRequestedLevel() {
     fixture.send(Requests.of("gateway", at(1).addAttributes(attribute("k", "v")).build()));
     Filter atResource = Filter.equal(Field.attribute(Level.RESOURCE, "k"), Value.of("v"));
     Filter atRecord = Filter.equal(Field.attribute(Level.ITEM, "k"), Value.of("v"));

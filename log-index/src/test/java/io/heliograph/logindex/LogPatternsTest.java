@@ -127,7 +127,7 @@ class LogPatternsTest {
   }
 
   @Test
-  void longTexts_areComparedWhereTheyBegin() {
+  void longStrings_areComparedByPrefix() {
     String begin = "stack ".repeat(100);
     assertThat(templates(begin + "one", begin + "two")).containsExactly("stack ".repeat(85) + "…");
   }

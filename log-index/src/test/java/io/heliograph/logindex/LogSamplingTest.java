@@ -94,7 +94,7 @@ class LogSamplingTest {
   }
 
   @Test
-  void sampledFacets_estimateFrequentValuesAndSaySo() {
+  void sampledFacets_estimateFrequentValuesAndAreMarkedAsEstimates() {
     LogFacets exact = facets(Filter.ALL, Sampling.NONE);
     LogFacets sampled = facets(Filter.ALL, SAMPLING);
 

@@ -44,7 +44,7 @@ class LogTailTest {
   }
 
   @Test
-  void tail_givesWhatArrivesFromNowOn() throws InterruptedException {
+  void tail_returnsOnlyNewRecords() throws InterruptedException {
     fixture.send(Requests.of("gateway", at(1, "error before")));
     LogTail tail = fixture.index().tail(TENANT, ERROR, 100);
     assertThat(next(tail).batch().entries()).isEmpty();
@@ -55,7 +55,7 @@ class LogTailTest {
   }
 
   @Test
-  void tail_goesOnThroughCutsAndSeals() throws InterruptedException {
+  void tail_continuesThroughCutsAndSeals() throws InterruptedException {
     LogTail tail = fixture.index().tail(TENANT, ERROR, 100);
     for (int round = 0; round < 20; round++) {
       int number = round;
@@ -77,7 +77,7 @@ class LogTailTest {
 
   /** Each batch is read from a new tail, so that every position is tested as a cursor. */
   @Test
-  void resumedTail_givesItsBacklogInOrderOfArrival() throws InterruptedException {
+  void resumedTail_returnsItsBacklogInOrderOfArrival() throws InterruptedException {
     String cursor = fixture.index().tail(TENANT, ERROR, 3).cursor();
     for (int from = 0; from < 140; from += 7) {
       sendErrors(from, from + 7);
@@ -96,7 +96,7 @@ class LogTailTest {
   }
 
   @Test
-  void resumedTail_ofAnIndexThatCatchesUpAtOnce_leavesNothingOut() throws InterruptedException {
+  void resumedTail_ofAnIndexThatCatchesUpAtOnce_skipsNothing() throws InterruptedException {
     LogTail tail = fixture.index().tail(TENANT, ERROR, 2);
     tail.resume(tail.cursor());
     assertThat(next(tail).batch().entries()).isEmpty();
@@ -108,7 +108,7 @@ class LogTailTest {
   }
 
   @Test
-  void resumedTail_withTooLongABacklog_countsWhatItLeavesOut() throws InterruptedException {
+  void resumedTail_withTooLongABacklog_countsSkippedRecords() throws InterruptedException {
     LogTail tail = fixture.index().tail(TENANT, ERROR, 1);
     tail.resume(tail.cursor());
     sendErrors(0, LogTail.BACKLOG_CAPACITIES + 20);
@@ -123,7 +123,7 @@ class LogTailTest {
 
   /** During the replay of the log, records already on disk are not returned as new. */
   @Test
-  void tailOpenedRightAfterARestart_doesNotGiveWhatWasThere() throws InterruptedException {
+  void tailOpenedRightAfterARestart_doesNotReturnExistingRecords() throws InterruptedException {
     fixture.send(Requests.of("gateway", at(1, "error before")));
     fixture.reopen();
     LogTail tail = fixture.index().tail(TENANT, ERROR, 100);
@@ -135,7 +135,7 @@ class LogTailTest {
   }
 
   @Test
-  void slowReader_getsTheLatestAndTheNumberOfTheOthers() throws InterruptedException {
+  void slowReader_getsTheLatestAndTheSkippedCount() throws InterruptedException {
     LogTail tail = fixture.index().tail(TENANT, ERROR, 5);
     for (int i = 0; i < 30; i++) {
       fixture.send(Requests.of("gateway", at(i, "error " + i)));

@@ -187,7 +187,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
     Set<String> reported = ConcurrentHashMap.newKeySet();
     return corruption -> {
       if (!RemoteReadException.isCauseOf(corruption) && reported.add(corruption.path())) {
-        ingest.setAside(corruption);
+        ingest.quarantine(corruption);
       }
     };
   }

@@ -238,7 +238,7 @@ final class PointIngest implements LogConsumer {
       }
       log.end(frame, position);
       appliedUnixNanos = log.unixNanos(position.partition());
-      if (frame.kind() == FrameKind.DELETION && heads.isWaitedFor()) {
+      if (frame.kind() == FrameKind.DELETION && heads.hasQueuedSteps()) {
         var _ = startCheckpoint();
       }
       if (isInNewWindow) {
@@ -428,7 +428,7 @@ final class PointIngest implements LogConsumer {
       boolean isDue =
           Intervals.isOver(lastCheckpoint, config.checkpointInterval(), now)
               && !guard.disk().isExhausted();
-      if (heads.isWaitedFor() || (isDue && (log.hasChanges() || heads.isPending()))) {
+      if (heads.hasQueuedSteps() || (isDue && (log.hasChanges() || heads.isPending()))) {
         var _ = startCheckpoint();
         return;
       }
@@ -509,8 +509,8 @@ final class PointIngest implements LogConsumer {
   }
 
   /** Schedules a corrupt block to be quarantined. */
-  void setAside(CorruptFileException corruption) {
-    heads.setAside(corruption);
+  void quarantine(CorruptFileException corruption) {
+    heads.quarantine(corruption);
   }
 
   /** Checkpoints and stops accepting frames. Returns false if already closed. */

@@ -61,7 +61,7 @@ class BlockStubTest {
    * Earlier versions check the size, then the magic number, then reject any version other than 2.
    */
   @Test
-  void stub_isAsItWasFirstWritten_andStopsEarlierProgramsByItsVersion() throws IOException {
+  void stub_keepsItsFormat_andItsVersionStopsOlderReleases() throws IOException {
     write(object("metrics/tenant/block"), summary());
     byte[] stub = Files.readAllBytes(path);
     assertThat(stub).isEqualTo(golden("stub/" + BLOCK));
@@ -69,7 +69,7 @@ class BlockStubTest {
   }
 
   @Test
-  void writeStub_ofWhatDoesNotFit_isRejected() throws IOException {
+  void writeStub_withMismatchedInput_isRejected() throws IOException {
     byte[] summary = summary();
     assertThatThrownBy(() -> write(new RemoteObject("key", 5), summary))
         .hasMessageContaining("size of key: 5");
@@ -84,7 +84,7 @@ class BlockStubTest {
   }
 
   @Test
-  void stub_withAnyFlippedBit_isNamedByVerify() throws IOException {
+  void stub_withAnyFlippedBit_isReportedByVerify() throws IOException {
     EvictedDay day = new EvictedDay();
     Path stub = day.evict().path();
     for (long bit = 0; bit < Files.size(stub) * 8; bit++) {

@@ -43,7 +43,7 @@ class DeletionTest {
   }
 
   @Test
-  void points_whereverTheyAre_areGoneAtOnceAndAfterARestart() {
+  void points_inAnyStage_areGoneImmediatelyAndAfterARestart() {
     long begin = now();
     send(10);
     harness.pass(Duration.ofHours(2));
@@ -76,7 +76,7 @@ class DeletionTest {
   }
 
   @Test
-  void points_beforeCompactionAndAfterIt_areInNoAnswer() {
+  void points_beforeCompactionAndAfterIt_areInNoResult() {
     OneAfterTheOther background = new OneAfterTheOther();
     StoreHarness other =
         new StoreHarness(StoreHarness.CONFIG, () -> files.path("/other"), background);
@@ -131,7 +131,7 @@ class DeletionTest {
   }
 
   @Test
-  void deletion_thatCannotBeWritten_isMadeLater() {
+  void deletion_thatCannotBeWritten_isRetriedLater() {
     send(3);
     files.failWhen(operation -> operation.kind() == FileOperation.Kind.FORCE, DiskFault.IO_ERROR);
     CompletableFuture<DeletedSeries> outcome = harness.delete(TENANT, OF_A, 0, Long.MAX_VALUE);
@@ -157,10 +157,10 @@ class DeletionTest {
   }
 
   @Test
-  void deletion_thatMakesNoSense_isRejectedAndHoldsUpNothing() {
+  void invalidDeletion_isRejectedAndBlocksNothing() {
     send(1);
     Filter wrong = new Filter.Regex(Field.intrinsic("name"), "(");
-    assertThat(harness.askToDelete(TENANT, wrong, 0, Long.MAX_VALUE)).isCompletedExceptionally();
+    assertThat(harness.requestDeletion(TENANT, wrong, 0, Long.MAX_VALUE)).isCompletedExceptionally();
     send(1);
     harness.store().checkpoint();
     harness.requireAll();

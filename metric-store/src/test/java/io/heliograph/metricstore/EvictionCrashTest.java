@@ -23,7 +23,7 @@ class EvictionCrashTest {
   }
 
   @Test
-  void deletion_inAnEvictedBlock_stoppedAnywhere_isCarriedOut() {
+  void deletion_inAnEvictedBlock_stoppedAnywhere_completes() {
     atEachOperation(
         EvictedDay::evict,
         day -> {
@@ -33,16 +33,16 @@ class EvictionCrashTest {
   }
 
   @Test
-  void merge_ofAPostponedDay_stoppedAnywhere_isMade() {
+  void merge_ofAPostponedDay_stoppedAnywhere_completes() {
     atEachOperation(
         day -> {
           day.evict();
-          day.objects.isAway = () -> true;
+          day.objects.isUnavailable = () -> true;
           day.send("c", day.begin, 1);
           day.pass(Duration.ofHours(2));
           var _ = day.delete("a");
           day.pass(Duration.ofHours(2));
-          day.objects.isAway = () -> false;
+          day.objects.isUnavailable = () -> false;
         },
         EvictedDay::idle,
         4);

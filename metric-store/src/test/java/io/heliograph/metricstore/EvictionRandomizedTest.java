@@ -70,14 +70,14 @@ class EvictionRandomizedTest {
             Runnable::run);
     MetricStore evicting = open();
     for (int end = 20; end <= FRAMES; end += 20) {
-      boolean isAway = end % 200 >= 60 && end < FRAMES;
+      boolean isUnavailable = end % 200 >= 60 && end < FRAMES;
       SplittableRandom outage = random.split();
-      objects.isAway = () -> isAway && outage.nextInt(20) > 0;
+      objects.isUnavailable = () -> isUnavailable && outage.nextInt(20) > 0;
       SameLogTest.apply(calm, clock, log, end - 20, end);
       SameLogTest.apply(evicting, clock, log, evicting.consumer().passedOffset(0), end);
       offer(calm, evicting, random);
       if (end % 200 == 0 || end == FRAMES) {
-        objects.isAway = () -> false;
+        objects.isUnavailable = () -> false;
         requireTheSame(calm, evicting, random);
       } else if (random.nextInt(3) == 0) {
         files = files.powerLoss(random.nextLong());

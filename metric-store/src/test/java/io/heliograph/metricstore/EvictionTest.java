@@ -55,7 +55,7 @@ class EvictionTest {
   }
 
   @Test
-  void blocks_ofAnOldManifest_haveNamesOfTheirOwn() {
+  void blocks_ofAnOldManifest_haveUniqueNames() {
     FrameRange all = new FrameRange(0, 0, day.harness.log.size(), 0);
     for (int i = 0; i < 2; i++) {
       day.send("a", day.harness.clock.unixNanos() - i * 2L * EvictedDay.HOUR, i);
@@ -71,7 +71,7 @@ class EvictionTest {
   }
 
   @Test
-  void evict_toAnotherServersCopy_changesNeitherManifestNorAnswers() throws IOException {
+  void evict_toAnotherServersCopy_changesNeitherManifestNorResults() throws IOException {
     EvictedDay other = anotherServer();
     objects.upload(other.store(), other.unit());
     Manifest before = day.manifest();
@@ -94,7 +94,7 @@ class EvictionTest {
   }
 
   @Test
-  void evict_whileTheBlockIsReadAndPacked_leavesThemWhatTheyHave() throws IOException {
+  void evict_whileTheBlockIsReadAndPacked_keepsOpenReadersValid() throws IOException {
     byte[] bytes = Files.readAllBytes(day.unit().path());
     Path scratch = Files.createDirectories(day.files.path("/scratch"));
     try (PackedUnit packed = day.store().sealedStore().pack(day.unit(), scratch).orElseThrow();
@@ -110,7 +110,7 @@ class EvictionTest {
   }
 
   @Test
-  void unit_thatIsNoLongerAsItWas_isNeitherPackedNorEvicted() throws Exception {
+  void unit_thatHasChanged_isNeitherPackedNorEvicted() throws Exception {
     SealedUnit before = day.unit();
     RemoteObject object = objects.upload(day.store(), before);
     SealedStore store = day.store().sealedStore();
@@ -138,7 +138,7 @@ class EvictionTest {
   }
 
   @Test
-  void corruptBlock_isNotPacked_norIsWhatIsMergedWithoutItOffered() {
+  void corruptBlock_isNotPacked_andAMergeWithoutItIsNotOffered() {
     long today = day.harness.clock.unixNanos();
     for (int i = 0; i < 3; i++) {
       day.send("a", day.harness.clock.unixNanos(), i);
@@ -181,7 +181,7 @@ class EvictionTest {
   }
 
   @Test
-  void evictedBlock_pastRetention_goesWithoutARequest() {
+  void evictedBlock_pastRetention_isDeletedWithoutARequest() {
     Path stub = day.evict().path();
     day.pass(Duration.ofDays(30));
     assertThat(day.units()).isEmpty();

@@ -21,7 +21,7 @@ final class FileObjects implements RemoteObjects {
   final AtomicInteger requests = new AtomicInteger();
 
   /** Called for each request. */
-  volatile BooleanSupplier isAway = () -> false;
+  volatile BooleanSupplier isUnavailable = () -> false;
 
   @Override
   public ReadableFile open(RemoteObject object, Path stub) {
@@ -39,7 +39,7 @@ final class FileObjects implements RemoteObjects {
       @Override
       public void read(long position, byte[] target, int targetOffset, int length) {
         requests.incrementAndGet();
-        if (isAway.getAsBoolean()) {
+        if (isUnavailable.getAsBoolean()) {
           throw new RemoteReadException(object, "away", null).at(stub, position);
         }
         try (ReadableFile file = ReadableFile.open(data(object.key()))) {

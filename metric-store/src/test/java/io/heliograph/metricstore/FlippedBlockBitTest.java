@@ -30,7 +30,7 @@ class FlippedBlockBitTest {
       new StoreHarness(StoreHarness.CONFIG, () -> sound.path("/metrics"));
 
   @Test
-  void flipped_bit_is_named_and_never_changes_an_answer() throws IOException {
+  void flipped_bit_is_reported_and_never_changes_a_result() throws IOException {
     send("a");
     harness.pass(Duration.ofHours(3));
     harness.store().checkpoint();
@@ -68,30 +68,30 @@ class FlippedBlockBitTest {
   }
 
   private void check(Path file, long bit) {
-    String what = "bit " + bit + " of " + file;
+    String description = "bit " + bit + " of " + file;
     FaultFileSystem corrupt = sound.processKill();
     corrupt.flipBit(corrupt.path(file.toString()), bit);
-    assertThat(corruptions(corrupt)).as(what).first().asString().contains(file.toString());
+    assertThat(corruptions(corrupt)).as(description).first().asString().contains(file.toString());
     MetricStore store;
     try {
       store =
           MetricStore.open(
               StoreHarness.CONFIG, corrupt.path("/metrics"), harness.clock, merge -> {});
     } catch (StorageException rejected) {
-      assertThat(rejected).as(what).hasMessageContaining(file.toString());
+      assertThat(rejected).as(description).hasMessageContaining(file.toString());
       return;
     }
-    checkAnswer(store, what, file);
+    checkResult(store, description, file);
   }
 
-  private void checkAnswer(MetricStore store, String what, Path file) {
-    PointModel answered = new PointModel();
-    SeriesReadResult answer = StoreHarness.read(store, TENANT, StoreHarness.everything(), answered);
+  private void checkResult(MetricStore store, String description, Path file) {
+    PointModel returned = new PointModel();
+    SeriesReadResult answer = StoreHarness.read(store, TENANT, StoreHarness.everything(), returned);
     Map<PointModel.Key, NavigableMap<Long, ByteString>> truth = harness.model(TENANT).series();
-    assertThat(truth).as(what).containsAllEntriesOf(answered.series());
-    if (!answered.series().equals(truth)) {
+    assertThat(truth).as(description).containsAllEntriesOf(returned.series());
+    if (!returned.series().equals(truth)) {
       assertThat(answer.statistics().warnings())
-          .as(what)
+          .as(description)
           .anyMatch(warning -> warning.contains(String.valueOf(file.getFileName())));
     }
   }

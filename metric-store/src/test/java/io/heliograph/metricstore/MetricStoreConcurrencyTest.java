@@ -28,7 +28,7 @@ class MetricStoreConcurrencyTest {
   private static final String TENANT = "tenant";
 
   @Test
-  void reads_besideWritesAndCompaction_seeAPrefixOfTheFrames() throws Exception {
+  void reads_duringWritesAndCompaction_seeAPrefixOfTheFrames() throws Exception {
     MetricStoreConfig config =
         new MetricStoreConfig(
             new Retention(Duration.ofDays(30), 1L << 40),

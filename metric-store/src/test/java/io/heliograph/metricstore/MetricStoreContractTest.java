@@ -55,11 +55,11 @@ class MetricStoreContractTest extends LogConsumerContractTest {
       }
 
       private Object content(String tenant) {
-        PointModel answered = new PointModel();
+        PointModel returned = new PointModel();
         SeriesReadResult answer =
-            StoreHarness.read(store, tenant, StoreHarness.everything(), answered);
-        assertThat(answer.seriesRead()).isEqualTo(answered.series().size());
-        return answered.series();
+            StoreHarness.read(store, tenant, StoreHarness.everything(), returned);
+        assertThat(answer.seriesRead()).isEqualTo(returned.series().size());
+        return returned.series();
       }
 
       @Override

@@ -143,7 +143,7 @@ class MetricStoreCrashTest {
   }
 
   @Test
-  void head_thatCannotBeWritten_refusesFramesBeforeTakingThem() {
+  void head_thatCannotBeWritten_rejectsFramesBeforeApplyingThem() {
     FaultFileSystem files = FaultFileSystem.create();
     MetricStoreConfig small =
         new MetricStoreConfig(

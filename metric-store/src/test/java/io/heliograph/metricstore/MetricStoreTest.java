@@ -67,7 +67,7 @@ class MetricStoreTest {
 
   /** An idle server must not write to its disk. */
   @Test
-  void time_thatPassesAlone_isNotPublished() {
+  void timeAdvance_withoutData_isNotPublished() {
     harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
     harness.store().checkpoint();
     long operations = files.operations();
@@ -79,7 +79,7 @@ class MetricStoreTest {
   }
 
   @Test
-  void passedOffset_isBehindTheLastFrameApplied_afterReopeningBehindTheLastKept() {
+  void passedOffset_isAfterTheLastFrameApplied_orTheLastDurableOneAfterReopening() {
     harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
     harness.store().checkpoint();
     harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 2)));
@@ -166,7 +166,7 @@ class MetricStoreTest {
   }
 
   @Test
-  void gauges_beyondTheLimit_areRejectedAndKnownOnesTaken() {
+  void gauges_beyondTheLimit_areRejectedAndKnownOnesAccepted() {
     MetricStoreConfig one =
         new MetricStoreConfig(
             new Retention(Duration.ofDays(30), 1L << 40),
@@ -263,7 +263,7 @@ class MetricStoreTest {
   }
 
   @Test
-  void regex_thatIsWrong_isRejected() {
+  void invalidRegex_isRejected() {
     harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
     assertThatThrownBy(() -> values(new Filter.Regex(Field.intrinsic("name"), "(")))
         .isInstanceOf(IllegalArgumentException.class);
@@ -320,7 +320,7 @@ class MetricStoreTest {
   }
 
   @Test
-  void exemplars_ofATrace_areFoundWhereverTheyAre() {
+  void exemplars_ofATrace_areFoundInEveryStage() {
     for (int i = 0; i < 3; i++) {
       harness.send(
           TENANT,
@@ -352,7 +352,7 @@ class MetricStoreTest {
 
   /** A chart needs exemplars across its range, including those of an old spike. */
   @Test
-  void exemplars_thatAreSpread_areOfAllOfTheTimeAndTheGreatestFirst() {
+  void exemplars_thatAreSpread_coverTheWholeRangeLargestFirst() {
     for (int i = 0; i < 400; i++) {
       long value = i == 3 ? 1_000 : i % 10;
       NumberDataPoint.Builder point =
@@ -453,7 +453,7 @@ class MetricStoreTest {
   }
 
   @Test
-  void seriesOfResources_areThoseAskedForFirstAndLimited() {
+  void seriesOfResources_putRequestedOnesFirstAndAreLimited() {
     harness.send(TENANT, Points.gauge("a", "first", Points.point(now, 1)));
     harness.send(
         TENANT, Points.gauge("a", "second", Points.withExemplar(Points.point(now, 1), TRACE)));
@@ -526,11 +526,11 @@ class MetricStoreTest {
   }
 
   @Test
-  void read_thatOutlastsCheckpointAndMerge_goesOnInTheIncrement() {
+  void read_thatOutlastsCheckpointAndMerge_continuesInTheIncrement() {
     for (int i = 0; i < 3; i++) {
       harness.send(TENANT, Points.gauge("a", "m" + i, Points.point(now, i)));
     }
-    PointModel answered = new PointModel();
+    PointModel returned = new PointModel();
     SeriesReadResult answer =
         harness
             .store()
@@ -539,12 +539,12 @@ class MetricStoreTest {
                 StoreHarness.everything(),
                 StoreHarness.budget(),
                 (series, points) -> {
-                  StoreHarness.add(series, points, answered);
+                  StoreHarness.add(series, points, returned);
                   harness.pass(Duration.ofHours(2));
                   harness.store().checkpoint();
                   return true;
                 });
-    assertThat(answered.series()).isEqualTo(harness.model(TENANT).series());
+    assertThat(returned.series()).isEqualTo(harness.model(TENANT).series());
     // Once written, nothing comes from memory.
     assertThat(answer.statistics().pagesRead()).isPositive();
     assertThat(harness.store().statistics().blocks()).isOne();
@@ -574,7 +574,7 @@ class MetricStoreTest {
   }
 
   @Test
-  void read_withoutTime_saysThatItIsNotComplete() {
+  void read_afterTheTimeout_isMarkedIncomplete() {
     harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
     harness.store().checkpoint();
     SearchBudget bytes =
@@ -635,7 +635,7 @@ class MetricStoreTest {
 
   @ParameterizedTest
   @CsvSource({"manifest, 12, 2 to 8", "tenant/0000000000000001.block, 10, 2 to 3"})
-  void file_ofUnknownVersion_stopsTheStartAndStays(String name, int version, String expected) {
+  void file_ofUnknownVersion_failsStartupAndIsKept(String name, int version, String expected) {
     harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
     harness.store().close();
     Path file = files.path("/metrics").resolve(name);
@@ -707,7 +707,7 @@ class MetricStoreTest {
   }
 
   @Test
-  void blocks_beyondTheBytes_areDeletedOldestFirst() {
+  void blocks_beyondTheSizeLimit_areDeletedOldestFirst() {
     MetricStoreConfig small =
         new MetricStoreConfig(
             new Retention(Duration.ofDays(30), 2_000),

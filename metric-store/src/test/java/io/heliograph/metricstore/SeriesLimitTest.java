@@ -47,7 +47,7 @@ class SeriesLimitTest {
   private final long now = harness.clock.unixNanos();
 
   @Test
-  void deltas_beyondTheLimit_areAddedUpWhereverTheyAre() {
+  void deltas_beyondTheLimit_areAddedUpInEveryStage() {
     harness.send(TENANT, Points.deltas("a", "requests", deltas(now, 0, 4)));
     requireTotal(4, 0);
     harness.send(TENANT, Points.deltas("a", "requests", deltas(now, 4, 8)));

@@ -70,7 +70,7 @@ class SeriesScanTest {
   }
 
   @Test
-  void counterThatFell_isLookedAt_whereItMatters() {
+  void counterReset_isDecoded_onlyWhereNeeded() {
     long[] cuts = {begin + MILLI, begin + HOURS * HOUR + MILLI};
     try (SeriesScan scan = scan(cuts)) {
       List<PointSummary> summaries = summaries(scan, "counter", new SummaryRequest(cuts, true));
@@ -89,7 +89,7 @@ class SeriesScanTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void anyCuts_giveWhatThePointsGive(long seed) {
+  void anyCuts_agreeWithTheRawPoints(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     long[] cuts = random.longs(10, begin, begin + HOURS * HOUR).sorted().distinct().toArray();
     try (SeriesScan scan = scan(cuts)) {

@@ -97,7 +97,7 @@ class SeriesUsageTest {
   }
 
   @Test
-  void aMetric_isUnread_untilItsOwnTenantAsksForItsPoints() {
+  void aMetric_isUnread_untilItsOwnTenantQueriesItsPoints() {
     send(TENANT, "asked", false);
     send(TENANT, "surveyed", false);
     send("other", "asked", false);

@@ -153,11 +153,11 @@ final class StoreHarness {
     if (models.containsKey(tenant)) {
       model(tenant).delete(filter, startUnixNanos, endUnixNanos);
     }
-    return askToDelete(tenant, filter, startUnixNanos, endUnixNanos);
+    return requestDeletion(tenant, filter, startUnixNanos, endUnixNanos);
   }
 
   /** Appends a deletion to the log, and applies it. */
-  CompletableFuture<DeletedSeries> askToDelete(
+  CompletableFuture<DeletedSeries> requestDeletion(
       String tenant, Filter filter, long startUnixNanos, long endUnixNanos) {
     UUID requestId = new UUID(0, log.size());
     CompletableFuture<DeletedSeries> outcome = store.deletions().await(requestId);
@@ -204,29 +204,29 @@ final class StoreHarness {
   /** The store's query results, in the model's form. */
   static Map<PointModel.Key, NavigableMap<Long, ByteString>> read(
       MetricStore store, String tenant, SeriesQuery query) {
-    PointModel answered = new PointModel();
-    SeriesReadResult answer = read(store, tenant, query, answered);
+    PointModel returned = new PointModel();
+    SeriesReadResult answer = read(store, tenant, query, returned);
     assertThat(answer.statistics().complete()).isTrue();
-    assertThat(answer.seriesRead()).isEqualTo(answered.series().size());
-    return answered.series();
+    assertThat(answer.seriesRead()).isEqualTo(returned.series().size());
+    return returned.series();
   }
 
   /** Adds the store's query results, complete or not, to a model. */
   static SeriesReadResult read(
-      MetricStore store, String tenant, SeriesQuery query, PointModel answered) {
+      MetricStore store, String tenant, SeriesQuery query, PointModel returned) {
     return store.readSeries(
         tenant,
         query,
         budget(),
         (series, points) -> {
-          add(series, points, answered);
+          add(series, points, returned);
           return true;
         });
   }
 
   /** Adds points that the store has shown to a model. */
-  static void add(Series series, SeriesPoints points, PointModel answered) {
-    answered.apply(parse(OtlpSeriesWriter.metricsData(series, points)), 0, Long.MAX_VALUE);
+  static void add(Series series, SeriesPoints points, PointModel returned) {
+    returned.apply(parse(OtlpSeriesWriter.metricsData(series, points)), 0, Long.MAX_VALUE);
   }
 
   static MetricsData parse(byte[] bytes) {

@@ -98,7 +98,7 @@ class UnreadObjectTest {
 
   /** The object store fails at each request of a read in turn. */
   @Test
-  void read_thatLosesTheObjectStore_saysSoAsksNoMoreAndLeavesNoTrace() {
+  void read_thatLosesTheObjectStore_reportsItStopsRequestsAndLeavesNoState() {
     for (Supplier<List<String>> read : reads()) {
       day.harness.restart();
       objects.requests.set(0);
@@ -109,11 +109,11 @@ class UnreadObjectTest {
         int first = request;
         day.harness.restart();
         objects.requests.set(0);
-        objects.isAway = () -> objects.requests.get() >= first;
+        objects.isUnavailable = () -> objects.requests.get() >= first;
         assertThat(read.get())
             .containsExactly("object " + FileObjects.key(unit) + " can't be read: away");
         assertThat(objects.requests).hasValue(first);
-        objects.isAway = () -> false;
+        objects.isUnavailable = () -> false;
         assertThat(read.get()).isEmpty();
         day.harness.requireAll();
       }
@@ -121,7 +121,7 @@ class UnreadObjectTest {
   }
 
   @Test
-  void read_whoseTimeIsOver_fetchesNoIndex() {
+  void read_afterTheTimeout_fetchesNoIndex() {
     AtomicLong nanos = new AtomicLong();
     SearchBudget budget =
         new SearchBudget(
@@ -137,25 +137,25 @@ class UnreadObjectTest {
   @Test
   void object_withAFlippedBit_isReportedOrHarmless_andTheStubStays() {
     Path data = objects.data(FileObjects.key(unit));
-    int told = 0;
+    int reported = 0;
     for (long bit = 0; bit < unit.sizeBytes() * 8; bit += 13) {
       objects.files.flipBit(data, bit);
       day.harness.restart();
       if (day.warnings().isEmpty()) {
         day.harness.requireAll();
       } else {
-        told++;
+        reported++;
       }
       objects.files.flipBit(data, bit);
       assertThat(day.unit()).isEqualTo(unit);
     }
-    assertThat(told).isGreaterThan(100);
+    assertThat(reported).isGreaterThan(100);
     day.harness.requireAll();
   }
 
   @Test
-  void deletion_whileTheStoreIsAway_countsAndIsCarriedOutWhenItIsBack() {
-    objects.isAway = () -> true;
+  void deletion_whileTheStoreIsUnavailable_countsAndCompletesAfterRecovery() {
+    objects.isUnavailable = () -> true;
     day.send("a", day.harness.clock.unixNanos(), 1);
     CompletableFuture<DeletedSeries> both =
         day.harness.delete(TENANT, Filter.ALL, day.begin + EvictedDay.HOUR, END);
@@ -163,7 +163,7 @@ class UnreadObjectTest {
     assertThat(both).isNotDone();
     assertThat(day.store().statistics().failure()).contains("can't be read: away");
 
-    objects.isAway = () -> false;
+    objects.isUnavailable = () -> false;
     day.harness.requireAll();
     day.idle();
     assertThat(both).isCompletedWithValue(new DeletedSeries(2, List.of()));
@@ -175,20 +175,20 @@ class UnreadObjectTest {
   }
 
   @Test
-  void deletion_thatWaitedAtAStop_goesOnWithoutAFrame() {
-    objects.isAway = () -> true;
+  void deletion_pendingAtShutdown_resumesWithoutAFrame() {
+    objects.isUnavailable = () -> true;
     var _ = day.delete("a");
     day.harness.restart();
-    objects.isAway = () -> false;
+    objects.isUnavailable = () -> false;
     day.idle();
     assertThat(day.unit().items()).isEqualTo(3);
     assertThat(day.unit().name()).isEqualTo(unit.name());
   }
 
   @Test
-  void deletion_withAWrongExpression_isRejectedWithoutARequest() {
+  void deletion_withAnInvalidRegex_isRejectedWithoutARequest() {
     Filter wrong = new Filter.Regex(Field.intrinsic("name"), "(");
-    assertThat(day.harness.askToDelete(TENANT, wrong, 0, END)).isCompletedExceptionally();
+    assertThat(day.harness.requestDeletion(TENANT, wrong, 0, END)).isCompletedExceptionally();
     assertThat(objects.requests).hasValue(0);
     day.harness.requireAll();
   }
@@ -210,7 +210,7 @@ class UnreadObjectTest {
   }
 
   @Test
-  void corruptObject_holdsUpItsDayAlone_untilRetentionTakesIt() {
+  void corruptObject_blocksOnlyItsDay_untilRetentionDeletesIt() {
     objects.files.flipBit(objects.data(FileObjects.key(unit)), (unit.sizeBytes() - 90) * 8);
     day.send("a", day.begin + 1, 1);
     for (int i = 0; i < 3; i++) {
@@ -240,7 +240,7 @@ class UnreadObjectTest {
       each.pass(Duration.ofHours(2));
     }
     day.evict();
-    objects.isAway = () -> true;
+    objects.isUnavailable = () -> true;
     for (EvictedDay each : List.of(calm, day)) {
       for (int i = 0; i < 5; i++) {
         each.send("d", each.begin + i, i);
@@ -250,7 +250,7 @@ class UnreadObjectTest {
       each.pass(Duration.ofHours(4));
       each.harness.restart();
     }
-    objects.isAway = () -> false;
+    objects.isUnavailable = () -> false;
     day.idle();
     assertThat(calm.units()).extracting(SealedUnit::items).containsExactly(41L, 1L);
     assertThat(day.units().stream().map(FileObjects::key))
@@ -258,13 +258,13 @@ class UnreadObjectTest {
   }
 
   @Test
-  void request_thatHangs_holdsUpNeitherFramesNorCheckpoints() {
-    Semaphore asked = new Semaphore(0);
+  void request_thatHangs_blocksNeitherFramesNorCheckpoints() {
+    Semaphore requested = new Semaphore(0);
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     day.store().close();
-    objects.isAway =
+    objects.isUnavailable =
         () -> {
-          asked.release();
+          requested.release();
           return answer.join();
         };
     try (ExecutorService threads = Executors.newFixedThreadPool(MetricStore.BACKGROUND_THREADS)) {
@@ -272,9 +272,9 @@ class UnreadObjectTest {
           new StoreHarness(StoreHarness.CONFIG, day::directory, threads, objects);
       harness.log.addAll(day.harness.log);
       harness.clock.advance(Duration.ofDays(2));
-      CompletableFuture<DeletedSeries> outcome = harness.askToDelete(TENANT, Filter.ALL, 0, END);
+      CompletableFuture<DeletedSeries> outcome = harness.requestDeletion(TENANT, Filter.ALL, 0, END);
       try {
-        asked.acquireUninterruptibly();
+        requested.acquireUninterruptibly();
         harness.send(TENANT, Points.gauge("a", "m", Points.point(harness.clock.unixNanos(), 1)));
         CompletableFuture.runAsync(harness.store()::checkpoint)
             .orTimeout(1, TimeUnit.MINUTES)

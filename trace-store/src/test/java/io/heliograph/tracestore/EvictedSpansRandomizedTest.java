@@ -3,8 +3,8 @@ package io.heliograph.tracestore;
 import static io.heliograph.tracestore.TestStore.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.ingestlog.store.EvictedAnswers;
-import io.heliograph.ingestlog.store.EvictedAnswers.Answer;
+import io.heliograph.ingestlog.store.EvictedResults;
+import io.heliograph.ingestlog.store.EvictedResults.Answer;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Field;
@@ -49,7 +49,7 @@ class EvictedSpansRandomizedTest {
   private final SplittableRandom random = Seeds.random("EvictedSpansRandomizedTest");
   private final MemoryObjects objects =
       new MemoryObjects(FaultFileSystem.create().path("/scratch"));
-  private final EvictedAnswers answers = new EvictedAnswers(objects, random);
+  private final EvictedResults answers = new EvictedResults(objects, random);
   private final RandomTraces traces = new RandomTraces(random, 20);
   private final ReferenceTraces reference = new ReferenceTraces();
   private final TestStore store = new TestStore(TestStore.SMALL, FaultFileSystem.create());
@@ -60,7 +60,7 @@ class EvictedSpansRandomizedTest {
   }
 
   @Test
-  void everyAnswer_isAsBeforeTheEviction_orSaysWhatItLacks() throws IOException {
+  void everyResult_isUnchangedByEviction_orReportsMissingData() throws IOException {
     TraceStoreConfig otherCuts =
         new TraceStoreConfig(Duration.ofSeconds(1), 17, TestStore.SMALL.pages());
     try (TestStore other = new TestStore(otherCuts, FaultFileSystem.create())) {
@@ -117,39 +117,39 @@ class EvictedSpansRandomizedTest {
         TraceSearch first = new TraceSearch(range, filter, order, 4, "");
         TraceSearch next =
             new TraceSearch(range, filter, order, 4, store.search(first).nextCursor());
-        answers.ask(first.toString(), () -> answer(store.search(first)));
-        answers.ask(next.toString(), () -> answer(store.search(next)));
+        answers.addQuery(first.toString(), () -> answer(store.search(first)));
+        answers.addQuery(next.toString(), () -> answer(store.search(next)));
       }
       if (i < 3) {
-        askCatalogue(range, filter);
-        askTrace(TraceId.at(traces.traceIds().get(i).toByteArray(), 0));
+        addCatalogueQueries(range, filter);
+        addTraceQueries(TraceId.at(traces.traceIds().get(i).toByteArray(), 0));
       }
     }
   }
 
-  private void askCatalogue(TimeRange range, Filter filter) {
+  private void addCatalogueQueries(TimeRange range, Filter filter) {
     AttributeValueRequest names =
         new AttributeValueRequest(Field.intrinsic("name"), range, filter, "", 1_000);
-    ask(
+    addQuery(
         "slowest",
         budget ->
             new Answer("", spans().slowest(TENANT, range, filter, 5, budget).outcome().warnings()));
-    ask("services", budget -> answer(spans().services(TENANT, range, budget)));
-    ask(
+    addQuery("services", budget -> answer(spans().services(TENANT, range, budget)));
+    addQuery(
         "operations",
         budget -> answer(spans().red(TENANT, budget).operations(Optional.empty(), range)));
-    ask(
+    addQuery(
         "values",
         budget ->
             answer(
                 AttributeValues.top(
                     spans().attributeValues(TENANT, names, budget), names.limit())));
-    ask(
+    addQuery(
         "keys",
         budget ->
             new Answer(
                 "", spans().attributeKeys(TENANT, range, filter, budget).outcome().warnings()));
-    ask(
+    addQuery(
         "graph",
         budget ->
             new Answer(
@@ -159,7 +159,7 @@ class EvictedSpansRandomizedTest {
                     .serviceGraph(Optional.empty(), range)
                     .outcome()
                     .warnings()));
-    ask(
+    addQuery(
         "usage",
         budget -> {
           PageUsage usage = spans().usage(TENANT, range, budget);
@@ -167,7 +167,7 @@ class EvictedSpansRandomizedTest {
               usage.services().stream().mapToLong(PageUsage.OfService::rows).sum(),
               usage.warnings());
         });
-    ask(
+    addQuery(
         "scan",
         budget -> {
           AtomicLong rows = new AtomicLong();
@@ -178,8 +178,8 @@ class EvictedSpansRandomizedTest {
         });
   }
 
-  private void askTrace(TraceId id) {
-    ask(
+  private void addTraceQueries(TraceId id) {
+    addQuery(
         "trace",
         budget -> {
           ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -187,13 +187,13 @@ class EvictedSpansRandomizedTest {
           return new Answer(
               Set.copyOf(SentSpan.parse(bytes.toByteArray())), read.outcome().warnings());
         });
-    ask(
+    addQuery(
         "skeleton",
         budget -> {
           TraceRead read = spans().skeleton(TENANT, id, true, budget, part -> {});
           return new Answer(read.spanCount(), read.outcome().warnings());
         });
-    ask(
+    addQuery(
         "tree",
         budget -> {
           List<TraceId> found = new ArrayList<>();
@@ -203,8 +203,8 @@ class EvictedSpansRandomizedTest {
         });
   }
 
-  private void ask(String what, Function<SearchBudget, Answer> question) {
-    answers.ask(what, () -> store.read(question));
+  private void addQuery(String description, Function<SearchBudget, Answer> question) {
+    answers.addQuery(description, () -> store.read(question));
   }
 
   private static Answer answer(TraceSearchResult result) {
@@ -227,7 +227,7 @@ class EvictedSpansRandomizedTest {
       store.pass(Duration.ofMinutes(2));
     }
     TraceSearch longest = new TraceSearch(TimeRange.ALL, Filter.ALL, TraceOrder.DURATION, 3, "");
-    answers.ask("longest", () -> answer(store.search(longest)));
+    answers.addQuery("longest", () -> answer(store.search(longest)));
     SealedStore sealed = store.sealedStore(objects);
     List<SealedUnit> units = sealed.sealed();
     assertThat(
@@ -238,7 +238,7 @@ class EvictedSpansRandomizedTest {
   }
 
   @Test
-  void deletionThatCouldNotRead_staysNotedOverARestart() throws IOException {
+  void deletionThatCouldNotRead_staysPendingAcrossARestart() throws IOException {
     for (int trace = 1; trace <= 3; trace++) {
       store.send(TestSpans.request(TestSpans.span(trace, 1, 0)));
       store.pass(Duration.ofMinutes(2));
@@ -247,11 +247,11 @@ class EvictedSpansRandomizedTest {
     assertThat(delete(new TimeRange(0, 1))).isCompleted();
     assertThat(objects.reads()).isZero();
 
-    objects.awayWhen(() -> true);
+    objects.unavailableWhen(() -> true);
     assertThat(delete(TimeRange.ALL)).isCompletedExceptionally();
     store.reopen();
     work();
-    objects.awayWhen(() -> false);
+    objects.unavailableWhen(() -> false);
     assertThat(spans().storageTotals(TENANT).rows()).isEqualTo(3);
     store.pass(Duration.ofMinutes(1));
     work();

@@ -60,7 +60,7 @@ class SplitTracesTest {
   }
 
   @Test
-  void trace_that_needs_too_much_memory_is_left_out_by_its_name() {
+  void trace_that_needs_too_much_memory_is_skipped_and_reported_by_id() {
     sendSmallTraces();
     sendLargeTrace();
     Queue<TraceId> shown = new ConcurrentLinkedQueue<>();

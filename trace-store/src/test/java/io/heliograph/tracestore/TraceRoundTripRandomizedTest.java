@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Everything that OTLP can say of a span comes back as it was sent, wherever the span is now. */
+/** Every OTLP field of a span is returned as it was sent, in every storage stage. */
 class TraceRoundTripRandomizedTest {
 
   private final Set<SentSpan> sent = new LinkedHashSet<>();

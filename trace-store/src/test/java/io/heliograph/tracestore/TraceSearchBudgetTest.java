@@ -136,7 +136,7 @@ class TraceSearchBudgetTest {
   /** A trace is returned with its query language results, or not at all. */
   @ParameterizedTest
   @EnumSource
-  void search_withAQuery_findsTracesAndWhatTheQuerySaysOfThem(TraceOrder order) {
+  void search_withAQuery_findsTracesAndTheirQueryResults(TraceOrder order) {
     TraceSearchResult whole = search(search(order, new EverySecond()), limits(1 << 30, 1L << 40));
     long time = whole.outcome().statistics().nanos();
     assertThat(whole.outcome().warnings()).isEmpty();
@@ -153,7 +153,7 @@ class TraceSearchBudgetTest {
    * complete.
    */
   @Test
-  void search_withAnyTime_answersWithTracesThatThereAre() {
+  void search_withAnyTime_returnsOnlyExistingTraces() {
     TraceSearch search = search(TraceOrder.NEWEST, new EverySecond());
     TraceSearchResult whole = search(search, limits(1 << 30, 1L << 40));
     long time = whole.outcome().statistics().nanos();

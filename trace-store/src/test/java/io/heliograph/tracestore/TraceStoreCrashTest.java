@@ -37,7 +37,7 @@ class TraceStoreCrashTest {
   private final List<TracesData> requests = new ArrayList<>();
 
   @Test
-  void crash_atAnyOperation_losesAndDoublesNothing() {
+  void crash_atAnyOperation_losesAndDuplicatesNothing() {
     while (requests.size() < 60) {
       requests.add(traces.request());
     }

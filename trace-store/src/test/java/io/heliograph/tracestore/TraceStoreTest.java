@@ -151,7 +151,7 @@ class TraceStoreTest {
   }
 
   @Test
-  void skeleton_saysWhatTheSpansAre() {
+  void skeleton_describesTheSpans() {
     Span failed =
         span(1, 2, 1).toBuilder()
             .setFlags(0x301)
@@ -214,7 +214,7 @@ class TraceStoreTest {
   }
 
   @Test
-  void tenants_beyondTheLimit_areOmittedAndCounted_whileOthersGoOn() {
+  void tenants_beyondTheLimit_areOmittedAndCounted_whileOthersContinue() {
     for (int i = 0; i < 12; i++) {
       store.send("tenant-" + i, request(span(1, 1, 0)));
     }
@@ -237,7 +237,7 @@ class TraceStoreTest {
   }
 
   @Test
-  void passedOffset_afterReopening_isBehindTheLastFrameKept() {
+  void passedOffset_afterReopening_isAfterTheLastFrameKept() {
     store.send("alpha", request(span(1, 1, 0)));
     store.send("beta", request(span(1, 2, 0)));
     store.store().close();
@@ -278,7 +278,7 @@ class TraceStoreTest {
   }
 
   @Test
-  void quietTraces_areCutFirst_whenThereIsTooMuch() {
+  void quietTraces_areCutFirst_whenTheBufferIsFull() {
     for (int i = 1; i <= 60; i++) {
       store.send(request(span(i, i, 0)));
     }
@@ -350,7 +350,7 @@ class TraceStoreTest {
   }
 
   @Test
-  void read_withoutEnoughBytes_answersWhatItFound_andSaysSo() {
+  void read_withoutEnoughBytes_returnsAPartialResult_andReportsIt() {
     store.send(request(span(1, 1, 0)));
     store.checkpoint();
     store.tick();
@@ -376,7 +376,7 @@ class TraceStoreTest {
   }
 
   @Test
-  void search_forFieldThatIsNone_saysWhichThereAre() {
+  void search_forUnknownField_listsTheValidFields() {
     TraceSearch unknown = where(Filter.exists(Field.intrinsic("colour")));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> store.search(unknown))

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Checkpoints {
 
   private final IngestLog log;
-  private final DeadLetterStore setAside;
+  private final DeadLetterStore deadLetters;
   private final List<LogConsumer> consumers = new CopyOnWriteArrayList<>();
 
   /** Creates an instance without dead-lettering: a consumer that fails on a frame stops. */
@@ -20,13 +20,13 @@ public final class Checkpoints {
     this(log, DeadLetterStore.NONE);
   }
 
-  public Checkpoints(IngestLog log, DeadLetterStore setAside) {
+  public Checkpoints(IngestLog log, DeadLetterStore deadLetters) {
     this.log = log;
-    this.setAside = setAside;
+    this.deadLetters = deadLetters;
   }
 
-  DeadLetterStore setAside() {
-    return setAside;
+  DeadLetterStore deadLetters() {
+    return deadLetters;
   }
 
   public void register(LogConsumer consumer) {

@@ -80,7 +80,7 @@ public final class FrameDelivery implements AutoCloseable {
     this.checkpoints = checkpoints;
     this.tickNanos = tickInterval.toNanos();
     this.nanoTime = nanoTime;
-    this.guard = new FrameGuard(consumer, checkpoints.setAside());
+    this.guard = new FrameGuard(consumer, checkpoints.deadLetters());
     this.source = Source.open(log, partition, consumer);
     this.applied = new Watermark(source.reader().nextOffset());
     this.visible = new Watermark(source.reader().nextOffset());

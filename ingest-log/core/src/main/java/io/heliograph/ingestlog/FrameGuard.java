@@ -20,14 +20,14 @@ final class FrameGuard {
   private static final Logger LOG = LoggerFactory.getLogger(FrameGuard.class);
 
   private final LogConsumer consumer;
-  private final DeadLetterStore aside;
+  private final DeadLetterStore deadLetters;
 
   /** The consumer's exception while its rollback is pending; otherwise null. */
   private @Nullable Throwable failure;
 
-  FrameGuard(LogConsumer consumer, DeadLetterStore aside) {
+  FrameGuard(LogConsumer consumer, DeadLetterStore deadLetters) {
     this.consumer = consumer;
-    this.aside = aside;
+    this.deadLetters = deadLetters;
   }
 
   /** Whether the last frame must be retried before any other call to the consumer. */
@@ -45,7 +45,7 @@ final class FrameGuard {
    */
   boolean apply(Delivered frame) {
     if (failure == null) {
-      Optional<String> location = aside.find(consumer.name(), frame.position());
+      Optional<String> location = deadLetters.find(consumer.name(), frame.position());
       if (location.isPresent()) {
         skip(frame, location.get());
         return true;
@@ -56,7 +56,7 @@ final class FrameGuard {
       return true;
     }
     rollBack(failure);
-    aside.add(consumer.name(), frame.position(), frame.frame(), failure);
+    deadLetters.add(consumer.name(), frame.position(), frame.frame(), failure);
     LOG.error(
         "store {} failed to apply the frame at {}; the frame was dead-lettered",
         consumer.name(),
@@ -82,7 +82,7 @@ final class FrameGuard {
   }
 
   private void rollBack(Throwable error) {
-    if (!aside.hasRoom(consumer.name())) {
+    if (!deadLetters.hasRoom(consumer.name())) {
       throw unchecked(error);
     }
     try {
@@ -107,7 +107,7 @@ final class FrameGuard {
             position.partition(),
             position.offset(),
             position.offset() + 1,
-            GapReason.SET_ASIDE,
+            GapReason.DEAD_LETTERED,
             location,
             received,
             received));

@@ -69,7 +69,7 @@ public sealed interface LogEntry {
     /** Frames that the log has deleted, or that were lost with a previous log. */
     TRUNCATED(2, "no longer in the ingest log"),
     /** A frame on which the consumer failed and that was dead-lettered. */
-    SET_ASIDE(3, "dead-lettered");
+    DEAD_LETTERED(3, "dead-lettered");
 
     private final int code;
     private final String description;
@@ -89,7 +89,7 @@ public sealed interface LogEntry {
       return switch (code) {
         case 1 -> CORRUPT;
         case 2 -> TRUNCATED;
-        case 3 -> SET_ASIDE;
+        case 3 -> DEAD_LETTERED;
         default ->
             throw new CorruptBytesException("unknown gap reason: " + code + " (expected: 1 to 3)");
       };

@@ -135,7 +135,7 @@ class ConsumerAgentTest {
 
   /** The last frames are of other signals, and no tick will come. */
   @Test
-  void awaitApplied_whileTheLogIsIdle_hasFramesPublished() throws InterruptedException {
+  void awaitApplied_whileTheLogIsIdle_publishesFrames() throws InterruptedException {
     Recorder recorder = new Recorder(TestFrames.frame(0).kind());
     ConsumerAgent agent =
         start(recorder, new ConsumerAgent.Options(Duration.ofDays(1), Duration.ofMillis(1)));
@@ -176,7 +176,7 @@ class ConsumerAgentTest {
   }
 
   @Test
-  void storageRejection_isRetriedWithTheSameFrame() throws InterruptedException {
+  void storageFailure_isRetriedWithTheSameFrame() throws InterruptedException {
     List<Long> tried = new ArrayList<>();
     CountDownLatch stalledThrice = new CountDownLatch(3);
     CountDownLatch goOn = new CountDownLatch(1);
@@ -228,7 +228,7 @@ class ConsumerAgentTest {
   }
 
   @Test
-  void log_isTruncated_onlyBelowWhatAllHaveCheckpointed() throws InterruptedException {
+  void log_isTruncated_onlyBelowTheLowestCheckpoint() throws InterruptedException {
     Recorder slow = new Recorder(FrameKind.TRACES);
     CountDownLatch checkpointedAll = new CountDownLatch(1);
     Recorder quick =

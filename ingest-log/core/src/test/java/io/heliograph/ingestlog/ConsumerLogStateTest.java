@@ -66,7 +66,7 @@ class ConsumerLogStateTest {
   }
 
   @Test
-  void gaps_thatTouch_areOne_inEachPartition() {
+  void adjacentGaps_areMerged_inEachPartition() {
     log.missing(gap(0, 10, 12, HOUR, 2 * HOUR));
     log.missing(gap(1, 10, 12, 2 * HOUR, 3 * HOUR));
     log.missing(gap(0, 13, 15, 2 * HOUR, 4 * HOUR));
@@ -75,7 +75,7 @@ class ConsumerLogStateTest {
   }
 
   @Test
-  void gaps_areForgotten_withWhatIsAroundThem() {
+  void gaps_expire_withTheSurroundingData() {
     log.missing(gap(0, 10, 12, HOUR, 2 * HOUR));
     log.missing(gap(0, 20, 22, 3 * HOUR, 4 * HOUR));
     log.forget(3 * HOUR);

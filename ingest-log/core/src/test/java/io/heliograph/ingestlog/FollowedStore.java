@@ -62,7 +62,7 @@ final class FollowedStore implements AutoCloseable {
   /** The dead-lettered frames. They survive any fault of the store. */
   private final Set<LogPosition> broken = new HashSet<>();
 
-  private final DeadLetterStore aside =
+  private final DeadLetterStore deadLetters =
       new DeadLetterStore() {
         @Override
         public Optional<String> find(String consumer, LogPosition position) {
@@ -103,7 +103,7 @@ final class FollowedStore implements AutoCloseable {
   }
 
   private FrameDelivery follow() {
-    Checkpoints checkpoints = new Checkpoints(log, aside);
+    Checkpoints checkpoints = new Checkpoints(log, deadLetters);
     checkpoints.register(consumer());
     return FrameDelivery.open(
         log, 0, breakable(), checkpoints, Duration.ofMillis(100), clock::nanoTime);

@@ -110,7 +110,7 @@ class FrameDeliveryTest {
   }
 
   @Test
-  void step_handsOneFrame_andTicksWhenDue() {
+  void step_deliversOneFrame_andTicksWhenDue() {
     append(2);
     step();
     clock.advance(TICK);
@@ -164,7 +164,7 @@ class FrameDeliveryTest {
   }
 
   @Test
-  void publish_refused_isMadeAgain() throws InterruptedException {
+  void publish_thatFails_isRetried() throws InterruptedException {
     append(1);
     step();
     assertThat(delivery.awaitVisible(1, Duration.ZERO)).isFalse();
@@ -178,7 +178,7 @@ class FrameDeliveryTest {
   }
 
   @Test
-  void step_refused_isMadeAgain() {
+  void step_thatFails_isRetried() {
     append(2);
     step();
     calls.rejects = true;
@@ -206,7 +206,7 @@ class FrameDeliveryTest {
   }
 
   @Test
-  void tick_refused_comesBeforeTheNextFrame() {
+  void tick_thatFails_isRetriedBeforeTheNextFrame() {
     append(1);
     clock.advance(TICK);
     calls.rejects = true;

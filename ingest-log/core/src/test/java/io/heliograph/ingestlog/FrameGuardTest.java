@@ -27,7 +27,7 @@ class FrameGuardTest {
           0,
           new SplittableRandom(1),
           System::nanoTime);
-  private final DeadLetterDirectory aside =
+  private final DeadLetterDirectory deadLetters =
       DeadLetterDirectory.open(disk.path("/aside"), log.incarnation(), "build 1");
   private final FragileConsumer consumer = new FragileConsumer("fragile", 0);
 
@@ -41,7 +41,7 @@ class FrameGuardTest {
       log.append(TestFrames.frame(id)).join();
     }
     return FrameDelivery.open(
-        log, 0, consumer, new Checkpoints(log, aside), Duration.ofDays(1), System::nanoTime);
+        log, 0, consumer, new Checkpoints(log, deadLetters), Duration.ofDays(1), System::nanoTime);
   }
 
   private void takeAll(FrameDelivery delivery) {
@@ -51,7 +51,7 @@ class FrameGuardTest {
   }
 
   @Test
-  void frames_thatBreakTheConsumer_areOmitted_andNamed() {
+  void frames_thatBreakTheConsumer_areOmitted_andReported() {
     consumer.breaking.addAll(List.of(3L, 4L, 7L));
     try (FrameDelivery delivery = deliver(9)) {
       takeAll(delivery);
@@ -59,8 +59,8 @@ class FrameGuardTest {
     }
     assertThat(consumer.taken).containsExactly(0L, 1L, 2L, 5L, 6L, 8L);
     assertThat(consumer.gaps).extracting(LogEntry.Gap::fromOffset).contains(3L, 4L, 7L);
-    assertThat(consumer.gaps).allMatch(gap -> gap.reason() == LogEntry.GapReason.SET_ASIDE);
-    assertThat(aside.summaries().get("fragile"))
+    assertThat(consumer.gaps).allMatch(gap -> gap.reason() == LogEntry.GapReason.DEAD_LETTERED);
+    assertThat(deadLetters.summaries().get("fragile"))
         .hasSize(3)
         .first()
         .asString()
@@ -110,17 +110,17 @@ class FrameGuardTest {
   }
 
   @Test
-  void consumer_thatCannotRollBack_stops_andNothingIsSetAside() {
+  void consumer_thatCannotRollBack_stops_andNothingIsDeadLettered() {
     consumer.breaking.add(1L);
     consumer.canRollBack = false;
     try (FrameDelivery delivery = deliver(3)) {
       assertThatThrownBy(() -> takeAll(delivery)).hasMessage("bug at 0:1");
     }
-    assertThat(aside.summaries()).isEmpty();
+    assertThat(deadLetters.summaries()).isEmpty();
   }
 
   @Test
-  void disk_thatRefuses_delaysOnly() {
+  void diskFailure_onlyDelaysFrames() {
     consumer.breaking.add(1L);
     disk.failWhen(operation -> true, DiskFault.NO_SPACE);
     try (FrameDelivery delivery = deliver(3)) {
@@ -131,12 +131,12 @@ class FrameGuardTest {
       takeAll(delivery);
     }
     assertThat(consumer.taken).containsExactly(0L, 2L);
-    assertThat(aside.summaries().get("fragile")).hasSize(1);
+    assertThat(deadLetters.summaries().get("fragile")).hasSize(1);
   }
 
   /** Simulates a failed write, which no frame caused. */
   @Test
-  void consumer_thatAsksToRollBack_isGivenEverythingAgain() {
+  void consumer_thatRequestsARollback_receivesAllFramesAgain() {
     try (FrameDelivery delivery = deliver(4)) {
       delivery.step(Duration.ZERO);
       delivery.step(Duration.ZERO);
@@ -144,6 +144,6 @@ class FrameGuardTest {
       takeAll(delivery);
     }
     assertThat(consumer.taken).containsExactly(0L, 1L, 2L, 3L);
-    assertThat(aside.summaries()).isEmpty();
+    assertThat(deadLetters.summaries()).isEmpty();
   }
 }

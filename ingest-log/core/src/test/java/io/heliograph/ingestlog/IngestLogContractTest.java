@@ -53,7 +53,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void frame_appended_isReadAsItWas() {
+  void frame_appended_roundTrips() {
     LogPosition position = append(42);
     LogContents contents = LogContents.read(log, 0);
     assertThat(contents.ids()).containsExactly(java.util.Map.entry(position.offset(), 42L));
@@ -61,7 +61,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void frames_appendedInTurn_haveGrowingOffsets() {
+  void frames_appendedSequentially_haveIncreasingOffsets() {
     long before = -1;
     for (int id = 0; id < 50; id++) {
       long offset = append(id).offset();
@@ -74,7 +74,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void frames_appendedByManyAtOnce_areAllReadOnce() throws InterruptedException {
+  void frames_appendedConcurrently_areAllReadOnce() throws InterruptedException {
     int threads = 8;
     int perThread = 200;
     ConcurrentLinkedQueue<CompletableFuture<AppendResult>> results = new ConcurrentLinkedQueue<>();
@@ -100,16 +100,16 @@ public abstract class IngestLogContractTest {
 
   @Test
   void listener_isNotifiedInOrderOfPositions() {
-    List<Long> told = new ArrayList<>();
+    List<Long> notified = new ArrayList<>();
     for (int id = 0; id < 500; id++) {
-      log.append(TestFrames.frame(id), result -> told.add(position(result).offset()));
+      log.append(TestFrames.frame(id), result -> notified.add(position(result).offset()));
     }
     append(500);
-    assertThat(told).hasSize(500).isSorted();
+    assertThat(notified).hasSize(500).isSorted();
   }
 
   @Test
-  void payload_large_isReadAsItWas() {
+  void payload_large_roundTrips() {
     int bytes = Math.min(20 << 20, log.payloadBytesMax());
     LogPosition position = position(log.append(TestFrames.frame(2, bytes)).join());
     append(3);
@@ -119,7 +119,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void payload_longerThanTheLogSays_isABug() {
+  void payload_longerThanTheLogsLimit_isABug() {
     int bytesMax = log.payloadBytesMax();
     assertThat(bytesMax).isBetween(64 << 10, IngestFrame.PAYLOAD_BYTES_MAX);
     if (bytesMax < IngestFrame.PAYLOAD_BYTES_MAX) {
@@ -131,7 +131,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void payload_empty_isReadAsItWas() {
+  void payload_empty_roundTrips() {
     IngestFrame empty = new IngestFrame(Signal.LOGS, "a", 1, 0xFFFF, new byte[0], 0, 0);
     position(log.append(empty).join());
     try (LogReader reader = log.openReader(0, 0)) {
@@ -150,7 +150,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void reader_ofOneSignal_passesOverTheOthers() {
+  void reader_ofOneSignal_skipsTheOthers() {
     for (int id = 0; id < 30; id++) {
       append(id);
     }
@@ -160,7 +160,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void reader_thatPassedOverFrames_saysSoAtOnce() {
+  void reader_thatSkippedFrames_reportsItImmediately() {
     append(1);
     append(2);
     try (LogReader reader = log.openReader(0, 0, Set.of(FrameKind.TRACES))) {
@@ -193,7 +193,7 @@ public abstract class IngestLogContractTest {
 
   @Test
   @Timeout(30)
-  void reader_wokenUp_waitsNoLonger() throws InterruptedException {
+  void reader_wokenUp_stopsWaiting() throws InterruptedException {
     try (LogReader reader = log.openReader(0, log.endOffset(0))) {
       reader.wakeUp();
       assertThat(reader.poll(Duration.ofDays(1))).isInstanceOf(LogEntry.Nothing.class);
@@ -212,7 +212,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void log_openedAgain_hasItsFramesAndGoesOn() throws Exception {
+  void log_reopened_keepsItsFramesAndContinues() throws Exception {
     UUID incarnation = log.incarnation();
     append(0);
     long last = append(1).offset();
@@ -229,7 +229,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void log_closed_refuses() {
+  void log_closed_rejectsAppends() {
     log.close();
     Rejected rejected = (Rejected) log.append(TestFrames.frame(1)).join();
     assertThat(rejected.reason()).isEqualTo(Reason.CLOSED);
@@ -237,7 +237,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void log_closing_answersWhatIsInFlight() throws Exception {
+  void log_closing_completesInFlightAppends() throws Exception {
     List<CompletableFuture<AppendResult>> results = new ArrayList<>();
     for (int id = 0; id < 300; id++) {
       results.add(log.append(TestFrames.frame(id)));
@@ -250,7 +250,7 @@ public abstract class IngestLogContractTest {
 
   /** The log preserves each frame's kind, tenant and request ID. */
   @Test
-  void frames_ofAllKinds_andTheirRequestIds_areReadAsTheyWere() throws Exception {
+  void frames_ofAllKinds_andTheirRequestIds_roundTrip() throws Exception {
     List<Long> ids =
         LongStream.range(0, 4L * FrameKind.values().length)
             .map(i -> TestFrames.ALL_KINDS + i)
@@ -270,7 +270,7 @@ public abstract class IngestLogContractTest {
 
   /** A reader of one signal also receives the frames that apply to all signals. */
   @Test
-  void reader_thatWaits_isGivenATimeFrame() throws InterruptedException {
+  void reader_thatWaits_receivesATimeFrame() throws InterruptedException {
     Set<FrameKind> kinds = Set.of(FrameKind.TRACES, FrameKind.TIME);
     try (LogReader reader = log.openReader(0, log.endOffset(0), kinds)) {
       Thread client = Thread.ofVirtual().start(() -> append(idOf(FrameKind.TIME)));
@@ -287,7 +287,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void truncatedFrames_areAGap_thatSaysUntilWhenTheyWereReceived() {
+  void truncatedFrames_areAGap_thatReportsTheirLastReceivedTime() {
     for (int id = 0; id < 100; id++) {
       append(id);
     }
@@ -317,7 +317,7 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
-  void acknowledgedOffset_isAboveWhatWasAppended() throws InterruptedException {
+  void acknowledgedOffset_isAboveAppendedFrames() throws InterruptedException {
     long offset = append(1).offset();
     long acknowledged = log.acknowledgedOffset(0, LONG).orElseThrow();
     assertThat(acknowledged).isGreaterThan(offset).isLessThanOrEqualTo(log.endOffset(0));

@@ -59,10 +59,10 @@ class LaneFailureTest {
   private final VirtualClock clock = new VirtualClock(Instant.parse("2026-03-01T12:00:00Z"));
   private final FaultFileSystem disk = FaultFileSystem.create();
   private final Set<Long> added = ConcurrentHashMap.newKeySet();
-  private final List<Long> aside = new ArrayList<>();
+  private final List<Long> deadLettered = new ArrayList<>();
 
   @Test
-  void frame_thatBreaksALane_isSetAsideAlone() {
+  void frame_thatBreaksALane_isTheOnlyOneDeadLettered() {
     try (ExecutorService threads = Executors.newFixedThreadPool(2);
         FileIngestLog log = openLog();
         PageStoreConsumer<NoRows> consumer = openStore(threads)) {
@@ -71,7 +71,7 @@ class LaneFailureTest {
         log.append(new IngestFrame(Signal.LOGS, "a", clock.unixNanos(), 1, new byte[1], 0, 1))
             .join();
       }
-      Checkpoints checkpoints = new Checkpoints(log, new Aside());
+      Checkpoints checkpoints = new Checkpoints(log, new RecordingDeadLetters());
       checkpoints.register(consumer);
       try (FrameDelivery delivery =
           FrameDelivery.open(log, 0, consumer, checkpoints, Duration.ofHours(1), clock::nanoTime)) {
@@ -80,13 +80,13 @@ class LaneFailureTest {
         }
       }
 
-      assertThat(aside).containsExactly(BREAKING);
+      assertThat(deadLettered).containsExactly(BREAKING);
       assertThat(added).hasSize(FRAMES - 2).doesNotContain(BREAKING);
     }
   }
 
   @Test
-  void number_thatCannotBe_isCounted_andChangesNothing() {
+  void invalidLaneCount_isCounted_andChangesNothing() {
     try (ExecutorService threads = Executors.newFixedThreadPool(2);
         PageStoreConsumer<NoRows> consumer = openStore(threads)) {
       consumer.apply(Lanes.frame(2, 0), new LogPosition(0, 0));
@@ -155,21 +155,21 @@ class LaneFailureTest {
     }
   }
 
-  private final class Aside implements DeadLetterStore {
+  private final class RecordingDeadLetters implements DeadLetterStore {
 
     @Override
     public Optional<String> find(String consumer, LogPosition position) {
-      return aside.contains(position.offset()) ? Optional.of("a test") : Optional.empty();
+      return deadLettered.contains(position.offset()) ? Optional.of("a test") : Optional.empty();
     }
 
     @Override
     public boolean hasRoom(String consumer) {
-      return aside.size() < FRAMES;
+      return deadLettered.size() < FRAMES;
     }
 
     @Override
     public void add(String consumer, LogPosition position, IngestFrame frame, Throwable error) {
-      aside.add(position.offset());
+      deadLettered.add(position.offset());
     }
   }
 

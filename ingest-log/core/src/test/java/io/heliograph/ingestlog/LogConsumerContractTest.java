@@ -71,7 +71,7 @@ public abstract class LogConsumerContractTest {
   }
 
   @Test
-  void timeFrames_areGiven() {
+  void timeFrames_areDelivered() {
     try (FollowedStore store = start(1)) {
       assertThat(store.consumer().kinds()).contains(FrameKind.TIME);
     }
@@ -101,7 +101,7 @@ public abstract class LogConsumerContractTest {
   }
 
   @Test
-  void kills_atAnyPoint_loseAndDoubleNothing() {
+  void kills_atAnyPoint_loseAndDuplicateNothing() {
     for (int history = 0; history < HISTORIES; history++) {
       long seed = random.nextLong();
       try (FollowedStore calm = start(seed);
@@ -123,7 +123,7 @@ public abstract class LogConsumerContractTest {
   }
 
   @Test
-  void frame_thatBreaksTheStore_isOmittedAlone() {
+  void frame_thatBreaksTheStore_isTheOnlyOneOmitted() {
     for (int history = 0; history < HISTORIES; history++) {
       long seed = random.nextLong();
       // The next frame sets the time for both.
@@ -167,7 +167,7 @@ public abstract class LogConsumerContractTest {
   }
 
   @Test
-  void gaps_areKept_andAnswersOverTheirTimeSaySo() {
+  void gaps_areKept_andReportedByQueriesOverTheirRange() {
     for (GapReason reason : GapReason.values()) {
       try (FollowedStore store = start(random.nextLong())) {
         store.give();
@@ -189,7 +189,7 @@ public abstract class LogConsumerContractTest {
   }
 
   @Test
-  void anotherLog_isJoined_andWhatIsBetweenIsAGap() {
+  void anotherLog_isJoined_withAGapBetweenTheLogs() {
     long seed = random.nextLong();
     try (FollowedStore calm = start(seed);
         FollowedStore moved = start(seed)) {
@@ -249,7 +249,7 @@ public abstract class LogConsumerContractTest {
 
   /** Simulates a new kind of store on a server that has run for a long time. */
   @Test
-  void newStore_beginsWhereTheLogDoes_andLacksNothing() {
+  void newStore_beginsWhereTheLogDoes_withoutAGap() {
     VirtualClock clock = new VirtualClock(Instant.parse("2026-03-01T12:00:00Z"));
     try (OpenStore store = open(FaultFileSystem.create().path("/store"), clock)) {
       store.consumer().follow(new UUID(1, 2), 0, 500);

@@ -54,7 +54,7 @@ class TimeFramesTest {
   }
 
   @Test
-  void frame_isAppended_eachTenSeconds_whateverTheWallClockDoes() {
+  void frame_isAppended_everyTenSeconds_regardlessOfTheWallClock() {
     for (int second = 0; second < 35; second++) {
       assertThat(frames.step()).isPositive();
       assertThat(seconds()).hasSize(second / 10);
@@ -67,7 +67,7 @@ class TimeFramesTest {
   }
 
   @Test
-  void disk_isQuiet_inBetween() {
+  void disk_isIdle_betweenFrames() {
     List<FileOperation> operations = new ArrayList<>();
     disk.observe(operations::add);
     for (int step = 0; step < 99; step++) {
@@ -78,7 +78,7 @@ class TimeFramesTest {
   }
 
   @Test
-  void log_thatRefuses_getsTheNextOne_whenItCanBeWrittenAgain() {
+  void log_thatRejectsAFrame_getsTheNextOne_whenItCanBeWrittenAgain() {
     disk.failWhen(operation -> operation.kind() == FileOperation.Kind.FORCE, DiskFault.IO_ERROR);
     clock.advance(frames.step());
     assertThat(frames.step()).isEqualTo(TimeFrames.INTERVAL);

@@ -58,7 +58,7 @@ final class Topic implements AutoCloseable {
         throw e;
       }
       create();
-      found = whenKnown(this::describe);
+      found = retryUntilKnown(this::describe);
     }
     if (found.partitions().size() != 1) {
       throw new TopicException(
@@ -128,7 +128,7 @@ final class Topic implements AutoCloseable {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, config.topic());
     Config described =
         requireNonNull(
-            whenKnown(() -> admin.describeConfigs(List.of(resource)).all()).get(resource));
+            retryUntilKnown(() -> admin.describeConfigs(List.of(resource)).all()).get(resource));
     return new TopicSettings(
         config,
         described.entries().stream()
@@ -139,7 +139,7 @@ final class Topic implements AutoCloseable {
   /**
    * Retries a request until the broker knows the topic, because new metadata propagates gradually.
    */
-  private <T> T whenKnown(Supplier<KafkaFuture<T>> request)
+  private <T> T retryUntilKnown(Supplier<KafkaFuture<T>> request)
       throws ExecutionException, InterruptedException {
     long deadline = System.nanoTime() + config.startTimeout().toNanos();
     while (true) {

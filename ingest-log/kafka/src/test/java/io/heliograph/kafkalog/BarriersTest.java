@@ -14,7 +14,7 @@ class BarriersTest {
 
   /** An in-flight mark may precede a frame that was acknowledged later. */
   @Test
-  void thoseWhoAskWhileAMarkIsInFlight_shareTheNextOne() {
+  void requestsWhileAMarkIsInFlight_shareTheNextOne() {
     CompletableFuture<Long> first = barriers.next();
     CompletableFuture<Long> second = barriers.next();
     CompletableFuture<Long> third = barriers.next();

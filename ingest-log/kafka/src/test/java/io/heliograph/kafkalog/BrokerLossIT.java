@@ -154,7 +154,7 @@ class BrokerLossIT {
   }
 
   @Test
-  void uncleanElection_isNamed_whileRunningAndAtTheNextStart() throws Exception {
+  void uncleanElection_isReported_whileRunningAndAtTheNextStart() throws Exception {
     Progress progress;
     List<Integer> replicas;
     try (KafkaIngestLog log = open(Progress.NONE);

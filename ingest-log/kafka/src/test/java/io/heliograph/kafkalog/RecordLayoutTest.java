@@ -29,7 +29,7 @@ class RecordLayoutTest {
           FrameKind.DOCUMENT, "ab", 5, 0x0102, new byte[] {0, 9, 8, 0}, 1, 2, new UUID(3, 4));
 
   @Test
-  void records_areTheBytesOfTheirPage() {
+  void records_matchTheDocumentedBytes() {
     String numbering = "8877665544332211" + "0000000000010000" + "0700000000000000";
     assertThat(HexFormat.of().formatHex(RecordLayout.mark(NUMBERING)))
         .isEqualTo("48474b52" + "01000000" + numbering);
@@ -49,7 +49,7 @@ class RecordLayoutTest {
   }
 
   @Test
-  void anyBytes_areSomeRecord_andNoneIsLongerThanItMayBe() {
+  void anyBytes_parseAsARecord_withinTheLengthLimit() {
     SplittableRandom random = Seeds.random("RecordLayoutTest");
     Set<Class<?>> met = new HashSet<>();
     try (PayloadCompressor compressor = new PayloadCompressor();
@@ -80,7 +80,7 @@ class RecordLayoutTest {
   }
 
   @Test
-  void property_thatThePromisesDependOn_isRejected() {
+  void property_thatTheGuaranteesDependOn_isRejected() {
     assertThatThrownBy(() -> KafkaClients.requireAllowed(Set.of("linger.ms", "acks")))
         .hasMessageContaining("acks is managed by the server");
   }

@@ -164,7 +164,7 @@ class SecuredBrokerIT {
   }
 
   @Test
-  void class_thatIsMissing_isNamedWithTheRemedy() {
+  void class_thatIsMissing_isReportedWithTheRemedy() {
     for (Map<String, String> sasl :
         List.of(
             Map.of("sasl.mechanism", "OTHER", "sasl.jaas.config", "example.Missing required;"),

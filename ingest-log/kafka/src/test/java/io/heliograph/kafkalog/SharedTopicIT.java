@@ -103,7 +103,7 @@ class SharedTopicIT {
   }
 
   @Test
-  void data_ofALocalLog_goesOnAboveItsOffsets_withoutAGap() {
+  void data_ofALocalLog_continuesAboveItsOffsets_withoutAGap() {
     Progress local = new Progress(5_000, 5_000);
     try (KafkaIngestLog log = open("old", local);
         KafkaIngestLog other = open("empty", Progress.NONE)) {
@@ -190,7 +190,7 @@ class SharedTopicIT {
   }
 
   @Test
-  void record_ofAnotherProgram_isPassedOver_andOneOfANewerVersionIsNot() throws Exception {
+  void record_ofAnotherProgram_isSkipped_andOneOfANewerVersionIsNot() throws Exception {
     try (KafkaIngestLog log = open("server", Progress.NONE)) {
       Topics.write(config, "hello".getBytes(UTF_8));
       Topics.append(log, 1);
@@ -261,7 +261,7 @@ class SharedTopicIT {
   }
 
   @Test
-  void topic_thatWouldLoseOrRefuseFrames_isRejectedByItsSetting() throws Exception {
+  void topic_thatWouldLoseOrRejectFrames_isRejectedByItsSetting() throws Exception {
     Map<String, String> wrong =
         Map.of(
             "cleanup.policy", "compact",

@@ -50,7 +50,7 @@ public final class PatternReadScan {
     PatternCounts counts =
         source.aggregate(before, counts(MessageScope.FIRST_LINES, share, Role.BASELINE));
     counts.merge(source.aggregate(query, counts(MessageScope.FIRST_LINES, share, Role.SUBJECT)));
-    return new PartialPatterns(counts.templates(), 0, share.part(), source.statistics());
+    return new PartialPatterns(counts.templates(), 0, share.interval(), source.statistics());
   }
 
   private Supplier<PatternCounts> counts(MessageScope texts, RecordSampler share, Role role) {

@@ -4,12 +4,12 @@ import io.heliograph.storage.page.ByteHash;
 
 /**
  * Samples records. All records at warning level or above are kept, because they are few and each
- * may matter. Of the others, one in {@code part} is kept, with that weight. Records are selected by
- * hash, because messages often repeat in a cycle. Immutable.
+ * may matter. Of the others, one in {@code interval} is kept, with that weight. Records are
+ * selected by hash, because messages often repeat in a cycle. Immutable.
  *
- * @param part the sampling interval; 1 keeps all records
+ * @param interval the sampling interval; 1 keeps all records
  */
-record RecordSampler(int part) {
+record RecordSampler(int interval) {
 
   static final RecordSampler ALL = new RecordSampler(1);
 
@@ -27,9 +27,9 @@ record RecordSampler(int part) {
 
   /** Returns the number of records that a row represents, or 0 if it is not sampled. */
   int weight(int row, long unixNanos, long severity) {
-    if (part == 1 || severity >= WARNING) {
+    if (interval == 1 || severity >= WARNING) {
       return 1;
     }
-    return Long.remainderUnsigned(ByteHash.hash(unixNanos, row), part) == 0 ? part : 0;
+    return Long.remainderUnsigned(ByteHash.hash(unixNanos, row), interval) == 0 ? interval : 0;
   }
 }

@@ -18,34 +18,34 @@ final class TextRuns {
   private static final byte[] KINDS = new byte[256];
 
   static {
-    for (int letter = 0; letter < KINDS.length; letter++) {
-      KINDS[letter] = (byte) kindOf(letter);
+    for (int character = 0; character < KINDS.length; character++) {
+      KINDS[character] = (byte) kindOf(character);
     }
   }
 
   private TextRuns() {}
 
-  private static int kindOf(int letter) {
-    if (letter >= 0x80) {
+  private static int kindOf(int character) {
+    if (character >= 0x80) {
       return WIDE;
     }
-    if (letter >= '0' && letter <= '9') {
+    if (character >= '0' && character <= '9') {
       return ASCII | DIGIT | HEX_DIGIT;
     }
-    int lower = letter | 0x20;
+    int lower = character | 0x20;
     if (lower >= 'a' && lower <= 'z') {
       return lower <= 'f' ? ASCII | HEX_DIGIT : ASCII;
     }
-    return letter == '_' ? ASCII : 0;
+    return character == '_' ? ASCII : 0;
   }
 
   /** Returns a byte's class as a bit mask of the constants above; 0 for a separator. */
-  static int kind(byte letter) {
-    return KINDS[letter & 0xff];
+  static int kind(byte character) {
+    return KINDS[character & 0xff];
   }
 
-  static boolean isDigit(byte letter) {
-    return (kind(letter) & DIGIT) != 0;
+  static boolean isDigit(byte character) {
+    return (kind(character) & DIGIT) != 0;
   }
 
   /**

@@ -81,7 +81,7 @@ class RecordLevelTest {
         "2026-10-02 09:30:00 UTC [7] FATAL:  the database system is starting up → 21",
         "\u001b[2m2026-10-02\u001b[0;39m \u001b[32m INFO\u001b[0;39m started → 9",
       })
-  void line_saysItsLevel(String line, int severity) {
+  void level_isDetectedInTheLine(String line, int severity) {
     assertThat(severity(line(line))).isEqualTo(severity);
   }
 
@@ -104,7 +104,7 @@ class RecordLevelTest {
   }
 
   @Test
-  void whatWasSent_comesFirst() {
+  void explicitSeverity_takesPrecedence() {
     LogRecord.Builder logRecord = line("ERROR no stock");
     assertThat(severity(logRecord)).isEqualTo(ERROR);
     logRecord.addAttributes(attribute("Level", text("debug")));
@@ -115,7 +115,7 @@ class RecordLevelTest {
   }
 
   @Test
-  void mapBody_saysItsLevel() {
+  void level_isDetectedInAMapBody() {
     AnyValue ten = AnyValue.newBuilder().setIntValue(10).build();
     KeyValueList map = KeyValueList.newBuilder().addValues(attribute("level", ten)).build();
     LogRecord.Builder logRecord =
@@ -124,7 +124,7 @@ class RecordLevelTest {
   }
 
   @Test
-  void level_isLookedForInTheHeadOnly() {
+  void level_isDetectedOnlyAtTheStart() {
     assertThat(severity(line("x=" + "y".repeat(900) + " level=warn"))).isEqualTo(WARN);
     assertThat(severity(line("x=" + "y".repeat(1_100) + " level=warn"))).isZero();
   }

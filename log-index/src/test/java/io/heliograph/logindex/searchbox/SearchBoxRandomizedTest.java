@@ -57,7 +57,7 @@ class SearchBoxRandomizedTest {
 
   /** Any input is either parsed or rejected with a position. */
   @Test
-  void anyText_isUnderstoodOrRejectedWithItsPlace() {
+  void anyText_isParsedOrRejectedWithItsPosition() {
     for (int round = 0; round < ROUNDS; round++) {
       SearchBoxVerdict.check(text());
     }

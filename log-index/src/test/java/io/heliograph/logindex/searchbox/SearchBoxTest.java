@@ -49,13 +49,13 @@ class SearchBoxTest {
   }
 
   @Test
-  void nothing_isEverything() throws SearchBoxException {
+  void emptyQuery_matchesEverything() throws SearchBoxException {
     assertThat(filter("")).isEqualTo(Filter.ALL);
     assertThat(filter(" \t　")).isEqualTo(Filter.ALL);
   }
 
   @Test
-  void words_mustAllBeThere() throws SearchBoxException {
+  void words_mustAllMatch() throws SearchBoxException {
     assertThat(filter("connection refused"))
         .isEqualTo(Filter.and(word("connection"), word("refused")));
     assertThat(filter("connection AND refused")).isEqualTo(filter("connection refused"));
@@ -68,7 +68,7 @@ class SearchBoxTest {
   }
 
   @Test
-  void or_bindsLessThanAnd() throws SearchBoxException {
+  void or_hasLowerPrecedenceThanAnd() throws SearchBoxException {
     assertThat(filter("a b OR c"))
         .isEqualTo(Filter.or(Filter.and(word("a"), word("b")), word("c")));
     assertThat(filter("a (b OR c)"))
@@ -128,7 +128,7 @@ class SearchBoxTest {
         "{\"id\":7,\"name\":\"Ada L\"}",
         "[{\"id\": 7}, {\"id\": 8}]",
       })
-  void pastedText_isAPhrase_whateverItsColons(String text) throws SearchBoxException {
+  void pastedText_isAPhrase_evenWithColons(String text) throws SearchBoxException {
     assertThat(pasted(text)).isEqualTo(phrase(text));
   }
 
@@ -161,7 +161,7 @@ class SearchBoxTest {
   }
 
   @Test
-  void reading_offersTheOther() throws SearchBoxException {
+  void ambiguousQuery_offersTheOtherInterpretation() throws SearchBoxException {
     assertThat(SearchBox.reading("a localhost:8080 b", "order"::equals))
         .hasValue(
             new Interpretation("localhost:8080", "localhost", true, "a \"localhost\":8080 b"));
@@ -190,7 +190,7 @@ class SearchBoxTest {
   }
 
   @Test
-  void attribute_equalsTextOrWhatItLooksLike() throws SearchBoxException {
+  void attribute_equalsTheStringOrItsTypedValue() throws SearchBoxException {
     assertThat(filter("peer:ledger")).isEqualTo(any("peer", Value.of("ledger")));
     assertThat(filter("code:500")).isEqualTo(any("code", Value.of("500"), Value.of(500)));
     assertThat(filter("ratio:0.5")).isEqualTo(any("ratio", Value.of("0.5"), Value.of(0.5)));
@@ -243,7 +243,7 @@ class SearchBoxTest {
   }
 
   @Test
-  void alternatives_areAny() throws SearchBoxException {
+  void alternatives_matchAnyValue() throws SearchBoxException {
     assertThat(filter("service:(gateway OR \"order router\")"))
         .isEqualTo(
             new Filter.Or(
@@ -310,12 +310,12 @@ class SearchBoxTest {
   }
 
   @Test
-  void wordWithColon_isNoFieldIfItBeginsWithADigit() throws SearchBoxException {
+  void wordWithColon_isNotAFieldIfItBeginsWithADigit() throws SearchBoxException {
     assertThat(filter("12:30:45")).isEqualTo(phrase("12:30:45"));
   }
 
   @Test
-  void everyPart_knowsItsPlace() throws SearchBoxException {
+  void everyPart_hasItsPosition() throws SearchBoxException {
     Expression query = SearchBox.parse("foo -bar:>12 (x OR \"y z\")");
     assertThat(query.span()).isEqualTo(new TextRange(0, 24));
     List<Expression> parts = ((Expression.AllOf) query).parts();

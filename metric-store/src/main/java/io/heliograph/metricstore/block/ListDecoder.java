@@ -30,7 +30,7 @@ final class ListDecoder {
     int form = in.u8();
     return switch (form) {
       case ListEncoder.COLUMNS -> matrix(in, shape, kind == ListKind.VALUES, offsets, count);
-      case ListEncoder.DISTANCES -> distances(in, count);
+      case ListEncoder.DELTAS -> distances(in, count);
       case ListEncoder.CHANGES -> changes(in, count);
       default ->
           throw new CorruptBytesException("unknown list encoding: " + form + " (expected: 0 to 2)");

@@ -32,7 +32,7 @@ final class ListEncoder {
    */
 
   static final int COLUMNS = 0;
-  static final int DISTANCES = 1;
+  static final int DELTAS = 1;
   static final int CHANGES = 2;
 
   private final Effort effort;

@@ -46,12 +46,12 @@ public final class RowSizes {
 
   /** A chunk ends where the next one begins, or its page ends. */
   private void addChunks() {
-    long[] places = IntStream.range(0, sizes.length).mapToLong(this::place).sorted().toArray();
+    long[] chunkOffsets = IntStream.range(0, sizes.length).mapToLong(this::chunkOffset).sorted().toArray();
     for (int row = 0; row < sizes.length; row++) {
-      int next = Arrays.binarySearch(places, place(row)) + 1;
+      int next = Arrays.binarySearch(chunkOffsets, chunkOffset(row)) + 1;
       long end = frameEnd(index.pageOffsets[index.pages[row]]);
       sizes[row] =
-          (double) ((next < places.length ? Math.min(end, places[next]) : end) - place(row));
+          (double) ((next < chunkOffsets.length ? Math.min(end, chunkOffsets[next]) : end) - chunkOffset(row));
     }
   }
 
@@ -63,7 +63,7 @@ public final class RowSizes {
   }
 
   /** The file offset of a row's chunk. */
-  private long place(int row) {
+  private long chunkOffset(int row) {
     return index.pageOffsets[index.pages[row]]
         + BlockLayout.FRAME_HEADER_BYTES
         + index.offsets[row];

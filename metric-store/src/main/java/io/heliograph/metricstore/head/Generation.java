@@ -66,7 +66,7 @@ public final class Generation implements SeriesIndex {
   /** Series counts by metric ordinal. */
   private int[] seriesOfMetric = new int[16];
 
-  private Definitions undefined;
+  private Definitions newDefinitions;
   private final ArrayPool spares = new ArrayPool();
   private PointBuffer buffer = new PointBuffer(spares);
 
@@ -75,7 +75,7 @@ public final class Generation implements SeriesIndex {
     for (PartKind kind : PartKind.all()) {
       dictionaries[kind.index()] = new PartDictionary(kind);
     }
-    undefined = Definitions.none();
+    newDefinitions = Definitions.none();
   }
 
   /** The generation's number. A tenant's generations have increasing numbers. */
@@ -111,8 +111,8 @@ public final class Generation implements SeriesIndex {
   }
 
   /** The current number of points in a buffer. Requires the read lock. */
-  public int count(PointBuffer ofThis) {
-    return ofThis.count();
+  public int count(PointBuffer pointBuffer) {
+    return pointBuffer.count();
   }
 
   /** The approximate memory of the points in the current buffer. */
@@ -178,7 +178,7 @@ public final class Generation implements SeriesIndex {
 
   /** Adds a new part and returns its ordinal. Requires the write lock. */
   int define(PartKind kind, byte[] part) {
-    undefined.addPart(kind, part);
+    newDefinitions.addPart(kind, part);
     return dictionary(kind).add(part);
   }
 
@@ -188,7 +188,7 @@ public final class Generation implements SeriesIndex {
    * @param parts ordinals by kind; the array is not copied
    */
   int define(MetricType type, int[] parts) {
-    undefined.addSeries(parts);
+    newDefinitions.addSeries(parts);
     int number = seriesCount;
     put(number, PointShape.of(type), parts);
     return number;
@@ -213,10 +213,10 @@ public final class Generation implements SeriesIndex {
     seriesOfMetric[metric]++;
     byte[] attributes = part(PartKind.ATTRIBUTES, parts[PartKind.ATTRIBUTES.index()]);
     overflowSeriesCount += Arrays.equals(attributes, OVERFLOW_ATTRIBUTES) ? 1 : 0;
-    weigh();
+    updateWeight();
   }
 
-  private void weigh() {
+  private void updateWeight() {
     labelBytes = 0;
     partBytes = 0;
     for (PartDictionary dictionary : dictionaries) {
@@ -300,14 +300,14 @@ public final class Generation implements SeriesIndex {
         grow(series);
       }
       seriesCount = Math.max(seriesCount, series);
-      weigh();
-      undefined = nothingNew();
+      updateWeight();
+      newDefinitions = emptyDefinitions();
     } finally {
       lock.writeLock().unlock();
     }
   }
 
-  private Definitions nothingNew() {
+  private Definitions emptyDefinitions() {
     int[] sizes = new int[PartKind.COUNT];
     Arrays.setAll(sizes, i -> dictionaries[i].size());
     return new Definitions(sizes, seriesCount);
@@ -350,9 +350,9 @@ public final class Generation implements SeriesIndex {
         spares.trim(0, 0);
         return null;
       }
-      Frozen frozen = new Frozen(buffer, buffer.count(), undefined, sequence);
+      Frozen frozen = new Frozen(buffer, buffer.count(), newDefinitions, sequence);
       buffer = new PointBuffer(spares);
-      undefined = nothingNew();
+      newDefinitions = emptyDefinitions();
       return frozen;
     } finally {
       lock.writeLock().unlock();
@@ -388,10 +388,10 @@ public final class Generation implements SeriesIndex {
     }
   }
 
-  private void observe(BitSet ofThese, PointBuffer points) {
+  private void observe(BitSet selected, PointBuffer points) {
     for (int point = 0; point < points.count(); point++) {
       int series = points.series(point);
-      if (ofThese.get(series)) {
+      if (selected.get(series)) {
         observe(series, points.time(point), points.time(point));
       }
     }

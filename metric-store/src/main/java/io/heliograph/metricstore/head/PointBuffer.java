@@ -60,7 +60,7 @@ public final class PointBuffer {
   private byte[][] slabs = new byte[4][];
 
   private int slabCount;
-  private int usedOfSlab;
+  private int slabUsedBytes;
   private long slabBytes;
 
   private final ArrayPool spares;
@@ -111,7 +111,7 @@ public final class PointBuffer {
       }
       exemplarPoints[exemplarPointCount++] = count;
     }
-    add(series, time, keep(bytes), bytes.length(), presence | ENCODED);
+    add(series, time, copyToSlab(bytes), bytes.length(), presence | ENCODED);
   }
 
   private int indexOf(long start) {
@@ -128,19 +128,19 @@ public final class PointBuffer {
   }
 
   /** Copies the bytes, and returns the slab and the offset in it. */
-  private long keep(Slice bytes) {
-    if (slabCount == 0 || usedOfSlab + bytes.length() > slabs[slabCount - 1].length) {
+  private long copyToSlab(Slice bytes) {
+    if (slabCount == 0 || slabUsedBytes + bytes.length() > slabs[slabCount - 1].length) {
       if (slabCount == slabs.length) {
         slabs = Arrays.copyOf(slabs, 2 * slabCount);
       }
       byte[] slab = bytes.length() > SLAB_BYTES ? new byte[bytes.length()] : spares.slab();
       slabs[slabCount++] = slab;
       slabBytes += slab.length;
-      usedOfSlab = 0;
+      slabUsedBytes = 0;
     }
-    int offset = usedOfSlab;
+    int offset = slabUsedBytes;
     System.arraycopy(bytes.array(), bytes.offset(), slabs[slabCount - 1], offset, bytes.length());
-    usedOfSlab += bytes.length();
+    slabUsedBytes += bytes.length();
     return (long) (slabCount - 1) << Integer.SIZE | offset;
   }
 

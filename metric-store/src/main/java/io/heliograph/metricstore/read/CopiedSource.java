@@ -84,8 +84,8 @@ final class CopiedSource implements ReadSource {
   }
 
   @Override
-  public void summaries(int series, SummaryRequest need, Consumer<PointSummary> sink) {
-    read(series, false, points -> PointSummary.between(points, need.cutsUnixNanos()).forEach(sink));
+  public void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink) {
+    read(series, false, points -> PointSummary.between(points, request.cutsUnixNanos()).forEach(sink));
   }
 
   @Override

@@ -19,7 +19,7 @@ final class StepKey {
    *   u8 number and flags | u16 service length | u16 environment length | service | environment | name
    */
 
-  /** A flag: the name is the first label and the service the second, as from a queue. */
+  /** A flag: the name is the first label and the service the second, as in a call from a queue. */
   static final int REVERSED = 0x20;
 
   /** A flag: the key stands for all of the service's names above the cardinality limit. */

@@ -393,7 +393,7 @@ public final class BlockCatalog implements AutoCloseable {
    *
    * @return whether a block was quarantined
    */
-  public boolean setAside(Tenant tenant, CorruptFileException corruption) {
+  public boolean quarantine(Tenant tenant, CorruptFileException corruption) {
     synchronized (commitLock) {
       Optional<OpenBlock> block =
           tenant

@@ -63,7 +63,7 @@ public final class Compactor {
   }
 
   /** Queues a corrupt block for the next run to quarantine. Thread-safe. */
-  public void setAside(CorruptFileException corruption) {
+  public void quarantine(CorruptFileException corruption) {
     corruptions.add(corruption);
   }
 
@@ -115,7 +115,7 @@ public final class Compactor {
         corruption != null;
         corruption = corruptions.peek()) {
       for (Tenant tenant : catalog.tenants()) {
-        catalog.setAside(tenant, corruption);
+        catalog.quarantine(tenant, corruption);
       }
       corruptions.remove();
     }
@@ -169,7 +169,7 @@ public final class Compactor {
       try {
         isDone = !step.test(tenant);
       } catch (CorruptFileException e) {
-        catalog.setAside(tenant, e);
+        catalog.quarantine(tenant, e);
       }
     }
   }

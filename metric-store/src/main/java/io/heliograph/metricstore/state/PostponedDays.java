@@ -76,7 +76,7 @@ final class PostponedDays {
         catalog.resume(day);
         return;
       } catch (CorruptFileException e) {
-        if (!catalog.setAside(tenant, e)) {
+        if (!catalog.quarantine(tenant, e)) {
           failed(day, e);
           return;
         }

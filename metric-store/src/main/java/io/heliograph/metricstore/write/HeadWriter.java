@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class HeadWriter {
 
   /** The factor by which the heads may exceed their size limit during a checkpoint. */
-  private static final int OVERDRAFT = 2;
+  private static final int OVERSHOOT_FACTOR = 2;
 
   /**
    * The work for a checkpoint to write and publish.
@@ -82,8 +82,8 @@ public final class HeadWriter {
     headBytes += bytes;
   }
 
-  private boolean isOverdrawn() {
-    return headBytes + frozenBytes - writtenBytes >= OVERDRAFT * bytesMax;
+  private boolean isAboveHardLimit() {
+    return headBytes + frozenBytes - writtenBytes >= OVERSHOOT_FACTOR * bytesMax;
   }
 
   /**
@@ -94,18 +94,18 @@ public final class HeadWriter {
    * @throws StorageUnavailableException if the heads are full and cannot be written
    */
   public void makeRoom(AppliedLog log) {
-    if (!isOverdrawn()) {
+    if (!isAboveHardLimit()) {
       if (headBytes >= bytesMax) {
         var _ = start(log);
       }
       return;
     }
     checkpoint.await();
-    if (isOverdrawn()) {
+    if (isAboveHardLimit()) {
       var _ = start(log);
       checkpoint.await();
     }
-    if (isOverdrawn()) {
+    if (isAboveHardLimit()) {
       String failure = checkpoint.failure();
       throw new StorageUnavailableException(
           "the in-memory head block is full and cannot be flushed: " + failure,
@@ -177,7 +177,7 @@ public final class HeadWriter {
   }
 
   /** Whether {@link #whenWritten} has queued work for the next checkpoint. */
-  public boolean isWaitedFor() {
+  public boolean hasQueuedSteps() {
     return !steps.isEmpty() && checkpoint.isIdle() && checkpoint.failure().isEmpty();
   }
 
@@ -240,8 +240,8 @@ public final class HeadWriter {
   }
 
   /** Schedules a corrupt block to be quarantined. Thread-safe. */
-  public void setAside(CorruptFileException corruption) {
-    compactor.setAside(corruption);
+  public void quarantine(CorruptFileException corruption) {
+    compactor.quarantine(corruption);
     compact();
   }
 

@@ -18,7 +18,7 @@ class RealDataTest {
   private final VectorDecoder decoder = new VectorDecoder();
 
   @Test
-  void realValues_encoded_comeBackAndAreSmallerThanXor() throws IOException {
+  void realValues_encoded_roundTripAndAreSmallerThanXor() throws IOException {
     Map<String, List<long[]>> sets = SharedMetrics.dataSets(sharedMetrics());
     for (Map.Entry<String, List<long[]>> set : sets.entrySet()) {
       long samples = 0;
@@ -37,7 +37,7 @@ class RealDataTest {
   }
 
   @Test
-  void realTimes_encoded_comeBack() throws IOException {
+  void realTimes_encoded_roundTrip() throws IOException {
     long[] times = SharedMetrics.hostTimes(sharedMetrics());
     VectorEncoder encoder = new VectorEncoder(Effort.FULL);
     ByteOutput out = new ByteOutput(1024);

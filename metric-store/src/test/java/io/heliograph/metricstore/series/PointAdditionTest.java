@@ -16,7 +16,7 @@ class PointAdditionTest {
   private static final int NO_RECORDED_VALUE = 1;
 
   @Test
-  void numbers_thatAreShares_areAddedToEachOtherAndToWhatIsThere() {
+  void numbers_thatAreShares_areAddedToEachOtherAndToTheExistingValue() {
     SeriesPoints.Builder points = new SeriesPoints.Builder(PointShape.NUMBER, 4);
     number(points, 1, Presence.INT, 1);
     number(points, 1, Presence.INT, 5);

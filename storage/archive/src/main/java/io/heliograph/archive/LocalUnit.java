@@ -48,6 +48,6 @@ record LocalUnit(ArchivedStore store, SealedUnit unit, String commitKey) {
         .filter(gap -> gap.toOffset() > unit.startOffset())
         .anyMatch(gap ->
             gap.fromOffset() < unit.endOffset()
-                || (isShared && gap.reason() != LogEntry.GapReason.SET_ASIDE));
+                || (isShared && gap.reason() != LogEntry.GapReason.DEAD_LETTERED));
   }
 }

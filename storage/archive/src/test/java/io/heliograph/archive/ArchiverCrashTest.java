@@ -35,7 +35,7 @@ final class ArchiverCrashTest {
 
   enum Fault {
     FAIL,
-    LOSE_ANSWER,
+    LOSE_RESPONSE,
     LATE,
     KILL_BEFORE,
     KILL_AFTER
@@ -52,7 +52,7 @@ final class ArchiverCrashTest {
 
   @ParameterizedTest
   @EnumSource
-  void faultAtAnyRequest_losesNothing_doublesNothing_andLeavesNothingDeleted(Fault fault)
+  void faultAtAnyRequest_losesNothing_duplicatesNothing_andLeavesNothingDeleted(Fault fault)
       throws Exception {
     List<Call> calls = new History(directory.resolve("sound"), -1, fault).run();
     assertThat(calls).map(Call::operation).contains(Operation.values());

@@ -127,7 +127,7 @@ final class ArchiverTest {
   void unitWithAGap_isNeverUploadedNorEvicted_unlessARestoreMadeTheGap() throws Exception {
     holder.units.write(0, ROWS);
     holder.gaps.add(new LogEntry.Gap(0, 2, 5, LogEntry.GapReason.TRUNCATED, "restored", 0, 1));
-    holder.gaps.add(new LogEntry.Gap(0, 19, 20, LogEntry.GapReason.SET_ASIDE, "broke", 0, 1));
+    holder.gaps.add(new LogEntry.Gap(0, 19, 20, LogEntry.GapReason.DEAD_LETTERED, "broke", 0, 1));
 
     passHours(3, holder);
 
@@ -185,7 +185,7 @@ final class ArchiverTest {
   }
 
   @Test
-  void objectWithAnyFlippedByte_takesNoLocalCopysPlace_andIsUploadedAgain() throws Exception {
+  void objectWithAnyFlippedByte_replacesNoLocalCopy_andIsUploadedAgain() throws Exception {
     holder.round();
     String key = onlyCommit().object().key();
     byte[] bytes = bucket.get(key).orElseThrow();
@@ -202,7 +202,7 @@ final class ArchiverTest {
   }
 
   @Test
-  void evictedObjectThatIsGone_isNamed() throws Exception {
+  void evictedObjectThatIsGone_isReported() throws Exception {
     passHours(2, holder);
     String key = onlyCommit().object().key();
     bucket.delete(key);
@@ -217,7 +217,7 @@ final class ArchiverTest {
   }
 
   @Test
-  void holderWithShorterRetention_takesNothingFromAnotherServer() throws Exception {
+  void leaderWithShorterRetention_deletesNothingOfAnotherServer() throws Exception {
     passHours(3, holder, other);
     holder.units.drop(1);
 
@@ -228,7 +228,7 @@ final class ArchiverTest {
   }
 
   @Test
-  void orphan_goesAfterTheGracePeriod_byTheHolderAlone_andStrangersStay() throws Exception {
+  void orphan_isDeletedAfterTheGracePeriod_onlyByTheLeader_andForeignObjectsStay() throws Exception {
     String orphan = "000001/units/rows/a/10-0/1.x.data";
     bucket.put(orphan, Content.of(new byte[1]));
     bucket.put("notes.txt", Content.of(new byte[1]));
@@ -292,7 +292,7 @@ final class ArchiverTest {
   }
 
   @Test
-  void corruptSnapshot_isPassedOver_stopsTheCleaning_andIsFollowedByAnother() throws Exception {
+  void corruptSnapshot_isSkipped_stopsTheCleaning_andIsFollowedByAnother() throws Exception {
     passHours(1, holder);
     holder.units.write(2, ROWS);
     holder.round();
@@ -335,13 +335,13 @@ final class ArchiverTest {
   }
 
   @Test
-  void storeThatIsAway_isNamed_untilItIsBack() throws Exception {
-    network.away(true);
+  void storeThatIsUnavailable_isReported_untilItRecovers() throws Exception {
+    network.setUnavailable(true);
     holder.round();
     assertThat(holder.progress().errors()).containsKey("listing");
     assertThat(holder.unitProgress().waiting().count()).isEqualTo(1);
 
-    network.away(false);
+    network.setUnavailable(false);
     network.follow(Plan.NO_FAULTS);
     holder.round();
 

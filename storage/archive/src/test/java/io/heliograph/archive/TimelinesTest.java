@@ -23,7 +23,7 @@ final class TimelinesTest {
   @TempDir Path other;
 
   @Test
-  void serversOnOneLog_shareATimeline_andNoteIt() throws IOException {
+  void serversOnOneLog_shareATimeline_andRecordIt() throws IOException {
     Timeline begun = Timelines.enter(bucket, one, FIRST, WRITER);
 
     assertThat(Timelines.enter(bucket, other, FIRST, UUID.randomUUID())).isEqualTo(begun);
@@ -32,7 +32,7 @@ final class TimelinesTest {
   }
 
   @Test
-  void stranger_isRejected() throws IOException {
+  void foreignServer_isRejected() throws IOException {
     var _ = Timelines.enter(bucket, one, FIRST, WRITER);
 
     assertThatThrownBy(() -> Timelines.enter(bucket, other, SECOND, WRITER))

@@ -102,8 +102,8 @@ final class Candidate {
   }
 
   /**
-   * The epoch that the roster has granted to this server, or 0. Call after the roster has read the
-   * last heartbeat.
+   * The epoch that the member list has granted to this server, or 0. Call after the list has read
+   * the last heartbeat.
    */
   long granted() {
     return isOwn(members.lease()) ? claimed : 0;

@@ -62,7 +62,7 @@ public final class MemberList implements AutoCloseable {
 
   /**
    * A view of the log for stores: a leader's frame appears as an ordinary frame, or is skipped if
-   * its epoch was superseded. Close its readers before the roster.
+   * its epoch was superseded. Close its readers before the member list.
    */
   public IngestLog fencedLog() {
     return new ForwardingLog(log) {

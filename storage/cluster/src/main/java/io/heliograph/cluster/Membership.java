@@ -31,13 +31,13 @@ public final class Membership implements Lease, AutoCloseable {
   /** The timeout for local consumers to reach this server's heartbeat. The next one retries. */
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private final MemberList roster;
+  private final MemberList memberList;
   private final LocalStores stores;
   private final Options options;
   private final Candidate candidate;
   private final Lag lag;
   private final Map<String, Lag> storeLags = new ConcurrentHashMap<>();
-  private final IngestLog holderLog;
+  private final IngestLog leaderLog;
   private final Thread thread = Thread.ofVirtual().name("heartbeats").unstarted(this::run);
 
   /** Known when the query port is open. */
@@ -67,14 +67,14 @@ public final class Membership implements Lease, AutoCloseable {
       LongSupplier nanoTime) {}
 
   /** Creates a member that holds no lease and sends no heartbeats until it is started. */
-  public Membership(MemberList roster, LocalStores stores, Options options) {
-    this.roster = roster;
+  public Membership(MemberList memberList, LocalStores stores, Options options) {
+    this.memberList = memberList;
     this.stores = stores;
     this.options = options;
-    this.candidate = new Candidate(roster, options.nanoTime());
+    this.candidate = new Candidate(memberList, options.nanoTime());
     this.identity = identity("", "");
     this.lag = new Lag(options.nanoTime());
-    this.holderLog = new LeaderLog(roster.log(), this);
+    this.leaderLog = new LeaderLog(memberList.log(), this);
   }
 
   /**
@@ -123,7 +123,7 @@ public final class Membership implements Lease, AutoCloseable {
 
   @Override
   public IngestLog log() {
-    return holderLog;
+    return leaderLog;
   }
 
   /** All servers, sorted by name: the others as of their last heartbeat, and this one as of now. */
@@ -142,7 +142,7 @@ public final class Membership implements Lease, AutoCloseable {
 
   /** The other servers, as of their last heartbeat. */
   public List<Member> others() {
-    return roster.members().stream().filter(other -> !other.name().equals(name())).toList();
+    return memberList.members().stream().filter(other -> !other.name().equals(name())).toList();
   }
 
   /**
@@ -211,7 +211,7 @@ public final class Membership implements Lease, AutoCloseable {
       storeLags.values().forEach(ofStore -> ofStore.sent(position.offset(), sentNanos));
       candidate.appended(beat, position.offset());
       if (beat.leaseRequest() != Heartbeat.LeaseRequest.RELEASE
-          && roster.awaitApplied(position.offset() + 1, TIMEOUT)) {
+          && memberList.awaitApplied(position.offset() + 1, TIMEOUT)) {
         holdIfGranted(sentNanos);
       }
     }
@@ -228,7 +228,7 @@ public final class Membership implements Lease, AutoCloseable {
   }
 
   private CompletableFuture<AppendResult> append(Heartbeat beat) {
-    return roster.log().append(beat.toFrame(options.clock().instant()));
+    return memberList.log().append(beat.toFrame(options.clock().instant()));
   }
 
   /** Earlier leaders' frames precede the claim, and the epoch is the offset after the claim. */
@@ -241,7 +241,7 @@ public final class Membership implements Lease, AutoCloseable {
 
   /** Warns of a duplicate name. The lease ignores names, but operators and new servers use them. */
   private void warnOfDuplicateName() {
-    if (!hasWarnedOfDuplicateName && roster.members().stream().anyMatch(this::hasDuplicateName)) {
+    if (!hasWarnedOfDuplicateName && memberList.members().stream().anyMatch(this::hasDuplicateName)) {
       hasWarnedOfDuplicateName = true;
       LOG.atWarn()
           .addKeyValue("name", name())

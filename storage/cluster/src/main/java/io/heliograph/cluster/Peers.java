@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Discovers the running servers on a log, for a new server that has no data and no roster yet. */
+/** Discovers the running servers on a log, for a new server that has no data and no member list. */
 public final class Peers {
 
   /** Every running server sends a heartbeat within this time. */

@@ -33,7 +33,7 @@ class HeartbeatTest {
   }
 
   @Test
-  void payload_isTheBytesOfItsPage() {
+  void payload_matchesTheDocumentedBytes() {
     Heartbeat beat = beat("a", Heartbeat.LeaseRequest.RENEW, 9);
     assertThat(HexFormat.of().formatHex(payload(beat)))
         .isEqualTo("020900" + "016101680131" + "0200000000000000" + "030001" + "017404050607");

@@ -81,7 +81,7 @@ class LeaseTest {
   }
 
   @Test
-  void lease_isTakenByOne_andKeptWhileItIsHeard() throws Exception {
+  void lease_isTakenByOne_andKeptWhileHeartbeatsArrive() throws Exception {
     rounds(20, first, second);
 
     assertThat(first.membership.epoch()).isEqualTo(1);
@@ -112,7 +112,7 @@ class LeaseTest {
   }
 
   @Test
-  void lease_ofAHolderThatFallsSilent_goesToAnotherAfterTenSeconds() throws Exception {
+  void lease_ofAHolderWithoutHeartbeats_goesToAnotherAfterTenSeconds() throws Exception {
     rounds(2, first, second);
 
     rounds(4, second);
@@ -128,7 +128,7 @@ class LeaseTest {
   }
 
   @Test
-  void lease_staysWithItsHolder_whenTheLogWasAwayForAll() throws Exception {
+  void lease_staysWithItsHolder_whenTheLogWasUnavailableForAll() throws Exception {
     rounds(2, first, second);
     clock.advance(Duration.ofMinutes(1));
 
@@ -183,7 +183,7 @@ class LeaseTest {
   }
 
   @Test
-  void holding_beginsWhenTheStoresShowWhatCameBefore() throws Exception {
+  void holding_beginsWhenTheStoresShowAllEarlierFrames() throws Exception {
     first.stuckOffset = 0;
     rounds(2, first);
     assertThat(first.members.lease().holder()).isEqualTo("first");
@@ -195,7 +195,7 @@ class LeaseTest {
   }
 
   @Test
-  void result_ofAnOldEpoch_isGivenToNoStore_alsoAfterARestart() throws Exception {
+  void result_ofAnOldEpoch_reachesNoStore_alsoAfterARestart() throws Exception {
     rounds(1, first, second);
     long old = first.membership.epoch();
     write(first, 1);

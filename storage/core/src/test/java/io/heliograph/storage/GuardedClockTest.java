@@ -52,7 +52,7 @@ class GuardedClockTest {
   }
 
   @Test
-  void soundClock_changesNoReceivedTime() {
+  void correctClock_changesNoReceivedTime() {
     long slow = wall.unixNanos();
     pass(Duration.ofMinutes(2));
 
@@ -103,7 +103,7 @@ class GuardedClockTest {
   }
 
   @Test
-  void soundMember_ignoresAWrongOne() {
+  void correctMember_ignoresAWrongOne() {
     for (long error : List.of(ERROR.toNanos(), -ERROR.toNanos())) {
       for (int peers = 1; peers <= 2; peers++) {
         clock.peers(List.of(trueTime() + error, trueTime()).subList(0, peers));

@@ -40,7 +40,7 @@ class TenantDirectoryTest {
 
   /** The metric store has a file of this name; the others may have a tenant's directory. */
   @Test
-  void filesOfTheStore_areNoDirectories() throws IOException {
+  void filesOfTheStore_areNotTenantDirectories() throws IOException {
     assertThat(TenantDirectory.of(store, "manifest")).isNotEqualTo(store.resolve("manifest"));
 
     Files.createDirectory(store.resolve("manifest"));
@@ -49,7 +49,7 @@ class TenantDirectoryTest {
   }
 
   @Test
-  void tenantsThatDifferInCaseAlone_areApart_whereFilesAreNot() throws IOException {
+  void tenantsThatDifferInCaseAlone_areSeparate_onCaseInsensitiveFileSystems() throws IOException {
     Path first = Files.createDirectory(TenantDirectory.of(store, "Team", this::existsInAnyCase));
     Path second = Files.createDirectory(TenantDirectory.of(store, "team", this::existsInAnyCase));
 

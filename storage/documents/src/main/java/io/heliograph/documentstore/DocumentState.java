@@ -86,22 +86,22 @@ final class DocumentState {
       return new ChangeResult.Full("tenants with documents", TENANTS_MAX);
     }
     return switch (documents.decide(change, frame.receivedUnixNanos(), frame.requestId())) {
-      case Decision.Settled(ChangeResult verdict) -> verdict;
-      case Decision.Accepted(StoredVersion made) -> {
-        add(documents, made);
-        yield new ChangeResult.Done(made.version());
+      case Decision.Settled(ChangeResult settled) -> settled;
+      case Decision.Accepted(StoredVersion newVersion) -> {
+        add(documents, newVersion);
+        yield new ChangeResult.Done(newVersion.version());
       }
     };
   }
 
-  private void add(TenantDocuments documents, StoredVersion made) {
-    uncommitted.add(made);
-    uncommittedBytes += made.json().length();
+  private void add(TenantDocuments documents, StoredVersion newVersion) {
+    uncommitted.add(newVersion);
+    uncommittedBytes += newVersion.json().length();
     documents
-        .add(made)
+        .add(newVersion)
         .ifPresent(gone -> {
           documents.forget(gone);
-          forgotten.add(new Forgotten(made.tenant(), gone));
+          forgotten.add(new Forgotten(newVersion.tenant(), gone));
         });
   }
 

@@ -12,7 +12,7 @@ import java.util.UUID;
 final class Rejections {
 
   /** The number of rejections kept. No client retries after this many other rejections. */
-  private static final int KEPT = 500;
+  private static final int REJECTIONS_MAX = 500;
 
   private final Map<UUID, RejectedChange> byRequest = new LinkedHashMap<>();
 
@@ -26,7 +26,7 @@ final class Rejections {
 
   void add(RejectedChange rejection) {
     byRequest.put(rejection.requestId(), rejection);
-    if (byRequest.size() > KEPT) {
+    if (byRequest.size() > REJECTIONS_MAX) {
       byRequest.remove(byRequest.keySet().iterator().next());
     }
   }

@@ -30,7 +30,7 @@ class DocumentStoreCrashTest {
   private final SplittableRandom random = Seeds.random("DocumentStoreCrashTest");
 
   @Test
-  void interrupted_store_has_what_another_has() {
+  void interrupted_store_equals_an_uninterrupted_one() {
     for (int history = 0; history < HISTORIES; history++) {
       List<IngestFrame> log = frames();
       try (FedStore calm = new FedStore(FaultFileSystem.create().path("/calm"))) {
@@ -105,7 +105,7 @@ class DocumentStoreCrashTest {
 
   /** A failed disk operation is retried, as the store's agent does, or after more changes. */
   private void commit(FedStore fed, FaultFileSystem disk) {
-    boolean isAskedAgain = random.nextBoolean();
+    boolean isRetried = random.nextBoolean();
     do {
       try {
         fed.commit();
@@ -115,7 +115,7 @@ class DocumentStoreCrashTest {
           throw e;
         }
       }
-    } while (isAskedAgain);
+    } while (isRetried);
   }
 
   private static void compare(FedStore found, FedStore expected) {
@@ -158,7 +158,7 @@ class DocumentStoreCrashTest {
 
   /** A rename may report a failure and still take effect. */
   @Test
-  void file_whose_fate_is_unknown_hides_no_later_commit() {
+  void file_with_unknown_write_outcome_hides_no_later_commit() {
     FaultFileSystem disk = FaultFileSystem.create();
     FedStore fed = new FedStore(disk.path("/documents"));
     fed.put(FedStore.dashboard("kept"), 0, large(160_000));

@@ -37,7 +37,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void document_is_read_as_it_was_put() {
+  void document_round_trips() {
     String json =
         "{ \"title\": \"Örders\", \"folder\": \"Shop\",\n \"panels\": [{\"title\": \"no\"}] }";
     assertThat(made(fed.put(KEY, 0, json))).isEqualTo(1);
@@ -68,7 +68,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void deleted_document_can_be_put_back_from_its_history() {
+  void deleted_document_can_be_restored_from_its_history() {
     assertThat(fed.delete(KEY, 0)).isEqualTo(new ChangeResult.Unknown());
     assertThat(fed.put(KEY, 3, "{}")).isEqualTo(new ChangeResult.Unknown());
     fed.put(KEY, 0, "{\"a\": 1}");
@@ -85,7 +85,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void request_that_comes_again_gets_the_same_verdict_and_changes_nothing() {
+  void repeated_request_gets_the_same_result_and_changes_nothing() {
     UUID first = UUID.randomUUID();
     UUID rejected = UUID.randomUUID();
     DocumentChange change = new DocumentChange(KEY, 0, "ann", "{}");
@@ -119,7 +119,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void one_document_too_many_is_refused_and_deleted_ones_are_forgotten_in_time() {
+  void document_above_the_limit_is_rejected_and_deleted_ones_expire() {
     int most = TenantDocuments.DOCUMENTS_MAX;
     for (int i = 0; i < most; i++) {
       fed.put(dashboard("d" + i), 0, "{}");
@@ -139,7 +139,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void notes_take_no_room_of_documents_and_the_longest_unchanged_gives_way() {
+  void notes_do_not_count_as_documents_and_the_least_recently_changed_is_evicted() {
     int most = TenantDocuments.NOTES_MAX;
     for (int i = 0; i < most; i++) {
       fed.put(DocumentKey.ofNote("n" + i), 0, "{}");
@@ -174,7 +174,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void frame_that_says_nothing_is_counted_and_does_not_stop_the_store() {
+  void invalid_frame_is_counted_and_does_not_stop_the_store() {
     byte[] payload = {9, 9, 9};
     UUID id = UUID.randomUUID();
     var verdict = fed.store.outcomes().await(id);

@@ -38,12 +38,12 @@ final class CreateOnlyCheckTest {
   }
 
   @Test
-  void run_withConflictsAndARoundWithoutAnswers_passes() throws Exception {
+  void run_withConflictsAndARoundWithoutResponses_passes() throws Exception {
     store.follow((call, operation, key) -> {
       if (operation != Operation.CREATE || key.endsWith("-0")) {
         return Fate.PASS;
       }
-      return key.endsWith("-3") ? Fate.LOSE_ANSWER : call % 2 == 0 ? Fate.FAIL : Fate.PASS;
+      return key.endsWith("-3") ? Fate.LOSE_RESPONSE : call % 2 == 0 ? Fate.FAIL : Fate.PASS;
     });
 
     CreateOnlyCheck.run(store);
@@ -52,14 +52,14 @@ final class CreateOnlyCheckTest {
   }
 
   @Test
-  void run_whenTheStoreGoesAway_saysNeitherYesNorNo() {
+  void run_whenTheStoreBecomesUnavailable_isInconclusive() {
     store.follow((call, _, _) -> call < 20 ? Fate.PASS : Fate.FAIL);
 
     assertThatIOException().isThrownBy(() -> CreateOnlyCheck.run(store));
   }
 
   @Test
-  void run_ofAStoreThatIgnoresTheCondition_refusesIt() throws IOException {
+  void run_ofAStoreThatIgnoresTheCondition_rejectsIt() throws IOException {
     assertRejected(
         "second write",
         (key, bytes) -> {
@@ -69,7 +69,7 @@ final class CreateOnlyCheckTest {
   }
 
   @Test
-  void run_ofAStoreWithTwoWinnersInTheLastRound_refusesIt() throws IOException {
+  void run_ofAStoreWithTwoWinnersInTheLastRound_rejectsIt() throws IOException {
     Set<String> again = ConcurrentHashMap.newKeySet();
 
     assertRejected(
@@ -78,7 +78,7 @@ final class CreateOnlyCheckTest {
   }
 
   @Test
-  void run_ofAStoreThatKeepsALosersBytes_refusesIt() throws IOException {
+  void run_ofAStoreThatKeepsALosersBytes_rejectsIt() throws IOException {
     assertRejected(
         "does not match the successful write",
         (key, bytes) -> {

@@ -35,7 +35,7 @@ final class DirectoryObjectStoreCrashTest {
   private final SplittableRandom random = Seeds.random("DirectoryObjectStoreCrashTest");
 
   @Test
-  void powerLoss_atEveryOperation_keepsWhatHasReturnedAndNothingHalf() throws IOException {
+  void powerLoss_atEveryOperation_keepsCompletedWritesAndNoPartialOnes() throws IOException {
     for (int steps = 0, operation = 0; steps < STATES.size() - 1; operation++) {
       FaultFileSystem disk = FaultFileSystem.create();
       ObjectStore store = open(disk);

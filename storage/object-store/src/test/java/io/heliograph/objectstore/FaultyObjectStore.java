@@ -39,7 +39,7 @@ public final class FaultyObjectStore implements ObjectStore {
     /** The call has no effect. */
     FAIL,
     /** The call takes effect. */
-    LOSE_ANSWER,
+    LOSE_RESPONSE,
     /** A change happens at {@link #deliverLate}; any other call only fails. */
     LATE
   }
@@ -68,7 +68,7 @@ public final class FaultyObjectStore implements ObjectStore {
   private final Queue<Call<?>> late = new ConcurrentLinkedQueue<>();
   private final AtomicLong calls = new AtomicLong();
   private volatile Plan plan = Plan.NO_FAULTS;
-  private volatile boolean isAway;
+  private volatile boolean isUnavailable;
 
   private FaultyObjectStore(ObjectStore store, Optional<InstantSource> clock) {
     this.store = store;
@@ -90,8 +90,8 @@ public final class FaultyObjectStore implements ObjectStore {
   }
 
   /** While the store is unavailable, calls are numbered and fail, and the plan is not consulted. */
-  public void away(boolean isAway) {
-    this.isAway = isAway;
+  public void setUnavailable(boolean isUnavailable) {
+    this.isUnavailable = isUnavailable;
   }
 
   /** The calls so far, which is the number of the next one. */
@@ -175,14 +175,14 @@ public final class FaultyObjectStore implements ObjectStore {
 
   private Fate fateOf(Operation operation, String key) {
     long number = calls.getAndIncrement();
-    return isAway ? Fate.FAIL : plan.fateOf(number, operation, key);
+    return isUnavailable ? Fate.FAIL : plan.fateOf(number, operation, key);
   }
 
   private <T> T suffer(Fate fate, Operation operation, String key, Call<T> call)
       throws IOException {
     if (fate == Fate.PASS) {
       return call.make();
-    } else if (fate == Fate.LOSE_ANSWER && call.make() instanceof InputStream unread) {
+    } else if (fate == Fate.LOSE_RESPONSE && call.make() instanceof InputStream unread) {
       unread.close();
     } else if (fate == Fate.LATE && operation.isChange()) {
       late.add(call);

@@ -15,24 +15,24 @@ import org.junit.jupiter.api.Test;
 final class FaultyObjectStoreTest {
 
   @Test
-  void writes_ofEachFate_happenWhenItSays() throws IOException {
+  void writes_ofEachFate_takeEffectAsSpecified() throws IOException {
     VirtualClock clock = new VirtualClock(Instant.ofEpochSecond(100));
     var store =
         FaultyObjectStore.timed(
             DirectoryObjectStore.open(FaultFileSystem.create().path("/o")), clock);
-    List<Fate> fates = List.of(Fate.FAIL, Fate.LOSE_ANSWER, Fate.LATE);
+    List<Fate> fates = List.of(Fate.FAIL, Fate.LOSE_RESPONSE, Fate.LATE);
     store.follow((call, _, _) -> call < fates.size() ? fates.get((int) call) : Fate.PASS);
     for (Fate fate : fates) {
       assertThatIOException().isThrownBy(() -> store.put(fate.name(), Content.of(new byte[1])));
     }
-    StoredObject lost = new StoredObject("LOSE_ANSWER", 1, clock.instant());
+    StoredObject lost = new StoredObject("LOSE_RESPONSE", 1, clock.instant());
     assertThat(store.list("")).containsExactly(lost);
 
     clock.advance(Duration.ofSeconds(1));
     assertThat(store.deliverLate()).isEqualTo(1);
 
     assertThat(store.list("")).containsExactly(new StoredObject("LATE", 1, clock.instant()), lost);
-    store.away(true);
+    store.setUnavailable(true);
     assertThatIOException().isThrownBy(() -> store.list(""));
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class ObjectStoreConfigTest {
 
   @Test
-  void url_ofEachForm_isUnderstood() {
+  void url_ofEachForm_isParsed() {
     assertThat(StoreLocation.parse("s3://b1")).isEqualTo(new Bucket("b1", ""));
     assertThat(StoreLocation.parse("s3://b1/")).isEqualTo(new Bucket("b1", ""));
     assertThat(StoreLocation.parse("S3://b.c/p/q/")).isEqualTo(new Bucket("b.c", "p/q/"));
@@ -26,7 +26,7 @@ final class ObjectStoreConfigTest {
   }
 
   @Test
-  void url_thatIsWrong_isRejectedWithoutItsSecret() {
+  void invalidUrl_isRejectedWithoutItsSecret() {
     for (String url :
         List.of(
             "",
@@ -55,7 +55,7 @@ final class ObjectStoreConfigTest {
   }
 
   @Test
-  void url_ofRandomPieces_isUnderstoodOrRejected() {
+  void url_ofRandomPieces_isParsedOrRejected() {
     var random = Seeds.random("url_ofRandomPieces");
     String[] pieces = {
       "s3://", "file:", "/", "ab", ".", "%", "@", "?", ":", " ", "\0", "\ud800", "\n"
@@ -74,7 +74,7 @@ final class ObjectStoreConfigTest {
   }
 
   @Test
-  void endpointAndRegion_thatAreWrong_areRejected() {
+  void endpointAndRegion_thatAreInvalid_areRejected() {
     for (String endpoint : List.of("host:9000", "ftp://host", "http://", "http://a:hidden@host")) {
       assertThatIllegalArgumentException()
           .isThrownBy(() -> config(endpoint, "auto"))

@@ -37,7 +37,7 @@ public abstract class ObjectStoreContractTest {
   }
 
   @Test
-  void create_ofATakenKey_isFalseAndChangesNothing() throws IOException {
+  void create_ofAnExistingKey_isFalseAndChangesNothing() throws IOException {
     assertThat(store.get("a/b")).isEmpty();
     assertThat(store.create("a/b", bytes("first"))).isTrue();
     assertThat(store.create("a/b", bytes("second"))).isFalse();
@@ -119,7 +119,7 @@ public abstract class ObjectStoreContractTest {
   }
 
   @Test
-  void calls_withWhatIsNoKey_areRejected() {
+  void calls_withAnInvalidKey_areRejected() {
     for (String key : List.of("", "/a", "a/", "a//b", "../a", "a/.b", "a b", "ä", "a\\b")) {
       assertThatIllegalArgumentException().isThrownBy(() -> store.get(key));
       assertThatIllegalArgumentException().isThrownBy(() -> store.create(key, new byte[1]));

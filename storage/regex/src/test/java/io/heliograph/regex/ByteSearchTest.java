@@ -29,7 +29,7 @@ class ByteSearchTest {
   }
 
   @Test
-  void first_place_is_found_as_by_plain_search() {
+  void first_match_is_found_as_by_plain_search() {
     for (int round = 0; round < 50_000; round++) {
       String text = letters(random.nextInt(60));
       String wanted = letters(random.nextInt(1, 5));

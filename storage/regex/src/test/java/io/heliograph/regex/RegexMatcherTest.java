@@ -81,7 +81,7 @@ class RegexMatcherTest {
         "(a)\\1    ~ 3 ~ an RE2 escape sequence",
         "a\\       ~ 1 ~ an RE2 escape sequence",
       })
-  void malformed_expression_isRejectedWithItsPlace(String pattern, int position, String expected) {
+  void malformed_expression_isRejectedWithItsPosition(String pattern, int position, String expected) {
     assertThatThrownBy(() -> Regex.compile(pattern))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("position " + position + ": ")
@@ -98,7 +98,7 @@ class RegexMatcherTest {
   }
 
   @Test
-  void states_thatAreForgotten_changeNothing() {
+  void states_thatAreEvicted_changeNothing() {
     SplittableRandom random = Seeds.random("RegexMatcherTest");
     RegexMatcher matcher = Regex.compile(MANY_STATES).matcher();
     for (int round = 0; round < 300; round++) {
@@ -119,7 +119,7 @@ class RegexMatcherTest {
   }
 
   @Test
-  void matcher_asksForTheTime_whileItReads() {
+  void matcher_checksTheDeadline_whileItReads() {
     RegexMatcher matcher = Regex.compile("(?s:.*)(?:[ab]{0,90}c?){90}d(?s:.*)").matcher();
     matcher.begin(new Budget(10, 1 << 24));
     byte[] text = letters(new SplittableRandom(1), 10_000);
@@ -127,7 +127,7 @@ class RegexMatcherTest {
   }
 
   @Test
-  void matcher_reservesWhatItsStatesTake_upToABound() {
+  void matcher_reservesMemoryForItsStates_upToABound() {
     byte[] text = letters(new SplittableRandom(1), 100_000);
     RegexMatcher bounded = Regex.compile(MANY_STATES).matcher();
     bounded.begin(new Budget(Integer.MAX_VALUE, 1 << 21));
@@ -160,7 +160,7 @@ class RegexMatcherTest {
   }
 
   @Test
-  void requirement_isWhatEveryMatchHas() {
+  void requirement_occursInEveryMatch() {
     assertThat(Regex.compile("(?s:.*)(?:timeout after \\d+ ms)(?s:.*)").requiredText())
         .hasValueSatisfying(text -> assertThat(text.text()).isEqualTo("timeout after "));
     assertThat(Regex.compile("(?i)GET \\d+").requiredText())
@@ -204,7 +204,7 @@ class RegexMatcherTest {
   }
 
   @Test
-  void prefix_isWhatEveryMatchBeginsWith() {
+  void prefix_startsEveryMatch() {
     assertThat(Regex.compile("^api-.*-v\\d").prefix()).isEqualTo("api-");
     assertThat(Regex.compile("api|app").prefix()).isEmpty();
     assertThat(Regex.compile("ab*").prefix()).isEqualTo("a");

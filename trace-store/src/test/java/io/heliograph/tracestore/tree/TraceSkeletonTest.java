@@ -127,7 +127,7 @@ class TraceSkeletonTest {
   }
 
   @Test
-  void flags_ofSkewedSpans_saySo() {
+  void flags_ofSkewedSpans_markTheSkew() {
     add(1, 0, 10, 10);
     add(2, 1, 5, 5);
     add(3, 1, 15, 10);
@@ -227,7 +227,7 @@ class TraceSkeletonTest {
   }
 
   @Test
-  void spans_withoutDurationOrWithNegativeOne_lastNothing() {
+  void spans_withoutDurationOrWithNegativeOne_haveZeroDuration() {
     add(1, 0, 5, 0);
     add(2, 1, 5, -3);
     SkeletonBytes skeleton = skeleton();

@@ -49,14 +49,14 @@ class DeadLetterDirectoryTest {
   }
 
   /** A log with one dead-lettered frame of each kind. */
-  private static FaultFileSystem allSetAside() {
+  private static FaultFileSystem allDeadLettered() {
     FaultFileSystem disk = FaultFileSystem.create();
     try (FileIngestLog log = openLog(disk)) {
-      DeadLetterDirectory aside = open(disk, log, "1");
+      DeadLetterDirectory deadLetters = open(disk, log, "1");
       for (int i = 0; i < FRAMES; i++) {
         IngestFrame frame = TestFrames.frame(FIRST + i);
         assertThat(log.append(frame).join()).isInstanceOf(AppendResult.Appended.class);
-        aside.add("traces", new LogPosition(0, i), frame, new IllegalStateException("bug " + i));
+        deadLetters.add("traces", new LogPosition(0, i), frame, new IllegalStateException("bug " + i));
       }
     }
     return disk;
@@ -89,25 +89,25 @@ class DeadLetterDirectoryTest {
 
   @Test
   void sameBuild_keepsThem() {
-    FaultFileSystem disk = allSetAside();
+    FaultFileSystem disk = allDeadLettered();
     try (FileIngestLog log = openLog(disk)) {
-      DeadLetterDirectory aside = open(disk, log, "1");
-      aside.replay(log, List.of(past(FRAMES)));
+      DeadLetterDirectory deadLetters = open(disk, log, "1");
+      deadLetters.replay(log, List.of(past(FRAMES)));
       assertThat(log.endOffset(0)).isEqualTo(FRAMES);
-      assertThat(aside.find("traces", new LogPosition(0, 2))).contains("/aside/traces-0-2.frame");
-      assertThat(aside.find("logs", new LogPosition(0, 2))).isEmpty();
-      assertThat(aside.summaries().get("traces")).hasSize(FRAMES);
+      assertThat(deadLetters.find("traces", new LogPosition(0, 2))).contains("/aside/traces-0-2.frame");
+      assertThat(deadLetters.find("logs", new LogPosition(0, 2))).isEmpty();
+      assertThat(deadLetters.summaries().get("traces")).hasSize(FRAMES);
     }
   }
 
   @Test
-  void anotherBuild_appendsThemAgain_asTheyWere() throws IOException {
-    FaultFileSystem disk = allSetAside();
+  void anotherBuild_appendsThemAgain_unchanged() throws IOException {
+    FaultFileSystem disk = allDeadLettered();
     try (FileIngestLog log = openLog(disk)) {
-      DeadLetterDirectory aside = open(disk, log, "2");
-      aside.replay(log, List.of(past(FRAMES)));
+      DeadLetterDirectory deadLetters = open(disk, log, "2");
+      deadLetters.replay(log, List.of(past(FRAMES)));
       assertThat(idsFrom(log, FRAMES)).isEqualTo(given());
-      assertThat(aside.summaries()).isEmpty();
+      assertThat(deadLetters.summaries()).isEmpty();
       assertThat(disk.path("/aside")).isEmptyDirectory();
     }
   }
@@ -116,20 +116,20 @@ class DeadLetterDirectoryTest {
    * The store rolled back to a checkpoint before them, so it reads them at their original offsets.
    */
   @Test
-  void frames_thatComeAnyway_areNotAppended() {
-    FaultFileSystem disk = allSetAside();
+  void frames_thatWillBeReplayed_areNotAppended() {
+    FaultFileSystem disk = allDeadLettered();
     try (FileIngestLog log = openLog(disk)) {
-      DeadLetterDirectory aside = open(disk, log, "2");
-      aside.replay(log, List.of(past(0)));
+      DeadLetterDirectory deadLetters = open(disk, log, "2");
+      deadLetters.replay(log, List.of(past(0)));
       assertThat(log.endOffset(0)).isEqualTo(FRAMES);
-      assertThat(aside.summaries()).isEmpty();
+      assertThat(deadLetters.summaries()).isEmpty();
     }
   }
 
   @Test
   void crash_atAnyOperation_appendsEachOnce() {
     SplittableRandom random = new SplittableRandom(5);
-    FaultFileSystem before = allSetAside();
+    FaultFileSystem before = allDeadLettered();
     boolean crashed = true;
     for (int crashAt = 0; crashed; crashAt++) {
       FaultFileSystem disk = before.processKill();
@@ -153,8 +153,8 @@ class DeadLetterDirectoryTest {
   }
 
   @Test
-  void everyBit_flipped_isNamed() throws IOException {
-    FaultFileSystem disk = allSetAside();
+  void everyBit_flipped_isReported() throws IOException {
+    FaultFileSystem disk = allDeadLettered();
     Path file = disk.path("/aside/traces-0-0.frame");
     List<String> lines = new ArrayList<>();
     DeadLetterDirectory.verify(disk.path("/aside"), lines::add);

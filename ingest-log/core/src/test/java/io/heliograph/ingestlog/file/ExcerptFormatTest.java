@@ -80,7 +80,7 @@ class ExcerptFormatTest {
   }
 
   @Test
-  void newerVersion_isNoCorruption() throws IOException {
+  void newerVersion_isNotCorruption() throws IOException {
     byte[] bytes = golden();
     bytes[8]++;
     CRC32C crc = new CRC32C();

@@ -94,7 +94,7 @@ class FileIngestLogCorruptionTest {
   }
 
   @Test
-  void aBit_ofEveryByteOfTheFrames_flipped_losesAtMostItsFrameAndSaysSo() throws IOException {
+  void aBit_ofEveryByteOfTheFrames_flipped_losesAtMostItsFrameAndReportsIt() throws IOException {
     FaultFileSystem closed = closedLog();
     long mark = FrameLayout.headerBytes(0, false);
     long end = Files.size(onlySegment(closed)) - mark;
@@ -165,7 +165,7 @@ class FileIngestLogCorruptionTest {
   }
 
   @Test
-  void sealedSegment_cutShort_isAGapUpToTheNext() throws IOException {
+  void sealedSegment_truncated_isAGapUpToTheNext() throws IOException {
     closedLog();
     TestLogs.open(directory, 2).close();
     try (FileChannel channel = FileChannel.open(onlySegment(fs), StandardOpenOption.WRITE)) {
@@ -194,7 +194,7 @@ class FileIngestLogCorruptionTest {
   }
 
   @Test
-  void bothHeaders_ofTheNewestSegment_lost_refusesToOpen() {
+  void bothHeaders_ofTheNewestSegment_lost_failsToOpen() {
     FaultFileSystem closed = closedLog();
     Path segment = onlySegment(closed);
     closed.flipBit(segment, 100);
@@ -225,7 +225,7 @@ class FileIngestLogCorruptionTest {
   }
 
   @Test
-  void segment_ofUnknownVersion_refusesToOpenAndStays() throws IOException {
+  void segment_ofUnknownVersion_failsToOpenAndIsKept() throws IOException {
     Path oldest = threeSegments().getFirst();
     byte[] content = Files.readAllBytes(oldest);
     ByteBuffer header = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).putInt(8, 3);
@@ -260,7 +260,7 @@ class FileIngestLogCorruptionTest {
   }
 
   @Test
-  void segment_ofAnotherLog_refusesToOpen() throws IOException {
+  void segment_ofAnotherLog_failsToOpen() throws IOException {
     threeSegments();
     Path other = fs.path("/other");
     TestLogs.open(other, 99).close();
@@ -274,7 +274,7 @@ class FileIngestLogCorruptionTest {
   }
 
   @Test
-  void diskThatLied_doesNotMakeConsumersPassOverNewFrames() {
+  void lostFsync_doesNotMakeConsumersSkipNewFrames() {
     try (FileIngestLog log =
         FileIngestLog.open(
             TestLogs.SMALL_SEGMENTS, directory, 499, new SplittableRandom(1), System::nanoTime)) {

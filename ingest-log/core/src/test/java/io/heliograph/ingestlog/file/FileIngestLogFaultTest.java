@@ -66,7 +66,7 @@ class FileIngestLogFaultTest {
   }
 
   @Test
-  void oneFault_atEveryOperation_refusesAtMostOneGroupAndLosesNothing() {
+  void oneFault_atEveryOperation_rejectsAtMostOneGroupAndLosesNothing() {
     SplittableRandom random = Seeds.random("FileIngestLogFaultTest");
     for (DiskFault fault :
         new DiskFault[] {DiskFault.IO_ERROR, DiskFault.NO_SPACE, DiskFault.TORN_WRITE}) {
@@ -96,7 +96,7 @@ class FileIngestLogFaultTest {
   }
 
   @Test
-  void file_thatFailed_isNeverWrittenOrForcedAgain() {
+  void file_thatFailed_isNeverWrittenOrFsyncedAgain() {
     Set<String> failed = new HashSet<>();
     Set<String> touchedAfterwards = new HashSet<>();
     fs.observe(operation -> {
@@ -121,7 +121,7 @@ class FileIngestLogFaultTest {
   }
 
   @Test
-  void log_thatCannotForce_refusesAtTheDoorAndRecoversByItself() {
+  void log_thatCannotFsync_rejectsAppendsEarlyAndRecovers() {
     try (FileIngestLog log = TestLogs.open(directory)) {
       append(log, 0);
       fs.failWhen(op -> op.kind() == Kind.FORCE, DiskFault.IO_ERROR);
@@ -155,7 +155,7 @@ class FileIngestLogFaultTest {
   }
 
   @Test
-  void fullDisk_atEverySize_refusesThenRecovers() {
+  void fullDisk_atEverySize_rejectsAppendsThenRecovers() {
     for (long capacity = 17_000; capacity < 42_000; capacity += 487) {
       new FileIngestLogFaultTest().runWithCapacity(capacity);
     }
@@ -179,7 +179,7 @@ class FileIngestLogFaultTest {
   }
 
   @Test
-  void budget_usedUp_refusesUntilSegmentsAreDropped() {
+  void budget_exhausted_rejectsAppendsUntilSegmentsAreDropped() {
     FileIngestLogConfig small = TestLogs.SMALL_SEGMENTS;
     FileIngestLogConfig config =
         new FileIngestLogConfig(
@@ -271,7 +271,7 @@ class FileIngestLogFaultTest {
   }
 
   @Test
-  void reader_thatCannotRead_triesTheSamePlaceAgain() {
+  void reader_thatCannotRead_retriesTheSameOffset() {
     try (FileIngestLog log = TestLogs.open(directory)) {
       append(log, 0);
       append(log, 1);

@@ -26,7 +26,7 @@ class FreeSpaceTest {
   }
 
   @Test
-  void lessThanPlenty_isAskedForEachTime() {
+  void lowSpace_isQueriedEveryTime() {
     usable.set(RESERVE + FreeSpace.SAFE_MARGIN_BYTES - 1);
     assertThat(space.availableBytes()).isEqualTo(FreeSpace.SAFE_MARGIN_BYTES - 1);
 

@@ -52,7 +52,7 @@ class SegmentReuseTest {
   }
 
   @Test
-  void segment_afterDroppedOnes_takesTheFileOfOne() {
+  void segment_afterDroppedOnes_reusesOneOfTheirFiles() {
     try (FileIngestLog log = TestLogs.open(fs.path("/log"))) {
       appendOverDropped(log);
       assertThat(operations).extracting(FileOperation::kind).doesNotContain(Kind.CREATE);
@@ -62,7 +62,7 @@ class SegmentReuseTest {
   }
 
   @Test
-  void spareFiles_areManyAfterABurst_andFewOnceTheyHaveWaited() throws IOException {
+  void spareFiles_accumulateAfterABurst_andAreTrimmedWhenIdle() throws IOException {
     AtomicLong nanos = new AtomicLong();
     try (FileIngestLog log =
         FileIngestLog.open(
@@ -88,7 +88,7 @@ class SegmentReuseTest {
   }
 
   @Test
-  void spareFiles_areGone_whenTheLogIsClosed() {
+  void spareFiles_areDeleted_whenTheLogIsClosed() {
     try (FileIngestLog log = TestLogs.open(fs.path("/log"))) {
       appendOverDropped(log);
     }

@@ -16,11 +16,11 @@ public record ArchiveLink(String url, Timeline timeline) {
 
   public static final String FILE_NAME = "archive";
 
-  private static final CheckedFile FORM = new CheckedFile("HGAN", 1);
+  private static final CheckedFile FORMAT = new CheckedFile("HGAN", 1);
 
   /** Empty if the directory never had an archive. */
   public static Optional<ArchiveLink> read(Path dataDirectory) {
-    return FORM.read(
+    return FORMAT.read(
         dataDirectory.resolve(FILE_NAME),
         in -> new ArchiveLink(CommitFields.text(in), Timeline.decode(in)));
   }
@@ -29,6 +29,6 @@ public record ArchiveLink(String url, Timeline timeline) {
     ByteOutput out = new ByteOutput(128);
     CommitFields.text(out, url);
     timeline.encode(out);
-    FORM.write(dataDirectory.resolve(FILE_NAME), out);
+    FORMAT.write(dataDirectory.resolve(FILE_NAME), out);
   }
 }

@@ -31,7 +31,7 @@ final class LayoutRandomizedTest {
   private final SplittableRandom random = Seeds.random("LayoutRandomizedTest");
 
   @Test
-  void eachObject_comesBack_andAnyOtherContentIsReadOrNamedAsCorruption() {
+  void eachObject_roundTrips_andAnyOtherContentIsReadOrReportedAsCorruption() {
     SnapshotList list =
         new SnapshotList(
             ID,

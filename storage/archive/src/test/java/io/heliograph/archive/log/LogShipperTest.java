@@ -112,18 +112,18 @@ class LogShipperTest {
   }
 
   @Test
-  void log_storeIsAway_keepsHalfItsBudgetAndThenLetsGo() throws IOException {
+  void log_storeIsUnavailable_keepsHalfItsBudgetAndThenTruncates() throws IOException {
     long budgetBytes = 16 * Shipping.SEGMENT_BYTES;
     try (Shipping small = new Shipping(directory.resolve("small"), budgetBytes)) {
       small.append(5);
       small.shipper.ship();
-      small.store.away(true);
+      small.store.setUnavailable(true);
       long bytes = fillUntilDropped(small);
       assertThat(bytes).isBetween(budgetBytes / 2, budgetBytes / 2 + 2 * Shipping.SEGMENT_BYTES);
       long start = small.log.startOffset(0);
       assertThatThrownBy(small.shipper::ship).isInstanceOf(IOException.class);
 
-      small.store.away(false);
+      small.store.setUnavailable(false);
       small.shipper.ship();
       assertGap(small, 5, start);
       small.restart();
@@ -160,14 +160,14 @@ class LogShipperTest {
   }
 
   @Test
-  void log_diskNearlyFull_letsGoBeforeItRefuses() {
+  void log_diskNearlyFull_truncatesBeforeRejectingAppends() {
     shipping.disk.limitCapacity(8 * Shipping.SEGMENT_BYTES);
 
     assertThat(fillUntilDropped(shipping)).isGreaterThan(5 * Shipping.SEGMENT_BYTES);
   }
 
   @Test
-  void log_consumersNeedMostOfTheBudget_letsGoBeforeItRefuses() throws IOException {
+  void log_consumersNeedMostOfTheBudget_truncatesBeforeRejectingAppends() throws IOException {
     try (Shipping small = new Shipping(directory.resolve("small"), 16 * Shipping.SEGMENT_BYTES)) {
       while (small.log.startOffset(0) == 0) {
         small.append(1);

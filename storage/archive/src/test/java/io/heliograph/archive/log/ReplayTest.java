@@ -88,12 +88,12 @@ class ReplayTest {
   }
 
   @Test
-  void agent_storeStaysAway_failsWithoutAGap() throws Exception {
+  void agent_storeStaysUnavailable_failsWithoutAGap() throws Exception {
     shipping.append(20);
     shipping.shipper.ship();
     SnapshotStore store = store("a");
     try (ShippedLog log = shipping.open(0, Long.MAX_VALUE)) {
-      shipping.store.away(true);
+      shipping.store.setUnavailable(true);
       try (ConsumerAgent agent = start(log, store)) {
         assertThat(agent.awaitApplied(20, TIMEOUT)).isFalse();
         assertThat(agent.state()).isInstanceOf(AgentState.Failed.class);
@@ -103,7 +103,7 @@ class ReplayTest {
   }
 
   @Test
-  void newLog_afterAllThatWasShipped_reportsAGap() throws Exception {
+  void newLog_afterAllShippedFrames_reportsAGap() throws Exception {
     shipping.append(5);
     shipping.shipper.ship();
     shipping.append(3);
@@ -112,7 +112,7 @@ class ReplayTest {
   }
 
   @Test
-  void newLog_afterAChosenTime_beginsAboveAllThatWasShipped() throws Exception {
+  void newLog_afterAChosenTime_beginsAboveAllShippedFrames() throws Exception {
     shipping.append(9);
     shipping.shipper.ship();
 

@@ -41,7 +41,7 @@ class ShippedCorruptionRandomizedTest {
   }
 
   @Test
-  void flippedBit_costsOneFrameAtMost_andIsNamed() throws IOException {
+  void flippedBit_costsOneFrameAtMost_andIsReported() throws IOException {
     SplittableRandom random = Seeds.random("flippedBit");
     List<ShippedObject> objects = ship();
     for (int round = 0; round < ROUNDS; round++) {
@@ -122,7 +122,7 @@ class ShippedCorruptionRandomizedTest {
   }
 
   @Test
-  void anyKey_isRejectedOrMakesSense() throws IOException {
+  void anyKey_isRejectedOrValid() throws IOException {
     SplittableRandom random = Seeds.random("anyKey");
     String key = ship().getLast().key();
     for (int round = 0; round < 20 * ROUNDS; round++) {

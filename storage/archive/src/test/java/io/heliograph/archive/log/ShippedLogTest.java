@@ -83,7 +83,7 @@ class ShippedLogTest {
   }
 
   @Test
-  void reader_ofSomeKinds_isGivenThose() throws IOException {
+  void reader_ofSomeKinds_receivesOnlyThose() throws IOException {
     ship(30);
     try (ShippedLog log = shipping.open(0, Long.MAX_VALUE)) {
       Set<FrameKind> kinds = Set.of(FrameKind.LOGS, FrameKind.TIME);
@@ -111,7 +111,7 @@ class ShippedLogTest {
   }
 
   @Test
-  void reader_objectIsMissing_getsAGapThatVerifyNames() throws IOException {
+  void reader_objectIsMissing_getsAGapThatVerifyReports() throws IOException {
     ship(2);
     ship(2);
     ship(2);
@@ -138,7 +138,7 @@ class ShippedLogTest {
   @Test
   void reader_corruptionThatAnotherObjectCovers_losesNothing() throws IOException {
     shipping.append(1);
-    shipping.store.follow(Plan.at(1, Fate.LOSE_ANSWER));
+    shipping.store.follow(Plan.at(1, Fate.LOSE_RESPONSE));
     assertThatThrownBy(shipping.shipper::ship).isInstanceOf(IOException.class);
     ship(1);
     ShippedObject longer = shipping.objects().all().getLast();
@@ -154,19 +154,19 @@ class ShippedLogTest {
   }
 
   @Test
-  void reader_storeFails_triesAgainAndThenThrows() throws IOException {
+  void reader_storeFails_retriesAndThenThrows() throws IOException {
     ship(1);
     ship(1);
     shipping.store.follow(Plan.at(shipping.store.calls(), Fate.FAIL));
     try (ShippedLog log = shipping.open(0, Long.MAX_VALUE);
         LogReader reader = log.openReader(0, 0)) {
       long calls = shipping.store.calls();
-      shipping.store.away(true);
+      shipping.store.setUnavailable(true);
       assertThatThrownBy(() -> reader.poll(Duration.ofMinutes(1)))
           .isInstanceOf(UncheckedIOException.class);
       assertThat(shipping.store.calls() - calls).isEqualTo(UploadRetries.ATTEMPTS);
 
-      shipping.store.away(false);
+      shipping.store.setUnavailable(false);
       assertThat(reader.poll(Duration.ofMinutes(1))).isInstanceOf(LogEntry.Delivered.class);
       assertThat(reader.nextOffset()).isEqualTo(1);
     }
@@ -202,7 +202,7 @@ class ShippedLogTest {
   }
 
   @Test
-  void list_foreignKeys_arePassedOverUnlessTheyLookLikeFrames() throws IOException {
+  void list_foreignKeys_areSkippedUnlessTheyLookLikeFrames() throws IOException {
     ship(1);
     shipping.bucket.put(PREFIX + "notes.txt", Content.of(new byte[1]));
     assertThat(shipping.objects().count()).isEqualTo(1);

@@ -19,7 +19,7 @@ class ShippingRandomizedTest {
 
   private static final int RUNS = Integer.getInteger("heliograph.test.shippings", 3);
   private static final int STEPS = 60;
-  private static final List<Fate> FAULTS = List.of(Fate.FAIL, Fate.LOSE_ANSWER, Fate.LATE);
+  private static final List<Fate> FAULTS = List.of(Fate.FAIL, Fate.LOSE_RESPONSE, Fate.LATE);
 
   @TempDir Path directory;
 

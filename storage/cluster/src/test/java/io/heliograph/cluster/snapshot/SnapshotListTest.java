@@ -31,7 +31,7 @@ class SnapshotListTest {
           List.of(new Entry("logs/ab/cd", 5L << 32), new Entry("ef", 0)));
 
   @Test
-  void bytes_are_those_of_the_format_page() throws IOException {
+  void bytes_match_the_documented_format() throws IOException {
     byte[] bytes = LIST.encode();
 
     assertThat(HexFormat.of().formatHex(bytes, 0, bytes.length - 4))
@@ -45,7 +45,7 @@ class SnapshotListTest {
   }
 
   @Test
-  void unknown_version_is_refused_by_name() {
+  void unknown_version_is_rejected_by_name() {
     byte[] bytes = LIST.encode();
     bytes[4] = 2;
 
@@ -54,7 +54,7 @@ class SnapshotListTest {
   }
 
   @Test
-  void every_flipped_bit_and_every_cut_is_refused() {
+  void every_flipped_bit_and_every_truncation_is_rejected() {
     int length = LIST.encode().length;
     for (int bit = 0; bit < 8 * length; bit++) {
       byte[] flipped = LIST.encode();
@@ -84,7 +84,7 @@ class SnapshotListTest {
         "logs",
         "unlisted/x"
       })
-  void name_that_is_no_new_place_in_the_directory_is_refused(String name) {
+  void name_that_is_not_a_new_path_in_the_directory_is_rejected(String name) {
     assertThatThrownBy(
             () -> new SnapshotList(ID, Map.of(), List.of("logs"), List.of(new Entry(name, 1))))
         .hasMessageStartingWith("invalid file name: '");
@@ -94,7 +94,7 @@ class SnapshotListTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-1, 1L << 60, Long.MAX_VALUE})
-  void lengths_that_cannot_be_added_are_refused(long length) {
+  void lengths_that_overflow_are_rejected(long length) {
     List<Entry> files = List.of(new Entry("a", 1), new Entry("b", length));
 
     assertThatThrownBy(() -> new SnapshotList(ID, Map.of(), List.of(), files))
@@ -103,7 +103,7 @@ class SnapshotListTest {
 
   /** Recomputes the checksum, so that the bytes reach the parser. */
   @Test
-  void random_changes_are_refused_or_stay_inside_the_directory() {
+  void random_changes_are_rejected_or_stay_inside_the_directory() {
     SplittableRandom random = Seeds.random("SnapshotListTest");
     byte[] likely = {'.', '.', '/', '\\', 0, 1, 2, -1, 127};
     Path root = Path.of("/data");

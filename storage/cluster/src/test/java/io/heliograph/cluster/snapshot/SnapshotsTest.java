@@ -57,7 +57,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void one_more_than_the_limit_is_refused_until_one_is_released() throws Exception {
+  void one_more_than_the_limit_is_rejected_until_one_is_released() throws Exception {
     try (Snapshots snapshots = open()) {
       UUID first = snapshots.take().id();
       for (int taken = 1; taken < Snapshots.COUNT_MAX; taken++) {
@@ -74,7 +74,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void only_the_snapshot_of_a_silent_fetcher_expires() throws Exception {
+  void only_the_snapshot_of_a_idle_fetcher_expires() throws Exception {
     try (Snapshots snapshots = open()) {
       UUID silent = snapshots.take().id();
       UUID read = snapshots.take().id();

@@ -101,7 +101,7 @@ public final class TenantBuckets {
       if (bucket != null) {
         return bucket;
       }
-      if (others.size() >= OTHERS_MAX && !forgetOne()) {
+      if (others.size() >= OTHERS_MAX && !evictOne()) {
         return shared;
       }
       bucket = new TokenBucket(shared.tokensPerSecond(), burst, nanoClock);
@@ -111,7 +111,7 @@ public final class TenantBuckets {
     }
   }
 
-  private boolean forgetOne() {
+  private boolean evictOne() {
     for (int i = 0; i < PROBES; i++) {
       Map.Entry<String, TokenBucket> eldest = others.pollFirstEntry();
       if (eldest.getValue().isFull()) {

@@ -43,12 +43,12 @@ public sealed interface OpenedPartition {
       try {
         return openIntact(directory, id, remote);
       } catch (CorruptFileException e) {
-        return new Corrupt(PartitionFiles.setAside(directory), String.valueOf(e.getMessage()));
+        return new Corrupt(PartitionFiles.quarantine(directory), String.valueOf(e.getMessage()));
       } catch (IndexFormatTooOldException | IndexFormatTooNewException e) {
         throw new UnknownVersionException(directory.resolve(LivePartition.INDEX), e);
       } catch (IOException e) {
         if (isCorruption(e)) {
-          return new Corrupt(PartitionFiles.setAside(directory), String.valueOf(e.getMessage()));
+          return new Corrupt(PartitionFiles.quarantine(directory), String.valueOf(e.getMessage()));
         }
         throw e;
       }

@@ -96,7 +96,7 @@ public final class PartitionFiles {
   }
 
   /** Quarantines a corrupt partition by renaming it, and returns its new path. */
-  static Path setAside(Path directory) throws IOException {
+  static Path quarantine(Path directory) throws IOException {
     return renameWith(directory, CORRUPT_SUFFIX);
   }
 

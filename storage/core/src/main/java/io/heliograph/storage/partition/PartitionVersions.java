@@ -39,9 +39,9 @@ public final class PartitionVersions {
     check(index, () -> PartitionState.ofUserData(index, PageIndexReader.lastCommit(index)));
   }
 
-  private static void check(Path index, VersionCheck look) {
+  private static void check(Path index, VersionCheck versionCheck) {
     try {
-      look.run();
+      versionCheck.run();
     } catch (IndexFormatTooOldException | IndexFormatTooNewException e) {
       throw new UnknownVersionException(index, e);
     } catch (IOException | CorruptFileException | IllegalArgumentException e) {

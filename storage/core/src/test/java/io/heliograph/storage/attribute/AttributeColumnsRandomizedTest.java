@@ -31,7 +31,7 @@ class AttributeColumnsRandomizedTest {
   private final RandomAttributes attributes = new RandomAttributes(random);
 
   @Test
-  void attributes_come_back_in_order_with_their_types() throws Exception {
+  void attributes_round_trip_in_order_with_their_types() throws Exception {
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
       AttributeColumnsBuilder items = new AttributeColumnsBuilder(builder, Level.ITEM);
       AttributeColumnsBuilder resources = new AttributeColumnsBuilder(builder, Level.RESOURCE);
@@ -131,7 +131,7 @@ class AttributeColumnsRandomizedTest {
   }
 
   @Test
-  void level_that_was_idle_for_many_pages_goes_on() throws Exception {
+  void level_that_was_idle_for_many_pages_resumes() throws Exception {
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
       AttributeColumnsBuilder items = new AttributeColumnsBuilder(builder, Level.ITEM);
       AttributeColumnsBuilder links = new AttributeColumnsBuilder(builder, Level.LINK);

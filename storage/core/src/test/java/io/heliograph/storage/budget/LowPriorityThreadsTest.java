@@ -27,7 +27,7 @@ class LowPriorityThreadsTest {
   }
 
   @Test
-  void thread_gives_way_more_when_its_search_takes_long() throws InterruptedException {
+  void thread_priority_drops_further_when_its_search_takes_long() throws InterruptedException {
     long[] nanos = {0};
     SearchBudget budget =
         new SearchBudget(

@@ -22,7 +22,7 @@ class SearchBudgetTest {
   }
 
   @Test
-  void time_that_is_used_up_ends_the_search() {
+  void exhausted_time_budget_ends_the_search() {
     SearchBudget budget = budget(Duration.ofNanos(10), 100, 100);
     nanos = 10;
     budget.checkTime();
@@ -77,7 +77,7 @@ class SearchBudgetTest {
   }
 
   @Test
-  void bytes_that_are_used_up_end_the_search() {
+  void exhausted_byte_budget_ends_the_search() {
     SearchBudget budget = budget(Duration.ofSeconds(1), 100, 100);
     budget.decoding(60);
     assertThatThrownBy(() -> budget.decoding(41))
@@ -89,7 +89,7 @@ class SearchBudgetTest {
   }
 
   @Test
-  void rows_that_are_used_up_end_the_search() {
+  void exhausted_row_budget_ends_the_search() {
     SearchBudget budget =
         new SearchBudget(
             new SearchBudget.Limits(Duration.ofSeconds(1), 100, 50, 100), memory, () -> nanos);
@@ -126,7 +126,7 @@ class SearchBudgetTest {
   }
 
   @Test
-  void memory_is_bounded_by_search_and_process_and_given_back() {
+  void memory_is_bounded_by_search_and_process_and_released() {
     SearchBudget first = budget(Duration.ofSeconds(1), 100, 800);
     first.reserve(800);
     assertThatThrownBy(() -> first.reserve(1)).isInstanceOf(CapacityExceededException.class);
@@ -151,7 +151,7 @@ class SearchBudgetTest {
   }
 
   @Test
-  void statistics_count_what_was_done() {
+  void statistics_count_the_work_done() {
     SearchBudget budget = budget(Duration.ofSeconds(1), 100, 100);
     budget.partition();
     budget.candidatePages(5);

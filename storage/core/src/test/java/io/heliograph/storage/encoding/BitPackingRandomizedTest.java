@@ -17,7 +17,7 @@ class BitPackingRandomizedTest {
   private final SplittableRandom random = Seeds.random("BitPackingRandomizedTest");
 
   @Test
-  void numbers_of_every_width_come_back() {
+  void numbers_of_every_width_round_trip() {
     for (int width = 0; width <= Long.SIZE; width++) {
       for (int round = 0; round < 40; round++) {
         long[] numbers = numbers(random.nextInt(1, 300), width);
@@ -77,7 +77,7 @@ class BitPackingRandomizedTest {
   }
 
   @Test
-  void numbers_that_are_cut_off_are_refused() {
+  void truncated_numbers_are_rejected() {
     byte[] packed = new byte[BitPacking.sizeBytes(100, 9) - 1];
     assertThatThrownBy(() -> BitPacking.unpack(new ByteInput(packed), new long[100], 0, 100, 9, 0))
         .isInstanceOf(CorruptBytesException.class)

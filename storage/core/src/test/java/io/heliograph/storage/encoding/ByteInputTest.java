@@ -48,7 +48,7 @@ class ByteInputTest {
   }
 
   @Test
-  void what_was_written_is_read() {
+  void written_values_round_trip() {
     read(new ByteInput(written(ByteInputTest::write)));
   }
 

@@ -28,13 +28,13 @@ class CheckedFileTest {
   }
 
   @Test
-  void content_isReadAsItWas() {
+  void content_roundTrips() {
     assertThat(FORMAT.read(directory.resolve("none"), ByteInput::u64)).isEmpty();
     assertThat(FORMAT.read(written(FORMAT), ByteInput::u64)).contains(42L);
   }
 
   @Test
-  void anyFlippedBit_andAnyCut_isCorruption() throws IOException {
+  void anyFlippedBit_andAnyTruncation_isCorruption() throws IOException {
     Path file = written(FORMAT);
     byte[] intact = Files.readAllBytes(file);
     for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
@@ -49,7 +49,7 @@ class CheckedFileTest {
   }
 
   @Test
-  void anotherVersion_isNamed() {
+  void anotherVersion_isReported() {
     Path file = written(new CheckedFile("TEST", 3));
     assertThatThrownBy(() -> FORMAT.read(file, ByteInput::u64))
         .isInstanceOf(UnknownVersionException.class)

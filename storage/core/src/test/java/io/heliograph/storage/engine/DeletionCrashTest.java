@@ -37,12 +37,12 @@ class DeletionCrashTest {
   private final VirtualClock clock = new VirtualClock(Instant.parse("2026-01-01T00:00:00Z"));
 
   /** The requested deletions, in order; each applies to the data written before it. */
-  private final List<Asked> asked = new ArrayList<>();
+  private final List<RequestedDeletion> requested = new ArrayList<>();
 
   private long truncatedBelow;
   private int fed;
 
-  private record Asked(
+  private record RequestedDeletion(
       TextDeletion deletion, int belowOffset, CompletableFuture<DeletedRows> outcome) {
 
     boolean covers(TextStore.Row row) {
@@ -62,16 +62,16 @@ class DeletionCrashTest {
   private void run(FaultFileSystem files) {
     truncatedBelow = 0;
     fed = 0;
-    asked.clear();
+    requested.clear();
     try (TextStore store = open(files)) {
-      while (fed < FRAMES || !asked.getLast().outcome().isDone()) {
+      while (fed < FRAMES || !requested.getLast().outcome().isDone()) {
         store.apply(TENANT, fed, UnixNanos.of(clock.instant()));
         fed++;
         store.publish();
         if (fed % 15 == 0 && fed <= FRAMES) {
           clock.advance(Duration.ofMinutes(fed % 30 == 0 ? 70 : 1));
           TextDeletion deletion = new TextDeletion(fed / 15 % TextDeletion.RESIDUES);
-          asked.add(new Asked(deletion, fed, store.delete(TENANT, deletion)));
+          requested.add(new RequestedDeletion(deletion, fed, store.delete(TENANT, deletion)));
         }
         store.store.work();
         store.runMaintenance();
@@ -87,8 +87,8 @@ class DeletionCrashTest {
       throws IOException {
     FaultFileSystem whole = FaultFileSystem.create();
     run(whole);
-    assertThat(asked).hasSize(4).allMatch(Asked::isAcknowledged);
-    assertThat(asked).allMatch(deletion -> deletion.outcome().join().count() > 0);
+    assertThat(requested).hasSize(4).allMatch(RequestedDeletion::isAcknowledged);
+    assertThat(requested).allMatch(deletion -> deletion.outcome().join().count() > 0);
     check(whole, "not stopped");
     assertThat(PartitionDirectories.children(whole.path("/store/" + TENANT)))
         .as("old partitions are deleted")
@@ -110,26 +110,26 @@ class DeletionCrashTest {
     }
   }
 
-  private void check(FaultFileSystem files, String what) {
+  private void check(FaultFileSystem files, String description) {
     try (TextStore store = open(files)) {
-      assertThat(store.store.corrupt()).as(what).isEmpty();
+      assertThat(store.store.corrupt()).as(description).isEmpty();
       for (long offset = truncatedBelow; offset < fed; offset++) {
         store.apply(TENANT, offset, UnixNanos.of(clock.instant()));
       }
       store.publish();
       List<TextStore.Row> found = store.all(TENANT);
-      assertThat(found).as(what).doesNotHaveDuplicates();
+      assertThat(found).as(description).doesNotHaveDuplicates();
       List<TextStore.Row> sent = new ArrayList<>();
       for (long offset = 0; offset < fed; offset++) {
         sent.addAll(TextStore.rowsOf(offset));
       }
-      assertThat(sent).as(what).containsAll(found);
+      assertThat(sent).as(description).containsAll(found);
       sent.removeAll(new HashSet<>(found));
-      assertThat(sent).as(what).allMatch(row -> asked.stream().anyMatch(one -> one.covers(row)));
+      assertThat(sent).as(description).allMatch(row -> requested.stream().anyMatch(one -> one.covers(row)));
       assertThat(found)
-          .as(what)
+          .as(description)
           .noneMatch(
-              row -> asked.stream().anyMatch(one -> one.isAcknowledged() && one.covers(row)));
+              row -> requested.stream().anyMatch(one -> one.isAcknowledged() && one.covers(row)));
     }
   }
 }

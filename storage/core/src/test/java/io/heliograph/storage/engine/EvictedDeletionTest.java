@@ -33,7 +33,7 @@ class EvictedDeletionTest {
   }
 
   @Test
-  void partitionThatCannotMatch_isPassedWithoutARequest() throws IOException {
+  void partitionThatCannotMatch_isSkippedWithoutARequest() throws IOException {
     try (EvictedStore store = open("store").fill().evictAll()) {
       CompletableFuture<DeletedRows> outcome =
           store.texts.delete(TENANT, new TextDeletion(0, having("nobody's")));
@@ -48,13 +48,13 @@ class EvictedDeletionTest {
     TextDeletion first = new TextDeletion(0);
     TextDeletion second = new TextDeletion(1);
     try (EvictedStore store = open("store").fill().evictAll()) {
-      objects.awayWhen(() -> true);
+      objects.unavailableWhen(() -> true);
       CompletableFuture<DeletedRows> outcome = store.texts.delete(TENANT, first);
       store.settle();
       assertThatThrownBy(() -> outcome.getNow(null)).hasMessageContaining("can't be read: away");
 
       // A later deletion overtakes it, so the resulting partition matches no other server's.
-      objects.awayWhen(() -> false);
+      objects.unavailableWhen(() -> false);
       CompletableFuture<DeletedRows> later = store.texts.delete(TENANT, second);
       store.settle();
       assertThat(later).isCompleted();
@@ -110,13 +110,13 @@ class EvictedDeletionTest {
   @Test
   void consumer_neverWaitsForARead() throws Exception {
     try (EvictedStore store = open("store").fill().evictAll()) {
-      CompletableFuture<Void> asked = new CompletableFuture<>();
+      CompletableFuture<Void> requested = new CompletableFuture<>();
       CompletableFuture<Boolean> answer = new CompletableFuture<>();
-      objects.awayWhen(() -> asked.complete(null) && answer.join());
+      objects.unavailableWhen(() -> requested.complete(null) && answer.join());
       CompletableFuture<DeletedRows> outcome = store.texts.delete(TENANT, new TextDeletion(0));
       store.texts.store.work();
       Thread maintenance = Thread.ofPlatform().daemon().start(store.texts::runMaintenance);
-      asked.join();
+      requested.join();
 
       store.texts.store.work();
       store.texts.store.rollBack();

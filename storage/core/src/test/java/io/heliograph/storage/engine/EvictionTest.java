@@ -50,7 +50,7 @@ class EvictionTest {
   }
 
   @Test
-  void evictedStore_opensAndCountsAndPassesBy_withoutARequest() throws IOException {
+  void evictedStore_opensCountsAndSkipsPartitions_withoutARequest() throws IOException {
     StorageTotals holdings;
     Map<String, Long> counts;
     List<SealedUnit> local;
@@ -86,7 +86,7 @@ class EvictionTest {
   }
 
   @Test
-  void scanAroundARange_leavesALargeHistoryOut_andSaysSo() throws IOException {
+  void scanAroundARange_skipsALargeHistory_andReportsIt() throws IOException {
     TimeRange last = new TimeRange(30_000, 40_000);
     try (EvictedStore store = open().fill().evictAll();
         SearchSnapshot snapshot = store.texts.store.snapshot(TENANT);
@@ -103,7 +103,7 @@ class EvictionTest {
   }
 
   @Test
-  void searchThatBeganBefore_goesOnWithTheLocalFiles() throws IOException {
+  void searchThatBeganBefore_continuesWithTheLocalFiles() throws IOException {
     try (EvictedStore store = open().fill();
         SearchSnapshot before = store.texts.store.snapshot(TENANT)) {
       store.evictAll();
@@ -125,9 +125,9 @@ class EvictionTest {
     for (int sound = 0; ; sound++) {
       try (EvictedStore store = open()) {
         AtomicInteger left = new AtomicInteger(sound);
-        objects.awayWhen(() -> left.decrementAndGet() < 0);
+        objects.unavailableWhen(() -> left.decrementAndGet() < 0);
         EvictedStore.Answer answer = store.search(text);
-        objects.awayWhen(() -> false);
+        objects.unavailableWhen(() -> false);
         assertThat(store.search(text)).isEqualTo(whole);
         assertThat(store.texts.store.corrupt()).isEmpty();
         if (answer.equals(whole)) {
@@ -202,7 +202,7 @@ class EvictionTest {
   }
 
   @Test
-  void corruptPartition_isNotPacked_andAnotherOnesSummaryIsRefused() throws IOException {
+  void corruptPartition_isNotPacked_andAnotherOnesSummaryIsRejected() throws IOException {
     try (EvictedStore store = open().fill()) {
       MemoryObjects.Upload second = objects.upload(store.units, store.unit(1));
       assertThatThrownBy(() -> store.evict(store.unit(0), second))
@@ -215,7 +215,7 @@ class EvictionTest {
   }
 
   @Test
-  void unitThatIsNoLongerAsItWas_orOfAClosedStore_isNotEvicted() throws IOException {
+  void unitThatHasChanged_orOfAClosedStore_isNotEvicted() throws IOException {
     EvictedStore store = open().fill();
     SealedUnit before = store.unit(0);
     MemoryObjects.Upload copy = objects.upload(store.units, before);
@@ -236,7 +236,7 @@ class EvictionTest {
   }
 
   @Test
-  void retention_countsWhatIsEvicted_andAReplayBringsNothingBack() throws IOException {
+  void retention_countsEvictedData_andAReplayBringsNothingBack() throws IOException {
     long sizeBytes;
     try (EvictedStore store = open().fill().evictAll()) {
       sizeBytes = store.units.sealed().stream().mapToLong(SealedUnit::sizeBytes).sum();

@@ -124,20 +124,20 @@ class PageStoreCrashTest {
     }
   }
 
-  private void checkComplete(FaultFileSystem files, String what) {
+  private void checkComplete(FaultFileSystem files, String description) {
     long acknowledged = fed;
     try (TextStore store = open(files)) {
-      assertThat(store.store.corrupt()).as(what).isEmpty();
+      assertThat(store.store.corrupt()).as(description).isEmpty();
       feedAgain(store);
       List<TextStore.Row> expected = new ArrayList<>();
       for (long offset = 0; offset < acknowledged; offset++) {
         expected.addAll(TextStore.rowsOf(offset));
       }
-      assertThat(sorted(store.all(TENANT))).as(what).isEqualTo(sorted(expected));
+      assertThat(sorted(store.all(TENANT))).as(description).isEqualTo(sorted(expected));
       store.store.checkpoint();
       store.runMaintenance();
       store.store.work();
-      assertThat(sorted(store.all(TENANT))).as(what).isEqualTo(sorted(expected));
+      assertThat(sorted(store.all(TENANT))).as(description).isEqualTo(sorted(expected));
     }
   }
 

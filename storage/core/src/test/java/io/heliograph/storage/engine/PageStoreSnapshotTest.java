@@ -77,7 +77,7 @@ class PageStoreSnapshotTest {
   }
 
   @Test
-  void store_that_is_rolled_back_answers_meanwhile() throws Exception {
+  void store_that_is_rolled_back_serves_queries_meanwhile() throws Exception {
     AtomicBoolean done = new AtomicBoolean();
     try (TextStore store = new TextStore(directory, clock);
         ExecutorService readers = Executors.newSingleThreadExecutor()) {

@@ -111,7 +111,7 @@ class PageStoreTest {
   }
 
   @Test
-  void reopened_store_shows_what_was_committed_and_claims_no_more() {
+  void reopened_store_shows_and_reports_only_committed_rows() {
     try (TextStore store = open()) {
       apply(store, "late", 0, 5);
       store.store.checkpoint();
@@ -225,7 +225,7 @@ class PageStoreTest {
   }
 
   @Test
-  void largest_age_goes_first_when_the_disk_is_full() throws IOException {
+  void oldest_data_is_dropped_first_when_the_disk_is_full() throws IOException {
     try (TextStore store =
         new TextStore(directory, withRetention(new Retention(Duration.ZERO, 1)), clock)) {
       apply(store, "a", 0, 20);
@@ -294,7 +294,7 @@ class PageStoreTest {
   }
 
   @Test
-  void corrupt_partition_is_set_aside_and_the_rest_serves() throws IOException {
+  void corrupt_partition_is_quarantined_and_the_rest_is_served() throws IOException {
     try (TextStore store = open()) {
       apply(store, "a", 0, 20);
       seal(store);
@@ -320,7 +320,7 @@ class PageStoreTest {
   }
 
   @Test
-  void corrupt_index_is_left_out_of_an_answer_that_says_so() throws IOException {
+  void corrupt_index_is_skipped_and_reported_in_the_result() throws IOException {
     try (TextStore store = open()) {
       apply(store, "a", 0, 20);
       seal(store);
@@ -397,7 +397,7 @@ class PageStoreTest {
   }
 
   @Test
-  void disk_rests_while_only_time_passes() {
+  void disk_is_idle_while_only_time_passes() {
     try (TextStore store = open()) {
       apply(store, "a", 0, 3);
       store.store.checkpoint();
@@ -436,7 +436,7 @@ class PageStoreTest {
   }
 
   @Test
-  void roll_back_gives_up_what_was_not_committed() {
+  void roll_back_discards_uncommitted_rows() {
     try (TextStore store = open()) {
       apply(store, "a", 0, 30);
       seal(store);
@@ -457,7 +457,7 @@ class PageStoreTest {
   }
 
   @Test
-  void memory_of_live_rows_is_reserved_and_given_back() {
+  void memory_of_live_rows_is_reserved_and_released() {
     TextStore store = open();
     apply(store, "a", 0, 3);
     assertThat(store.memory.usedBytes("texts.live")).isPositive();

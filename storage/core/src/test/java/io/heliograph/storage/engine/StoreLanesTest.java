@@ -110,7 +110,7 @@ class StoreLanesTest {
   }
 
   @Test
-  void snapshots_haveAllRowsOfTheFramesThatTheySayTheyHave_whileLanesWork() {
+  void snapshots_haveAllRowsOfTheFramesThatTheyReport_whileLanesWork() {
     try (TextStore store = open(TextStore.CONFIG)) {
       for (int round = 0; round < 150; round++) {
         if (round % 30 == 0) {
@@ -132,7 +132,7 @@ class StoreLanesTest {
   }
 
   @Test
-  void lane_thatIsBehind_holdsUpNoOther_butWhatIsVisibleAndCommitted() {
+  void lane_thatIsBehind_blocksNoOtherLane_butDelaysVisibilityAndCommits() {
     CountDownLatch slowOne = new CountDownLatch(1);
     CountDownLatch fastOne = new CountDownLatch(1);
     try (TextStore store = open(TextStore.CONFIG)) {
@@ -215,7 +215,7 @@ class StoreLanesTest {
   }
 
   @Test
-  void memory_thatRunsOutInOneLane_isGivenUpByAll() {
+  void memory_thatRunsOutInOneLane_isReleasedByAll() {
     try (TextStore store = open(TextStore.CONFIG)) {
       changeLanes(store, 5);
       feed(store, 15);
@@ -262,7 +262,7 @@ class StoreLanesTest {
   }
 
   @Test
-  void payloads_stayAsTheyWere_untilTheirLanesHaveReadThem() {
+  void payloads_stayUnchanged_untilTheirLanesHaveReadThem() {
     try (TextStore store = open(TextStore.CONFIG)) {
       changeLanes(store, 5);
       byte[] reused = new byte[3 << 20];

@@ -20,7 +20,7 @@ class FileLinksTest {
   @TempDir Path directory;
 
   @Test
-  void deleteTree_withSymbolicLink_leavesWhatItPointsTo() throws Exception {
+  void deleteTree_withSymbolicLink_keepsItsTarget() throws Exception {
     Path kept = Files.createFile(Files.createDirectory(directory.resolve("other")).resolve("kept"));
     Path tree = Files.createDirectory(directory.resolve("tree"));
     Files.createSymbolicLink(tree.resolve("link"), directory.resolve("other"));

@@ -40,7 +40,7 @@ class ReadableFileTest {
   }
 
   @Test
-  void growing_file_shows_what_was_appended() throws IOException {
+  void growing_file_shows_appended_bytes() throws IOException {
     Path path = file(3);
     try (ReadableFile file = ReadableFile.openGrowing(path)) {
       Files.write(path, new byte[] {42}, StandardOpenOption.APPEND);
@@ -51,7 +51,7 @@ class ReadableFileTest {
   }
 
   @Test
-  void interrupt_of_one_reader_doesnt_hurt_the_next() throws IOException {
+  void interrupt_of_one_reader_doesnt_affect_the_next() throws IOException {
     try (ReadableFile file = ReadableFile.openGrowing(file(100))) {
       byte[] target = new byte[1];
       Thread.currentThread().interrupt();

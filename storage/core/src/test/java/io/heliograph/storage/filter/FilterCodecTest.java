@@ -38,12 +38,12 @@ class FilterCodecTest {
           new Filter.WordPrefix(NAME, "wo"));
 
   @Test
-  void filter_encoded_comesBack() {
+  void filter_encoded_roundTrips() {
     assertThat(decoded(encoded(EVERYTHING))).isEqualTo(EVERYTHING);
   }
 
   @Test
-  void bytes_thatAreNoFilter_areRejected() {
+  void bytes_thatAreNotAFilter_areRejected() {
     byte[] bytes = encoded(EVERYTHING);
     for (int length = 0; length < bytes.length; length++) {
       byte[] cut = Arrays.copyOf(bytes, length);

@@ -50,12 +50,12 @@ class TokenizerTest {
   }
 
   @Test
-  void letters_of_all_scripts_are_lowered() {
+  void letters_of_all_scripts_are_lowercased() {
     assertThat(words("Größe ЗАКАЗ ΣΑΣ İx")).containsExactly("größe", "заказ", "σασ", "ix");
   }
 
   @Test
-  void colours_are_no_part_of_words() {
+  void colours_are_not_part_of_words() {
     assertThat(words("\u001b[33mWARN\u001b[0;39m connection \u001b[1;31mrefused\u001b[0m by db"))
         .containsExactly("warn", "connection", "refused", "by", "db");
     assertThat(words("time\u001b[01;31m\u001b[Kout\u001b[m\u001b[K \u001b(B\u001b[mx"))
@@ -77,12 +77,12 @@ class TokenizerTest {
   }
 
   @Test
-  void long_word_is_lowered_whole() {
+  void long_word_is_lowercased_whole() {
     assertThat(words("X".repeat(1_000))).containsExactly("x".repeat(1_000));
   }
 
   @Test
-  void bytes_that_are_no_utf8_separate() {
+  void bytes_that_are_not_utf8_separate_words() {
     byte[] text = {'a', (byte) 0xff, 'b', (byte) 0xe3, (byte) 0x81, ' ', 'c', (byte) 0xc0};
     assertThat(new Tokenizer().words(Bytes.copyOf(text)))
         .containsExactly(Bytes.utf8("a"), Bytes.utf8("b"), Bytes.utf8("c"));
@@ -104,7 +104,7 @@ class TokenizerTest {
 
   /** Unicode has a small j with a caron, and no capital one. Stored indexes have these words. */
   @Test
-  void accents_are_composed_before_letters_are_lowered() {
+  void accents_are_composed_before_letters_are_lowercased() {
     assertThat(words("J\u030c j\u030c")).containsExactly("j\u030c", "\u01f0");
   }
 

@@ -98,7 +98,7 @@ class PageIndexTest {
   }
 
   @Test
-  void questions_are_combined() throws IOException {
+  void queries_are_combined() throws IOException {
     try (PageIndexWriter writer = PageIndexWriter.open(path)) {
       add(writer, page(1, new PageRange("d", 5, 10)), "apple", "pear");
       add(writer, page(2, new PageRange("d", 20, 30)), "apple", "apricot");
@@ -131,7 +131,7 @@ class PageIndexTest {
   }
 
   @Test
-  void times_narrow_the_answer() throws IOException {
+  void time_ranges_narrow_the_result() throws IOException {
     try (PageIndexWriter writer = PageIndexWriter.open(path)) {
       add(writer, page(1), "x");
       add(writer, page(2), "x");
@@ -220,7 +220,7 @@ class PageIndexTest {
   }
 
   @Test
-  void what_was_not_committed_is_gone() throws IOException {
+  void uncommitted_pages_are_discarded() throws IOException {
     try (PageIndexWriter writer = PageIndexWriter.open(path)) {
       add(writer, page(1), "kept");
       writer.commit(Map.of("state", "one"));

@@ -45,7 +45,7 @@ class UncommittedPageTest {
   }
 
   @Test
-  void ranges_must_meet() {
+  void ranges_must_overlap() {
     assertThat(page.canMatch(new Candidates.Range("duration", 20, 30))).isTrue();
     assertThat(page.canMatch(new Candidates.Range("duration", 21, 30))).isFalse();
     assertThat(page.canMatch(new Candidates.Range("other", 21, 30))).isTrue();

@@ -36,7 +36,7 @@ class OriginsRandomizedTest {
   private final RandomAttributes attributes = new RandomAttributes(random);
 
   @Test
-  void origins_ofEveryRow_comeBackAsSent() throws Exception {
+  void origins_ofEveryRow_roundTripAsSent() throws Exception {
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
       OriginsBuilder origins = new OriginsBuilder(builder);
       for (int page = 0; page < 100; page++) {

@@ -79,7 +79,7 @@ class EncodedPageTest {
   }
 
   @Test
-  void columns_decoded_ahead_are_the_same_need_no_file_and_are_charged_when_asked_for() {
+  void columns_decoded_ahead_are_the_same_need_no_file_and_are_charged_when_requested() {
     byte[] page = smallPage();
     for (int steps = 0; steps <= 5; steps++) {
       long[] decoded = new long[1];

@@ -21,7 +21,7 @@ class PageRandomizedTest {
   private final Map<ColumnKey, List<Object>> expected = new LinkedHashMap<>();
 
   @Test
-  void pages_read_back_what_was_added() {
+  void pages_round_trip() {
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
       for (int page = 0; page < 60; page++) {
         expected.clear();

@@ -21,7 +21,7 @@ class CursorTest {
           Bytes.utf8("tie"));
 
   @Test
-  void cursor_comes_back_as_it_was() {
+  void cursor_round_trips() {
     assertThat(Cursor.decode(CURSOR.encode(), 77)).isEqualTo(CURSOR);
     Cursor empty = new Cursor(0, LogEnds.NONE, Long.MAX_VALUE, Bytes.EMPTY);
     assertThat(Cursor.decode(empty.encode(), 0)).isEqualTo(empty);

@@ -87,7 +87,7 @@ class LivePartitionTest {
 
   /** Version 3 recorded neither the payload size nor the first frame's receive time. */
   @Test
-  void partition_of_version_3_goes_on_with_what_it_knows() throws IOException {
+  void partition_of_version_3_continues_with_its_existing_metadata() throws IOException {
     TestPartitions.live(parent, 2).close();
     try (PageIndexWriter index = PageIndexWriter.open(directory.resolve("index"))) {
       Map<String, String> state = index.lastCommit();
@@ -114,7 +114,7 @@ class LivePartitionTest {
   }
 
   @Test
-  void shortened_page_file_is_set_aside() throws IOException {
+  void shortened_page_file_is_quarantined() throws IOException {
     TestPartitions.live(parent, 3).close();
     Path pages = directory.resolve("pages");
     byte[] content = Files.readAllBytes(pages);
@@ -126,7 +126,7 @@ class LivePartitionTest {
   }
 
   @Test
-  void lost_index_is_set_aside() throws IOException {
+  void lost_index_is_quarantined() throws IOException {
     TestPartitions.live(parent, 3).close();
     for (Path file : PartitionDirectories.children(directory.resolve("index"))) {
       if (file.getFileName().toString().startsWith("segments_")) {
@@ -137,7 +137,7 @@ class LivePartitionTest {
   }
 
   @Test
-  void partition_takes_nothing_after_a_failure() throws IOException {
+  void partition_accepts_nothing_after_a_failure() throws IOException {
     try (LivePartition partition = TestPartitions.live(parent, 1)) {
       files.failWhen(operation -> operation.kind() == FileOperation.Kind.FORCE, DiskFault.IO_ERROR);
       assertThatThrownBy(() -> partition.commit(102, TestPartitions.FRAMES, false))

@@ -45,7 +45,7 @@ class SealedPartitionTest {
   }
 
   @Test
-  void sealing_that_was_cut_short_is_done_again() throws IOException {
+  void sealing_that_was_interrupted_is_repeated() throws IOException {
     LivePartition partition = LivePartition.create(parent, TestPartitions.ID);
     TestPartitions.addPage(partition, 0);
     partition.commit(101, TestPartitions.FRAMES, true);
@@ -103,7 +103,7 @@ class SealedPartitionTest {
 
   /** Flips a bit in every byte; in large index files, only in some bytes. */
   @Test
-  void flipped_bit_is_named_and_never_changes_an_answer() throws IOException {
+  void flipped_bit_is_reported_and_never_changes_a_result() throws IOException {
     TestPartitions.sealed(parent, PAGES).close();
     SplittableRandom random = Seeds.random("SealedPartitionTest");
     for (Path file : allFiles()) {

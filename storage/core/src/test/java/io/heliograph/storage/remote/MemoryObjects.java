@@ -27,7 +27,7 @@ public final class MemoryObjects implements RemoteObjects {
   private final Map<String, byte[]> objects = new ConcurrentHashMap<>();
   private final AtomicInteger uploads = new AtomicInteger();
   private final AtomicInteger reads = new AtomicInteger();
-  private volatile BooleanSupplier isAway = () -> false;
+  private volatile BooleanSupplier isUnavailable = () -> false;
 
   /**
    * @param scratch a temporary directory for summaries
@@ -90,8 +90,8 @@ public final class MemoryObjects implements RemoteObjects {
   }
 
   /** Called before each read, and can make it fail. */
-  public void awayWhen(BooleanSupplier condition) {
-    isAway = condition;
+  public void unavailableWhen(BooleanSupplier condition) {
+    isUnavailable = condition;
   }
 
   public int reads() {
@@ -123,7 +123,7 @@ public final class MemoryObjects implements RemoteObjects {
       public void read(long position, byte[] target, int targetOffset, int length) {
         reads.incrementAndGet();
         byte[] data = objects.get(object.key());
-        if (isAway.getAsBoolean() || data == null) {
+        if (isUnavailable.getAsBoolean() || data == null) {
           throw new RemoteReadException(object, data == null ? "gone" : "away", null)
               .at(stub, position);
         }

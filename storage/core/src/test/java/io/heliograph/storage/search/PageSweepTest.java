@@ -54,7 +54,7 @@ class PageSweepTest {
   }
 
   @Test
-  void corrupt_pages_are_left_out_and_reported() {
+  void corrupt_pages_are_skipped_and_reported() {
     Queue<Long> seen = new ConcurrentLinkedQueue<>();
     sweep(
         budget,
@@ -83,7 +83,7 @@ class PageSweepTest {
   }
 
   @Test
-  void time_that_is_used_up_ends_the_sweep() {
+  void exhausted_time_budget_ends_the_sweep() {
     long[] now = new long[1];
     SearchBudget brief =
         new SearchBudget(

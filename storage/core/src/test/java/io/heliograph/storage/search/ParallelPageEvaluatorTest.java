@@ -144,7 +144,7 @@ class ParallelPageEvaluatorTest {
   }
 
   @Test
-  void corrupt_pages_are_left_out_and_reported() {
+  void corrupt_pages_are_skipped_and_reported() {
     ParallelPageEvaluator<Long> pages =
         evaluate(time -> {
           if (time == 5) {

@@ -43,7 +43,7 @@ class SummaryRandomizedTest {
   private final FaultFileSystem files = FaultFileSystem.create();
 
   @Test
-  void hashBuckets_haveWhatWasAdded_andNothingElse() throws IOException {
+  void hashBuckets_containOnlyTheAddedEntries() throws IOException {
     for (int count : List.of(0, 1, 127, 5_000)) {
       Set<Integer> added = new TreeSet<>(Integer::compareUnsigned);
       random.ints(count).forEach(added::add);
@@ -70,7 +70,7 @@ class SummaryRandomizedTest {
 
   /** Uses valid checksums, so that the bytes reach the decoders. */
   @Test
-  void anyBytes_areReadOrCalledCorrupt() throws IOException {
+  void anyBytes_areReadOrReportedAsCorrupt() throws IOException {
     Path file = files.path("/summary");
     write(file);
     byte[] sound = Files.readAllBytes(file);
@@ -94,7 +94,7 @@ class SummaryRandomizedTest {
   }
 
   @Test
-  void open_moreBucketsThanTheirSectionHolds_isCalledCorrupt() throws IOException {
+  void open_moreBucketsThanTheirSectionHolds_isReportedAsCorrupt() throws IOException {
     Path file = files.path("/summary");
     write(file);
     byte[] bytes = Files.readAllBytes(file);

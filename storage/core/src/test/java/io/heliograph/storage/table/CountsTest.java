@@ -43,7 +43,7 @@ final class CountsTest {
   }
 
   @Test
-  void memory_that_is_refused_is_not_taken() {
+  void memory_that_is_rejected_is_not_taken() {
     Counts counts =
         new Counts(more -> {
           if (bytes.addAndGet(more) > 1_000) {

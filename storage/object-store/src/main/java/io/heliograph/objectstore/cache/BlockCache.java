@@ -102,7 +102,7 @@ public final class BlockCache implements RemoteObjects, AutoCloseable {
       for (long at = all.start(); at < all.end(); ) {
         long end = Math.min(all.end(), Range.floor(at, BLOCK_BYTES) + REQUEST_BYTES_MAX);
         Extents.Claim claim = claim(object, new Range(at, end).wholeBlocks());
-        isHit &= claim.wanted().isEmpty() && claim.views().stream().allMatch(BlockCache::isHere);
+        isHit &= claim.wanted().isEmpty() && claim.views().stream().allMatch(BlockCache::isAvailable);
         if (copy(
             claim.views(), new Range(at, end), target, targetOffset + (int) (at - all.start()))) {
           at = end;
@@ -129,7 +129,7 @@ public final class BlockCache implements RemoteObjects, AutoCloseable {
     return claim;
   }
 
-  private static boolean isHere(Extent.View view) {
+  private static boolean isAvailable(Extent.View view) {
     return !(view.source() instanceof Extent.Arrival arrival)
         || arrival.bytes().state() == Future.State.SUCCESS;
   }

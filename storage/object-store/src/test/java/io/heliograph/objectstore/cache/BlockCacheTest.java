@@ -52,7 +52,7 @@ final class BlockCacheTest {
   }
 
   @Test
-  void read_beyondTheSize_dropsWhatWasUsedLeastRecently() {
+  void read_beyondTheSize_evictsTheLeastRecentlyUsed() {
     List.of("a", "b", "c", "a", "d", "a", "c").forEach(this::read);
 
     assertThat(store.calls()).isEqualTo(4);
@@ -61,7 +61,7 @@ final class BlockCacheTest {
   }
 
   @Test
-  void open_afterACrash_deletesItsOwnFilesAlone() throws IOException {
+  void open_afterACrash_deletesOnlyItsOwnFiles() throws IOException {
     read("a");
     Path other = Files.createFile(directory.resolve("notes"));
 
@@ -71,8 +71,8 @@ final class BlockCacheTest {
   }
 
   @Test
-  void read_ofABlockOnItsWay_sharesTheRequestAndOutlastsAnInterruptedReader() throws Exception {
-    holdAnswers();
+  void read_ofABlockInFlight_sharesTheRequestAndOutlastsAnInterruptedReader() throws Exception {
+    holdResponses();
     FutureTask<Boolean> first =
         new FutureTask<>(() -> {
           assertUnread("a", "interrupted");
@@ -106,8 +106,8 @@ final class BlockCacheTest {
   }
 
   @Test
-  void retainOnly_ofABlockOnItsWay_keepsItFromTheDisk() throws Exception {
-    holdAnswers();
+  void retainOnly_ofABlockInFlight_keepsItFromTheDisk() throws Exception {
+    holdResponses();
     FutureTask<Boolean> reader = new FutureTask<>(() -> read("a"), true);
     startAndAwaitWaiting(reader);
 
@@ -149,7 +149,7 @@ final class BlockCacheTest {
   }
 
   @Test
-  void read_ofACorruptOrDeletedFile_asksAgain() throws IOException {
+  void read_ofACorruptOrDeletedFile_fetchesAgain() throws IOException {
     read("a");
     disk.flipBit(files().getFirst(), 8 * 1010);
     read("a");
@@ -170,16 +170,16 @@ final class BlockCacheTest {
   }
 
   @Test
-  void read_whileTheStoreIsAway_soonMakesNoRequestsAndServesWhatItHas() {
+  void read_whileTheStoreIsUnavailable_soonMakesNoRequestsAndServesCachedBlocks() {
     read("held");
-    store.away(true);
+    store.setUnavailable(true);
     for (int page = 0; page < 100; page++) {
       assertUnread("o" + page, "injected");
     }
     read("held");
     assertThat(store.calls()).isEqualTo(1 + 3 * 3);
 
-    store.away(false);
+    store.setUnavailable(false);
     clock.advance(FailureCache.PAUSE_MIN);
     read("o0");
   }
@@ -235,7 +235,7 @@ final class BlockCacheTest {
         .hasMessageContaining(why);
   }
 
-  private void holdAnswers() {
+  private void holdResponses() {
     store.follow((_, _, _) -> {
       Uninterruptibles.awaitUninterruptibly(answer);
       return Fate.PASS;

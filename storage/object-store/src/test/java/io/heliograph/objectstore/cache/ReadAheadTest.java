@@ -29,7 +29,7 @@ final class ReadAheadTest {
 
   @ParameterizedTest
   @CsvSource({"200000,true", "200000,false", "1000000,true", "1000000,false", "30000,true"})
-  void search_afterAFewPages_neverWaitsAndAsksForMuchAtOnce(int pageBytes, boolean isBackwards) {
+  void search_afterAFewPages_neverWaitsAndRequestsLargeRanges(int pageBytes, boolean isBackwards) {
     Search search = new Search(GIB / 4, pageBytes, isBackwards);
     List<List<Range>> pages = search.pages();
 
@@ -37,7 +37,7 @@ final class ReadAheadTest {
 
     assertThat(waits).isLessThan(10);
     assertThat(requests).isLessThan(64 + 16 + 30);
-    assertThat(askedBytes() - GIB / 8).isBetween(28L << 20, 34L << 20);
+    assertThat(requestedBytes() - GIB / 8).isBetween(28L << 20, 34L << 20);
   }
 
   // The seeds are fixed: with bad luck a scan is found later.
@@ -69,7 +69,7 @@ final class ReadAheadTest {
   }
 
   @Test
-  void traceById_alsoAfterASearch_asksForLittle() {
+  void traceById_alsoAfterASearch_requestsFewBytes() {
     read("searched", GIB, new Search(8 << 20, 200_000, true).pages());
     clock.advance(Scans.SUCCESSOR_WITHIN.plusMillis(1));
     blocks.clear();
@@ -77,12 +77,12 @@ final class ReadAheadTest {
     for (long index : List.of(1020L, 1003L, 1011L, 1023L)) {
       read("a", GIB, new Range(index << 20, (index << 20) + 4096));
     }
-    assertThat(askedBytes()).isEqualTo(4 * BLOCK_BYTES);
+    assertThat(requestedBytes()).isEqualTo(4 * BLOCK_BYTES);
     for (long at = 500_000_000; at < 500_200_000; at += 10_000) {
       read("a", GIB, new Range(at, at + 10_000));
     }
 
-    assertThat(askedBytes()).isLessThanOrEqualTo(1 << 20);
+    assertThat(requestedBytes()).isLessThanOrEqualTo(1 << 20);
   }
 
   private void read(String key, long sizeBytes, List<List<Range>> pages) {
@@ -90,26 +90,26 @@ final class ReadAheadTest {
   }
 
   private void read(String key, long sizeBytes, Range range) {
-    waits += ask(key, range.wholeBlocks()) ? 1 : 0;
+    waits += request(key, range.wholeBlocks()) ? 1 : 0;
     for (Range ahead : scans.advance(key, range.wholeBlocks(), Scan.WINDOW_BYTES_MAX)) {
-      ask(key, ahead.within(new Range(0, sizeBytes)));
+      request(key, ahead.within(new Range(0, sizeBytes)));
     }
   }
 
   /** Returns whether that needs a request. */
-  private boolean ask(String key, Range range) {
-    BitSet asked = blocks.computeIfAbsent(key, _ -> new BitSet());
+  private boolean request(String key, Range range) {
+    BitSet requested = blocks.computeIfAbsent(key, _ -> new BitSet());
     int from = (int) (range.start() / BLOCK_BYTES);
     int to = (int) (range.end() / BLOCK_BYTES);
-    if (asked.nextClearBit(from) >= to) {
+    if (requested.nextClearBit(from) >= to) {
       return false;
     }
-    asked.set(from, to);
+    requested.set(from, to);
     requests++;
     return true;
   }
 
-  private long askedBytes() {
+  private long requestedBytes() {
     return blocks.values().stream().mapToLong(BitSet::cardinality).sum() * BLOCK_BYTES;
   }
 }

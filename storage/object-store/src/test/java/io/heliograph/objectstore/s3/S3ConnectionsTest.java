@@ -92,9 +92,9 @@ final class S3ConnectionsTest {
     try (ScriptedServer server = ScriptedServer.start();
         ObjectStore store = open(config(server), LONG_TIMEOUTS);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      Phaser allAsked = new Phaser(READERS);
+      Phaser allRequested = new Phaser(READERS);
       server.follow(exchange -> {
-        if (allAsked.arriveAndAwaitAdvance() == 1) {
+        if (allRequested.arriveAndAwaitAdvance() == 1) {
           exchange.getResponseHeaders().set("Connection", "keep-alive");
           exchange.getResponseHeaders().set("Keep-Alive", "timeout=120");
         }
@@ -118,7 +118,7 @@ final class S3ConnectionsTest {
   }
 
   @Test
-  void tls_trustsTheGivenAuthorityForItsHostAlone() throws IOException {
+  void tls_trustsTheConfiguredCaOnlyForItsHost() throws IOException {
     TestCa authority = TestCa.create("own");
     try (ScriptedServer right = ScriptedServer.start(authority.context(authority.server()));
         ScriptedServer wrong = ScriptedServer.start(authority.context(authority.server("other")));

@@ -64,13 +64,13 @@ abstract class S3ContractTest extends ObjectStoreContractTest {
 
   // Both the SDK and the JDK's connection would repeat it, and report a 412.
   @Test
-  void create_whoseAnswerIsLost_failsAndIsNotRepeated() throws IOException {
-    try (AnswerLosingProxy proxy = AnswerLosingProxy.start(endpoint());
+  void create_whoseResponseIsLost_failsAndIsNotRepeated() throws IOException {
+    try (ResponseDroppingProxy proxy = ResponseDroppingProxy.start(endpoint());
         ObjectStore far =
             S3ObjectStore.open(LocalS3.config(proxy.endpoint(), store.url()), LIMITS)) {
       for (String content : List.of("mine", "")) {
         String key = "commit" + content;
-        proxy.loseNextAnswer();
+        proxy.loseNextResponse();
         assertThatIOException().isThrownBy(() -> far.create(key, bytes(content)));
         assertThat(far.get(key)).contains(bytes(content));
       }

@@ -44,7 +44,7 @@ final class S3MockTest extends S3ContractTest {
 
   // Its writers race only in some rounds. Here, all of the first round check before any writes.
   @Test
-  void check_ofAServerThatLooksAndThenWrites_refusesIt() throws Exception {
+  void check_ofAServerWithNonAtomicCreates_rejectsIt() throws Exception {
     CountDownLatch isLocked = new CountDownLatch(1);
     FaultyObjectStore held = FaultyObjectStore.of(store);
     held.follow((call, _, _) -> {

@@ -46,7 +46,7 @@ final class VersitygwTest extends S3ContractTest {
   }
 
   @Test
-  void calls_withAWrongSecret_sayWhy() throws IOException {
+  void calls_withAWrongSecret_reportTheReason() throws IOException {
     ObjectStoreConfig good = server.orElseThrow().config("p");
     Optional<Supplier<Credentials>> wrong =
         Optional.of(() -> new Credentials(LocalS3.ACCESS_KEY, "wrong"));

@@ -41,7 +41,7 @@ public final class RecentPayloads {
     }
   }
 
-  /** Takes a frame's payload; null if it isn't here. */
+  /** Takes a frame's payload; null if it is not cached. */
   public synchronized @Nullable Payload take(long offset) {
     int slot = (int) offset & SLOTS - 1;
     if (offsets[slot] != offset) {

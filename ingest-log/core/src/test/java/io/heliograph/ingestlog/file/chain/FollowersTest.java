@@ -15,7 +15,7 @@ class FollowersTest {
   private final Follower metrics = followers.add(Set.of(FrameKind.TRACES, FrameKind.METRICS));
 
   @Test
-  void exports_wakeOnlyThoseWhoReadThem() {
+  void exports_wakeOnlyReadersOfTheirSignal() {
     followers.notifyDurable(1, Set.of(FrameKind.TRACES));
     followers.notifyDurable(3, Set.of(FrameKind.METRICS, FrameKind.LOGS));
     followers.notifyDurable(4, Set.of(FrameKind.LOGS));
@@ -33,7 +33,7 @@ class FollowersTest {
   }
 
   @Test
-  void reader_thatIsClosed_countsNoMore() {
+  void reader_thatIsClosed_isUnregistered() {
     assertThat(followers.count(FrameKind.TRACES)).isEqualTo(2);
     followers.remove(traces);
     assertThat(followers.count(FrameKind.TRACES)).isEqualTo(1);

@@ -14,7 +14,7 @@ class RecentPayloadsTest {
   }
 
   @Test
-  void payload_isGivenOnceToEachTaker() {
+  void payload_isReturnedOnceToEachConsumer() {
     Payload payload = payload(10);
     recent.add(7, payload, 2);
     assertThat(recent.take(7)).isSameAs(payload);
@@ -24,7 +24,7 @@ class RecentPayloadsTest {
   }
 
   @Test
-  void payload_ofAFrameLongAgo_isNotGivenForANewOne() {
+  void payload_ofAnOldFrame_isNotReturnedForANewOne() {
     recent.add(1, payload(10), 1);
     recent.add(257, null, 1);
     assertThat(recent.take(257)).isNull();

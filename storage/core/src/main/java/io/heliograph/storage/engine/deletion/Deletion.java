@@ -36,7 +36,7 @@ public final class Deletion {
   /** The result of a step. */
   enum Step {
     /** A partition is being rewritten or sealed. */
-    UNDER_WAY,
+    IN_PROGRESS,
     /** An object could not be read. More partitions remain, and may be just as slow. */
     UNREAD,
     /** Only partitions with unreadable objects remain. The next step retries them. */
@@ -116,7 +116,7 @@ public final class Deletion {
   /** Runs the next step, if it is ready. All lanes must be idle. */
   Step step() {
     if (!writing.tryLock()) {
-      return Step.UNDER_WAY;
+      return Step.IN_PROGRESS;
     }
     try {
       for (; !stripes.isEmpty(); stripes.remove()) {
@@ -150,11 +150,11 @@ public final class Deletion {
       return Optional.empty();
     }
     if (!isWritten) {
-      return Optional.of(Step.UNDER_WAY);
+      return Optional.of(Step.IN_PROGRESS);
     }
     DeletionPart.Progress progress = now.takeOver(stripe);
     deletedRows += now.deletedRows();
-    if (progress == DeletionPart.Progress.UNDER_WAY) {
+    if (progress == DeletionPart.Progress.IN_PROGRESS) {
       return write(stripe, now);
     }
     if (progress == DeletionPart.Progress.DONE) {
@@ -192,7 +192,7 @@ public final class Deletion {
       }
     }
     if (stripe.isSealing()) {
-      return Optional.of(Step.UNDER_WAY);
+      return Optional.of(Step.IN_PROGRESS);
     }
     LivePartition live = stripe.live();
     if (live != null && live.id().startOffset() < end && !done.contains(live.directory())) {
@@ -207,7 +207,7 @@ public final class Deletion {
     part = next;
     isWritten = false;
     stripe.maintenance().execute(() -> run(next));
-    return Optional.of(Step.UNDER_WAY);
+    return Optional.of(Step.IN_PROGRESS);
   }
 
   private void run(DeletionPart next) {
@@ -237,7 +237,7 @@ public final class Deletion {
     writing.lock();
     try {
       failure = failed;
-      written.forgetFetched();
+      written.releaseFetched();
     } catch (RuntimeException e) {
       failure = e;
     } finally {

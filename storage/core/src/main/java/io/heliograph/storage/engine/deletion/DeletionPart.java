@@ -29,7 +29,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
     /** The partition contains no more matching rows. */
     DONE,
     /** There is more to write. */
-    UNDER_WAY,
+    IN_PROGRESS,
     /** The partition has since been closed and is being sealed, with some matching rows. */
     ENDED
   }
@@ -47,7 +47,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
   default void fetch() {}
 
   /** Releases the downloaded data, whether or not it was rewritten. Maintenance thread. */
-  default void forgetFetched() {}
+  default void releaseFetched() {}
 
   /** The partition whose object could not be read, if any. */
   default Optional<Unread> unread() {
@@ -125,7 +125,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
 
     private final PartitionReader reader;
     private final PageEdit edit;
-    private final Queue<PageAddress> left;
+    private final Queue<PageAddress> remaining;
     private @Nullable EditedPages edited;
     private long deletedRows;
 
@@ -135,7 +135,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
     Live(PartitionReader reader, PageEdit edit, long belowOffset) {
       this.reader = reader;
       this.edit = edit;
-      this.left = new ArrayDeque<>(EditedPages.candidates(reader, edit, belowOffset));
+      this.remaining = new ArrayDeque<>(EditedPages.candidates(reader, edit, belowOffset));
       reader.retain();
     }
 
@@ -146,7 +146,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
 
     @Override
     public void write() {
-      edited = EditedPages.write(reader, left, edit).orElse(null);
+      edited = EditedPages.write(reader, remaining, edit).orElse(null);
     }
 
     @Override
@@ -160,7 +160,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
         deletedRows = written.deletedRows();
       }
       closeEdited();
-      return left.isEmpty() ? Progress.DONE : Progress.UNDER_WAY;
+      return remaining.isEmpty() ? Progress.DONE : Progress.IN_PROGRESS;
     }
 
     private void closeEdited() {

@@ -62,7 +62,7 @@ public final class Deletions {
     givenUp.clear();
     if (!working.isEmpty()) {
       switch (working.element().step()) {
-        case UNDER_WAY -> {}
+        case IN_PROGRESS -> {}
         case UNREAD -> working.add(working.remove());
         case PASS_ENDED -> paused.add(new Paused(working.remove(), nowNanos));
         case FAILED -> working.remove();

@@ -90,7 +90,7 @@ final class EvictedDeletionPart implements DeletionPart {
   }
 
   @Override
-  public void forgetFetched() {
+  public void releaseFetched() {
     if (copy != null) {
       copy.close();
     }

@@ -113,7 +113,7 @@ public final class StoreDirectory {
         found.look(tenant);
       }
       if (!isManifestIntact) {
-        StoreManifest.setAside(directory);
+        StoreManifest.quarantine(directory);
       }
       for (Path tenant : tenants) {
         found.openTenant(tenant);
@@ -206,12 +206,12 @@ public final class StoreDirectory {
       case OpenedPartition.Sealed sealed -> stripe(key).add(sealed.partition());
       case OpenedPartition.Live live -> stripe(key).add(live.partition());
       case OpenedPartition.Uncommitted uncommitted -> {}
-      case OpenedPartition.Corrupt aside -> {
+      case OpenedPartition.Corrupt quarantined -> {
         LOG.error(
             "corrupt partition quarantined: directory={} reason={}",
-            aside.directory(),
-            aside.reason());
-        corrupt.add(new QuarantinedPartition(key.tenant(), aside.directory(), aside.reason()));
+            quarantined.directory(),
+            quarantined.reason());
+        corrupt.add(new QuarantinedPartition(key.tenant(), quarantined.directory(), quarantined.reason()));
       }
     }
   }

@@ -117,16 +117,16 @@ public record StoreManifest(LogEnds ends, LaneCount lanes, byte[] notes) {
   }
 
   /** Quarantines a corrupt manifest by renaming it, so that an operator can inspect it. */
-  static void setAside(Path directory) throws IOException {
+  static void quarantine(Path directory) throws IOException {
     Files.move(directory.resolve(NAME), directory.resolve(CORRUPT_NAME), REPLACE_EXISTING);
     DurableFiles.forceDirectory(directory);
   }
 
   /** Returns a warning while a quarantined manifest exists; otherwise an empty list. */
   public static List<String> corruption(Path directory) {
-    Path aside = directory.resolve(CORRUPT_NAME);
-    return Files.exists(aside)
-        ? List.of("corrupt store manifest; missing frames and deletions are unknown: " + aside)
+    Path quarantined = directory.resolve(CORRUPT_NAME);
+    return Files.exists(quarantined)
+        ? List.of("corrupt store manifest; missing frames and deletions are unknown: " + quarantined)
         : List.of();
   }
 }

@@ -29,7 +29,7 @@ public final class ExpiredPartitions {
       return partition.manifest().state().frames().maxUnixNanos();
     }
 
-    private long middleReceived() {
+    private long midpointReceived() {
       return LongMath.mean(partition.manifest().state().frames().minUnixNanos(), lastReceived());
     }
 
@@ -39,11 +39,11 @@ public final class ExpiredPartitions {
   }
 
   private final Retention retention;
-  private final Map<String, Long> leftOfTenant = new HashMap<>();
+  private final Map<String, Long> remainingBytesByTenant = new HashMap<>();
   private final List<Candidate> oldestFirst = new ArrayList<>();
-  private final Map<Stripe<?>, Queue<Candidate>> byMiddle = new LinkedHashMap<>();
+  private final Map<Stripe<?>, Queue<Candidate>> byMidpoint = new LinkedHashMap<>();
   private final Map<Candidate, DropReason> found = new LinkedHashMap<>();
-  private long left;
+  private long remainingBytes;
 
   private ExpiredPartitions(Retention retention) {
     this.retention = retention;
@@ -87,29 +87,29 @@ public final class ExpiredPartitions {
   /** Called after each batch, so it uses only per-stripe totals. */
   private static boolean isAllKept(
       Collection<? extends Stripe<?>> stripes, Retention retention, long nowUnixNanos) {
-    Map<String, Long> ofTenant = new HashMap<>();
-    long ofAll = 0;
+    Map<String, Long> bytesByTenant = new HashMap<>();
+    long totalBytes = 0;
     for (Stripe<?> stripe : stripes) {
       StripeHistory history = stripe.history();
       String tenant = stripe.tenant();
       long sizeBytes = history.sizeBytes() + stripe.unsealedBytes();
-      ofAll += sizeBytes;
+      totalBytes += sizeBytes;
       if (isTooOld(retention.ageOf(tenant), history.oldestUnixNanos(), nowUnixNanos)
-          || ofTenant.merge(tenant, sizeBytes, Long::sum) > retention.sizeBytesOf(tenant)) {
+          || bytesByTenant.merge(tenant, sizeBytes, Long::sum) > retention.sizeBytesOf(tenant)) {
         return false;
       }
     }
-    return ofAll <= retention.sizeBytesOfAll();
+    return totalBytes <= retention.sizeBytesOfAll();
   }
 
   private void find(Map<String, Long> cutoffs, long nowUnixNanos) {
     oldestFirst.forEach(candidate -> add(candidate.tenant(), candidate.sizeBytes()));
     oldestFirst.sort(Comparator.comparingLong(Candidate::lastReceived));
     for (Candidate candidate : oldestFirst) {
-      byMiddle
+      byMidpoint
           .computeIfAbsent(
               candidate.stripe(),
-              stripe -> new PriorityQueue<>(Comparator.comparingLong(Candidate::middleReceived)))
+              stripe -> new PriorityQueue<>(Comparator.comparingLong(Candidate::midpointReceived)))
           .add(candidate);
     }
     // Apply per-tenant limits first: the space that they free spares other tenants' data.
@@ -122,7 +122,7 @@ public final class ExpiredPartitions {
       }
     }
     for (Candidate candidate : oldestFirst) {
-      if (left > retention.sizeBytesOfAll()) {
+      if (remainingBytes > retention.sizeBytesOfAll()) {
         dropInAllLanes(candidate, DropReason.SIZE);
       }
     }
@@ -130,7 +130,7 @@ public final class ExpiredPartitions {
 
   private void dropInAllLanes(Candidate candidate, DropReason reason) {
     if (drop(candidate, reason)) {
-      byMiddle.forEach((stripe, partitions) -> {
+      byMidpoint.forEach((stripe, partitions) -> {
         if (isSiblingLane(stripe, candidate.stripe())) {
           dropUpTo(partitions, candidate.lastReceived(), reason);
         }
@@ -147,7 +147,7 @@ public final class ExpiredPartitions {
 
   /** Drops the partitions whose received time range has its midpoint at or before a time. */
   private void dropUpTo(Queue<Candidate> partitions, long unixNanos, DropReason reason) {
-    while (!partitions.isEmpty() && partitions.element().middleReceived() <= unixNanos) {
+    while (!partitions.isEmpty() && partitions.element().midpointReceived() <= unixNanos) {
       drop(partitions.remove(), reason);
     }
   }
@@ -162,8 +162,8 @@ public final class ExpiredPartitions {
   }
 
   private void add(String tenant, long sizeBytes) {
-    left += sizeBytes;
-    leftOfTenant.merge(tenant, sizeBytes, Long::sum);
+    remainingBytes += sizeBytes;
+    remainingBytesByTenant.merge(tenant, sizeBytes, Long::sum);
   }
 
   static boolean isTooOld(Duration age, long lastReceivedUnixNanos, long nowUnixNanos) {
@@ -171,6 +171,6 @@ public final class ExpiredPartitions {
   }
 
   private boolean isTenantTooLarge(String tenant) {
-    return leftOfTenant.getOrDefault(tenant, 0L) > retention.sizeBytesOf(tenant);
+    return remainingBytesByTenant.getOrDefault(tenant, 0L) > retention.sizeBytesOf(tenant);
   }
 }

@@ -37,7 +37,7 @@ class LaneTest {
   }
 
   @Test
-  void in_findsWhatDirectoryNames_andNothingElse(@TempDir Path tenant) throws IOException {
+  void in_findsOnlyLaneDirectories(@TempDir Path tenant) throws IOException {
     Files.createDirectory(new Lane(3, 12).directory(tenant));
     for (String other : List.of("lane-0-of-1", "lane-2-of-2", "lane-01-of-2", "lane-0-of-65")) {
       Files.createDirectory(tenant.resolve(other));

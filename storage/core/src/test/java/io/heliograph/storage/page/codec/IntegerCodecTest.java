@@ -52,7 +52,7 @@ class IntegerCodecTest {
   }
 
   @Test
-  void microsecond_clock_gives_up_three_digits() {
+  void microsecond_clock_saves_three_digits() {
     SplittableRandom random = new SplittableRandom(1);
     long[] micros = values(4_096, i -> random.nextLong(1 << 20));
     long[] nanos = values(4_096, i -> micros[i] * 1_000);
@@ -65,7 +65,7 @@ class IntegerCodecTest {
   }
 
   @Test
-  void places_of_numbers_are_found_in_every_form() {
+  void positions_of_numbers_are_found_in_every_form() {
     SplittableRandom random = Seeds.random("IntegerCodecTest");
     for (int round = 0; round < 500; round++) {
       int longestRun = random.nextInt(1, 100);

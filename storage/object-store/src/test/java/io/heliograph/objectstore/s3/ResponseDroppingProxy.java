@@ -8,7 +8,7 @@ import java.net.URI;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A loopback proxy that can close a connection when the server starts to respond. */
-final class AnswerLosingProxy implements AutoCloseable {
+final class ResponseDroppingProxy implements AutoCloseable {
 
   private static final InetAddress HOST = InetAddress.ofLiteral("127.0.0.1");
 
@@ -16,7 +16,7 @@ final class AnswerLosingProxy implements AutoCloseable {
   private final int serverPort;
   private final AtomicBoolean losesNext = new AtomicBoolean();
 
-  private AnswerLosingProxy(ServerSocket listener, int serverPort) {
+  private ResponseDroppingProxy(ServerSocket listener, int serverPort) {
     this.listener = listener;
     this.serverPort = serverPort;
   }
@@ -25,9 +25,9 @@ final class AnswerLosingProxy implements AutoCloseable {
     void run() throws IOException;
   }
 
-  static AnswerLosingProxy start(String endpoint) throws IOException {
+  static ResponseDroppingProxy start(String endpoint) throws IOException {
     var proxy =
-        new AnswerLosingProxy(new ServerSocket(0, 16, HOST), URI.create(endpoint).getPort());
+        new ResponseDroppingProxy(new ServerSocket(0, 16, HOST), URI.create(endpoint).getPort());
     inBackground(() -> {
       while (true) {
         Socket client = proxy.listener.accept();
@@ -41,7 +41,7 @@ final class AnswerLosingProxy implements AutoCloseable {
     return "http://127.0.0.1:" + listener.getLocalPort();
   }
 
-  void loseNextAnswer() {
+  void loseNextResponse() {
     losesNext.set(true);
   }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** Checks that a store returns the same results after eviction, or reports that it cannot. */
-public final class EvictedAnswers {
+public final class EvictedResults {
 
   /**
    * @param content a value that is equal for equal responses
@@ -28,14 +28,14 @@ public final class EvictedAnswers {
   private final Map<String, Supplier<Answer>> queries = new LinkedHashMap<>();
   private final Map<String, Answer> local = new HashMap<>();
 
-  public EvictedAnswers(MemoryObjects objects, SplittableRandom random) {
+  public EvictedResults(MemoryObjects objects, SplittableRandom random) {
     this.objects = objects;
     this.random = random;
   }
 
   /** Runs a query now, and again in each check. */
-  public void ask(String what, Supplier<Answer> question) {
-    String name = queries.size() + ": " + what;
+  public void addQuery(String description, Supplier<Answer> question) {
+    String name = queries.size() + ": " + description;
     Answer answer = question.get();
     assertThat(answer.warnings()).as(name).isEmpty();
     queries.put(name, question);
@@ -66,7 +66,7 @@ public final class EvictedAnswers {
       String name = question.getKey();
       for (int sound : List.of(0, random.nextInt(8), random.nextInt(64))) {
         AtomicInteger left = new AtomicInteger(sound);
-        objects.awayWhen(() -> left.decrementAndGet() < 0);
+        objects.unavailableWhen(() -> left.decrementAndGet() < 0);
         Answer answer = question.getValue().get();
         if (!answer.equals(local.get(name))) {
           assertThat(answer.warnings())
@@ -75,7 +75,7 @@ public final class EvictedAnswers {
           incomplete++;
         }
       }
-      objects.awayWhen(() -> false);
+      objects.unavailableWhen(() -> false);
       assertThat(question.getValue().get()).as(name).isEqualTo(local.get(name));
     }
     assertThat(incomplete).isPositive();

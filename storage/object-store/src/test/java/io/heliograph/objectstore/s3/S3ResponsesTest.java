@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the requests sent and the handling of unusual responses. */
-final class S3AnswersTest {
+final class S3ResponsesTest {
 
   private static final byte[] ABC = "abc".getBytes(US_ASCII);
 
@@ -114,7 +114,7 @@ final class S3AnswersTest {
   }
 
   @Test
-  void get_ofAnAnswerThatIsCut_fails() {
+  void get_ofATruncatedResponse_fails() {
     server.follow(exchange -> {
       exchange.sendResponseHeaders(200, 4);
       exchange.getResponseBody().write(ABC);
@@ -126,14 +126,14 @@ final class S3AnswersTest {
   }
 
   @Test
-  void get_ofA404ThatIsNotS3s_isNoAbsentObject() {
+  void get_ofA404ThatIsNotS3s_isNotAMissingObject() {
     server.follow(exchange -> answer(exchange, 404, "no route"));
 
     assertThatIOException().isThrownBy(() -> store.get("k")).withMessageContaining("HTTP 404");
   }
 
   @Test
-  void list_thatIsNotWhole_fails() {
+  void list_thatIsIncomplete_fails() {
     String truncated = "<IsTruncated>true</IsTruncated>";
     for (String page :
         List.of("", truncated, truncated + "<NextContinuationToken>t</NextContinuationToken>")) {
@@ -143,7 +143,7 @@ final class S3AnswersTest {
   }
 
   @Test
-  void failures_whoseServerRepeatsTheKeys_doNot() {
+  void failures_whoseServerEchoesTheKeys_doNotRevealThem() {
     server.follow(error(403, "InvalidAccessKeyId", LocalS3.ACCESS_KEY + " " + LocalS3.SECRET_KEY));
 
     assertThatIOException()
@@ -155,7 +155,7 @@ final class S3AnswersTest {
   }
 
   @Test
-  void check_ofAServerWithoutConditions_refusesIt() {
+  void check_ofAServerWithoutConditions_rejectsIt() {
     server.follow(error(501, "NotImplemented", "If-None-Match"));
 
     assertThatThrownBy(() -> CreateOnlyCheck.run(store))
