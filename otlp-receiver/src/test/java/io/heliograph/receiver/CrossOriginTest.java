@@ -92,7 +92,7 @@ final class CrossOriginTest {
 
   /** Scripts see only the response headers that are listed. */
   @Test
-  void timeToWait_isShownToScripts() throws IOException {
+  void retryAfter_isExposedToScripts() throws IOException {
     open.log.reject(new AppendResult.Rejected(AppendResult.Reason.FAILING, Duration.ofSeconds(2)));
 
     assertThat(export())

@@ -118,7 +118,7 @@ final class GrpcIngestTest {
   }
 
   @Test
-  void thousandsOfBadSpans_areAnsweredBriefly() {
+  void thousandsOfBadSpans_getAShortResponse() {
     ExportTraceServiceRequest.Builder request = ExportTraceServiceRequest.newBuilder();
     for (int i = 0; i < 5_000; i++) {
       request.mergeFrom(Requests.tracesWithBadSpan(0));
@@ -272,7 +272,7 @@ final class GrpcIngestTest {
   }
 
   @Test
-  void bytesInFlight_areBounded_andPushedBack() throws Exception {
+  void bytesInFlight_areBounded_withBackpressure() throws Exception {
     open.close();
     open = OpenReceiver.open(OpenReceiver.MAX_REQUEST_BYTES);
     open.log.holdBack();
@@ -293,7 +293,7 @@ final class GrpcIngestTest {
   }
 
   @Test
-  void bytesOfUnfinishedMessages_areInFlight_andPushedBack() throws IOException {
+  void bytesOfUnfinishedMessages_areInFlight_andCauseBackpressure() throws IOException {
     int most = 1 << 20;
     open.close();
     open = OpenReceiver.open(most, most);
@@ -332,7 +332,7 @@ final class GrpcIngestTest {
   }
 
   @Test
-  void answer_comesOnlyWhenTheLogHasTheBytes() throws Exception {
+  void response_isSentOnlyWhenTheLogHasTheBytes() throws Exception {
     open.log.holdBack();
     var answer = TraceServiceGrpc.newFutureStub(open.channel).export(Requests.traces(1));
     open.log.awaitHeldBack();
@@ -343,7 +343,7 @@ final class GrpcIngestTest {
   }
 
   @Test
-  void manyConcurrentCallsOnOneConnection_areAllAnswered() throws Exception {
+  void manyConcurrentCallsOnOneConnection_allGetAResponse() throws Exception {
     List<com.google.common.util.concurrent.ListenableFuture<ExportTraceServiceResponse>> answers =
         new ArrayList<>();
     TraceServiceGrpc.TraceServiceFutureStub stub = TraceServiceGrpc.newFutureStub(open.channel);
@@ -364,7 +364,7 @@ final class GrpcIngestTest {
   }
 
   @Test
-  void tenantThatIsNone_isInvalidArgument() {
+  void invalidTenant_isInvalidArgument() {
     for (String name : List.of("../etc", "_self", "a".repeat(65), "a b")) {
       StatusRuntimeException error =
           catchThrowableOfType(

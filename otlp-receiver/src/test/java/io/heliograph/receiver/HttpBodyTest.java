@@ -49,7 +49,7 @@ final class HttpBodyTest {
   }
 
   @Test
-  void nestedEncodings_areNotUnderstood() throws IOException {
+  void nestedEncodings_areUnsupported() throws IOException {
     byte[] nested = gzip(gzip(Requests.traces(1).toByteArray()));
 
     assertThat(encoded("gzip, gzip", nested).statusCode()).isEqualTo(415);
@@ -103,7 +103,7 @@ final class HttpBodyTest {
   }
 
   @Test
-  void bytesInFlight_areBounded_andPushedBack() throws Exception {
+  void bytesInFlight_areBounded_withBackpressure() throws Exception {
     open.close();
     open = OpenReceiver.open(OpenReceiver.MAX_REQUEST_BYTES);
     open.log.holdBack();

@@ -122,7 +122,7 @@ final class HttpIngestTest {
 
   /** Otherwise a client with wrong keys would not notice that nothing is stored. */
   @Test
-  void jsonOfUnknownKeysAlone_isAPartialSuccessThatSaysSo() {
+  void jsonWithOnlyUnknownKeys_isAPartialSuccessWithAWarning() {
     HttpResponse<byte[]> response =
         post("/v1/traces", JSON, "{\"resource-spans\":[{}]}".getBytes(UTF_8));
 
@@ -180,7 +180,7 @@ final class HttpIngestTest {
   }
 
   @Test
-  void brokenGzip_is400_andSaysSo() throws IOException {
+  void corruptGzip_is400_withTheReason() throws IOException {
     byte[] whole = gzip(Requests.traces(50).toByteArray());
     byte[] torn = java.util.Arrays.copyOf(whole, whole.length / 2);
 
@@ -237,7 +237,7 @@ final class HttpIngestTest {
 
   /** The network may have delayed it, so the error must be retryable. */
   @Test
-  void bodyThatStalls_isGivenUp_andMayBeRepeated() throws Exception {
+  void stalledBody_timesOut_andIsRetryable() throws Exception {
     open.close();
     open = OpenReceiver.openImpatient(Duration.ofMillis(300));
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), open.receiver.httpPort())) {
@@ -291,7 +291,7 @@ final class HttpIngestTest {
   }
 
   @Test
-  void json_nestedBeyondReason_isRejected() {
+  void json_nestedTooDeep_isRejected() {
     String deep = "{\"arrayValue\":{\"values\":[".repeat(300) + "]}}".repeat(300);
     String body = traceJson().replace("{\"boolValue\":true}", deep);
 

@@ -22,13 +22,13 @@ class IngestListenerTest {
 
   private static final int MAX_BYTES = 1 << 10;
 
-  private final List<String> told = new ArrayList<>();
+  private final List<String> notified = new ArrayList<>();
 
   @Test
   void listener_isNotified_beforeTheClient() {
-    ingestEmptyRequest(_ -> told.add("listener"));
+    ingestEmptyRequest(_ -> notified.add("listener"));
 
-    assertThat(told).containsExactly("listener", "client");
+    assertThat(notified).containsExactly("listener", "client");
   }
 
   @Test
@@ -39,7 +39,7 @@ class IngestListenerTest {
             }))
         .hasMessage("a bug");
 
-    assertThat(told).containsExactly("client");
+    assertThat(notified).containsExactly("client");
   }
 
   private void ingestEmptyRequest(IngestListener listener) {
@@ -55,6 +55,6 @@ class IngestListenerTest {
     ingestion.ingest(
         new IngestRequest(
             Signal.LOGS, "shop", new RequestBuffer(inFlight, MAX_BYTES), "peer", "http"),
-        _ -> told.add("client"));
+        _ -> notified.add("client"));
   }
 }

@@ -106,7 +106,7 @@ final class LargeRequestTest {
   }
 
   @Test
-  void jdkClient_getsItsRejectionOverHttp2_andGoesOn() throws Exception {
+  void jdkClient_getsItsRejectionOverHttp2_andContinues() throws Exception {
     try (OpenReceiver open = OpenReceiver.open();
         HttpClient client = HttpClient.newHttpClient()) {
       // The first one upgrades the connection.
@@ -127,7 +127,7 @@ final class LargeRequestTest {
 
   /** The request is rejected before it is sent, and counted. */
   @Test
-  void requestBeyondTheLimit_isAnsweredInItsProtocol() throws Exception {
+  void requestBeyondTheLimit_isRejectedInItsProtocol() throws Exception {
     for (LargeRequest request : REQUESTS) {
       try (MountedReceiver receiver = new MountedReceiver(request.path())) {
         byte[] tooLarge = Arrays.copyOf(request.body(), OpenReceiver.MAX_REQUEST_BYTES + 1);

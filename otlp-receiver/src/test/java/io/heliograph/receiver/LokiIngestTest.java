@@ -126,7 +126,7 @@ final class LokiIngestTest {
 
   /** Some clients treat the response as a failure of the whole push. Loki deduplicates lines. */
   @Test
-  void partlyBadPushThatIsRepeated_isAnsweredAlike_andKeptOnce() {
+  void repeatedPartlyBadPush_getsTheSameResponse_andIsKeptOnce() {
     byte[] push =
         "{\"streams\":[{\"stream\":{\"a\":\"b\"},\"values\":[[\"0\",\"x\"],[\"1\",\"y\"]]}]}"
             .getBytes(UTF_8);
@@ -151,7 +151,7 @@ final class LokiIngestTest {
   }
 
   @Test
-  void bodyThatIsNoPush_isRejectedForGood() {
+  void malformedBody_isRejectedPermanently() {
     HttpResponse<String> notSnappy = receiver.post(JSON);
     HttpResponse<String> notProtobuf = receiver.post(RemoteWrite.snappy(JSON));
     HttpResponse<String> notJson =
@@ -184,7 +184,7 @@ final class LokiIngestTest {
 
   /** Clients retry after 503 and 429, but after no other status below 500. */
   @Test
-  void pushThatCannotBeMadeDurable_mayBeRepeated() {
+  void pushThatCannotBeMadeDurable_isRetryable() {
     open.log.reject(
         new AppendResult.Rejected(AppendResult.Reason.NO_SPACE, Duration.ofMillis(2_500)));
 
@@ -195,7 +195,7 @@ final class LokiIngestTest {
   }
 
   @Test
-  void answer_waitsForTheLog() throws Exception {
+  void response_waitsForTheLog() throws Exception {
     open.log.holdBack();
     CompletableFuture<HttpResponse<String>> answer = receiver.postAsync(protobuf("{a=\"b\"}"));
 

@@ -84,7 +84,7 @@ final class LongRequestTest {
   }
 
   @Test
-  void request_isAnswered_whenAllPartsAreDurable() throws Exception {
+  void request_isAcknowledged_whenAllPartsAreDurable() throws Exception {
     open.log.limitPayloads(BYTES_MAX);
     open.log.holdBack();
     CompletableFuture<ExportTraceServiceResponse> answer =

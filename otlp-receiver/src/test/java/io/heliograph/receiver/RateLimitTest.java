@@ -92,7 +92,7 @@ final class RateLimitTest {
   }
 
   @Test
-  void request_thatTheLogRefuses_countsOnlyOnceItIsKept() {
+  void request_thatTheLogRejects_countsOnlyOnceItIsKept() {
     byte[] body = Requests.traces(3).toByteArray();
     try (OpenReceiver open = open(amount -> true)) {
       open.log.reject(

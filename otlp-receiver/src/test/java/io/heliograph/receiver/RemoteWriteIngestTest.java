@@ -61,7 +61,7 @@ final class RemoteWriteIngestTest {
   }
 
   @Test
-  void version2_reachesTheLogAsOtlp_andIsAnsweredWithWhatWasWritten() throws Exception {
+  void version2_reachesTheLogAsOtlp_andReturnsTheWrittenCounts() throws Exception {
     HistogramSample histogram =
         new HistogramSample(
             TIME, 0, false, 0, 2, 1, 0, 2, new TreeMap<>(), new TreeMap<>(), List.of());
@@ -92,7 +92,7 @@ final class RemoteWriteIngestTest {
     "Content-Type, application/x-protobuf;proto=prometheus.WriteRequest",
     "X-Prometheus-Remote-Write-Version, 0.1.0"
   })
-  void version1_isTheMessageOfAllThatNameNoOther(String header, String value) {
+  void version1_isTheDefaultMessageType(String header, String value) {
     byte[] body = RemoteWrite.snappy(RemoteWrite.version1(List.of(series("a"))));
 
     HttpResponse<String> response =
@@ -127,7 +127,7 @@ final class RemoteWriteIngestTest {
   }
 
   @Test
-  void tenantThatIsNone_isRejected() {
+  void invalidTenant_isRejected() {
     HttpResponse<String> response =
         receiver.post(new byte[1], "Content-Encoding", "snappy", "X-Scope-OrgID", "_self");
 
@@ -167,7 +167,7 @@ final class RemoteWriteIngestTest {
   }
 
   @Test
-  void bodyThatIsNoMessage_isRejectedForGood() {
+  void malformedBody_isRejectedPermanently() {
     HttpResponse<String> notSnappy = receiver.post("{}".getBytes(UTF_8), "Content-Type", VERSION_2);
     HttpResponse<String> notProtobuf =
         receiver.post(
@@ -181,14 +181,14 @@ final class RemoteWriteIngestTest {
   }
 
   @Test
-  void requestThatIsTooLarge_isRejectedForGood() {
+  void requestThatIsTooLarge_isRejectedPermanently() {
     byte[] body = RemoteWrite.snappy(new byte[OpenReceiver.MAX_REQUEST_BYTES + 1]);
 
     assertThat(receiver.post(body, "Content-Type", VERSION_2).statusCode()).isEqualTo(413);
   }
 
   @Test
-  void requestThatCannotBeMadeDurable_mayBeRepeated() {
+  void requestThatCannotBeMadeDurable_isRetryable() {
     open.log.reject(
         new AppendResult.Rejected(AppendResult.Reason.NO_SPACE, Duration.ofMillis(2_500)));
 
@@ -200,7 +200,7 @@ final class RemoteWriteIngestTest {
   }
 
   @Test
-  void answer_waitsForTheLog() throws Exception {
+  void response_waitsForTheLog() throws Exception {
     open.log.holdBack();
     CompletableFuture<HttpResponse<String>> answer =
         receiver.postAsync(

@@ -102,7 +102,7 @@ final class ZipkinIngestTest {
   }
 
   @Test
-  void tenantThatIsNone_isRejected() {
+  void invalidTenant_isRejected() {
     assertThat(receiver.post(LIST, "X-Scope-OrgID", "_self").statusCode()).isEqualTo(400);
   }
 
@@ -136,7 +136,7 @@ final class ZipkinIngestTest {
 
   @ParameterizedTest
   @CsvSource({"application/json, an array", "application/x-protobuf, zipkin.proto3.ListOfSpans"})
-  void bodyThatIsNoList_isRejectedForGood(String type, String expected) {
+  void bodyThatIsNotAList_isRejectedPermanently(String type, String expected) {
     HttpResponse<String> response =
         receiver.post("\"no list at all\"".getBytes(UTF_8), "Content-Type", type);
 
@@ -156,7 +156,7 @@ final class ZipkinIngestTest {
   }
 
   @Test
-  void cutOffGzip_isRejectedForGood() {
+  void cutOffGzip_isRejectedPermanently() {
     byte[] whole = MountedReceiver.gzip(LIST);
     byte[] cut = Arrays.copyOf(whole, whole.length / 2);
 
@@ -167,7 +167,7 @@ final class ZipkinIngestTest {
   }
 
   @Test
-  void listThatCannotBeMadeDurable_mayBeRepeated() {
+  void listThatCannotBeMadeDurable_isRetryable() {
     open.log.reject(
         new AppendResult.Rejected(AppendResult.Reason.NO_SPACE, Duration.ofMillis(2_500)));
 
@@ -178,7 +178,7 @@ final class ZipkinIngestTest {
   }
 
   @Test
-  void answer_waitsForTheLog() throws Exception {
+  void response_waitsForTheLog() throws Exception {
     open.log.holdBack();
     CompletableFuture<HttpResponse<String>> answer = receiver.postAsync(LIST);
 

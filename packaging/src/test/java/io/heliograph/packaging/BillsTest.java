@@ -75,7 +75,7 @@ class BillsTest {
   }
 
   @Test
-  void jar_from_elsewhere_is_refused() throws IOException {
+  void jar_from_elsewhere_is_rejected() throws IOException {
     Path jar = write("some/where/else.jar", "");
 
     assertThatThrownBy(() -> JavaLibraries.component(jar, "1"))

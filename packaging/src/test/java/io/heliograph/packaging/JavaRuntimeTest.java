@@ -32,7 +32,7 @@ class JavaRuntimeTest {
   }
 
   @Test
-  void store_of_the_machine_is_replaced_by_the_public_authorities()
+  void system_trust_store_is_replaced_by_the_public_cas()
       throws IOException, GeneralSecurityException {
     Files.createSymbolicLink(jdk.resolve(STORE), Files.copy(REAL_STORE, jdk.resolve("machine")));
 
@@ -43,7 +43,7 @@ class JavaRuntimeTest {
   }
 
   @Test
-  void store_of_the_jdk_itself_is_kept() throws IOException {
+  void trust_store_of_the_jdk_is_kept() throws IOException {
     Files.copy(REAL_STORE, jdk.resolve(STORE));
 
     JavaRuntime.dropLocalAuthorities(jdk, publicAuthorities, runtime);

@@ -19,13 +19,13 @@ public final class Slice {
   private int length;
   private boolean present;
 
-  /** Whether {@link #array} is a copy of our own, with room to append. */
+  /** Whether {@link #array} is a private copy, with room to append. */
   private boolean merged;
 
   /** Points this slice at {@code array[offset, offset + length)}. */
   public Slice wrap(byte[] array, int offset, int length) {
     Objects.checkFromIndexSize(offset, length, array.length);
-    show(array, offset, length);
+    pointAt(array, offset, length);
     return this;
   }
 
@@ -36,7 +36,7 @@ public final class Slice {
   }
 
   @SuppressWarnings("ReferenceEquality") // Storing the same array again costs a write barrier.
-  private void show(byte[] array, int offset, int length) {
+  private void pointAt(byte[] array, int offset, int length) {
     if (this.array != array) {
       this.array = array;
     }
@@ -48,14 +48,14 @@ public final class Slice {
 
   /** Points this slice at the same bytes as {@code other}. */
   public Slice wrap(Slice other) {
-    show(other.array, other.offset, other.length);
+    pointAt(other.array, other.offset, other.length);
     present = other.present;
     return this;
   }
 
   /** Points this slice at the content of the cursor's current length-delimited field. */
   public Slice wrap(WireCursor field) {
-    show(field.array(), field.offset(), field.length());
+    pointAt(field.array(), field.offset(), field.length());
     return this;
   }
 

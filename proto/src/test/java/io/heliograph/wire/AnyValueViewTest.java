@@ -24,7 +24,7 @@ final class AnyValueViewTest {
   }
 
   @Test
-  void view_reused_showsNothingOfBefore() {
+  void view_reused_keepsNoPreviousState() {
     wrap(AnyValue.newBuilder().setIntValue(1).build());
     wrap(AnyValue.getDefaultInstance());
     assertThat(view.type()).isEqualTo(AnyValueType.EMPTY);

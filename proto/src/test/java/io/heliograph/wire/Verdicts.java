@@ -46,24 +46,24 @@ public final class Verdicts {
   // beyond the validator's depth limit, below which nothing is checked.
   private static void assertRejected(
       OtlpSignal signal, byte[] bytes, InvalidProtocolBufferException rejection) {
-    boolean validatorRefuses = false;
+    boolean validatorRejects = false;
     boolean tooDeep = false;
     try {
       tooDeep = signal.validate(bytes).rejected(Rejection.NESTED_TOO_DEEP) > 0;
     } catch (MalformedOtlpException malformed) {
-      validatorRefuses = true;
+      validatorRejects = true;
       assertThat(malformed.offset()).isBetween(0, bytes.length);
     }
     boolean byUtf8 = String.valueOf(rejection.getMessage()).contains("UTF-8");
-    assertThat(validatorRefuses || byUtf8 || tooDeep)
+    assertThat(validatorRejects || byUtf8 || tooDeep)
         .as("refusal of %s: %s", hex(bytes), rejection.getMessage())
         .isTrue();
-    assertThat(viewsRefuse(signal, bytes) && !validatorRefuses && !tooDeep)
+    assertThat(viewsReject(signal, bytes) && !validatorRejects && !tooDeep)
         .as("the validator passes what the views refuse: %s", hex(bytes))
         .isFalse();
   }
 
-  private static boolean viewsRefuse(OtlpSignal signal, byte[] bytes) {
+  private static boolean viewsReject(OtlpSignal signal, byte[] bytes) {
     try {
       assertThat(signal.view(bytes)).isNotNull();
       return false;

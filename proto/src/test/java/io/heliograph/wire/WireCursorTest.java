@@ -47,7 +47,7 @@ final class WireCursorTest {
   }
 
   @Test
-  void group_isPassedOver() {
+  void group_isSkipped() {
     reset("0b 0801 13 1a0161 14 0c 1005");
     assertThat(cursor.nextField()).isTrue();
     assertThat(cursor.fieldNumber()).isEqualTo(2);
@@ -56,7 +56,7 @@ final class WireCursorTest {
   }
 
   @Test
-  void groups_nestedUpToLimit_arePassedOver() {
+  void groups_nestedUpToLimit_areSkipped() {
     int depth = WireCursor.GROUP_DEPTH_MAX;
     reset("0b".repeat(depth) + "0c".repeat(depth));
     assertThat(cursor.nextField()).isFalse();
@@ -85,18 +85,18 @@ final class WireCursorTest {
     "0b 0e, 2, wire type 6",
     "0b 00, 1, field number 0",
   })
-  void field_malformed_namesOffsetAndWhat(String hex, int offset, String what) {
+  void field_malformed_reportsOffsetAndReason(String hex, int offset, String reason) {
     reset(hex);
     assertThatThrownBy(cursor::nextField)
         .isInstanceOfSatisfying(
             MalformedOtlpException.class, e -> assertThat(e.offset()).isEqualTo(offset))
         .hasMessageContaining("malformed OTLP at byte " + offset + ": ")
-        .hasMessageContaining(what);
+        .hasMessageContaining(reason);
   }
 
   // The message ends before the array does; the remaining bytes must not be read.
   @Test
-  void field_endingBehindItsMessage_isMalformed() {
+  void field_endingAfterItsMessage_isMalformed() {
     byte[] bytes = HexFormat.of().parseHex("08960100");
     cursor.reset(bytes, 0, 2);
     assertThatThrownBy(cursor::nextField).isInstanceOf(MalformedOtlpException.class);

@@ -13,7 +13,7 @@ final class WireReaderRandomizedTest {
 
   @ParameterizedTest
   @EnumSource
-  void views_randomMessage_showWhatGeneratedClassesParse(OtlpSignal signal) throws Exception {
+  void views_randomMessage_matchGeneratedClasses(OtlpSignal signal) throws Exception {
     Random random = random();
     for (int round = 0; round < 2_000; round++) {
       byte[] bytes = new RandomOtlp(random, 5 + random.nextInt(5), 2).message(signal.type());

@@ -53,12 +53,12 @@ class CommandLineTest {
         "trace | 'ID'",
         "unknown | 'unknown'"
       })
-  void mistake_is_one_line_and_exit_status_2(String arguments, String told) {
+  void mistake_is_one_line_and_exit_status_2(String arguments, String expectedError) {
     assertThat(console.runAlone(arguments.split(" ", -1))).isEqualTo(ExitStatus.WRONG_USAGE);
     assertThat(console.err().lines())
         .singleElement()
         .asString()
-        .contains(told)
+        .contains(expectedError)
         .endsWith("--help shows the usage");
     assertThat(console.out()).isEmpty();
   }
@@ -101,7 +101,7 @@ class CommandLineTest {
   }
 
   @Test
-  void server_that_is_not_there_is_one_line_with_what_to_do() throws IOException {
+  void unreachable_server_gives_one_line_with_a_hint() throws IOException {
     try (UnusedPort port = UnusedPort.reserve()) {
       String address = "127.0.0.1:" + port.number();
 
@@ -135,7 +135,7 @@ class CommandLineTest {
 
   /** As with {@code | head -1}: the command exits and cancels its call. */
   @Test
-  void command_whose_reader_has_gone_ends_its_call() throws InterruptedException {
+  void closed_output_cancels_the_call() throws InterruptedException {
     console.api.answerWithoutEnd(
         LogServiceGrpc.getTailLogsMethod(),
         TailLogsResponse.newBuilder().setBatch(SampleTelemetry.logs(1)).build());

@@ -106,7 +106,7 @@ class CommandsTest {
   }
 
   @Test
-  void trace_draws_what_was_not_waited_for_thin() {
+  void trace_draws_thin_bars_outside_the_critical_path() {
     answerTrace();
 
     assertThat(console.run(terminal(80), "trace", SampleTelemetry.TRACE_ID, "--critical-path"))
@@ -130,7 +130,7 @@ class CommandsTest {
   }
 
   @Test
-  void traces_of_words_ask_for_spans_with_all_of_them() throws InterruptedException {
+  void word_search_queries_spans_with_all_words() throws InterruptedException {
     console.api.answer(
         TraceServiceGrpc.getSearchTracesMethod(), SearchTracesResponse.getDefaultInstance());
 
@@ -228,7 +228,7 @@ class CommandsTest {
   }
 
   @Test
-  void changes_stand_beside_what_was() throws InterruptedException {
+  void changes_are_shown_beside_the_baseline() throws InterruptedException {
     console.api.answerBy(
         CorrelationServiceGrpc.getGetChangesMethod(),
         (GetChangesRequest request) ->
@@ -309,7 +309,7 @@ class CommandsTest {
   }
 
   @Test
-  void comparison_says_how_much_more_a_call_took() throws InterruptedException {
+  void comparison_shows_the_extra_duration_of_a_call() throws InterruptedException {
     console.api.answer(
         TraceServiceGrpc.getCompareTracesMethod(),
         CompareTracesResponse.newBuilder()
@@ -333,7 +333,7 @@ class CommandsTest {
   }
 
   @Test
-  void correlation_of_a_trace_leaves_out_the_spans_that_trace_shows() throws InterruptedException {
+  void correlation_of_a_trace_omits_the_spans_that_trace_shows() throws InterruptedException {
     answerTrace();
 
     assertThat(console.run("correlate", SampleTelemetry.TRACE_ID)).isZero();
@@ -356,7 +356,7 @@ class CommandsTest {
   }
 
   @Test
-  void expression_has_its_value_now_or_a_chart_since() throws InterruptedException {
+  void expression_prints_an_instant_value_or_a_range_chart() throws InterruptedException {
     answerQuery(3);
     assertThat(console.run("metrics", "sum(up)")).isZero();
     assertThat(console.outLines()).containsExactly("SERIES  VALUE", "up          3");
@@ -388,7 +388,7 @@ class CommandsTest {
 
   /** A translated Prometheus name is not an OTLP metric name, so it is evaluated as PromQL. */
   @Test
-  void name_of_no_metric_is_evaluated_unless_it_can_be_no_expression() {
+  void unknown_metric_name_is_evaluated_unless_it_is_an_invalid_expression() {
     answerQuery(1);
 
     assertThat(console.run("metrics", "up")).isZero();
@@ -399,7 +399,7 @@ class CommandsTest {
   }
 
   @Test
-  void plan_says_how_much_of_a_store_is_read() {
+  void plan_shows_how_much_of_a_store_is_read() {
     console.api.answer(
         AdminServiceGrpc.getGetQueryPlanMethod(),
         GetQueryPlanResponse.newBuilder()

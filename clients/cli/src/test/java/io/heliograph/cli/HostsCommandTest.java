@@ -16,7 +16,7 @@ class HostsCommandTest {
   @AutoClose private final Console console = new Console();
 
   @Test
-  void list_showsUsageWithUnits_andSaysHowManyAreOmitted() {
+  void list_showsUsageWithUnits_andTheNumberOfOmittedRows() {
     Host host =
         Host.newBuilder()
             .setName("db-1")

@@ -133,7 +133,7 @@ class IncidentsCommandTest {
   }
 
   @Test
-  void label_without_an_incident_is_refused() {
+  void label_without_an_incident_is_rejected() {
     assertThat(console.run("incidents", "--label", "noise")).isEqualTo(ExitStatus.WRONG_USAGE);
     assertThat(console.err()).contains("--label requires an incident ID");
   }

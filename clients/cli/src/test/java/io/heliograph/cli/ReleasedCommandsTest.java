@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ReleasedCommandsTest {
 
   @Test
-  void every_command_and_option_is_there_and_means_the_same() throws IOException {
+  void every_released_command_and_option_is_unchanged() throws IOException {
     assertThat(
             ReleasedNames.lost(
                 "commands.txt",

@@ -122,7 +122,7 @@ class ServersCommandTest {
   }
 
   @Test
-  void kafka_that_does_not_answer_has_no_offsets_and_no_replicas() {
+  void unresponsive_kafka_has_no_offsets_and_no_replicas() {
     ClusterStatus.Builder cluster = cluster();
     cluster.getKafkaBuilder().clearReplicas();
 
@@ -133,7 +133,7 @@ class ServersCommandTest {
   }
 
   @Test
-  void single_server_says_that_it_is_alone() {
+  void single_server_reports_that_it_is_not_in_a_cluster() {
     console.api.answer(
         AdminServiceGrpc.getGetStatusMethod(), GetStatusResponse.getDefaultInstance());
 

@@ -122,7 +122,7 @@ public final class Demo implements Callable<Integer> {
       names = {"-h", "--help"},
       usageHelp = true,
       description = "show this help")
-  private boolean isHelpAsked;
+  private boolean isHelpRequested;
 
   private Demo() {}
 

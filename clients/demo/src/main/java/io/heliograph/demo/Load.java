@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 final class Load {
   private static final Duration STEP = Duration.ofMillis(100);
   private static final Duration DRAIN_MAX = Duration.ofSeconds(2);
-  private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration REJECTION_TIMEOUT = Duration.ofSeconds(30);
 
   private final List<URI> endpoints;
   private final double tracesPerSecond;
@@ -72,7 +72,7 @@ final class Load {
       long endUnixNanos = simulation.clock().now() + duration.toNanos();
       while (!isStopped && simulation.clock().now() < endUnixNanos) {
         system.advance(STEP);
-        failWhenRejected(watch.rejectedFor(REFUSAL_TIMEOUT));
+        failWhenRejected(watch.rejectedFor(REJECTION_TIMEOUT));
       }
       drain(system, simulation);
     }
@@ -86,7 +86,7 @@ final class Load {
     if (reason.isPresent()) {
       throw new ExportFailedException(
           "%s: nothing accepted for %d s, %s (expected: an OTLP/HTTP receiver; ./heliograph run"
-                  .formatted(endpoints.getFirst(), REFUSAL_TIMEOUT.toSeconds(), reason.get())
+                  .formatted(endpoints.getFirst(), REJECTION_TIMEOUT.toSeconds(), reason.get())
               + " starts one)");
     }
   }

@@ -22,7 +22,7 @@ class AddressConverterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"4320", ":4320", "localhost", "localhost:", "localhost:70000", ""})
-  void convert_anythingElse_saysWhatWasExpected(String text) {
+  void convert_invalidValue_reportsTheExpectedFormat(String text) {
     assertThatThrownBy(() -> converter.convert(text))
         .isInstanceOf(TypeConversionException.class)
         .hasMessage("address: " + text + " (expected: HOST:PORT)");

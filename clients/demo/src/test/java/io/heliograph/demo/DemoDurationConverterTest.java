@@ -18,7 +18,7 @@ class DemoDurationConverterTest {
   }
 
   @Test
-  void convert_anythingElse_saysWhatWasExpected() {
+  void convert_invalidValue_reportsTheExpectedFormat() {
     assertThatThrownBy(() -> converter.convert("5 min"))
         .isInstanceOf(TypeConversionException.class)
         .hasMessage("time: 5 min (expected: a duration such as 90s, 5m or 1h)");

@@ -45,7 +45,7 @@ class LoadIT {
   }
 
   @Test
-  void run_firstEndpointFails_goesOnAtTheNext() throws Exception {
+  void run_firstEndpointFails_failsOverToTheNext() throws Exception {
     URI uri = URI.create("http://127.0.0.1:" + endpoint.getAddress().getPort());
     endpoint.createContext(
         "/failing",

@@ -12,7 +12,7 @@ import picocli.CommandLine;
 class ReleasedOptionsTest {
 
   @Test
-  void every_option_is_there_and_means_the_same() throws IOException {
+  void every_released_option_is_unchanged() throws IOException {
     assertThat(ReleasedNames.lost("commands.txt", CommandForms.of(new CommandLine(Demo.class))))
         .isEmpty();
   }

@@ -136,21 +136,21 @@ public final class ResumingTail<T> {
    * after that means that the connection is lost.
    */
   private Optional<T> next(Parts<T> parts) {
-    CompletableFuture<Boolean> isSilent = new CompletableFuture<>();
+    CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
     if (!cursor.isEmpty()) {
       var _ =
-          isSilent
+          timedOut
               .completeOnTimeout(true, timing.silence().toNanos(), TimeUnit.NANOSECONDS)
               .thenRun(parts::close);
     }
     try {
       return parts.hasNext() ? Optional.of(parts.next()) : Optional.empty();
     } catch (StatusRuntimeException e) {
-      throw isSilent.isDone()
+      throw timedOut.isDone()
           ? Status.UNAVAILABLE.withDescription("the server stopped responding").asRuntimeException()
           : e;
     } finally {
-      isSilent.cancel(false);
+      timedOut.cancel(false);
     }
   }
 

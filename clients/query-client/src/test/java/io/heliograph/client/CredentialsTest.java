@@ -66,14 +66,14 @@ class CredentialsTest {
   }
 
   @Test
-  void address_withHttpsOrNoScheme_isAskedWithTls() throws IOException {
+  void address_withHttpsOrNoScheme_usesTls() throws IOException {
     assertThat(principal("https://", certified())).isEqualTo("token:a");
     assertThat(principal("", certified())).isEqualTo("token:a");
     assertThatThrownBy(() -> principal("http://", certified())).hasMessageContaining("UNAVAILABLE");
   }
 
   @Test
-  void server_ofAnotherAuthority_getsNoToken() throws IOException {
+  void server_ofAnotherCa_getsNoToken() throws IOException {
     Credentials other =
         certified().withAuthorities(TestCa.create("other").write(directory, "other"));
 
@@ -118,7 +118,7 @@ class CredentialsTest {
   }
 
   @Test
-  void files_thatAreCorrupt_areReadOrRefusedByName() throws IOException {
+  void corruptFiles_areReadOrRejectedByName() throws IOException {
     SplittableRandom random = Seeds.random("CredentialsTest");
     TestCertificate own = authority.client("a");
     for (int i = 0; i < 40; i++) {
@@ -142,7 +142,7 @@ class CredentialsTest {
   }
 
   @Test
-  void withAuthorization_showsNothingOfTheClientsOwn() throws IOException {
+  void withAuthorization_sendsNoneOfTheClientsOwnCredentials() throws IOException {
     try (HeliographClient client =
         HeliographClient.connect(server.address(), Options.DEFAULT, certified())) {
       for (String other : new String[] {"", "Basic YTpi"}) {

@@ -68,7 +68,7 @@ class HeliographClientTest {
   }
 
   @Test
-  void log_records_go_on_where_a_page_ended() {
+  void log_records_continue_where_a_page_ended() {
     api.answerBy(
         LogServiceGrpc.getSearchLogsMethod(),
         request -> {
@@ -92,7 +92,7 @@ class HeliographClientTest {
   }
 
   @Test
-  void answer_that_is_closed_is_cancelled_on_the_server() throws InterruptedException {
+  void closed_response_is_cancelled_on_the_server() throws InterruptedException {
     api.answerWithoutEnd(LogServiceGrpc.getTailLogsMethod(), TailLogsResponse.getDefaultInstance());
 
     try (HeliographClient client = api.client(HeliographClient.Options.DEFAULT)) {

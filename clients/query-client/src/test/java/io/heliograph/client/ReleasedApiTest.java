@@ -34,7 +34,7 @@ class ReleasedApiTest {
           AdminServiceGrpc.getServiceDescriptor());
 
   @Test
-  void every_name_of_the_api_is_there_and_means_the_same() throws IOException {
+  void every_released_api_name_is_unchanged() throws IOException {
     FileDescriptorSet present = present();
     for (Path released : Releases.files("api.binpb", present.toByteArray())) {
       assertThat(

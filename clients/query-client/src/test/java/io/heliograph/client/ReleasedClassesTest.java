@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ReleasedClassesTest {
 
   @Test
-  void every_class_and_method_is_there_and_takes_the_same() throws IOException {
+  void every_released_class_and_method_signature_is_unchanged() throws IOException {
     byte[] present = present();
     for (Path released : Releases.files("query-client.jar", present)) {
       JApiCmpArchive before =

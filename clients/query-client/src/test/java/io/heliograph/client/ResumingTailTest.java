@@ -23,7 +23,7 @@ class ResumingTailTest {
 
   private final FakeApi first = new FakeApi();
   private final FakeApi second = new FakeApi();
-  private final List<String> told = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
 
   @AfterEach
   void close() {
@@ -45,15 +45,15 @@ class ResumingTailTest {
             new ResumingTail.Listener() {
               @Override
               public void interrupted(Status why) {
-                told.add(String.valueOf(why.getDescription()));
+                events.add(String.valueOf(why.getDescription()));
               }
 
               @Override
               public void resumed() {
-                told.add("resumed");
+                events.add("resumed");
               }
             },
-            part -> told.add(part.getCursor()) && !part.getCursor().equals(last));
+            part -> events.add(part.getCursor()) && !part.getCursor().equals(last));
   }
 
   @Test
@@ -64,19 +64,19 @@ class ResumingTailTest {
 
     followUntil("bb", Duration.ofHours(1));
 
-    assertThat(told).containsExactly("a", "b", "the server ended the tail", "resumed", "ba", "bb");
+    assertThat(events).containsExactly("a", "b", "the server ended the tail", "resumed", "ba", "bb");
     assertThat(second.takeRequest())
         .isEqualTo(TailLogsRequest.newBuilder().setCursor("b").setHeartbeats(true).build());
   }
 
   @Test
-  void silentServer_isLeft() throws InterruptedException {
+  void unresponsiveServer_isAbandoned() throws InterruptedException {
     first.answerWithoutEnd(TAIL, at("a"));
     second.answerWithoutEnd(TAIL, at("b"));
 
     followUntil("b", Duration.ofMillis(200));
 
-    assertThat(told).startsWith("a", "the server stopped responding").endsWith("resumed", "b");
+    assertThat(events).startsWith("a", "the server stopped responding").endsWith("resumed", "b");
   }
 
   @Test
@@ -86,7 +86,7 @@ class ResumingTailTest {
 
     assertThatThrownBy(() -> followUntil("", Duration.ofHours(1)))
         .hasMessage("UNAVAILABLE: second");
-    assertThat(told).isEmpty();
+    assertThat(events).isEmpty();
   }
 
   @Test

@@ -19,17 +19,17 @@ public final class AdmissionQueue {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final BooleanSupplier hasCapacity;
-  private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<QueuedRequest> waiting = new ConcurrentLinkedQueue<>();
 
   /** A queued request, which starts at most once. */
-  private record Waiting(Runnable begin, Executor thread, AtomicBoolean hasStarted) {
+  private record QueuedRequest(Runnable begin, Executor executor, AtomicBoolean hasStarted) {
 
     boolean start() {
       boolean isFirst = hasStarted.compareAndSet(false, true);
       if (isFirst) {
         // Not on this thread, which may hold the locks of a request that it is completing.
         try {
-          thread.execute(begin);
+          executor.execute(begin);
         } catch (RejectedExecutionException e) {
           // The server is shutting down and has closed the request's connection.
         }
@@ -52,7 +52,7 @@ public final class AdmissionQueue {
       begin.run();
       return;
     }
-    Waiting request = new Waiting(begin, timer, new AtomicBoolean());
+    QueuedRequest request = new QueuedRequest(begin, timer, new AtomicBoolean());
     waiting.add(request);
     var _ =
         timer.schedule(
@@ -69,7 +69,7 @@ public final class AdmissionQueue {
   /** Starts the next queued request if there is room. */
   void next() {
     while (!waiting.isEmpty() && hasCapacity.getAsBoolean()) {
-      Waiting first = waiting.poll();
+      QueuedRequest first = waiting.poll();
       if (first != null && first.start()) {
         return;
       }

@@ -41,8 +41,8 @@ public final class InternalRequests {
       all =
           all.thenCombine(
               log.append(frame),
-              (known, result) ->
-                  result instanceof AppendResult.Rejected rejected ? Optional.of(rejected) : known);
+              (earlier, result) ->
+                  result instanceof AppendResult.Rejected rejected ? Optional.of(rejected) : earlier);
     }
     return all;
   }
@@ -51,17 +51,17 @@ public final class InternalRequests {
     try (RequestBuffer whole =
         new RequestBuffer(new InFlightBytes(Long.MAX_VALUE), request.length)) {
       FullException.check(whole.append(request, 0, request.length));
-      RequestSplitter cutter = new RequestSplitter(signal, whole, bytesMax);
+      RequestSplitter splitter = new RequestSplitter(signal, whole, bytesMax);
       List<byte[]> parts = new ArrayList<>();
-      for (RequestBuffer part : cutter.cut()) {
+      for (RequestBuffer part : splitter.cut()) {
         parts.add(Arrays.copyOf(part.bytes(), part.length()));
         part.close();
       }
-      if (!cutter.firstOmitted().isEmpty()) {
+      if (!splitter.firstOmitted().isEmpty()) {
         logger.warn(
             "dropped oversized self-monitoring {}, first at {} (expected: at most {} bytes per item)",
             signal,
-            cutter.firstOmitted(),
+            splitter.firstOmitted(),
             bytesMax);
       }
       return parts;

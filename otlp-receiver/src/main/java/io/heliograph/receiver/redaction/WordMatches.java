@@ -15,7 +15,7 @@ final class WordMatches {
 
   private final RuleSet rules;
   private final Colours colours = new Colours();
-  private final int wordRules;
+  private final int wordRuleCount;
 
   /**
    * One finder per rule. The first coloured string adds a second one per rule that ignores colours.
@@ -33,23 +33,23 @@ final class WordMatches {
   WordMatches(RuleSet rules) {
     this.rules = rules;
     this.finders = rules.newFinders();
-    this.wordRules = finders.length;
-    this.pending = new int[2 * wordRules];
+    this.wordRuleCount = finders.length;
+    this.pending = new int[2 * wordRuleCount];
   }
 
   /** Starts before the first match in {@code array[from, to)}. */
   void reset(byte[] array, int from, int to) {
     pendingCount = 0;
-    long triggered = wordRules == 0 ? 0 : rules.triggered(array, from, to);
+    long triggered = wordRuleCount == 0 ? 0 : rules.triggered(array, from, to);
     boolean isColoured =
         (triggered & RuleSet.MAY_BE_COLOURED) != 0 && colours.strip(array, from, to);
-    if (isColoured && finders.length == wordRules) {
+    if (isColoured && finders.length == wordRuleCount) {
       addUncolouredFinders();
     }
-    for (int i = 0; triggered != 0 && i < wordRules; i++) {
+    for (int i = 0; triggered != 0 && i < wordRuleCount; i++) {
       if ((triggered & RuleSet.bitOf(i)) != 0) {
         if (isColoured) {
-          startFinder(wordRules + i, array, from, to);
+          startFinder(wordRuleCount + i, array, from, to);
         }
         if (!isColoured || !finders[i].needsUncolouredText()) {
           startFinder(i, array, from, to);
@@ -60,9 +60,9 @@ final class WordMatches {
 
   private void addUncolouredFinders() {
     WordFinder[] others = rules.newFinders();
-    finders = Arrays.copyOf(finders, 2 * wordRules);
-    for (int i = 0; i < wordRules; i++) {
-      finders[wordRules + i] = colours.ignoredBy(others[i]);
+    finders = Arrays.copyOf(finders, 2 * wordRuleCount);
+    for (int i = 0; i < wordRuleCount; i++) {
+      finders[wordRuleCount + i] = colours.ignoredBy(others[i]);
     }
   }
 
@@ -86,7 +86,7 @@ final class WordMatches {
         break;
       }
       end = Math.max(end, finder.end());
-      rule = rules.stronger(rule, rules.ruleOfFinder(pending[first] % wordRules));
+      rule = rules.stronger(rule, rules.ruleOfFinder(pending[first] % wordRuleCount));
       if (!finder.next()) {
         pending[first] = pending[--pendingCount];
       }

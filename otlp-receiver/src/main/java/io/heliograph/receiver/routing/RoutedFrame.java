@@ -5,6 +5,6 @@ import io.heliograph.ingestlog.IngestFrame;
 /**
  * A frame and the number of the shard that receives it.
  *
- * @param isCut whether it is only a part of the frame that was appended
+ * @param isPartial whether the frame has only some of the items of the original frame
  */
-record RoutedFrame(int shard, IngestFrame frame, boolean isCut) {}
+record RoutedFrame(int shard, IngestFrame frame, boolean isPartial) {}

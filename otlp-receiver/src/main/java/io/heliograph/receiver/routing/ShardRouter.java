@@ -160,7 +160,7 @@ public final class ShardRouter extends ForwardingLog {
     AppendListener each = AppendListener.ofAll(parts.size(), listener);
     for (int i = 0; i < parts.size(); i++) {
       RoutedFrame part = parts.get(i);
-      if (part.isCut()) {
+      if (part.isPartial()) {
         joiner.append(part, targets.get(i), each);
       } else {
         targets.get(i).append(part.frame(), each);

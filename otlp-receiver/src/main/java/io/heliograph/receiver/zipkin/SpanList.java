@@ -87,7 +87,7 @@ final class SpanList {
           both.clear();
           reader.read(both);
           for (Version1Side side : both.sides()) {
-            both.show(side, span);
+            both.toVersion2(side, span);
             visitor.visit(span);
           }
         });

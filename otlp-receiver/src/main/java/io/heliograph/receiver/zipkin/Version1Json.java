@@ -22,7 +22,7 @@ final class Version1Json {
     while (json.nextField()) {
       switch (json.name()) {
         case "annotations" -> readEvents(span);
-        case "binaryAnnotations" -> readFacts(span);
+        case "binaryAnnotations" -> readBinaryAnnotations(span);
         default -> common.readCommon(span.common());
       }
     }
@@ -47,7 +47,7 @@ final class Version1Json {
     }
   }
 
-  private void readFacts(Version1Span span) throws IOException, DefectException {
+  private void readBinaryAnnotations(Version1Span span) throws IOException, DefectException {
     json.enterArray();
     while (json.nextElement()) {
       Slice key = new Slice();
@@ -62,7 +62,7 @@ final class Version1Json {
           default -> json.skip();
         }
       }
-      span.add(new Version1Span.Fact(key, value, endpoint));
+      span.add(new Version1Span.BinaryAnnotation(key, value, endpoint));
     }
   }
 }

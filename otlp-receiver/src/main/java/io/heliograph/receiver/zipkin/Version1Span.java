@@ -15,7 +15,7 @@ import java.util.Map;
 /**
  * A v1 span. It has no kind or endpoints of its own: each annotation names its writer, and the
  * client and the server of a call write to the same span. {@link #sides} returns the writers, and
- * {@link #show} produces a v2 span for each.
+ * {@link #toVersion2} produces a v2 span for each.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -27,7 +27,7 @@ final class Version1Span {
 
   private final ZipkinSpan common = new ZipkinSpan();
   private final List<Event> events = new ArrayList<>();
-  private final List<Fact> facts = new ArrayList<>();
+  private final List<BinaryAnnotation> binaryAnnotations = new ArrayList<>();
   private final Map<Version1Side, Event> begins = new EnumMap<>(Version1Side.class);
   private final Map<Version1Side, Event> ends = new EnumMap<>(Version1Side.class);
 
@@ -43,7 +43,7 @@ final class Version1Span {
    *
    * @param endpoint the writer of the tag, or the address itself
    */
-  record Fact(Slice key, Slice value, Endpoint endpoint) {
+  record BinaryAnnotation(Slice key, Slice value, Endpoint endpoint) {
 
     boolean isAddress() {
       return value.contentEquals(TRUE)
@@ -59,7 +59,7 @@ final class Version1Span {
   void clear() {
     common.clear();
     events.clear();
-    facts.clear();
+    binaryAnnotations.clear();
     begins.clear();
     ends.clear();
   }
@@ -84,16 +84,16 @@ final class Version1Span {
         return;
       }
     }
-    requireFew(events);
+    checkAnnotationLimit(events);
     events.add(event);
   }
 
-  void add(Fact fact) throws DefectException {
-    requireFew(facts);
-    facts.add(fact);
+  void add(BinaryAnnotation binary) throws DefectException {
+    checkAnnotationLimit(binaryAnnotations);
+    binaryAnnotations.add(binary);
   }
 
-  private static void requireFew(List<?> annotations) throws DefectException {
+  private static void checkAnnotationLimit(List<?> annotations) throws DefectException {
     if (annotations.size() == ItemValidator.ELEMENTS_MAX) {
       throw new DefectException(SpanDefect.TOO_MANY_ANNOTATIONS);
     }
@@ -109,7 +109,7 @@ final class Version1Span {
   }
 
   /** Fills {@code span} with the data that one of the {@link #sides} wrote. */
-  void show(Version1Side side, ZipkinSpan span) throws DefectException {
+  void toVersion2(Version1Side side, ZipkinSpan span) throws DefectException {
     List<Version1Side> sides = sides();
     span.clear();
     span.traceIdHigh = common.traceIdHigh;
@@ -120,12 +120,12 @@ final class Version1Span {
     span.isDebug = common.isDebug;
     span.kind = side.kind();
     span.local.copy(writer(side));
-    facts.stream()
-        .filter(fact -> fact.isAddress() && side.isOtherAddress(fact.key))
+    binaryAnnotations.stream()
+        .filter(binary -> binary.isAddress() && side.isOtherAddress(binary.key))
         .findFirst()
-        .ifPresent(fact -> span.remote.copy(fact.endpoint));
-    showTimes(side, side == sides.getFirst(), span);
-    showAnnotations(side, sides, span);
+        .ifPresent(binary -> span.remote.copy(binary.endpoint));
+    copyTimes(side, side == sides.getFirst(), span);
+    copyAnnotations(side, sides, span);
   }
 
   private Endpoint writer(Version1Side side) {
@@ -136,7 +136,7 @@ final class Version1Span {
     return events.stream()
         .map(Event::writer)
         .findFirst()
-        .or(() -> facts.stream().filter(fact -> !fact.isAddress()).map(Fact::endpoint).findFirst())
+        .or(() -> binaryAnnotations.stream().filter(binary -> !binary.isAddress()).map(BinaryAnnotation::endpoint).findFirst())
         .orElse(UNKNOWN);
   }
 
@@ -144,7 +144,7 @@ final class Version1Span {
    * The span's own times belong to the side that started it. A server that did not start it shares
    * it.
    */
-  private void showTimes(Version1Side side, boolean isFirst, ZipkinSpan span) {
+  private void copyTimes(Version1Side side, boolean isFirst, ZipkinSpan span) {
     long begin = unixNanos(begins, side);
     long length = begin == 0 ? 0 : Math.max(0, unixNanos(ends, side) - begin);
     boolean hasOwnTime = isFirst && common.timestampUnixNanos != 0;
@@ -159,18 +159,18 @@ final class Version1Span {
     return event == null ? 0 : event.annotation.unixNanos();
   }
 
-  private void showAnnotations(Version1Side side, List<Version1Side> sides, ZipkinSpan span)
+  private void copyAnnotations(Version1Side side, List<Version1Side> sides, ZipkinSpan span)
       throws DefectException {
     for (Event event : events) {
       if (side == sideOf(event.writer, sides)) {
         span.annotate(event.annotation);
       }
     }
-    for (Fact fact : facts) {
-      if (!fact.isAddress() && !fact.isEmpty() && side == sideOf(fact.endpoint, sides)) {
+    for (BinaryAnnotation binary : binaryAnnotations) {
+      if (!binary.isAddress() && !binary.isEmpty() && side == sideOf(binary.endpoint, sides)) {
         PushLabel tag = span.tags.add();
-        tag.name().wrap(fact.key);
-        tag.value().wrap(fact.value);
+        tag.name().wrap(binary.key);
+        tag.value().wrap(binary.value);
       }
     }
   }

@@ -60,7 +60,7 @@ final class JsonInputTest {
         "true",
         "[1]"
       })
-  void whatIsNoWholeNumberOf64Bits_isRejected(String text) {
+  void valueThatIsNotA64BitInteger_isRejected(String text) {
     assertThatThrownBy(() -> number(text))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("expected: a 64-bit integer");
@@ -72,7 +72,7 @@ final class JsonInputTest {
   }
 
   @Test
-  void error_saysWhere_andWhatWasExpected() {
+  void error_hasThePosition_andTheExpectedValue() {
     assertThatThrownBy(() ->
             JsonInput.read(
                 slice("{\"a\": null,\n \"b\": 5}"),
@@ -88,7 +88,7 @@ final class JsonInputTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[", "[1", "[1,", "[1}", "{'a': 1}", "[1] 2", "[1]]", "[\"a"})
-  void whatIsNoJson_isRejected(String text) {
+  void invalidJson_isRejected(String text) {
     assertThatThrownBy(() -> JsonInput.read(slice(text), JsonInput::skip))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("line 1");

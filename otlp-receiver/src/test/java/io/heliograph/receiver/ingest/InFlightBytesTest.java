@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 final class InFlightBytesTest {
 
   @Test
-  void request_thatIsFurthest_isNotRejectedForThoseThatCameLater() {
+  void mostAdvancedRequest_isNotRejectedInFavourOfLaterOnes() {
     InFlightBytes inFlight = new InFlightBytes(100);
     assertThat(inFlight.tryReserve(60, 0)).isTrue();
     assertThat(inFlight.tryReserve(40, 0)).isTrue();

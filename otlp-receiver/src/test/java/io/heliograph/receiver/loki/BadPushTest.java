@@ -35,7 +35,7 @@ final class BadPushTest {
         "'stream':{'a':''} | no labels | {}",
         "'stream':{'':'x'} | no labels | {}"
       })
-  void badLabels_leaveOutAllLinesOfTheStream(String labels, String reason, String shown)
+  void badLabels_dropAllLinesOfTheStream(String labels, String reason, String shown)
       throws IOException {
     TranslatedLines translated =
         TranslatedLines.json(
@@ -53,7 +53,7 @@ final class BadPushTest {
   }
 
   @Test
-  void badLabelsInProtobuf_leaveOutAllLinesOfTheStream() throws IOException {
+  void badLabelsInProtobuf_dropAllLinesOfTheStream() throws IOException {
     TranslatedLines translated =
         TranslatedLines.protobuf(stream("{a=b}", 1, 2), stream("{a=\"b\"}", 3));
 
@@ -65,7 +65,7 @@ final class BadPushTest {
   }
 
   @Test
-  void timeThatOtlpCannotSay_leavesOutTheLine() throws IOException {
+  void timeOutsideTheOtlpRange_dropsTheLine() throws IOException {
     TranslatedLines ofJson =
         TranslatedLines.json(
             "{'streams':[{'stream':{'a':'b'},"
@@ -81,7 +81,7 @@ final class BadPushTest {
   }
 
   @Test
-  void tooMuchMetadata_leavesOutTheLine() throws IOException {
+  void tooMuchMetadata_dropsTheLine() throws IOException {
     String metadata = "'a':'b',".repeat(70_000) + "'a':'b'";
 
     TranslatedLines translated =
@@ -105,7 +105,7 @@ final class BadPushTest {
         "{'streams':[{'stream':{'a':'b'},'values':[[]]}]} | a time",
         "{'streams':[{'stream':{'a':'b'},'values':[['1','a' | line 1"
       })
-  void pushOfSomethingElse_isRejected_andSaysWhere(String push, String expected) {
+  void malformedPush_isRejected_withThePosition(String push, String expected) {
     assertThatThrownBy(() -> TranslatedLines.json(push))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(expected);
@@ -126,7 +126,7 @@ final class BadPushTest {
 
   /** OTLP repeats the severity on each line, so translation can enlarge a push. */
   @Test
-  void pushThatGrowsTooLarge_isStoppedOnTheWay() {
+  void pushThatGrowsTooLarge_isAbortedEarly() {
     byte[] push =
         ("{\"streams\":[{\"stream\":{\"level\":\"information\"},\"values\":["
                 + "[\"1\",\"a\"],".repeat(200_000)

@@ -139,7 +139,7 @@ final class LineTranslationTest {
 
   /** Some clients don't encode the line as a string if it is JSON. */
   @Test
-  void lineThatIsNoText_isKeptAsItIsWritten() throws IOException {
+  void nonStringLine_isKeptVerbatim() throws IOException {
     assertThat(
             TranslatedLines.json(
                     "{'streams':[{'stream':{'a':'b'},'values':[['1',{'n': 1.50}],['2',7]]}]}")
@@ -150,7 +150,7 @@ final class LineTranslationTest {
 
   /** JSON members have no order, but a line must still get its severity from a label. */
   @Test
-  void labelsBehindTheLines_countAsWell() throws IOException {
+  void labelsAfterTheLines_areApplied() throws IOException {
     TranslatedLines translated =
         TranslatedLines.json(
             "{'streams':[{'values':[['1','a'],['2','b']],'stream':{'level':'error','job':'x'}}]}");
@@ -222,7 +222,7 @@ final class LineTranslationTest {
     "span_id, 0000000000000000",
     "span_id, 5b8efff798038103d269b633813fc60c"
   })
-  void idThatIsNone_staysAnAttribute(String name, String value) throws IOException {
+  void invalidId_staysAnAttribute(String name, String value) throws IOException {
     LogRecord record =
         TranslatedLines.json(
                 "{'streams':[{'stream':{'a':'b'},'values':[['1','a',{'%s':'%s'}]]}]}"
@@ -234,7 +234,7 @@ final class LineTranslationTest {
 
   /** Files have lines in any encoding, and all of them must be kept. */
   @Test
-  void lineThatIsNoUtf8_isKept() throws IOException {
+  void lineWithInvalidUtf8_isKept() throws IOException {
     ProtobufMessage stream =
         new ProtobufMessage()
             .text(1, "{a=\"b\"}")
@@ -249,7 +249,7 @@ final class LineTranslationTest {
   }
 
   @Test
-  void metadataThatIsThereTwice_hasTheLastValue() throws IOException {
+  void duplicateMetadata_hasTheLastValue() throws IOException {
     ProtobufMessage stream =
         new ProtobufMessage()
             .text(1, "{a=\"b\"}")

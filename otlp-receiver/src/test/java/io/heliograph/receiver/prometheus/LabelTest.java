@@ -108,7 +108,7 @@ final class LabelTest {
   }
 
   @Test
-  void metadataBeyondTheSymbols_leavesOutTheSeries() {
+  void metadataBeyondTheSymbols_dropsTheSeries() {
     ProtobufMessage series = series(1, 2).message(5, new ProtobufMessage().varint(3, 99));
 
     Translated translated = Translated.version2(request(series));
@@ -118,7 +118,7 @@ final class LabelTest {
   }
 
   @Test
-  void invalidUtf8_leavesOutTheSeries() {
+  void invalidUtf8_dropsTheSeries() {
     byte[] body =
         new ProtobufMessage()
             .message(
@@ -138,7 +138,7 @@ final class LabelTest {
 
   /** A symbol is written once and can be referred to by each of many labels. */
   @Test
-  void labelsThatAreLargeOnlyInOtlp_leaveOutTheSeries() {
+  void labelsThatAreLargeOnlyInOtlp_dropTheSeries() {
     ProtobufMessage request = new ProtobufMessage().text(4, "").text(4, "a".repeat(1 << 20));
     for (int i = 0; i < 100; i++) {
       request.text(4, "name" + i);
@@ -152,7 +152,7 @@ final class LabelTest {
   }
 
   @Test
-  void timeThatOtlpCannotSay_leavesOutTheSample() {
+  void timeOutsideTheOtlpRange_dropsTheSample() {
     Translated translated =
         Translated.version2(
             PrometheusSeries.of(

@@ -44,7 +44,7 @@ final class RemoteWriteRandomizedTest {
   }
 
   @Test
-  void version1_comesBackAsSent_withoutWhatItCannotSay() {
+  void version1_comesBackAsSent_withoutUnsupportedFields() {
     for (int round = 0; round < ROUNDS; round++) {
       List<PrometheusSeries> series =
           series().stream().map(RemoteWriteRandomizedTest::asVersion1).toList();
@@ -92,7 +92,7 @@ final class RemoteWriteRandomizedTest {
 
   /** Arbitrary bytes are rejected, or the accepted part is valid OTLP. */
   @Test
-  void corruptRequest_isMalformed_orWhatIsKeptIsValid() {
+  void corruptRequest_isMalformed_orKeepsOnlyValidItems() {
     for (int round = 0; round < ROUNDS; round++) {
       boolean isVersion2 = random.nextBoolean();
       byte[] body = isVersion2 ? RemoteWrite.version2(series()) : RemoteWrite.version1(series());

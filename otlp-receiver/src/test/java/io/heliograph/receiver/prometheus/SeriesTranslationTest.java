@@ -98,7 +98,7 @@ final class SeriesTranslationTest {
     "7, x, sum",
     "99, x, gauge"
   })
-  void numbers_becomeWhatTheirTypeSays(int type, String name, String expected) {
+  void numbers_areTranslatedByMetricType(int type, String name, String expected) {
     Metric metric =
         Translated.version2(
                 PrometheusSeries.of(Map.of("__name__", name), sample(1)).described(type, "", ""))
@@ -208,7 +208,7 @@ final class SeriesTranslationTest {
 
   /** OTLP repeats the labels on each point: a small request may become a huge one. */
   @Test
-  void requestThatGrowsTooLarge_isStoppedOnTheWay() {
+  void requestThatGrowsTooLarge_isAbortedEarly() {
     Sample[] samples = new Sample[1_000];
     for (int i = 0; i < samples.length; i++) {
       samples[i] = new Sample(TIME + i, 0, 0);

@@ -36,7 +36,7 @@ final class RedactionRandomizedTest {
 
   @ParameterizedTest
   @EnumSource
-  void request_underRandomRules_becomesWhatThePlainWayMakesOfIt(Signal signal) throws Exception {
+  void request_underRandomRules_matchesTheReferenceImplementation(Signal signal) throws Exception {
     long redactions = 0;
     for (int i = 0; i < 100; i++) {
       List<Rule> rules = rules();

@@ -110,7 +110,7 @@ final class RuleRedactionTest {
   }
 
   @Test
-  void copy_thatTheBudgetHasNoRoomFor_isRejectedAndReturned() {
+  void copy_overTheBudget_isRejectedAndReleased() {
     InFlightBytes inFlight = new InFlightBytes(10_000);
     new RequestBuffer(inFlight, 10_000).extend(3_500);
     byte[] bytes = Redactions.logsWithBody("hunter2" + " ".repeat(1_000));

@@ -169,13 +169,13 @@ final class SnappyBlockTest {
   }
 
   @Test
-  void blockOfMoreThanARequestMayHave_isTooLarge() throws IOException {
+  void blockOverTheRequestLimit_isTooLarge() throws IOException {
     assertThat(decode(encode(new byte[MAX_BYTES + 1]))).isEqualTo(Fill.TOO_LARGE);
     assertThat(inFlight.reservedBytes()).isZero();
   }
 
   @Test
-  void blockForWhichThereIsNoRoom_isRejectedForNow() throws IOException {
+  void blockOverTheMemoryBudget_isRejectedTemporarily() throws IOException {
     assertThat(new RequestMemory(inFlight).tryReserve(3 * MAX_BYTES / 2 + 1000)).isTrue();
 
     assertThat(decode(encode(new byte[MAX_BYTES]))).isEqualTo(Fill.OVERLOADED);

@@ -73,7 +73,7 @@ final class BadSpansTest {
   }
 
   @Test
-  void tooManyTagsOrAnnotations_leaveOutTheSpan() throws IOException {
+  void tooManyTagsOrAnnotations_dropTheSpan() throws IOException {
     String tags = "'a':'b',".repeat(70_000) + "'a':'b'";
     String annotations = "{'timestamp':1,'value':'a'},".repeat(70_000) + "{}";
     TranslatedSpans translated =
@@ -102,7 +102,7 @@ final class BadSpansTest {
         "[{'debug':1}] | true or false",
         "[{'traceId':'1' | line 1"
       })
-  void listOfSomethingElse_isRejected_andSaysWhere(String list, String expected) {
+  void malformedList_isRejected_withThePosition(String list, String expected) {
     assertThatThrownBy(() -> TranslatedSpans.json(list))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(expected);
@@ -134,7 +134,7 @@ final class BadSpansTest {
 
   /** Spans without a timestamp get the receive time, so translation can enlarge a list. */
   @Test
-  void listThatGrowsTooLarge_isStoppedOnTheWay() {
+  void listThatGrowsTooLarge_isAbortedEarly() {
     byte[] list =
         ("[" + "{\"traceId\":\"1\",\"id\":\"1\"},".repeat(60_000) + "{}]").getBytes(UTF_8);
 

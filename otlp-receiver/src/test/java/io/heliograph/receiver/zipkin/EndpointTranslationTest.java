@@ -50,7 +50,7 @@ final class EndpointTranslationTest {
   }
 
   @Test
-  void tagWithTheKeyOfWhatAnEndpointLacks_isNotTakenForIt() throws IOException {
+  void tagWithTheKeyOfAMissingEndpointField_isNotMistakenForIt() throws IOException {
     assertThat(
             attributes(
                 "'tags':{'peer.service':'orders','network.peer.port':'1',"
@@ -74,13 +74,13 @@ final class EndpointTranslationTest {
     "SERVER, server.address, false",
     "CLIENT, http.host, false"
   })
-  void callerThatNamesNoService_saysSo_ifATagSeemsToNameIt(String kind, String tag, boolean isSaid)
+  void callerWithoutAServiceName_isMarked_ifATagSeemsToNameIt(String kind, String tag, boolean isMarked)
       throws IOException {
     Map<String, Object> attributes =
         attributes("'kind':'%s','tags':{'%s':'a'}".formatted(kind, tag));
 
     assertThat(attributes)
-        .isEqualTo(isSaid ? Map.of(tag, "a", "zipkin.peer.service", "") : Map.of(tag, "a"));
+        .isEqualTo(isMarked ? Map.of(tag, "a", "zipkin.peer.service", "") : Map.of(tag, "a"));
   }
 
   @ParameterizedTest

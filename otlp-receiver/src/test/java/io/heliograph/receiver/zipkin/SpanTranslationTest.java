@@ -148,7 +148,7 @@ final class SpanTranslationTest {
         "'annotations':[{'value':'without a time'}] | 1700000000123456789 | 0",
         "'timestamp':0,'duration':0 | 1700000000123456789 | 0"
       })
-  void spanWithoutTimestamp_hasTheBestThatIsKnown(String fields, long start, long duration)
+  void spanWithoutTimestamp_getsTheBestKnownTime(String fields, long start, long duration)
       throws IOException {
     TranslatedSpans translated = TranslatedSpans.json("[{'traceId':'1','id':'2'," + fields + "}]");
 
@@ -172,7 +172,7 @@ final class SpanTranslationTest {
         "its own child | {'id':'2','parentId':'1'},{'id':'3','parentId':'2','timestamp':8},{'id':'4','parentId':'2','timestamp':7} | 7 8 7",
         "itself as parent | {'id':'1','parentId':'1'},{'id':'2','timestamp':7} | 7 7"
       })
-  void spanWithoutTimestamp_beginsWith(String whom, String spans, String starts)
+  void spanWithoutTimestamp_beginsWith(String description, String spans, String starts)
       throws IOException {
     String json = "[" + spans.replace("{'id'", "{'traceId':'1','id'") + "]";
 
@@ -180,7 +180,7 @@ final class SpanTranslationTest {
             TranslatedSpans.json(json).spans().stream()
                 .map(span -> String.valueOf(span.getStartTimeUnixNano() / 1000))
                 .collect(Collectors.joining(" ")))
-        .as(whom)
+        .as(description)
         .isEqualTo(starts);
   }
 
@@ -259,7 +259,7 @@ final class SpanTranslationTest {
         "'otel.status_code':'what','error':'boom' | 2 | boom | 2",
         "'otel.status_code':'UNSET' | 0 | \"\" | 1"
       })
-  void status_isMadeOfTags_whichStayIfItDoesNotSayAllOfThem(
+  void status_isDerivedFromTags_whichStayIfItLosesInformation(
       String tags, int code, String message, int kept) throws IOException {
     TranslatedSpans translated =
         TranslatedSpans.json("[{'traceId':'1','id':'1','timestamp':1,'tags':{" + tags + "}}]");
@@ -270,7 +270,7 @@ final class SpanTranslationTest {
   }
 
   @Test
-  void tagThatIsThereTwice_hasTheLastValue() throws IOException {
+  void duplicateTag_hasTheLastValue() throws IOException {
     assertThat(
             TranslatedSpans.json(
                     "[{'traceId':'1','id':'1','timestamp':1,"

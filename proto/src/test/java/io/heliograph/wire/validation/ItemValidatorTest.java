@@ -35,7 +35,7 @@ final class ItemValidatorTest {
   private final ItemValidator validator = new ItemValidator();
 
   @Test
-  void span_right_isAccepted() {
+  void span_valid_isAccepted() {
     Validation result = span(ids());
     assertThat(result.accepted()).isEqualTo(1);
     assertThat(result.rejected()).isZero();
@@ -538,7 +538,7 @@ final class ItemValidatorTest {
   }
 
   @Test
-  void result_ofNextRequest_showsNothingOfBefore() {
+  void result_ofNextRequest_keepsNoPreviousState() {
     assertThat(span(ItemValidatorTest::nothing).rejected()).isEqualTo(1);
     Validation result = span(ids());
     assertThat(result.rejected()).isZero();

@@ -107,7 +107,7 @@ class AccessIT {
   }
 
   @Test
-  void note_has_the_name_of_its_token_whatever_the_header_says() throws Exception {
+  void note_has_the_name_of_its_token_regardless_of_the_header() throws Exception {
     Map<String, String> deployer = bearer(gated.token("deployer", "WRITE", "noted"));
     Map<String, String> renamed = GatedServer.with(deployer, "x-heliograph-principal", "Ann");
 
@@ -163,7 +163,7 @@ class AccessIT {
   }
 
   @Test
-  void request_for_a_token_that_makes_no_sense_is_refused_by_field() throws Exception {
+  void invalid_token_request_is_rejected_with_the_field_name() throws Exception {
     Map<String, String> requests =
         Map.of(
             tokenRequest("admin", List.of("READ"), "a"),
@@ -355,7 +355,7 @@ class AccessIT {
   }
 
   @Test
-  void tails_tell_nothing_after_a_revocation() throws Exception {
+  void tails_send_nothing_after_a_revocation() throws Exception {
     String token = gated.token("follower", "READ", "tailed");
     Queue<String> events = new ConcurrentLinkedQueue<>();
     Queue<String> frames = new ConcurrentLinkedQueue<>();
@@ -420,7 +420,7 @@ class AccessIT {
   }
 
   @Test
-  void audit_log_has_queries_deletions_and_refusals_with_who_asked() throws Exception {
+  void audit_log_has_queries_deletions_and_rejections_with_their_principal() throws Exception {
     String token = gated.token("eraser", "ADMINISTER", "erased");
     gated.send("GET", "/prometheus/api/v1/query?query=ocelot_total", "", basic(token));
     gated.get("logs", bearer(token, "foreign"));
@@ -438,7 +438,7 @@ class AccessIT {
   }
 
   @Test
-  void secrets_are_in_no_log_answer_or_file() throws Exception {
+  void secrets_are_in_no_log_response_or_file() throws Exception {
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     var root = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     log.start();
@@ -446,10 +446,10 @@ class AccessIT {
     String token = gated.token("careful", "ADMINISTER", "vault");
     Map<String, String> session = gated.session(token);
     String wrong = token + "0";
-    List<String> told = new ArrayList<>();
-    told.add(gated.send("PUT", GatedServer.API + "secrets/hook", "\"marzipan\"", session).body());
-    told.add(gated.get("services", bearer(wrong)).body());
-    told.add(gated.call("AccessService/RevokeToken", "{\"id\":\"" + token + "\"}", session).body());
+    List<String> outputs = new ArrayList<>();
+    outputs.add(gated.send("PUT", GatedServer.API + "secrets/hook", "\"marzipan\"", session).body());
+    outputs.add(gated.get("services", bearer(wrong)).body());
+    outputs.add(gated.call("AccessService/RevokeToken", "{\"id\":\"" + token + "\"}", session).body());
     gated.call(
         "AlertService/TestReceiver",
         "{\"unsaved\":{\"type\":\"TYPE_WEBHOOK\",\"url\":\"marzipan\"}}",
@@ -457,19 +457,19 @@ class AccessIT {
     json(gated.call("AdminService/Flush", "{}", session));
     for (String form :
         List.of("status", "identity", "tokens", "secrets", "documents", "slow-queries")) {
-      told.add(json(gated.get(form, session)).toString());
+      outputs.add(json(gated.get(form, session)).toString());
     }
-    told.add(audit("careful"));
-    told.add(gated.send("GET", "/metrics", "", bearer(gated.admin)).body());
+    outputs.add(audit("careful"));
+    outputs.add(gated.send("GET", "/metrics", "", bearer(gated.admin)).body());
     root.detachAppender(log);
     List.copyOf(log.list)
-        .forEach(event -> told.add(event.getFormattedMessage() + event.getKeyValuePairs()));
-    told.addAll(files());
+        .forEach(event -> outputs.add(event.getFormattedMessage() + event.getKeyValuePairs()));
+    outputs.addAll(files());
 
     String cookie = requireNonNull(session.get("cookie"));
     for (String secret : List.of(token, gated.admin, cookie, "_marzipan")) {
       String random = secret.substring(secret.lastIndexOf('_') + 1);
-      assertThat(told.stream().filter(text -> text.contains(random)).count()).as(secret).isZero();
+      assertThat(outputs.stream().filter(text -> text.contains(random)).count()).as(secret).isZero();
     }
     assertThat(
             PosixFilePermissions.toString(

@@ -112,7 +112,7 @@ class AnomalousValuesIT {
   }
 
   @Test
-  void rule_tells_when_a_value_leaves_what_is_usual_and_not_before() throws Exception {
+  void rule_notifies_when_a_value_leaves_its_baseline_and_not_before() throws Exception {
     long now = ServerIT.nowUnixNanos();
     Gauge.Builder history = Gauge.newBuilder();
     for (int minute = HISTORY_MINUTES; minute >= 0; minute--) {
@@ -149,7 +149,7 @@ class AnomalousValuesIT {
   }
 
   @Test
-  void rule_in_another_language_or_with_a_limit_says_what_is_wrong() throws Exception {
+  void rule_in_another_language_or_with_a_threshold_reports_an_error() throws Exception {
     put("alert-rule/logs", RULE.replace("\"title\"", "\"language\": \"logql\", \"title\""));
     put("alert-rule/both", RULE.replace("\"title\"", "\"threshold\": {\"value\": 1}, \"title\""));
     await()

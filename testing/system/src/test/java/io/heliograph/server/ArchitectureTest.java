@@ -62,7 +62,7 @@ class ArchitectureTest {
 
   /** A class path that lacks modules would make every rule hold. */
   @Test
-  void classes_of_every_module_are_looked_at() {
+  void classes_of_every_module_are_checked() {
     for (String module :
         new String[] {
           "api.v1",
@@ -98,17 +98,17 @@ class ArchitectureTest {
   }
 
   @Test
-  void nothing_knows_the_server() {
+  void nothing_depends_on_the_server() {
     forbid(noClasses().that().resideOutsideOfPackage(SERVER), SERVER);
   }
 
   @Test
-  void alerting_runtime_is_known_to_the_server_alone() {
+  void only_the_server_depends_on_the_alerting_runtime() {
     forbid(noClasses().that().resideOutsideOfPackages(RUNTIME, SERVER), RUNTIME);
   }
 
   @Test
-  void receiver_knows_only_the_log_and_what_is_below_it() {
+  void receiver_depends_only_on_the_log_and_lower_layers() {
     forbid(
         noClasses().that().resideInAPackage(RECEIVER),
         TRACES,
@@ -131,7 +131,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void log_knows_no_consumer_and_no_producer() {
+  void log_depends_on_no_consumer_and_no_producer() {
     forbid(
         noClasses().that().resideInAPackage(LOG),
         TRACES,
@@ -143,7 +143,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void access_is_known_to_the_server_alone_and_knows_no_store() {
+  void access_is_used_only_by_the_server_and_depends_on_no_store() {
     forbid(noClasses().that().resideOutsideOfPackages(ACCESS, SERVER), ACCESS);
     forbid(
         noClasses().that().resideInAPackage(ACCESS),
@@ -158,14 +158,14 @@ class ArchitectureTest {
   }
 
   @Test
-  void openid_is_known_to_the_login_alone() {
+  void only_the_login_depends_on_openid() {
     forbid(
         noClasses().that().resideOutsideOfPackage("io.heliograph.access.login.."),
         "com.nimbusds..");
   }
 
   @Test
-  void mail_library_is_known_to_one_class_and_so_loaded_with_the_first_mail() {
+  void mail_library_is_used_by_one_class_and_so_loaded_lazily() {
     forbid(
         noClasses().that().doNotHaveSimpleName("SmtpSender"),
         "jakarta.mail..",
@@ -173,7 +173,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void kafka_is_known_to_its_log_alone() {
+  void only_the_kafka_log_depends_on_kafka() {
     forbid(
         noClasses().that().resideOutsideOfPackages(KAFKA_LOG, BROKERS),
         "org.apache.kafka..",
@@ -183,7 +183,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void kafka_log_and_cluster_know_the_log_and_no_store() {
+  void kafka_log_and_cluster_depend_on_the_log_and_no_store() {
     forbid(
         noClasses().that().resideInAnyPackage(KAFKA_LOG, CLUSTER),
         TRACES,
@@ -197,7 +197,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void stores_and_archive_know_each_other_by_the_ports_of_the_storage_core_alone() {
+  void stores_and_archive_interact_only_through_storage_core_interfaces() {
     forbid(
         noClasses().that().resideInAnyPackage(OBJECTS, ARCHIVE),
         TRACES,
@@ -213,7 +213,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void storage_core_knows_no_store() {
+  void storage_core_depends_on_no_store() {
     forbid(
         noClasses().that().resideInAPackage(STORAGE),
         TRACES,
@@ -226,27 +226,27 @@ class ArchitectureTest {
   }
 
   @Test
-  void trace_store_knows_no_other_store() {
+  void trace_store_depends_on_no_other_store() {
     forbid(noClasses().that().resideInAPackage(TRACES), LOGS, METRICS, DOCUMENTS, RECEIVER, QUERY);
   }
 
   @Test
-  void log_index_knows_no_other_store() {
+  void log_index_depends_on_no_other_store() {
     forbid(noClasses().that().resideInAPackage(LOGS), TRACES, METRICS, DOCUMENTS, RECEIVER, QUERY);
   }
 
   @Test
-  void metric_store_knows_no_other_store() {
+  void metric_store_depends_on_no_other_store() {
     forbid(noClasses().that().resideInAPackage(METRICS), TRACES, LOGS, DOCUMENTS, RECEIVER, QUERY);
   }
 
   @Test
-  void document_store_knows_no_other_store() {
+  void document_store_depends_on_no_other_store() {
     forbid(noClasses().that().resideInAPackage(DOCUMENTS), TRACES, LOGS, METRICS, RECEIVER, QUERY);
   }
 
   @Test
-  void templates_know_the_syntax_alone() {
+  void templates_depend_only_on_the_syntax() {
     check(
         noClasses()
             .that()
@@ -270,7 +270,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void promql_knows_no_store() {
+  void promql_depends_on_no_store() {
     forbid(
         noClasses().that().resideInAPackage(PROMQL),
         STORAGE,
@@ -285,7 +285,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void alerting_knows_promql_alone() {
+  void alerting_depends_only_on_promql() {
     forbid(
         noClasses().that().resideInAPackage(ALERTING),
         TRACES,
@@ -300,12 +300,12 @@ class ArchitectureTest {
   }
 
   @Test
-  void query_service_knows_no_receiver_no_log_and_no_rules() {
+  void query_service_depends_on_no_receiver_no_log_and_no_rules() {
     forbid(noClasses().that().resideInAPackage(QUERY), RECEIVER, LOG, ALERTING);
   }
 
   @Test
-  void gateway_knows_only_the_api_and_the_languages() {
+  void gateway_depends_only_on_the_api_and_the_languages() {
     forbid(
         noClasses().that().resideInAPackage(GATEWAY),
         TRACES,
@@ -347,12 +347,12 @@ class ArchitectureTest {
   }
 
   @Test
-  void query_service_knows_no_gateway() {
+  void query_service_depends_on_no_gateway() {
     forbid(noClasses().that().resideInAPackage(QUERY), GATEWAY);
   }
 
   @Test
-  void nothing_that_is_shipped_knows_the_testkit() {
+  void no_shipped_code_depends_on_the_testkit() {
     forbid(noClasses().that().resideOutsideOfPackage(TESTKIT), TESTKIT);
   }
 

@@ -110,7 +110,7 @@ class ArchiveIT {
   }
 
   @Test
-  void deletion_reaches_what_was_evicted_and_what_is_gone_is_named() throws Exception {
+  void deletion_reaches_evicted_data_and_missing_data_is_reported() throws Exception {
     keys.putAll(PastRequests.EVICTING);
     keys.put("object-store.restore-window", "1s");
     keys.put("object-store.grace-period", "4s");
@@ -156,7 +156,7 @@ class ArchiveIT {
 
   @Test
   void
-      restore_to_a_time_has_what_was_received_until_then_and_a_copy_that_only_reads_changes_nothing()
+      point_in_time_recovery_has_all_earlier_data_and_a_read_only_copy_changes_nothing()
           throws Exception {
     Instant time;
     long lastOffset;
@@ -196,7 +196,7 @@ class ArchiveIT {
   }
 
   @Test
-  void disk_that_is_lost_under_load_takes_only_what_was_not_shipped_and_that_is_named()
+  void disk_failure_under_load_loses_only_unshipped_data_and_reports_it()
       throws Exception {
     keys.put("detection.enabled", "false");
     QuickJava java = QuickJava.open(directory.resolve("java"));
@@ -235,7 +235,7 @@ class ArchiveIT {
   }
 
   @Test
-  void settings_that_make_no_sense_are_named() {
+  void invalid_settings_are_named() {
     Map.of(
             "object-store.url", "gs://bucket",
             "object-store.access-key-id", "alone",

@@ -112,7 +112,7 @@ class CatchUpIT {
   }
 
   @Test
-  void answers_say_that_they_lack_something_until_the_stores_have_caught_up() throws Exception {
+  void responses_are_marked_incomplete_until_the_stores_have_caught_up() throws Exception {
     Path data = killed();
     try (HeldStores stores = new HeldStores();
         HeliographServer server = RunningServer.start(data, rules(), stores);

@@ -80,7 +80,7 @@ class ClusterIT {
   }
 
   @Test
-  void leader_stops_server_is_killed_and_starts_empty_and_nothing_is_lost_or_twice()
+  void leader_stops_server_is_killed_and_starts_empty_and_nothing_is_lost_or_duplicated()
       throws Exception {
     QuickJava java = QuickJava.open(directory.resolve("java"));
     Path data = directory.resolve("killed");
@@ -202,7 +202,7 @@ class ClusterIT {
   }
 
   @Test
-  void cursor_goes_on_at_another_server() {
+  void cursor_resumes_on_another_server() {
     try (HeliographServer a = cluster.start("a", Map.of());
         HeliographServer b = cluster.start("b", Map.of());
         ServerClient first = ServerClient.of(a);
@@ -225,7 +225,7 @@ class ClusterIT {
   }
 
   @Test
-  void alert_is_told_once_and_its_end_by_the_next_holder() throws Exception {
+  void alert_is_notified_once_and_resolved_by_the_next_leader() throws Exception {
     List<String> messages = new CopyOnWriteArrayList<>();
     HttpServer webhook =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -274,7 +274,7 @@ class ClusterIT {
   }
 
   @Test
-  void server_that_is_behind_is_left_out_of_queries_until_it_has_caught_up() throws Exception {
+  void lagging_server_is_excluded_from_queries_until_it_has_caught_up() throws Exception {
     HeldStores held = new HeldStores();
     Map<String, String> impatient = cluster.settings("slow", Map.of("cluster.max-lag", "3s"));
     try (HeliographServer quick = cluster.start("quick", Map.of());

@@ -22,7 +22,7 @@ class CorrectedAnswersTest {
       """;
 
   @Test
-  void answer_that_is_as_it_was_needs_no_entry() throws Exception {
+  void unchanged_response_needs_no_entry() throws Exception {
     assertThat(unlisted(RELEASED)).isEmpty();
   }
 
@@ -64,7 +64,7 @@ class CorrectedAnswersTest {
   }
 
   @Test
-  void entry_without_a_reason_is_none() throws Exception {
+  void entry_without_a_reason_is_invalid() throws Exception {
     assertThat(
             unlisted(
                 RELEASED.replace("\"s\"", "\"h\""), correction("rates", "/unit", " ", "\"h\"")))
@@ -72,7 +72,7 @@ class CorrectedAnswersTest {
   }
 
   @Test
-  void long_answer_is_listed_by_its_hash_and_many_differences_as_one() throws Exception {
+  void long_response_is_listed_by_its_hash_and_many_differences_as_one() throws Exception {
     String present = RELEASED.replace("\"s\"", "\"" + "s".repeat(1_000) + "\"");
     assertThat(unlisted(present))
         .singleElement()

@@ -90,7 +90,7 @@ class DetectionIT {
   }
 
   @Test
-  void failingOperation_isAnIncident_thatPeopleLabel() throws Exception {
+  void failingOperation_isAnIncident_thatUsersLabel() throws Exception {
     try (HeliographServer server = RunningServer.start(directory);
         ServerClient sender = ServerClient.of(server)) {
       ManagedChannel channel =

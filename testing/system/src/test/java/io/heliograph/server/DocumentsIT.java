@@ -47,7 +47,7 @@ class DocumentsIT {
   }
 
   @Test
-  void document_thatWasAnswered_survivesAKill() throws Exception {
+  void acknowledgedDocument_survivesAKill() throws Exception {
     QuickJava java = QuickJava.open(directory.resolve("java"));
     try (ServerProcess process = new ServerProcess(java, directory.resolve("data"), directory)) {
       process.start();
@@ -101,9 +101,9 @@ class DocumentsIT {
   }
 
   @Test
-  void secret_isNamedByAnAddress_andNeverAnswered() throws Exception {
-    BlockingQueue<String> told = new LinkedBlockingQueue<>();
-    HttpServer receiver = receiver(told);
+  void secret_isReferencedByAUrl_andNeverReturned() throws Exception {
+    BlockingQueue<String> requestUris = new LinkedBlockingQueue<>();
+    HttpServer receiver = receiver(requestUris);
     Path rules = directory.resolve("rules.yml");
     Files.writeString(
         rules,
@@ -125,7 +125,7 @@ class DocumentsIT {
     try (HeliographServer server = RunningServer.start(data, settings)) {
       int port = server.queryPort();
       assertThat(send(port, "PUT", "/secrets/token", "T0KEN\n").statusCode()).isEqualTo(200);
-      assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("/T0KEN");
+      assertThat(requestUris.poll(60, TimeUnit.SECONDS)).isEqualTo("/T0KEN");
       // The policy restricts a tenant's receivers, but not the operator's.
       String test =
           "{\"unsaved\": {\"type\": \"TYPE_WEBHOOK\", \"url\": \"http://localhost:%d\"}}"
@@ -155,13 +155,13 @@ class DocumentsIT {
     }
   }
 
-  private static HttpServer receiver(BlockingQueue<String> told) throws IOException {
+  private static HttpServer receiver(BlockingQueue<String> requestUris) throws IOException {
     HttpServer receiver =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     receiver.createContext(
         "/",
         exchange -> {
-          told.add(exchange.getRequestURI().toString());
+          requestUris.add(exchange.getRequestURI().toString());
           exchange.sendResponseHeaders(200, -1);
           exchange.close();
         });

@@ -59,7 +59,7 @@ class ForeignApiHomesTest {
   /** The gate names paths too, to say which rights they need. */
   @ParameterizedTest
   @ValueSource(strings = {"prometheus", "loki", "tempo", "jaeger", "zipkin"})
-  void paths_are_asked_at_the_gateway_and_sent_to_at_the_receiver(String system) {
+  void query_paths_are_in_the_gateway_and_write_paths_in_the_receiver(String system) {
     assertThat(filesWith("(?<!ROOT \\+ )\"/" + system + "[/\"]"))
         .isNotEmpty()
         .allMatch(file -> file.matches("(gateway/" + system + "|receiver|access/gate)/.*"));
@@ -85,7 +85,7 @@ class ForeignApiHomesTest {
   }
 
   @Test
-  void keys_and_kinds_of_zipkins_mapping_stand_where_both_directions_read_them() {
+  void keys_and_kinds_of_the_zipkin_mapping_are_shared_by_both_directions() {
     assertThat(
             filesWith(
                 "\"(zipkin\\.(?!proto3)|otel\\.(scope|status)|network\\.|peer\\.|service\\.name|timestamp_missing)"

@@ -128,7 +128,7 @@ class FullDiskIT {
   }
 
   @Test
-  void withoutAFreeByte_theServerAnswers_stops_starts_andRecovers() throws Exception {
+  void withoutAFreeByte_theServerResponds_stops_starts_andRecovers() throws Exception {
     try (HeliographServer server = start("data", Map.of());
         ServerClient client = ServerClient.of(server)) {
       sendItems(client);

@@ -87,7 +87,7 @@ class GateIT {
   }
 
   private interface Probe {
-    Answer ask(Map<String, String> headers) throws Exception;
+    Answer send(Map<String, String> headers) throws Exception;
   }
 
   @TempDir static Path directory;
@@ -153,27 +153,27 @@ class GateIT {
     return ((Server) owner).serviceConfigs();
   }
 
-  private void check(String what, Takes takes, boolean ends, Probe probe) throws Exception {
+  private void check(String description, Takes takes, boolean ends, Probe probe) throws Exception {
     if (takes == Takes.NOTHING) {
       if (ends) {
-        answers.assertThat(probe.ask(Map.of())).as(what).isEqualTo(Answer.LET_IN);
+        answers.assertThat(probe.send(Map.of())).as(description).isEqualTo(Answer.LET_IN);
       }
       return;
     }
     for (Map.Entry<String, Map<String, String>> stranger : strangers.entrySet()) {
       answers
-          .assertThat(probe.ask(stranger.getValue()))
-          .as("%s, %s", what, stranger.getKey())
+          .assertThat(probe.send(stranger.getValue()))
+          .as("%s, %s", description, stranger.getKey())
           .isEqualTo(Answer.UNKNOWN);
     }
     for (String token : tooLittle(takes)) {
       answers
-          .assertThat(probe.ask(headers(token)))
-          .as("%s, %s", what, token)
+          .assertThat(probe.send(headers(token)))
+          .as("%s, %s", description, token)
           .isEqualTo(Answer.DENIED);
     }
     if (ends) {
-      answers.assertThat(probe.ask(headers(enough(takes)))).as(what).isEqualTo(Answer.LET_IN);
+      answers.assertThat(probe.send(headers(enough(takes)))).as(description).isEqualTo(Answer.LET_IN);
     }
   }
 
@@ -212,7 +212,7 @@ class GateIT {
   }
 
   @Test
-  void every_route_has_a_need_that_somebody_chose() throws Exception {
+  void every_route_has_an_explicit_access_requirement() throws Exception {
     List<String> forgotten =
         Stream.concat(queryRoutes().stream(), otlpHttpRoutes().stream())
             .map(ServiceConfig::route)

@@ -102,7 +102,7 @@ class HostileQueriesIT {
   }
 
   @Test
-  void hostile_queries_are_answered_or_refused_and_ingest_goes_on() throws Exception {
+  void hostile_queries_are_served_or_rejected_and_ingest_continues() throws Exception {
     SplittableRandom random = Seeds.random("hostile queries");
     AtomicBoolean isOver = new AtomicBoolean();
     List<Outcome> outcomes = new ArrayList<>();
@@ -118,11 +118,11 @@ class HostileQueriesIT {
       }
       List<HostileRequest> requests = new ArrayList<>(HostileRequests.some(random, QUERIES));
       Collections.shuffle(requests, new java.util.Random(random.nextLong()));
-      List<CompletableFuture<Outcome>> asked =
+      List<CompletableFuture<Outcome>> pending =
           requests.stream()
               .map(request -> CompletableFuture.supplyAsync(() -> outcome(http, request), threads))
               .toList();
-      for (CompletableFuture<Outcome> outcome : asked) {
+      for (CompletableFuture<Outcome> outcome : pending) {
         outcomes.add(outcome.join());
       }
       tails.shutdownNow();

@@ -60,7 +60,7 @@ class IngestPolicyIT {
   }
 
   @Test
-  void what_rules_match_is_in_no_file_no_answer_and_not_in_the_feed() throws Exception {
+  void redacted_values_are_in_no_file_no_response_and_not_in_the_feed() throws Exception {
     Path data = directory.resolve("data");
     Map<String, String> settings =
         Map.of(
@@ -109,7 +109,7 @@ class IngestPolicyIT {
   }
 
   @Test
-  void tenant_over_its_rate_is_told_to_wait_and_others_are_not() throws Exception {
+  void tenant_over_its_rate_limit_is_throttled_and_others_are_not() throws Exception {
     Map<String, String> settings =
         Map.of("limits.items-per-second", "*=1,large=100000", "limits.burst", "1s");
     String line = "[\"%d\",\"a\"]".formatted(nowNanos);

@@ -62,7 +62,7 @@ class JoiningIT {
   }
 
   @Test
-  void single_server_joins_with_its_data_hands_it_on_and_goes_back() throws Exception {
+  void single_server_joins_with_its_data_transfers_it_and_leaves_again() throws Exception {
     Path data = directory.resolve("old");
     try (HeliographServer single = RunningServer.start(data)) {
       checkAndSend(single);
@@ -140,7 +140,7 @@ class JoiningIT {
 
   /** The routes that GateIT's single server does not have. */
   @Test
-  void snapshots_are_for_those_alone_who_administer_all_tenants() throws Exception {
+  void snapshots_require_an_administrator_of_all_tenants() throws Exception {
     Path data = Files.createDirectory(directory.resolve("gated"));
     Files.writeString(data.resolve("admin.token"), "0123456789".repeat(4));
     try (GatedServer gated = GatedServer.start(data, cluster.settings("gated", ONE_REPLICA))) {
@@ -186,7 +186,7 @@ class JoiningIT {
 
   /** The Kafka properties require TLS and have no trust store. */
   @Test
-  void broker_with_tls_is_believed_if_an_authority_of_the_ca_file_vouches_for_it()
+  void broker_with_tls_is_trusted_if_the_ca_file_has_its_issuer()
       throws Exception {
     TestCa authority = TestCa.create("brokers");
     TestCertificate own = authority.server();
@@ -225,7 +225,7 @@ class JoiningIT {
   }
 
   @Test
-  void server_that_was_away_for_longer_than_retention_says_what_it_lacks() throws Exception {
+  void server_that_was_down_for_longer_than_retention_reports_the_gap() throws Exception {
     try (HeliographServer away = cluster.start("away", ONE_REPLICA)) {
       checkAndSend(away);
     }
@@ -243,7 +243,7 @@ class JoiningIT {
 
   /** The release was killed: some of its data is in its log alone. */
   @Test
-  void released_data_joins_and_is_copied_with_every_answer_as_it_was() throws Exception {
+  void released_data_joins_and_is_copied_with_every_response_unchanged() throws Exception {
     Path release = ReleasedDataIT.RELEASES.resolve("48d3dc6");
     ReleasedData data = new ReleasedData(release);
     data.unpack(directory);

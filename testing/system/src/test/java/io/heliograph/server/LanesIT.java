@@ -29,7 +29,7 @@ class LanesIT {
   @TempDir private Path directory;
 
   @Test
-  void data_andCursors_ofOtherNumbersOfLanes_goOn() throws Exception {
+  void data_andCursors_surviveAChangeOfTheLaneCount() throws Exception {
     List<TraceSummary> first = List.of();
     List<TraceSummary> paged = new ArrayList<>();
     String cursor = "";

@@ -52,7 +52,7 @@ class LargeRequestIT {
   @TempDir static Path directory;
 
   @Test
-  void large_requests_are_taken_on_every_path() throws Exception {
+  void large_requests_are_accepted_on_every_path() throws Exception {
     try (HeliographServer server = RunningServer.start(directory);
         HttpClient client = HttpClient.newHttpClient()) {
       for (LargeRequest request :
@@ -68,7 +68,7 @@ class LargeRequestIT {
 
   /** One request needs more than twice its size, so that they can't all be taken at once. */
   @Test
-  void senders_of_41_megabytes_at_once_are_all_served_with_the_heap_that_users_have()
+  void concurrent_requests_of_41_megabytes_are_all_served_with_a_heap_of_512_megabytes()
       throws Exception {
     ExportTraceServiceRequest request = backlog();
     byte[] body = request.toByteArray();

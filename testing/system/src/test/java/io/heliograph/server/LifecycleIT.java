@@ -112,7 +112,7 @@ class LifecycleIT {
   }
 
   @Test
-  void status_counts_what_a_tenant_has_even_after_a_restart() {
+  void status_counts_the_data_of_a_tenant_even_after_a_restart() {
     try (HeliographServer server = startWithoutSpanMetrics();
         ServerClient ours = ServerClient.of(server, "ours");
         ServerClient theirs = ServerClient.of(server, "theirs")) {
@@ -140,7 +140,7 @@ class LifecycleIT {
 
   /** The stores make visible what they have applied only now and then, unless somebody waits. */
   @Test
-  void strong_read_sees_what_was_acknowledged_just_before() {
+  void strong_read_sees_the_latest_acknowledged_write() {
     try (HeliographServer server = startWithoutSpanMetrics();
         ServerClient client = ServerClient.of(server)) {
       for (int sent = 1; sent <= 50; sent++) {
@@ -184,7 +184,7 @@ class LifecycleIT {
   }
 
   @Test
-  void used_data_directory_is_refused() {
+  void used_data_directory_is_rejected() {
     try (HeliographServer _ = RunningServer.start(directory)) {
       assertThatThrownBy(() -> RunningServer.start(directory))
           .isInstanceOf(ConfigException.class)
@@ -193,7 +193,7 @@ class LifecycleIT {
   }
 
   @Test
-  void data_directory_of_another_version_is_refused_with_the_name_of_the_file() throws IOException {
+  void data_directory_of_another_version_is_rejected_with_the_name_of_the_file() throws IOException {
     try (HeliographServer server = RunningServer.start(directory);
         ServerClient client = ServerClient.of(server)) {
       sendAll(client, truth);
@@ -212,7 +212,7 @@ class LifecycleIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"otlp-grpc-address", "otlp-http-address", "query-address"})
-  void used_port_is_refused_and_the_data_directory_is_free_again(String key) throws IOException {
+  void used_port_is_rejected_and_the_data_directory_is_free_again(String key) throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + taken.getLocalPort();
 
@@ -225,7 +225,7 @@ class LifecycleIT {
   }
 
   @Test
-  void ingest_feed_shows_what_was_taken_and_what_was_not() throws Exception {
+  void ingest_feed_shows_accepted_and_rejected_requests() throws Exception {
     try (HeliographServer server = RunningServer.start(directory);
         ServerClient client = ServerClient.of(server)) {
       var _ = client.send(truth.trace());

@@ -94,7 +94,7 @@ class LoginIT {
   }
 
   @Test
-  void cookie_is_worth_nothing_after_the_logout() throws Exception {
+  void cookie_is_invalid_after_the_logout() throws Exception {
     logIn("leaving@example.com", "shop");
     assertThat(cookies.getCookieStore().getCookies()).hasSize(1);
     String session =
@@ -110,7 +110,7 @@ class LoginIT {
   }
 
   @Test
-  void audit_log_tells_who_came_in_and_who_did_not() throws Exception {
+  void audit_log_records_successful_and_failed_logins() throws Exception {
     assertThat(logIn("guest@example.com", "guests")).isEqualTo("/?login-error=no-role");
     assertThat(cookies.getCookieStore().getCookies()).isEmpty();
     logIn("token:ops", "ops");

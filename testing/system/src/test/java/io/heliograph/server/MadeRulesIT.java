@@ -133,7 +133,7 @@ class MadeRulesIT {
   }
 
   @Test
-  void rule_reaches_a_webhook_within_seconds_and_is_resolved_when_it_goes() throws Exception {
+  void rule_reaches_a_webhook_within_seconds_and_is_resolved_when_paused() throws Exception {
     put("alert-receiver/test", receiver());
     put("alert-rule/many", ALWAYS);
 
@@ -257,7 +257,7 @@ class MadeRulesIT {
   }
 
   @Test
-  void broken_rules_say_what_is_wrong_and_hold_up_no_other() throws Exception {
+  void broken_rules_report_their_errors_and_block_no_other_rule() throws Exception {
     put("alert-rule/broken", "{\"title\": \"B\", \"expression\": \"sum(\"}");
     put(
         "alert-rule/lines",
@@ -275,7 +275,7 @@ class MadeRulesIT {
   }
 
   @Test
-  void documents_that_nobody_could_use_are_refused() throws Exception {
+  void invalid_documents_are_rejected() throws Exception {
     reject("alert-rule/typo", "{\"title\": \"U\", \"treshold\": 5}", "treshold");
     reject("alert-receiver/typeless", "{\"url\": \"http://a\"}", "type: none");
     reject(
@@ -287,7 +287,7 @@ class MadeRulesIT {
   }
 
   @Test
-  void silenced_alert_is_told_when_the_silence_has_gone() throws Exception {
+  void silenced_alert_is_notified_when_the_silence_ends() throws Exception {
     put(
         "alert-silence/night",
         "{\"matchers\": [{\"name\": \"team\", \"comparison\": \"COMPARISON_EQUAL\", \"value\":"
@@ -308,7 +308,7 @@ class MadeRulesIT {
   }
 
   @Test
-  void preview_and_trial_answer_before_anything_is_saved() throws Exception {
+  void preview_and_trial_respond_before_anything_is_saved() throws Exception {
     long now = ServerIT.nowUnixNanos();
     String range =
         "\"range\": {\"startUnixNano\": \"%d\", \"endUnixNano\": \"%d\"}"

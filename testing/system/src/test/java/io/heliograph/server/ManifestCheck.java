@@ -87,7 +87,7 @@ final class ManifestCheck {
   private void services() throws IOException, InterruptedException {
     List<Service> services =
         client
-            .ask(TraceServiceGrpc.getListServicesMethod(), ListServicesRequest.getDefaultInstance())
+            .query(TraceServiceGrpc.getListServicesMethod(), ListServicesRequest.getDefaultInstance())
             .getServicesList();
     assertThat(counts(services, Service::getName, Service::getSpanCount))
         .as("spans by service")
@@ -101,7 +101,7 @@ final class ManifestCheck {
     Map<GeneratedManifest.Operation, GeneratedManifest.OperationCounts> found = new HashMap<>();
     for (Operation one :
         client
-            .ask(
+            .query(
                 TraceServiceGrpc.getListOperationsMethod(),
                 ListOperationsRequest.getDefaultInstance())
             .getOperationsList()) {
@@ -139,7 +139,7 @@ final class ManifestCheck {
       assertThat(
               counts(
                   client
-                      .ask(
+                      .query(
                           TraceServiceGrpc.getListAttributeValuesMethod(),
                           ListAttributeValuesRequest.newBuilder()
                               .setKey(attribute.getKey())
@@ -191,7 +191,7 @@ final class ManifestCheck {
 
   private long recordCount(Filter filter) throws IOException, InterruptedException {
     return client
-        .ask(
+        .query(
             LogServiceGrpc.getGetLogHistogramMethod(),
             GetLogHistogramRequest.newBuilder().setFilter(filter).build())
         .getTotal();
@@ -202,7 +202,7 @@ final class ManifestCheck {
     Map<String, List<Object>> found = new HashMap<>();
     for (Metric metric :
         client
-            .ask(
+            .query(
                 MetricServiceGrpc.getListMetricsMethod(),
                 ListMetricsRequest.newBuilder().setLimit(10_000).build())
             .getMetricsList()) {
@@ -220,7 +220,7 @@ final class ManifestCheck {
   private void exemplars() throws IOException, InterruptedException {
     assertThat(
             client
-                .ask(
+                .query(
                     MetricServiceGrpc.getListExemplarsMethod(),
                     ListExemplarsRequest.newBuilder().setLimit(10_000).build())
                 .getExemplarsList())

@@ -169,7 +169,7 @@ final class OtlploadCounts {
   private long recordCount(Filter filter, TimeRange range)
       throws IOException, InterruptedException {
     return client
-        .ask(
+        .query(
             LogServiceGrpc.getGetLogHistogramMethod(),
             GetLogHistogramRequest.newBuilder().setFilter(filter).setRange(range).build())
         .getTotal();

@@ -64,7 +64,7 @@ class OtlploadIT {
 
   @ParameterizedTest
   @MethodSource("dataSets")
-  void everything_in_the_manifest_is_answered_exactly(int seed, String protocol) throws Exception {
+  void query_results_match_the_manifest_exactly(int seed, String protocol) throws Exception {
     Path dataSet = generate(seed);
     String tenant = "otlpload-" + seed;
     send(dataSet, protocol, tenant);

@@ -48,7 +48,7 @@ final class OutgoingTlsIT {
   }
 
   @Test
-  void receivers_areVerified_byAuthoritiesThatMayChange() throws Exception {
+  void receivers_areVerified_byCasThatMayChange() throws Exception {
     TestCa later = TestCa.create("later");
     String good = receiver(theirs.server());
     String unknown = receiver(later.server());
@@ -119,9 +119,9 @@ final class OutgoingTlsIT {
         new HttpsConfigurator(ours.context(certificate)) {
           @Override
           public void configure(HttpsParameters parameters) {
-            SSLParameters asking = getSSLContext().getDefaultSSLParameters();
-            asking.setNeedClientAuth(true);
-            parameters.setSSLParameters(asking);
+            SSLParameters mutualTls = getSSLContext().getDefaultSSLParameters();
+            mutualTls.setNeedClientAuth(true);
+            parameters.setSSLParameters(mutualTls);
           }
         });
     receiver.createContext(

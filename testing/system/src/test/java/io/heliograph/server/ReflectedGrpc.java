@@ -40,7 +40,7 @@ final class ReflectedGrpc {
   /** Asks a server for its services. */
   static ReflectedGrpc of(Channel server) throws Exception {
     ServerReflectionResponse services =
-        ask(server, ServerReflectionRequest.newBuilder().setListServices("").build());
+        reflect(server, ServerReflectionRequest.newBuilder().setListServices("").build());
     Map<String, com.google.protobuf.Descriptors.MethodDescriptor> methods = new LinkedHashMap<>();
     for (var service : services.getListServicesResponse().getServiceList()) {
       for (var method : describe(server, service.getName()).getMethods()) {
@@ -50,7 +50,7 @@ final class ReflectedGrpc {
     return new ReflectedGrpc(methods);
   }
 
-  private static ServerReflectionResponse ask(Channel server, ServerReflectionRequest request) {
+  private static ServerReflectionResponse reflect(Channel server, ServerReflectionRequest request) {
     CompletableFuture<ServerReflectionResponse> response = new CompletableFuture<>();
     StreamObserver<ServerReflectionRequest> requests =
         ServerReflectionGrpc.newStub(server)
@@ -77,7 +77,7 @@ final class ReflectedGrpc {
   private static ServiceDescriptor describe(Channel server, String service) throws Exception {
     Map<String, FileDescriptorProto> files = new LinkedHashMap<>();
     for (ByteString file :
-        ask(server, ServerReflectionRequest.newBuilder().setFileContainingSymbol(service).build())
+        reflect(server, ServerReflectionRequest.newBuilder().setFileContainingSymbol(service).build())
             .getFileDescriptorResponse()
             .getFileDescriptorProtoList()) {
       FileDescriptorProto read = FileDescriptorProto.parseFrom(file);

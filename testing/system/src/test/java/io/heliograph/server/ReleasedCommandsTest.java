@@ -13,7 +13,7 @@ import picocli.CommandLine;
 class ReleasedCommandsTest {
 
   @Test
-  void every_option_is_there_and_means_the_same() throws IOException {
+  void every_released_option_is_unchanged() throws IOException {
     SortedMap<String, String> forms = CommandForms.of(new CommandLine(Heliograph.class));
     forms.putAll(CommandForms.of(new CommandLine(Verify.class)));
     assertThat(ReleasedNames.lost("commands.txt", forms)).isEmpty();

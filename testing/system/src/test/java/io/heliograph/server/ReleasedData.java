@@ -45,17 +45,17 @@ final class ReleasedData {
   }
 
   /** Asks a server the release's questions. */
-  ObjectNode ask(int queryPort) throws IOException, InterruptedException {
+  ObjectNode query(int queryPort) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(
             List.of("python3", release.resolveSibling("ask.py").toString(), "" + queryPort));
     command.addAll(List.of(Files.readString(release.resolve("arguments")).strip().split("\\s+")));
-    Process asking =
+    Process script =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    try (InputStream answers = asking.getInputStream()) {
+    try (InputStream answers = script.getInputStream()) {
       // To the end: a parser closes the pipe at the last brace, before the script's line end.
       byte[] json = answers.readAllBytes();
-      requireSuccess("ask.py", asking);
+      requireSuccess("ask.py", script);
       return (ObjectNode) JSON.readTree(json);
     }
   }

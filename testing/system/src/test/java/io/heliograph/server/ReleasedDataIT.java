@@ -57,7 +57,7 @@ class ReleasedDataIT {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void data_is_sound_and_every_answer_as_it_was_or_listed_as_corrected(Path release)
+  void data_is_intact_and_every_response_is_unchanged_or_listed_as_corrected(Path release)
       throws Exception {
     ReleasedData data = new ReleasedData(release);
     data.unpack(directory);
@@ -71,7 +71,7 @@ class ReleasedDataIT {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void data_joinsANewLog_andGoesOn(Path release) throws Exception {
+  void data_joinsANewLog_andIngestContinues(Path release) throws Exception {
     ReleasedData data = new ReleasedData(release);
     data.unpack(directory);
     Path stored = directory.resolve("data");
@@ -90,7 +90,7 @@ class ReleasedDataIT {
   }
 
   @Test
-  void archive_without_a_record_of_its_stop_restores_to_the_same_answers() throws Exception {
+  void archive_without_a_record_of_its_stop_restores_to_the_same_responses() throws Exception {
     Path release = RELEASES.resolve("2aa342c");
     ReleasedData data = new ReleasedData(release);
     data.unpack("archive.tar.zst", directory);
@@ -115,7 +115,7 @@ class ReleasedDataIT {
       throws Exception {
     return CorrectedAnswers.read()
         .unlisted(
-            String.valueOf(release.getFileName()), data.answers(), data.ask(server.queryPort()));
+            String.valueOf(release.getFileName()), data.answers(), data.query(server.queryPort()));
   }
 
   /** Sends JSON of a tenant that the released data doesn't have. */

@@ -166,7 +166,7 @@ class SendDataIT {
   }
 
   @Test
-  void remoteWrite_asItIsOnTheWire_isTaken() throws Exception {
+  void remoteWrite_capturedRequests_areAccepted() throws Exception {
     JsonNode write =
         ShownConfiguration.of("prometheus.yaml", server.queryPort())
             .tree()
@@ -229,7 +229,7 @@ class SendDataIT {
   }
 
   @Test
-  void collector_asItIsOnTheWire_isTaken() throws Exception {
+  void collector_capturedRequests_areAccepted() throws Exception {
     exportAsTheCollector("11".repeat(16));
 
     assertThat(hasTrace("11".repeat(16))).isTrue();
@@ -458,7 +458,7 @@ class SendDataIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"prometheus", "loki", "tempo"})
-  void grafana_capturedRequests_areAnsweredForBearerAndBasic(String type) throws Exception {
+  void grafana_capturedRequests_areServedForBearerAndBasic(String type) throws Exception {
     List<JsonNode> captured = captured(type.equals("prometheus") ? "prom" : type);
     String traceId = "33".repeat(16);
     exportAsTheCollector(traceId);

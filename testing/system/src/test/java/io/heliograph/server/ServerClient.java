@@ -212,7 +212,7 @@ final class ServerClient implements AutoCloseable {
   }
 
   /** Queries over gRPC and HTTP/JSON; the responses must be equal. */
-  <Q extends Message, R extends Message> R ask(MethodDescriptor<Q, R> method, Q request)
+  <Q extends Message, R extends Message> R query(MethodDescriptor<Q, R> method, Q request)
       throws IOException, InterruptedException {
     R answer =
         ClientCalls.blockingUnaryCall(

@@ -108,7 +108,7 @@ class ServerIT {
   }
 
   @Test
-  void trace_over_grpc_equals_what_was_sent() {
+  void trace_over_grpc_round_trips() {
     for (ByteString traceId : truth.traceIds()) {
       assertThat(SentSpan.flat(client.trace(traceId)))
           .containsExactlyInAnyOrderElementsOf(truth.spansOf(traceId));
@@ -116,7 +116,7 @@ class ServerIT {
   }
 
   @Test
-  void trace_as_protobuf_over_http_equals_what_was_sent() throws Exception {
+  void trace_as_protobuf_over_http_round_trips() throws Exception {
     for (ByteString traceId : truth.traceIds()) {
       byte[] body = client.getProtobuf(path(traceId)).body();
       assertThat(SentSpan.flat(TracesData.parseFrom(body).getResourceSpansList()))
@@ -125,7 +125,7 @@ class ServerIT {
   }
 
   @Test
-  void trace_as_json_over_http_equals_what_was_sent() throws Exception {
+  void trace_as_json_over_http_round_trips() throws Exception {
     for (ByteString traceId : truth.traceIds()) {
       TracesData.Builder data = TracesData.newBuilder();
       OtlpJson.read(client.get(path(traceId)).body(), data);
@@ -211,7 +211,7 @@ class ServerIT {
   }
 
   @Test
-  void logs_of_a_trace_are_what_was_sent() {
+  void logs_of_a_trace_match_the_sent_records() {
     ByteString traceId = truth.records(sent -> !sent.getTraceId().isEmpty()).get(0).getTraceId();
 
     sameRecords(
@@ -223,7 +223,7 @@ class ServerIT {
   }
 
   @Test
-  void logs_by_word_are_what_was_sent() {
+  void logs_by_word_match_the_sent_records() {
     sameRecords(
         client.searchLogs(
             SearchLogsRequest.newBuilder()
@@ -244,14 +244,14 @@ class ServerIT {
   }
 
   @Test
-  void logs_by_the_search_box_are_what_was_sent() {
+  void logs_by_the_search_box_match_the_sent_records() {
     sameRecords(
         client.searchLogs(SearchLogsRequest.newBuilder().setQuery("\"in full refused\"").build()),
         truth.records(sent -> GeneratedBody.contains(sent.getBody(), "in full refused")));
   }
 
   @Test
-  void logs_by_severity_are_what_was_sent() {
+  void logs_by_severity_match_the_sent_records() {
     sameRecords(
         client.searchLogs(
             SearchLogsRequest.newBuilder()
@@ -297,7 +297,7 @@ class ServerIT {
   }
 
   @Test
-  void series_equal_what_was_sent() {
+  void series_round_trip() {
     for (String name : truth.points().stream().map(sent -> sent.metric()).distinct().toList()) {
       assertThat(
               SentPoint.flat(client.series(GetSeriesRequest.newBuilder().setMetric(name).build())))
@@ -353,7 +353,7 @@ class ServerIT {
   }
 
   @Test
-  void trace_that_nobody_sent_is_not_found() throws Exception {
+  void unknown_trace_is_not_found() throws Exception {
     ByteString unknown = ByteString.fromHex("000000000000000000000000000000ff");
 
     assertThatThrownBy(() -> client.trace(unknown)).satisfies(has(Status.Code.NOT_FOUND));
@@ -386,7 +386,7 @@ class ServerIT {
   }
 
   @Test
-  void trace_id_that_is_none_is_an_error() throws Exception {
+  void invalid_trace_id_is_an_error() throws Exception {
     HttpResponse<String> answer = client.get("/api/heliograph/v1/traces/xyz");
 
     assertThat(answer.statusCode()).isEqualTo(400);
@@ -450,7 +450,7 @@ class ServerIT {
   }
 
   @Test
-  void paths_of_prometheus_tell_the_state() throws Exception {
+  void prometheus_paths_report_the_state() throws Exception {
     assertThat(client.get("/prometheus/-/healthy").body()).isEqualTo("ok\n");
     assertThat(client.get("/prometheus/-/ready").body()).startsWith("ready\n");
     assertThat(client.get("/prometheus/api/v1/status/runtimeinfo").body())

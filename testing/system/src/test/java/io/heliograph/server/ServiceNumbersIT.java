@@ -93,7 +93,7 @@ class ServiceNumbersIT {
   }
 
   private static ListServicesResponse services(String environment) throws Exception {
-    return client.ask(
+    return client.query(
         TraceServiceGrpc.getListServicesMethod(),
         ListServicesRequest.newBuilder()
             .setRange(range)
@@ -109,7 +109,7 @@ class ServiceNumbersIT {
   }
 
   private static GetServiceGraphResponse graph(String environment) throws Exception {
-    return client.ask(
+    return client.query(
         TraceServiceGrpc.getGetServiceGraphMethod(),
         GetServiceGraphRequest.newBuilder().setRange(range).setEnvironment(environment).build());
   }
@@ -192,7 +192,7 @@ class ServiceNumbersIT {
         .containsExactly("POST /reserve 40/200", "UPDATE 40/200");
     for (String environment : List.of("production", "staging")) {
       GetChangesResponse changes =
-          client.ask(
+          client.query(
               CorrelationServiceGrpc.getGetChangesMethod(),
               GetChangesRequest.newBuilder()
                   .setRange(range)

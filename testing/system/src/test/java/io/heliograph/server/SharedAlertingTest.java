@@ -156,7 +156,7 @@ class SharedAlertingTest {
   }
 
   @Test
-  void alert_isToldOnce_andNotAgainByTheNextHolder() throws Exception {
+  void alert_isNotifiedOnce_andNotAgainByTheNextLeader() throws Exception {
     first.take(1);
     heat(1);
     eventually(() -> assertThat(second.receipts()).isOne());
@@ -184,7 +184,7 @@ class SharedAlertingTest {
   }
 
   @Test
-  void alertThatFiresAndEndsWithoutAHolder_isWrittenAndTold() throws Exception {
+  void alertThatFiresAndEndsWithoutALeader_isWrittenAndNotified() throws Exception {
     // The first evaluations after a start give no series of alerts.
     second.awaitEvaluation();
     heat(1);
@@ -216,7 +216,7 @@ class SharedAlertingTest {
   }
 
   @Test
-  void messageThatWasNotDelivered_isTheNextHoldersAlone() throws Exception {
+  void undeliveredNotification_isSentOnlyByTheNextLeader() throws Exception {
     isAway = true;
     first.take(1);
     heat(1);
@@ -237,7 +237,7 @@ class SharedAlertingTest {
   }
 
   @Test
-  void serverThatStartsLater_goesOnWithTheSameIncident_andEndsItAfterAGap() throws Exception {
+  void serverThatStartsLater_continuesTheSameIncident_andEndsItAfterAGap() throws Exception {
     first.take(1);
     heat(1);
     eventually(() -> assertThat(first.receipts()).isOne());
@@ -254,7 +254,7 @@ class SharedAlertingTest {
   }
 
   @Test
-  void endThatNoRunningServerSaw_isToldFromTheReceipt() throws Exception {
+  void endThatNoRunningServerSaw_isNotifiedFromTheReceipt() throws Exception {
     first.take(1);
     heat(1);
     eventually(() -> assertThat(first.receipts()).isOne());
@@ -267,7 +267,7 @@ class SharedAlertingTest {
   }
 
   @Test
-  void logOutage_isReportedByEachServer_andTheLastHolderSendsRuleAlerts() throws Exception {
+  void logOutage_isReportedByEachServer_andTheLastLeaderSendsRuleAlerts() throws Exception {
     first.take(1);
     first.lease.loseLog();
     second.lease.loseLog();
@@ -284,7 +284,7 @@ class SharedAlertingTest {
   }
 
   @Test
-  void incidentOfTheDetection_isToldOnce_whoeverWroteIt() throws Exception {
+  void anomalyIncident_isNotifiedOnce_whicheverServerWroteIt() throws Exception {
     write("open", 0);
     first.take(1);
     awaitTaken(FIRING);
@@ -316,7 +316,7 @@ class SharedAlertingTest {
   }
 
   @Test
-  void dashboardFile_isTakenByTheHolderAlone() throws Exception {
+  void dashboardFile_isImportedOnlyByTheLeader() throws Exception {
     for (AlertingServer server : List.of(first, second)) {
       Path own = Files.createDirectory(directory.resolve(server.equals(first) ? "a" : "b"));
       Path file =

@@ -34,7 +34,7 @@ class StatusIT {
   }
 
   @Test
-  void every_store_says_what_it_holds_of_the_tenant() throws Exception {
+  void every_store_reports_its_data_of_the_tenant() throws Exception {
     OtlpTruth truth = new OtlpTruth(Seeds.random("StatusIT"), ServerIT.nowUnixNanos());
     OtlpTruth others = new OtlpTruth(Seeds.random("StatusIT.others"), ServerIT.nowUnixNanos());
     try (HeliographServer server = RunningServer.start(directory);
@@ -89,7 +89,7 @@ class StatusIT {
   }
 
   @Test
-  void server_whoseDiskIsFull_isNotReady_andSaysWhy() throws Exception {
+  void server_withAFullDisk_isNotReady_andReportsTheReason() throws Exception {
     try (HeliographServer server =
         RunningServer.start(directory, Map.of("ingest-log.min-free-space", "1000000GiB"))) {
       HttpResponse<String> ready = get(server, "/readyz");

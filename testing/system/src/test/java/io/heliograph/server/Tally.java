@@ -22,18 +22,18 @@ public final class Tally {
    * found once, seed.
    */
   @SuppressWarnings("SystemOut") // a test run shows what it proved
-  public static void note(String what, long count, long items) {
+  public static void note(String kind, long count, long items) {
     String seed = HexFormat.of().toHexDigits(Seeds.seed());
     System.out.println(
-        what + ": " + count + ", items acknowledged and found once: " + items + ", seed " + seed);
-    add(what + "\t" + count + "\t" + items + "\t" + seed + "\n");
+        kind + ": " + count + ", items acknowledged and found once: " + items + ", seed " + seed);
+    add(kind + "\t" + count + "\t" + items + "\t" + seed + "\n");
   }
 
   /** Prints a line and adds it to the file, if there is one: what was seen, and how often. */
   @SuppressWarnings("SystemOut") // a test run shows what it proved
-  public static void note(String what, long count) {
-    System.out.println(what + ": " + count);
-    add(what + "\t" + count + "\n");
+  public static void note(String kind, long count) {
+    System.out.println(kind + ": " + count);
+    add(kind + "\t" + count + "\n");
   }
 
   private static void add(String line) {

@@ -116,14 +116,14 @@ class TenantsIT {
   }
 
   private static void awaitZebra(String subjectEnd) throws IOException {
-    Question asked =
+    Question probe =
         TenantQuestions.all().stream()
             .filter(question -> question.subject().endsWith(subjectEnd))
             .findFirst()
             .orElseThrow();
     await()
         .atMost(Duration.ofSeconds(60))
-        .until(() -> told(server, OWNER, asked).contains("zebra"));
+        .until(() -> rawResponse(server, OWNER, probe).contains("zebra"));
   }
 
   private static GatedServer start(String name) throws Exception {
@@ -139,12 +139,12 @@ class TenantsIT {
     return started;
   }
 
-  private static String token(GatedServer asked, String tenant) {
-    return requireNonNull(requireNonNull(TOKENS.get(asked)).get(tenant));
+  private static String token(GatedServer target, String tenant) {
+    return requireNonNull(requireNonNull(TOKENS.get(target)).get(tenant));
   }
 
-  private static String bearer(GatedServer asked, String tenant) {
-    return "Bearer " + token(asked, tenant);
+  private static String bearer(GatedServer target, String tenant) {
+    return "Bearer " + token(target, tenant);
   }
 
   @AfterAll
@@ -187,21 +187,21 @@ class TenantsIT {
         .isBetween(200, 201);
   }
 
-  private static ManagedChannel channel(GatedServer asked) {
-    return NettyChannelBuilder.forAddress("127.0.0.1", asked.server.queryPort())
+  private static ManagedChannel channel(GatedServer target) {
+    return NettyChannelBuilder.forAddress("127.0.0.1", target.server.queryPort())
         .usePlaintext()
         .build();
   }
 
-  private static Channel as(GatedServer asked, String tenant) {
+  private static Channel as(GatedServer target, String tenant) {
     return GatedServer.with(
-        asked.equals(server) ? toServer : toEmpty,
-        Map.of("authorization", bearer(asked, tenant), "x-heliograph-consistency", "strong"));
+        target.equals(server) ? toServer : toEmpty,
+        Map.of("authorization", bearer(target, tenant), "x-heliograph-consistency", "strong"));
   }
 
-  private static HttpRequest http(GatedServer asked, String tenant, String path) {
-    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + asked.server.queryPort() + path))
-        .headers("authorization", bearer(asked, tenant), "x-heliograph-consistency", "strong")
+  private static HttpRequest http(GatedServer target, String tenant, String path) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + target.server.queryPort() + path))
+        .headers("authorization", bearer(target, tenant), "x-heliograph-consistency", "strong")
         .build();
   }
 
@@ -221,20 +221,20 @@ class TenantsIT {
 
   /** Every method and path must have a request in {@code tenant-questions.txt}. */
   @Test
-  void everything_that_can_be_asked_has_a_question() throws IOException {
+  void every_endpoint_has_a_test_query() throws IOException {
     List<String> subjects = TenantQuestions.all().stream().map(Question::subject).toList();
 
     assertThat(subjects).doesNotHaveDuplicates().containsAll(grpc.names()).containsAll(httpPaths());
   }
 
   @Test
-  void nobody_is_told_of_another_tenant() throws Exception {
+  void no_response_reveals_another_tenant() throws Exception {
     Set<String> paths = httpPaths();
     SoftAssertions answers = new SoftAssertions();
     for (Question open : TenantQuestions.all()) {
       Question question = open.with(variables);
-      boolean isAsked = question.kind() != Kind.TAIL && question.kind() != Kind.ENDLESS;
-      if (isAsked && (!question.isHttp() || paths.contains(question.subject()))) {
+      boolean isFinite = question.kind() != Kind.TAIL && question.kind() != Kind.ENDLESS;
+      if (isFinite && (!question.isHttp() || paths.contains(question.subject()))) {
         check(question, answers);
       }
     }
@@ -242,11 +242,11 @@ class TenantsIT {
   }
 
   private static void check(Question question, SoftAssertions answers) throws Exception {
-    String toOther = ask(server, OTHER, question);
-    String toOwner = ask(server, OWNER, question);
+    String toOther = stableResponse(server, OTHER, question);
+    String toOwner = stableResponse(server, OWNER, question);
     switch (question.kind()) {
       case DATA -> {
-        answers.assertThat(toOther).as("%s", question).isEqualTo(ask(empty, OTHER, question));
+        answers.assertThat(toOther).as("%s", question).isEqualTo(stableResponse(empty, OTHER, question));
         answers.assertThat(toOwner).as("%s", question).isNotEqualTo(toOther).doesNotMatch(FAILED);
       }
       case SECRET -> {
@@ -259,31 +259,31 @@ class TenantsIT {
     }
   }
 
-  private static String ask(GatedServer asked, String tenant, Question question) throws Exception {
-    String told = told(asked, tenant, question);
+  private static String stableResponse(GatedServer target, String tenant, Question question) throws Exception {
+    String raw = rawResponse(target, tenant, question);
     return question.kind() == Kind.SECRET
-        ? told
-        : VOLATILE.matcher(told).replaceAll("").replaceAll("token:\\w+", "");
+        ? raw
+        : VOLATILE.matcher(raw).replaceAll("").replaceAll("token:\\w+", "");
   }
 
-  private static String told(GatedServer asked, String tenant, Question question) throws Exception {
+  private static String rawResponse(GatedServer target, String tenant, Question question) throws Exception {
     if (question.isHttp()) {
       HttpResponse<String> response =
           HTTP.send(
-              http(asked, tenant, question.request()),
+              http(target, tenant, question.request()),
               HttpResponse.BodyHandlers.ofString(StandardCharsets.ISO_8859_1));
       return response.statusCode() == 200
           ? response.body()
           : response.statusCode() + ": " + response.body();
     }
     StringBuilder answer = new StringBuilder();
-    grpc.call(as(asked, tenant), question.subject(), question.request())
+    grpc.call(as(target, tenant), question.subject(), question.request())
         .forEachRemaining(answer::append);
     return answer.toString();
   }
 
   @Test
-  void tails_show_what_their_own_tenant_sends() throws Exception {
+  void tails_show_only_data_of_their_own_tenant() throws Exception {
     for (Question open : TenantQuestions.all()) {
       if (open.kind() == Kind.TAIL) {
         Queue<String> toOwner = follow(OWNER, open.with(variables));
@@ -300,27 +300,27 @@ class TenantsIT {
     }
   }
 
-  private static boolean isAbout(Queue<String> told, String word, String idBegin) {
-    return told.stream().anyMatch(part -> part.contains(word) || part.contains(idBegin));
+  private static boolean isAbout(Queue<String> received, String word, String idBegin) {
+    return received.stream().anyMatch(part -> part.contains(word) || part.contains(idBegin));
   }
 
   /** Collects what a tail says, from now on. */
   private static Queue<String> follow(String tenant, Question question) {
-    Queue<String> told = new ConcurrentLinkedQueue<>();
+    Queue<String> received = new ConcurrentLinkedQueue<>();
     if (question.subject().endsWith("/tail")) {
       var _ =
           HTTP.newWebSocketBuilder()
               .header("authorization", bearer(server, tenant))
               .buildAsync(
                   URI.create("ws://127.0.0.1:" + server.server.queryPort() + question.request()),
-                  new Texts(told));
+                  new Texts(received));
     } else {
-      Thread.ofVirtual().start(() -> read(tenant, question, told));
+      Thread.ofVirtual().start(() -> read(tenant, question, received));
     }
-    return told;
+    return received;
   }
 
-  private static void read(String tenant, Question question, Queue<String> told) {
+  private static void read(String tenant, Question question, Queue<String> received) {
     try {
       Iterator<String> messages =
           question.isHttp()
@@ -329,17 +329,17 @@ class TenantsIT {
                   .body()
                   .iterator()
               : grpc.call(as(server, tenant), question.subject(), question.request());
-      messages.forEachRemaining(told::add);
+      messages.forEachRemaining(received::add);
     } catch (IOException | InterruptedException | java.io.UncheckedIOException e) {
       // The end of the test.
     }
   }
 
-  private record Texts(Queue<String> told) implements WebSocket.Listener {
+  private record Texts(Queue<String> received) implements WebSocket.Listener {
     @Override
     public @Nullable CompletionStage<?> onText(
         WebSocket socket, CharSequence part, boolean isLast) {
-      told.add(part.toString());
+      received.add(part.toString());
       socket.request(1);
       return null;
     }

@@ -117,7 +117,7 @@ final class TlsIT {
 
   @ParameterizedTest
   @EnumSource
-  void httpPorts_answer(HttpClient.Version version) throws Exception {
+  void httpPorts_respond(HttpClient.Version version) throws Exception {
     try (HttpClient client =
         HttpClient.newBuilder().version(version).sslContext(AUTHORITY.context()).build()) {
       for (HttpRequest request :
@@ -228,7 +228,7 @@ final class TlsIT {
   }
 
   @Test
-  void clientCertificates_areAskedAtThePortsNamed_andPlainPortsStayPlain() throws IOException {
+  void clientCertificates_areRequiredOnTheListedPorts_andPlainPortsStayPlain() throws IOException {
     TestCa clients = TestCa.create("clients");
     Instant now = Instant.now();
     TestCertificate rsa =
@@ -258,7 +258,7 @@ final class TlsIT {
 
   /** The files lie as Kubernetes mounts a secret. */
   @Test
-  void changedFiles_countForNewConnections_andOpenOnesGoOn() throws IOException {
+  void changedFiles_applyToNewConnections_andOpenOnesContinue() throws IOException {
     TestCa oldClients = TestCa.create("clients");
     TestCa newClients = TestCa.create("new clients");
     TestCertificate first = AUTHORITY.server();

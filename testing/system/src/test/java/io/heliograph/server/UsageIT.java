@@ -88,7 +88,7 @@ class UsageIT {
   }
 
   @Test
-  void usage_addsUpToWhatTheStoresHave() throws Exception {
+  void usage_addsUpToTheStoredData() throws Exception {
     try (ServerClient client = sent("shop")) {
       GetUsageResponse usage = usage(client);
 
@@ -163,7 +163,7 @@ class UsageIT {
   }
 
   @Test
-  void aTenantsOwnNumberOfSeries_holdsInsteadOfTheOthers() throws Exception {
+  void perTenantSeriesLimit_overridesTheDefault() throws Exception {
     try (ServerClient client = sent("narrow")) {
       assertThat(usage(client).getSignals(2).getSeriesCount()).isEqualTo(1);
       assertThat(client.status().getStores(2).getLimitedMetricsList()).hasSize(1);
@@ -192,7 +192,7 @@ class UsageIT {
   }
 
   @Test
-  void beyondItsRate_aTenantIsToldWhenToComeAgain_andOthersAreNot() throws Exception {
+  void tenantOverItsRateLimit_getsARetryDelay_andOthersDoNot() throws Exception {
     try (ServerClient client = ServerClient.of(server, "counted");
         ServerClient other = ServerClient.of(server, "other")) {
       int answered = 0;
@@ -212,14 +212,14 @@ class UsageIT {
           .isBetween(Duration.ofNanos(1), Duration.ofSeconds(1));
       assertThat(client.status().getVersion()).as("status needs no query slot").isNotEmpty();
       assertThat(usage(other).getActivity().getRefusedQueryCount()).isZero();
-      int asked = answered + 1;
+      int expectedQueries = answered + 1;
       await()
           .ignoreExceptions()
           .pollDelay(Duration.ofSeconds(1))
           .untilAsserted(() -> {
             TenantActivity activity = usage(client).getActivity();
             assertThat(activity.getRefusedQueryCount()).isPositive();
-            assertThat(activity.getQueryCount() - activity.getRefusedQueryCount()).isEqualTo(asked);
+            assertThat(activity.getQueryCount() - activity.getRefusedQueryCount()).isEqualTo(expectedQueries);
           });
     }
   }
@@ -239,7 +239,7 @@ class UsageIT {
         "/jaeger/api/v3/services",
         "/zipkin/api/v2/services"
       })
-  void everyApi_answers429WithRetryAfter(String path) throws Exception {
+  void everyApi_returns429WithRetryAfter(String path) throws Exception {
     try (ServerClient client = ServerClient.of(server, "hasty")) {
       HttpResponse<String> answer = client.get(path);
       for (int i = 0; i < ATTEMPTS && answer.statusCode() != 429; i++) {

@@ -51,12 +51,12 @@ final class ZoneTrial {
           .isEmpty();
     }
     mend();
-    long mendedNanos = System.nanoTime();
-    zones.await(zone.name() + " rejoins", () -> zones.isWhole(mendedNanos));
-    moments.put(Moment.REJOINED, since(mendedNanos));
+    long repairedNanos = System.nanoTime();
+    zones.await(zone.name() + " rejoins", () -> zones.isWhole(repairedNanos));
+    moments.put(Moment.REJOINED, since(repairedNanos));
     zones.awaitSteady(STEADY);
     moments.put(
-        Moment.PAUSE_AT_RETURN, traffic.writes.longestPause(mendedNanos, System.nanoTime()));
+        Moment.PAUSE_AT_RETURN, traffic.writes.longestPause(repairedNanos, System.nanoTime()));
     return new ZoneReport.Row(zone.name() + ": " + fault.kind.text, roles, moments);
   }
 

@@ -121,8 +121,8 @@ final class Zones implements AutoCloseable {
   }
 
   /** Fails if it does not happen, or a process ends meanwhile. */
-  void await(String what, Callable<Boolean> hasHappened) {
-    Awaitility.await(what)
+  void await(String description, Callable<Boolean> hasHappened) {
+    Awaitility.await(description)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(200))
         .atMost(TIMEOUT)

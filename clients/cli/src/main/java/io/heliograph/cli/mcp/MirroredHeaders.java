@@ -16,9 +16,9 @@ import java.util.function.UnaryOperator;
  * The HTTP headers that repeat fields of the request body, so that proxies can route on them. Since
  * MCP version 2026-07-28 they are required and must match the body. Immutable.
  *
- * @param given returns all values of the named header
+ * @param headerValues returns all values of the named header
  */
-record MirroredHeaders(Function<String, List<String>> given) {
+record MirroredHeaders(Function<String, List<String>> headerValues) {
 
   private static final String VERSION = "MCP-Protocol-Version";
   private static final String ENCODED_BEGIN = "=?base64?";
@@ -28,7 +28,7 @@ record MirroredHeaders(Function<String, List<String>> given) {
   private static final String BATCHING = ProtocolVersions.MCP_2025_03_26;
 
   private String version() {
-    return given.apply(VERSION).stream().findFirst().orElse(BATCHING);
+    return headerValues.apply(VERSION).stream().findFirst().orElse(BATCHING);
   }
 
   boolean namesHandshakeVersion() {
@@ -57,7 +57,7 @@ record MirroredHeaders(Function<String, List<String>> given) {
   }
 
   private Optional<String> compare(String header, Object inBody, UnaryOperator<String> decoding) {
-    List<String> values = given.apply(header);
+    List<String> values = headerValues.apply(header);
     return values.size() == 1 && decoding.apply(values.getFirst()).equals(inBody)
         ? Optional.empty()
         : Optional.of(

@@ -30,9 +30,9 @@ public final class TimeParser {
    */
   public static long time(String text, Instant now) {
     String trimmed = text.strip();
-    Matcher written = DATE_AND_TIME.matcher(trimmed);
-    if (written.matches()) {
-      return unixNanos(written.group(1), written.group(2), text);
+    Matcher absolute = DATE_AND_TIME.matcher(trimmed);
+    if (absolute.matches()) {
+      return unixNanos(absolute.group(1), absolute.group(2), text);
     }
     if (trimmed.equals("now")) {
       return unixNanos(now);
@@ -40,7 +40,7 @@ public final class TimeParser {
     try {
       return unixNanos(now.minus(duration(trimmed)));
     } catch (IllegalArgumentException e) {
-      throw noTime(text);
+      throw invalidTime(text);
     }
   }
 
@@ -50,11 +50,11 @@ public final class TimeParser {
           LocalDateTime.parse(date + "T" + (time == null ? "00:00" : time))
               .toInstant(ZoneOffset.UTC));
     } catch (DateTimeParseException e) {
-      throw noTime(text);
+      throw invalidTime(text);
     }
   }
 
-  private static IllegalArgumentException noTime(String text) {
+  private static IllegalArgumentException invalidTime(String text) {
     return new IllegalArgumentException(
         "'"
             + text

@@ -19,7 +19,7 @@ final class Grants {
     public Right convert(String text) {
       return Stream.of(
               Right.RIGHT_INGEST, Right.RIGHT_READ, Right.RIGHT_WRITE, Right.RIGHT_ADMINISTER)
-          .filter(right -> word(right).equalsIgnoreCase(text.strip()))
+          .filter(right -> permissionName(right).equalsIgnoreCase(text.strip()))
           .findFirst()
           .orElseThrow(() ->
               new TypeConversionException(
@@ -30,7 +30,7 @@ final class Grants {
   private Grants() {}
 
   static String rights(Grant grant) {
-    return grant.getRightsList().stream().map(Grants::word).collect(Collectors.joining(","));
+    return grant.getRightsList().stream().map(Grants::permissionName).collect(Collectors.joining(","));
   }
 
   static String tenants(Grant grant) {
@@ -43,7 +43,7 @@ final class Grants {
     return unixNanos == 0 ? "never" : Formats.timeSeconds(unixNanos);
   }
 
-  private static String word(Right right) {
+  private static String permissionName(Right right) {
     return right.name().replace("RIGHT_", "").toLowerCase(Locale.ROOT);
   }
 }

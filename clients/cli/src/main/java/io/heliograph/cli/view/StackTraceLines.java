@@ -42,12 +42,12 @@ final class StackTraceLines {
   private static List<List<String>> frames(List<Frame> frames, Terminal terminal) {
     int innermost = frames.stream().allMatch(Frame::isLibrary) ? LIBRARY_FRAMES_SHOWN : 1;
     List<List<String>> lines = new ArrayList<>();
-    int own = 0;
+    int applicationFrames = 0;
     int foldStart = 0;
     for (int i = 0; i < frames.size(); i++) {
       Frame frame = frames.get(i);
-      own += frame.isLibrary() ? 0 : 1;
-      if (i < innermost || (!frame.isLibrary() && own <= APPLICATION_FRAMES_SHOWN)) {
+      applicationFrames += frame.isLibrary() ? 0 : 1;
+      if (i < innermost || (!frame.isLibrary() && applicationFrames <= APPLICATION_FRAMES_SHOWN)) {
         lines.add(folded(frames.subList(foldStart, i), terminal));
         lines.add(shown(frame, terminal));
         foldStart = i + 1;

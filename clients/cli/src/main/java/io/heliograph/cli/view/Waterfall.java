@@ -88,18 +88,18 @@ public final class Waterfall {
   /**
    * Returns the span names, indented by depth. Indentation is capped so that names stay visible.
    *
-   * @param isShort whether to show the service only if it differs from the caller's
+   * @param omitsRepeatedService whether to show the service only if it differs from the caller's
    */
-  private List<String> names(boolean isShort, int columns) {
+  private List<String> names(boolean omitsRepeatedService, int columns) {
     List<String> names = new ArrayList<>();
     List<String> callers = new ArrayList<>();
     for (SpanTree.Row row : rows) {
       callers.subList(row.depth(), callers.size()).clear();
-      boolean isSame = !callers.isEmpty() && callers.getLast().equals(row.service());
+      boolean isSameService = !callers.isEmpty() && callers.getLast().equals(row.service());
       callers.add(row.service());
       names.add(
           "  ".repeat(Math.min(columns / 4, row.depth()))
-              + (isShort && isSame ? "" : row.service() + " ")
+              + (omitsRepeatedService && isSameService ? "" : row.service() + " ")
               + Formats.printable(row.span().getName()));
     }
     return names;

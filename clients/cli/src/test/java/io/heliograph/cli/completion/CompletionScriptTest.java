@@ -75,7 +75,7 @@ class CompletionScriptTest {
         "heliograph logs service:le | ledger",
         "heliograph logs -o j | json"
       })
-  void bash_completes_commands_options_and_what_the_server_knows(String line, String completed)
+  void bash_completes_commands_options_and_values_from_the_server(String line, String completed)
       throws Exception {
     // Bash treats the colon as a separate word.
     String words = line.replace(":", " : ");
@@ -113,12 +113,12 @@ class CompletionScriptTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"bash", "zsh"})
-  void script_is_sound(String shell) throws Exception {
+  void script_has_valid_syntax(String shell) throws Exception {
     assertThat(shell(shell, "-n", script(shell).toString())).isEmpty();
   }
 
   @Test
-  void server_is_asked_for_services_and_attributes() {
+  void server_is_queried_for_services_and_attributes() {
     console
         .api
         .answer(

@@ -70,7 +70,7 @@ class DocumentsCommandTest {
   }
 
   @Test
-  void document_is_printed_as_it_was_put() throws InterruptedException {
+  void document_is_printed_unchanged() throws InterruptedException {
     answerGet("{ \"a\":\n 1 }");
 
     assertThat(console.run("documents", "get", "saved-search/x", "--version", "2")).isZero();
@@ -82,7 +82,7 @@ class DocumentsCommandTest {
   }
 
   @Test
-  void file_is_put_on_the_newest_version_unless_it_is_that() throws Exception {
+  void file_replaces_the_newest_version_unless_it_is_identical() throws Exception {
     answerGet("{}");
     console.api.answer(
         DocumentServiceGrpc.getPutDocumentMethod(),

@@ -101,7 +101,7 @@ class LogsCommandTest {
   }
 
   @Test
-  void following_goes_on_from_its_cursor_when_the_server_is_lost() {
+  void following_resumes_from_its_cursor_after_a_disconnect() {
     console.api.answerBy(
         LogServiceGrpc.getTailLogsMethod(),
         request ->

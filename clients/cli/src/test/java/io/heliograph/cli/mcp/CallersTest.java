@@ -33,7 +33,7 @@ class CallersTest {
       "io.modelcontextprotocol/clientCapabilities":{}}\
       """;
 
-  private static final GetIdentityResponse NOBODY =
+  private static final GetIdentityResponse UNAUTHENTICATED_IDENTITY =
       GetIdentityResponse.newBuilder().setRequiresAuthentication(true).build();
 
   private final FakeApi api = StdioProcess.answering(new FakeApi());
@@ -46,7 +46,7 @@ class CallersTest {
   void start() throws IOException {
     api.answer(
         AccessServiceGrpc.getGetIdentityMethod(),
-        NOBODY.toBuilder().setPrincipal("token:a").build());
+        UNAUTHENTICATED_IDENTITY.toBuilder().setPrincipal("token:a").build());
     server = GuardedApi.plain(api);
     client =
         HeliographClient.connect(
@@ -109,14 +109,14 @@ class CallersTest {
 
   @Test
   void request_thatTheServerCannotAuthenticate_is401() throws Exception {
-    api.answer(AccessServiceGrpc.getGetIdentityMethod(), NOBODY);
+    api.answer(AccessServiceGrpc.getGetIdentityMethod(), UNAUTHENTICATED_IDENTITY);
 
     assertThat(post(search(""), TOKEN).statusCode()).isEqualTo(401);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", VERSIONED})
-  void tool_overHttp_asksWithTheCallersToken(String meta) throws Exception {
+  void tool_overHttp_queriesWithTheCallersToken(String meta) throws Exception {
     assertThat(post(search(meta), TOKEN).body()).contains("shop POST /orders");
 
     // If the server does not report the caller's identity, it still authorizes the tool call.
@@ -127,7 +127,7 @@ class CallersTest {
   }
 
   @Test
-  void tool_onStreams_asksWithTheCommandsToken() {
+  void tool_onStreams_queriesWithTheCommandsToken() {
     assertThat(StdioProcess.answer(StdioProcess.dispatcher(client), search("")))
         .get()
         .asString()

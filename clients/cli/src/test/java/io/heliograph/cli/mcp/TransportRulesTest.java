@@ -122,7 +122,7 @@ class TransportRulesTest {
   }
 
   @Test
-  void batch_hasAnAnswerForEachRequest() throws Exception {
+  void batch_hasAResponseForEachRequest() throws Exception {
     String batch = "[%s,%s,%s,5]".formatted(PING, NOTICE, request("tools/call", ""));
 
     assertThat(post(batch)).startsWith("200 [").containsSubsequence("\"p\"", "shop", "-32600");
@@ -160,7 +160,7 @@ class TransportRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", NEW})
-  void cancellation_endsTheCallOfTheServer_andNothingIsAnswered(String version) throws Exception {
+  void cancellation_endsTheServerCall_andSendsNoResponse(String version) throws Exception {
     neverAnswer();
     McpDispatcher.Caller caller = dispatcher.ownCaller();
     FutureTask<Optional<Reply>> reply =

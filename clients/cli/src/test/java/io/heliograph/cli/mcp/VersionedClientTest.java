@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Timeout;
 class VersionedClientTest {
 
   private final FakeApi api = StdioProcess.answering(new FakeApi());
-  private final HeliographClient asking = api.client(HeliographClient.Options.DEFAULT);
-  private final McpDispatcher dispatcher = StdioProcess.dispatcher(asking);
+  private final HeliographClient queryClient = api.client(HeliographClient.Options.DEFAULT);
+  private final McpDispatcher dispatcher = StdioProcess.dispatcher(queryClient);
 
   @AfterEach
   void close() {
-    asking.close();
+    queryClient.close();
     api.close();
   }
 
@@ -56,7 +56,7 @@ class VersionedClientTest {
     Pipe in = Pipe.open();
     Pipe out = Pipe.open();
     try (OutputStream queries = Channels.newOutputStream(in.sink());
-        InputStream asked = Channels.newInputStream(in.source());
+        InputStream requests = Channels.newInputStream(in.source());
         OutputStream answers = Channels.newOutputStream(out.sink());
         InputStream answered = Channels.newInputStream(out.source())) {
       Thread server =
@@ -64,7 +64,7 @@ class VersionedClientTest {
               .start(() -> {
                 try {
                   StdioTransport.serve(
-                      dispatcher, asked, new PrintStream(answers, true, StandardCharsets.UTF_8));
+                      dispatcher, requests, new PrintStream(answers, true, StandardCharsets.UTF_8));
                 } catch (IOException e) {
                   throw new UncheckedIOException(e);
                 }
@@ -81,13 +81,13 @@ class VersionedClientTest {
 
   @Test
   void tools_are_served_over_http() throws IOException {
-    try (HttpTransport server = HttpTransport.open(dispatcher, StdioProcess.callers(asking), 0)) {
+    try (HttpTransport server = HttpTransport.open(dispatcher, StdioProcess.callers(queryClient), 0)) {
       verifyTools(HttpClientMcpTransport.builder(server.url()).build());
     }
   }
 
   @Test
-  void message_that_is_none_is_answered_with_an_error() {
+  void invalid_message_gets_an_error_response() {
     for (String message : new String[] {"[]", "5", "{\"jsonrpc\":\"2.0\"}"}) {
       assertThat(StdioProcess.answer(dispatcher, message))
           .get()

@@ -63,7 +63,7 @@ class CredentialOptionsTest {
   }
 
   @Test
-  void variables_giveTokenAndAuthority() {
+  void variables_setTokenAndCa() {
     assertThat(whoami("https://" + server.address() + "/")).as(console.err()).isZero();
     assertThat(whoami(server.address())).as(console.err()).isZero();
   }
@@ -90,7 +90,7 @@ class CredentialOptionsTest {
   }
 
   @Test
-  void certificate_ofAnUnknownAuthorityOrAnotherName_isNotTrusted() throws IOException {
+  void certificate_ofAnUnknownCaOrAnotherName_isNotTrusted() throws IOException {
     try (GuardedApi other =
         GuardedApi.tls(console.api, authority.server("other.example").write(directory, "other"))) {
       assertFails(whoami(other.address()), "not trusted", "127.0.0.1 found");
@@ -100,7 +100,7 @@ class CredentialOptionsTest {
   }
 
   @Test
-  void scheme_thatIsWrong_isAnsweredWithTheOther() throws IOException {
+  void wrongScheme_errorSuggestsTheOther() throws IOException {
     assertFails(whoami("http://" + server.address()), "--server https://" + server.address());
     try (GuardedApi plain = GuardedApi.plain(console.api)) {
       assertFails(
@@ -109,14 +109,14 @@ class CredentialOptionsTest {
   }
 
   @Test
-  void clientCertificate_isShownOrAskedFor() throws IOException {
+  void clientCertificate_isPresentedOrReportedAsMissing() throws IOException {
     TestCertificate.PemFiles own = authority.client("a").write(directory, "client");
-    try (GuardedApi asking =
+    try (GuardedApi mutualTls =
         GuardedApi.tls(console.api, authority.server().write(directory, "asking"), ca)) {
-      assertFails(whoami(asking.address()), "--certificate-file");
+      assertFails(whoami(mutualTls.address()), "--certificate-file");
       assertThat(
               whoami(
-                  asking.address(),
+                  mutualTls.address(),
                   "--certificate-file",
                   own.certificate(),
                   "--key-file",
@@ -126,7 +126,7 @@ class CredentialOptionsTest {
   }
 
   @Test
-  void files_thatWillNotDo_areWrongUsage() {
+  void invalidFiles_areUsageErrors() {
     assertThat(whoami(server.address(), "--token-file", directory.resolve("none")))
         .isEqualTo(ExitStatus.WRONG_USAGE);
     assertThat(console.err()).contains("none: no such file");

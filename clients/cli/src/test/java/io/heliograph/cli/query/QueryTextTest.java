@@ -28,7 +28,7 @@ class QueryTextTest {
         "body:{\"app\":1}; false; false",
         "\"a = {\"; false; false"
       })
-  void logql_is_known_by_its_selector(String text, boolean isLogql, boolean isMetricQuery) {
+  void logql_is_detected_by_its_selector(String text, boolean isLogql, boolean isMetricQuery) {
     assertThat(LogQueryInput.isLogql(text)).isEqualTo(isLogql);
     if (isLogql) {
       assertThat(LogQueryInput.isMetricQuery(text)).isEqualTo(isMetricQuery);
@@ -43,7 +43,7 @@ class QueryTextTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{ status = error }", " ({} && {}) | count() > 2", "{}"})
-  void traceql_is_asked_as_it_is(String text) {
+  void traceql_is_sent_unchanged(String text) {
     assertThat(request(text)).isEqualTo(SearchTracesRequest.newBuilder().setQuery(text).build());
   }
 
@@ -79,7 +79,7 @@ class QueryTextTest {
   }
 
   @Test
-  void step_gives_at_most_so_many_values() {
+  void step_limits_the_number_of_values() {
     TimeRange hour =
         TimeRange.newBuilder().setStartUnixNano(1).setEndUnixNano(3_600_000_000_001L).build();
 

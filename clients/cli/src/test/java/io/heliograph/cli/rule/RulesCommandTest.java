@@ -36,7 +36,7 @@ class RulesCommandTest {
   }
 
   @Test
-  void check_counts_the_rules_of_sound_files() throws IOException {
+  void check_counts_the_rules_of_valid_files() throws IOException {
     String file = file("rules.yml", RULES);
 
     assertThat(console.run("rules", "check", file)).isZero();
@@ -45,7 +45,7 @@ class RulesCommandTest {
   }
 
   @Test
-  void check_names_what_is_wrong() throws IOException {
+  void check_reports_errors() throws IOException {
     String file = file("rules.yml", RULES.replace("record: b", "alert: b, record: b"));
 
     assertThat(console.run("rules", "check", file)).isEqualTo(1);
@@ -90,7 +90,7 @@ class RulesCommandTest {
   }
 
   @Test
-  void rules_without_a_command_is_wrong_usage() {
+  void rules_without_a_command_is_a_usage_error() {
     assertThat(console.run("rules")).isEqualTo(2);
   }
 }

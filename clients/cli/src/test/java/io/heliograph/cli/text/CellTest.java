@@ -23,7 +23,7 @@ class CellTest {
   }
 
   @Test
-  void text_is_filled_up_on_the_other_side() {
+  void text_is_padded_on_the_other_side() {
     assertThat(Cell.left("日", 4)).isEqualTo("日  ");
     assertThat(Cell.right("ab", 4)).isEqualTo("  ab");
     assertThat(Cell.left("日本語", 4)).isEqualTo("日… ");

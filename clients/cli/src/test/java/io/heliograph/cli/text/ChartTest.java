@@ -13,7 +13,7 @@ class ChartTest {
   }
 
   @Test
-  void value_that_is_not_there_has_no_bar() {
+  void missing_value_has_no_bar() {
     assertThat(new Chart(new double[] {1, Double.NaN, Double.POSITIVE_INFINITY, 1}).lines(1))
         .containsExactly("▁  ▁");
     assertThat(new Chart(new double[] {Double.NaN}).lines(1)).containsExactly(" ");

@@ -31,7 +31,7 @@ class TimeParserTest {
 
   /** The client accepts the times that it prints. */
   @Test
-  void time_that_was_printed_is_understood() {
+  void printed_time_can_be_parsed() {
     assertThat(TimeParser.time(Formats.time(1_700_000_000_000_000_009L), NOW))
         .isEqualTo(1_700_000_000_000_000_009L);
   }
@@ -50,14 +50,14 @@ class TimeParserTest {
         "2026-10-01T25:00",
         "9999999999s"
       })
-  void anything_else_is_refused_with_what_was_expected(String text) {
+  void invalid_time_is_rejected_with_the_expected_format(String text) {
     assertThatThrownBy(() -> TimeParser.time(text, NOW))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("'" + text + "' (expected: a duration before now such as 15m");
   }
 
   @Test
-  void time_before_all_times_is_the_first() {
+  void time_before_the_minimum_is_clamped() {
     assertThat(TimeParser.time("999999999w", NOW)).isBetween(0L, 999_999_999L);
     assertThat(TimeParser.duration("1h30m")).isEqualTo(Duration.ofMinutes(90));
   }

@@ -94,9 +94,9 @@ class TokensCommandTest {
         "tokens --server 127.0.0.1:1 create a --rights read | must come after the subcommand create",
         "tokens revoke hg_k7_secret | ID: this is a token's secret"
       })
-  void usage_thatIsWrong_makesNothing(String line, String said) {
+  void usageError_createsNoToken(String line, String expectedError) {
     assertThat(run(line)).isEqualTo(ExitStatus.WRONG_USAGE);
-    assertThat(console.err()).contains(said).doesNotContain("hg_");
+    assertThat(console.err()).contains(expectedError).doesNotContain("hg_");
     assertThat(console.out()).isEmpty();
   }
 
@@ -126,15 +126,15 @@ class TokensCommandTest {
 
   @Test
   void whoami_failsIfUnauthenticated() {
-    GetIdentityResponse nobody =
+    GetIdentityResponse unauthenticated =
         GetIdentityResponse.newBuilder().setRequiresAuthentication(true).build();
-    console.api.answer(AccessServiceGrpc.getGetIdentityMethod(), nobody);
+    console.api.answer(AccessServiceGrpc.getGetIdentityMethod(), unauthenticated);
     assertThat(run("whoami")).isEqualTo(ExitStatus.FAILED);
     assertThat(console.err()).contains("requires a token");
 
     console.api.answer(
         AccessServiceGrpc.getGetIdentityMethod(),
-        nobody.toBuilder()
+        unauthenticated.toBuilder()
             .setPrincipal("token:agent")
             .addGrants(GRANT)
             .addWarnings("a port is open")

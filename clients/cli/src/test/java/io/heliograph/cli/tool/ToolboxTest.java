@@ -76,7 +76,7 @@ class ToolboxTest {
   }
 
   @Test
-  void mistakes_are_answered_with_what_was_expected() {
+  void invalid_arguments_return_the_expected_values() {
     assertThat(call("read_trace", Map.of()))
         .isEqualTo(new Toolbox.ToolResult("trace_id: missing (expected: a string)", true));
     assertThat(call("search_traces", Map.of("limit", 1_000)).text())
@@ -88,7 +88,7 @@ class ToolboxTest {
   }
 
   @Test
-  void rejections_of_the_server_are_answers_too() {
+  void server_rejections_are_returned_as_tool_results() {
     assertThat(call("get_changes", Map.of()).text()).startsWith("the server does not support this");
 
     api.fail(
@@ -99,7 +99,7 @@ class ToolboxTest {
   }
 
   @Test
-  void changes_are_asked_against_the_same_time_before() throws InterruptedException {
+  void changes_are_queried_against_the_same_range_earlier() throws InterruptedException {
     api.answer(
         CorrelationServiceGrpc.getGetChangesMethod(), GetChangesResponse.getDefaultInstance());
 
@@ -111,7 +111,7 @@ class ToolboxTest {
   }
 
   @Test
-  void root_cause_says_when_it_is_weak_and_leads_the_changes() throws InterruptedException {
+  void root_cause_reports_weak_evidence_and_precedes_the_changes() throws InterruptedException {
     RootCause.Builder cause = RootCause.newBuilder().setWeak(true);
     cause
         .addSuspectsBuilder()
@@ -134,7 +134,7 @@ class ToolboxTest {
 
   /** Tests every tool with responses whose strings try to close the telemetry tag. */
   @Test
-  void no_answer_of_the_server_escapes_the_mark_around_telemetry() {
+  void no_server_response_escapes_the_telemetry_delimiter() {
     for (int variant = 0; variant < 7; variant++) {
       HostileApi.answer(api, variant);
       for (Tool tool : toolbox.tools()) {
@@ -154,7 +154,7 @@ class ToolboxTest {
   }
 
   @Test
-  void errorsSinceTheLatestDeploy_sayThatNoDeployIsRecorded() throws InterruptedException {
+  void errorsSinceTheLatestDeploy_reportThatNoDeployIsRecorded() throws InterruptedException {
     api.answer(
         ErrorServiceGrpc.getListErrorGroupsMethod(), ListErrorGroupsResponse.getDefaultInstance());
 

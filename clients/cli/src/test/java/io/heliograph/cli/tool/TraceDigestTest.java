@@ -35,7 +35,7 @@ class TraceDigestTest {
 
   /** Overlapping children are subtracted once, and only for the time within their parent. */
   @Test
-  void own_time_is_without_the_time_that_children_took() {
+  void self_time_excludes_the_time_of_children() {
     List<SpanTree.Row> rows = SpanTree.rows(SampleTelemetry.spans());
 
     long[] own = SpanSelfTimes.nanos(rows);

@@ -195,7 +195,7 @@ class RenderingTest {
   }
 
   @Test
-  void terminal_has_colours_unless_something_is_against_it() {
+  void terminal_has_colours_unless_they_are_disabled() {
     List<Boolean> colours = new ArrayList<>();
     for (Map<String, String> environment :
         List.of(

@@ -13,7 +13,7 @@ import io.opentelemetry.api.trace.SpanKind;
  * <p>Confined to the simulation's threads.
  */
 public final class Webhook {
-  private static final Latency ANSWER = Latency.ofMillis(9).withSigma(0.6).withStalls(0.01, 20);
+  private static final Latency RESPONSE = Latency.ofMillis(9).withSigma(0.6).withStalls(0.01, 20);
   private static final long ACCEPTED = 202;
   private static final double TIMEOUT_CHANCE = 0.025;
   private static final Latency TIMEOUT = Latency.ofMillis(1_500).withSigma(0.01).withStalls(0, 1);
@@ -44,13 +44,13 @@ public final class Webhook {
 
   private void respond() {
     long startUnixNanos = client.simulation().clock().now();
-    boolean isLost = client.chance(TIMEOUT_CHANCE);
-    client.work(isLost ? TIMEOUT : ANSWER);
+    boolean timesOut = client.chance(TIMEOUT_CHANCE);
+    client.work(timesOut ? TIMEOUT : RESPONSE);
     AttributesBuilder request =
         Attributes.builder()
             .put(Semconv.HTTP_REQUEST_METHOD, "POST")
             .put(Semconv.SERVER_ADDRESS, host);
-    if (isLost) {
+    if (timesOut) {
       DeadlineException failure = new DeadlineException("no response from https://" + host);
       measure(startUnixNanos, request.put(Semconv.ERROR_TYPE, failure.errorType()));
       throw failure;

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class ExportWatch {
   private final LongSupplier nanoTime;
   private final Object lock = new Object();
-  private @Nullable Refusal rejection; // guarded by lock
+  private @Nullable Rejection rejection; // guarded by lock
 
   /** All exports since {@code sinceNanoTime} have failed, most recently with {@code reason}. */
-  private record Refusal(long sinceNanoTime, String reason) {}
+  private record Rejection(long sinceNanoTime, String reason) {}
 
   public ExportWatch(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -44,7 +44,7 @@ public final class ExportWatch {
   private void rejected(@Nullable Throwable cause) {
     synchronized (lock) {
       long since = rejection == null ? nanoTime.getAsLong() : rejection.sinceNanoTime();
-      rejection = new Refusal(since, reason(cause));
+      rejection = new Rejection(since, reason(cause));
     }
   }
 
@@ -63,7 +63,7 @@ public final class ExportWatch {
   /** Returns the latest error if all exports have failed for at least {@code timeout}. */
   public Optional<String> rejectedFor(Duration timeout) {
     synchronized (lock) {
-      Refusal current = rejection;
+      Rejection current = rejection;
       if (current == null || nanoTime.getAsLong() - current.sinceNanoTime() < timeout.toNanos()) {
         return Optional.empty();
       }

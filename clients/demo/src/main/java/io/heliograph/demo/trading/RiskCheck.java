@@ -64,12 +64,12 @@ final class RiskCheck {
         .with(Semconv.ACCOUNT, order.account())
         .run(() -> {
           database.execute(SELECT_EXPOSURE);
-          askMarginModel(order);
+          callMarginModel(order);
         });
     return null;
   }
 
-  private void askMarginModel(Order order) {
+  private void callMarginModel(Order order) {
     boolean isLost = service.chance(MODEL_TIMEOUT_CHANCE);
     service.work(isLost ? MODEL_TIMEOUT : PORTFOLIO);
     if (isLost) {

@@ -11,7 +11,7 @@ class PoolTest {
   private final List<String> steps = new ArrayList<>();
 
   @Test
-  void acquire_whenAllAreUsed_waitsInOrderOfAsking() {
+  void acquire_whenAllAreUsed_waitsInFifoOrder() {
     Pool pool = new Pool(simulation, 1, 10);
     for (String name : List.of("a", "b", "c")) {
       simulation.start(name, () -> use(pool, name));

@@ -31,7 +31,7 @@ class SimulationTest {
   }
 
   @Test
-  void processes_dueAtTheSameTime_runInOrderOfAsking() {
+  void processes_dueAtTheSameTime_runInFifoOrder() {
     for (String name : List.of("a", "b", "c")) {
       simulation.start(name, () -> stepAfter(50, name));
     }
@@ -55,7 +55,7 @@ class SimulationTest {
   }
 
   @Test
-  void join_failedTask_throwsWhatItThrew() {
+  void join_failedTask_rethrowsItsException() {
     Task<String> task =
         simulation.fork(
             "worker",
@@ -80,7 +80,7 @@ class SimulationTest {
   }
 
   @Test
-  void processCount_whileOneRuns_leavesOutTheBackground() {
+  void processCount_whileOneRuns_excludesBackgroundProcesses() {
     simulation.startInBackground("background", () -> simulation.pause(1_000));
     simulation.start("process", () -> simulation.pause(10));
     assertThat(simulation.processCount()).isEqualTo(1);

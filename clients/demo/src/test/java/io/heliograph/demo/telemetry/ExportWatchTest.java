@@ -15,7 +15,7 @@ class ExportWatchTest {
   private final ExportWatch watch = new ExportWatch(nanoTime::get);
 
   @Test
-  void refusedFor_failuresUntilTimeoutIsOver_givesTheReason() {
+  void rejectedFor_failuresUntilTheTimeout_givesTheReason() {
     fail();
     nanoTime.addAndGet(TIMEOUT.toNanos() - 1);
     fail();

@@ -12,7 +12,7 @@ class DemandTest {
   private static final Offset<Double> ROUNDING = Offset.offset(1e-6);
 
   @Test
-  void now_isWhatWasAskedFor_andTheSameADayBefore() {
+  void now_hasTheRequestedRate_andTheSameADayBefore() {
     Demand demand = Demand.all(20, MORNING);
 
     assertThat(demand.at(MORNING)).isEqualTo(20, ROUNDING);

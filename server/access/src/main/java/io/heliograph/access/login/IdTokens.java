@@ -91,9 +91,9 @@ final class IdTokens {
         "nbf is in the future");
   }
 
-  private static void require(boolean holds, String otherwise) throws LoginException {
-    if (!holds) {
-      throw LoginException.ofProvider("ID token: " + otherwise);
+  private static void require(boolean condition, String error) throws LoginException {
+    if (!condition) {
+      throw LoginException.ofProvider("ID token: " + error);
     }
   }
 }

@@ -50,7 +50,7 @@ final class LoginException extends Exception {
   }
 
   /** Returns an OAuth error code if it is safe to display. Anything else is untrusted text. */
-  static String shown(@Nullable String error) {
+  static String sanitize(@Nullable String error) {
     return error != null && error.matches("[a-z_]{1,40}") ? error : "an error";
   }
 

@@ -161,7 +161,7 @@ public final class LoginPaths {
     if (error != null) {
       throw new LoginException(
           error.equals("access_denied") ? Kind.DENIED : Kind.PROVIDER,
-          "callback: " + LoginException.shown(error));
+          "callback: " + LoginException.sanitize(error));
     }
     String code = query.get("code", "");
     if (code.isBlank()) {

@@ -92,7 +92,7 @@ final class Provider {
             : new TokenRequest.Builder(endpoints.token(), authentication(endpoints), grant);
     HTTPResponse response = channel.send("token endpoint", request.build().toHTTPRequest());
     if (!response.indicatesSuccess()) {
-      String error = LoginException.shown(ErrorObject.parse(response).getCode());
+      String error = LoginException.sanitize(ErrorObject.parse(response).getCode());
       throw new LoginException(
           error.equals("invalid_grant") ? Kind.EXPIRED : Kind.PROVIDER,
           "token endpoint: " + error + " with status " + response.getStatusCode());
@@ -121,19 +121,19 @@ final class Provider {
         idTokens.validate(
             tokens.getIDToken(), keys(endpoints), endpoints.issuer(), attempt.nonce());
     Claims claims = new Claims(token.getClaims());
-    boolean isEnough =
+    boolean hasRequiredClaims =
         claims.has(config.nameClaim())
             && (claims.has(config.groupsClaim()) || !config.roles().namesGroups());
     URI userInfo = endpoints.userInfo();
-    if (isEnough || userInfo == null) {
+    if (hasRequiredClaims || userInfo == null) {
       return claims;
     }
-    Map<String, Object> more =
+    Map<String, Object> userInfoClaims =
         json("userinfo", new UserInfoRequest(userInfo, tokens.getAccessToken()).toHTTPRequest());
-    if (!token.getSubject().equals(more.get("sub"))) {
+    if (!token.getSubject().equals(userInfoClaims.get("sub"))) {
       throw LoginException.ofProvider("userinfo: sub does not match the ID token");
     }
-    return claims.orElse(new Claims(more));
+    return claims.orElse(new Claims(userInfoClaims));
   }
 
   /** Not cached: logins are rare, and new or withdrawn keys then take effect immediately. */

@@ -41,7 +41,7 @@ class AuditLogTest {
   }
 
   @Test
-  void event_waits_while_the_log_takes_none() {
+  void event_waits_while_the_log_rejects_writes() {
     AtomicInteger attempts = new AtomicInteger();
     try (AuditLog audit =
         AuditLog.start(request -> attempts.incrementAndGet() > 1 && write(request), true, CLOCK)) {
@@ -52,7 +52,7 @@ class AuditLogTest {
   }
 
   @Test
-  void queries_can_be_left_out() {
+  void queries_can_be_excluded() {
     try (AuditLog audit = AuditLog.start(this::write, false, CLOCK)) {
       audit.note(event(Kind.QUERY, "search"));
       audit.note(event(Kind.CHANGE, "delete"));

@@ -41,7 +41,7 @@ class CredentialRegistryTest {
   }
 
   @Test
-  void token_holds_until_its_end() throws Exception {
+  void token_is_valid_until_it_expires() throws Exception {
     Instant end = now.plusSeconds(60);
     String secret = credentials.makeToken("ci", GRANT, Optional.of(end), "somebody").secret();
 
@@ -57,7 +57,7 @@ class CredentialRegistryTest {
   }
 
   @Test
-  void no_changed_header_is_anybodys() throws Exception {
+  void modified_header_never_authenticates() throws Exception {
     String secret = MapStore.token(credentials, GRANT);
     String basic = "Basic " + Base64.getEncoder().encodeToString((":" + secret).getBytes(UTF_8));
     SplittableRandom random = Seeds.random("no_changed_header_is_anybodys");
@@ -78,7 +78,7 @@ class CredentialRegistryTest {
   }
 
   @Test
-  void sessions_that_have_ended_go_as_others_begin() throws Exception {
+  void expired_sessions_are_removed_when_others_begin() throws Exception {
     String ended = session("first", Duration.ofMinutes(1));
     session("second", Duration.ofMinutes(1));
     now = now.plus(Duration.ofMinutes(1));

@@ -70,7 +70,7 @@ class GateTest {
   }
 
   @Test
-  void right_of_one_grant_does_not_count_in_the_tenants_of_another() {
+  void permission_of_one_grant_does_not_apply_to_the_tenants_of_another() {
     Identity person =
         with(
             Grant.everywhere(Permission.READ),

@@ -45,7 +45,7 @@ class AttemptTest {
   }
 
   @Test
-  void query_that_no_cookie_holds_is_left_out() {
+  void query_too_long_for_a_cookie_is_dropped() {
     assertThat(Attempt.begin(NOW, "/logs?q=" + "a".repeat(2_000)).next()).isEqualTo("/logs");
   }
 

@@ -31,7 +31,7 @@ final class Browser implements AutoCloseable {
   }
 
   HttpResponse<String> get(URI address) {
-    HttpResponse<String> answer = ask(address).join();
+    HttpResponse<String> answer = getAsync(address).join();
     for (Cookie cookie : Cookie.fromSetCookieHeaders(answer.headers().allValues("set-cookie"))) {
       if (cookie.maxAge() == 0) {
         cookies.remove(cookie.name());
@@ -42,7 +42,7 @@ final class Browser implements AutoCloseable {
     return answer;
   }
 
-  CompletableFuture<HttpResponse<String>> ask(URI address) {
+  CompletableFuture<HttpResponse<String>> getAsync(URI address) {
     HttpRequest.Builder request = HttpRequest.newBuilder(address);
     if (!cookies.isEmpty()) {
       request.header(

@@ -53,7 +53,7 @@ class ClaimsTest {
     "person:token:ci, person:person:token:ci",
     "token：ci, person:token：ci",
   })
-  void person_cannot_have_the_name_of_a_machine(String name, String principal)
+  void user_cannot_have_the_name_of_a_machine(String name, String principal)
       throws LoginException {
     assertThat(new Claims(Map.of("name", name)).principal("name")).isEqualTo(principal);
   }
@@ -71,7 +71,7 @@ class ClaimsTest {
         "null",
         "['a', 'b']"
       })
-  void what_is_not_one_visible_name_is_refused(String value) throws ParseException {
+  void claim_that_is_not_one_visible_name_is_rejected(String value) throws ParseException {
     Claims claims = claims("{'name': " + value + "}");
 
     assertThatThrownBy(() -> claims.principal("name")).isInstanceOf(LoginException.class);

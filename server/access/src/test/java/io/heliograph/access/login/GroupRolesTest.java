@@ -54,14 +54,14 @@ class GroupRolesTest {
         "a=viewer:b:c",
         "a=viewer:b c"
       })
-  void entry_of_another_form_is_refused(String entry) {
+  void entry_of_another_form_is_rejected(String entry) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> GroupRoles.parse(List.of(entry)))
         .withMessageStartingWith("'" + entry + "' (expected: ");
   }
 
   @Test
-  void random_entry_is_refused_or_gives_all_tenants_only_if_it_ends_with_the_role() {
+  void random_entry_is_rejected_or_gives_all_tenants_only_if_it_ends_with_the_role() {
     SplittableRandom random = Seeds.random("GroupRolesTest");
     List<String> parts = List.of("*=", "=", ":", " ", "viewer", "*", "a", "_", ".");
     for (int i = 0; i < 20_000; i++) {

@@ -19,7 +19,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Permission;
-import io.heliograph.access.login.LoginServer.Refusal;
+import io.heliograph.access.login.LoginServer.Rejection;
 import io.heliograph.access.login.LoginServer.Session;
 import io.heliograph.testkit.UnusedPort;
 import io.heliograph.testkit.VirtualClock;
@@ -105,7 +105,7 @@ class LoginPathsTest {
   }
 
   @Test
-  void login_begins_a_session_with_the_roles_of_the_groups_and_leads_on() {
+  void login_begins_a_session_with_the_roles_of_the_groups_and_redirects() {
     assertThat(provider.requests(DISCOVERY)).isEmpty();
     String page = browser.visit(server.uri("/auth/login?next=%2Flogs%3Fq%3Da%2520b"));
 
@@ -129,10 +129,10 @@ class LoginPathsTest {
     String callback = browser.signIn(page, STAFF);
     browser.visit(server.uri(callback));
 
-    QueryParams asked = QueryParams.fromQueryString(URI.create(page).getRawQuery());
-    assertThat(asked.get("code_challenge_method")).isEqualTo("S256");
-    assertThat(asked.get("scope")).isEqualTo("openid email");
-    assertThat(asked.get("redirect_uri")).isEqualTo("http://127.0.0.1/auth/callback");
+    QueryParams authorizationQuery = QueryParams.fromQueryString(URI.create(page).getRawQuery());
+    assertThat(authorizationQuery.get("code_challenge_method")).isEqualTo("S256");
+    assertThat(authorizationQuery.get("scope")).isEqualTo("openid email");
+    assertThat(authorizationQuery.get("redirect_uri")).isEqualTo("http://127.0.0.1/auth/callback");
     String verifier = tokenForm().get("code_verifier");
     assertThat(verifier).hasSize(43);
     assertThat(page + callback).doesNotContain(verifier, SECRET);
@@ -140,7 +140,7 @@ class LoginPathsTest {
   }
 
   @Test
-  void client_authenticates_as_the_provider_wants_it() {
+  void client_uses_the_authentication_method_of_the_provider() {
     assertThat(logIn(STAFF)).isEqualTo("/");
     assertThat(tokenRequest().getHeaders().get("Authorization"))
         .isEqualTo(
@@ -225,7 +225,7 @@ class LoginPathsTest {
   }
 
   @Test
-  void callback_in_another_browser_is_refused() {
+  void callback_in_another_browser_is_rejected() {
     String callback = callback(STAFF);
     browser.cookies.clear();
     browser.visit(server.uri("/auth/login"));
@@ -245,14 +245,14 @@ class LoginPathsTest {
     "code=[^&]*, error=%0Aany+text, provider, an error",
     "code=, iss=https://example.com&code=, provider, iss",
   })
-  void changed_callback_is_refused(String part, String replacement, String error, String reason) {
+  void changed_callback_is_rejected(String part, String replacement, String error, String reason) {
     String callback = callback(STAFF).replaceFirst(part, replacement);
 
     assertRejected(browser.visit(server.uri(callback)), error, reason);
   }
 
   @Test
-  void code_of_another_login_is_refused() {
+  void code_of_another_login_is_rejected() {
     String code = callback(STAFF).replaceFirst(".*(code=[^&]*).*", "$1");
     String callback = callback(STAFF).replaceFirst("code=[^&]*", code);
 
@@ -269,7 +269,7 @@ class LoginPathsTest {
   }
 
   @Test
-  void late_callback_is_refused() {
+  void late_callback_is_rejected() {
     String callback = callback(STAFF);
     clock.advance(Attempt.LIFETIME.plusSeconds(1));
 
@@ -298,7 +298,7 @@ class LoginPathsTest {
 
   @ParameterizedTest
   @MethodSource("badClaims")
-  void id_token_with_a_bad_claim_is_refused(
+  void id_token_with_a_bad_claim_is_rejected(
       String reason, UnaryOperator<JWTClaimsSet.Builder> edit) {
     provider.editIdToken(edit);
 
@@ -318,14 +318,14 @@ class LoginPathsTest {
   }
 
   @Test
-  void id_token_without_a_signature_is_refused() {
+  void id_token_without_a_signature_is_rejected() {
     provider.forgeIdToken(claims -> new PlainJWT(claims).serialize());
 
     assertRejected(logIn(STAFF), "provider", "algorithm");
   }
 
   @Test
-  void id_token_signed_with_a_shared_key_is_refused() throws JOSEException {
+  void id_token_signed_with_a_shared_key_is_rejected() throws JOSEException {
     JWK key = new OctetSequenceKeyGenerator(256).keyID("default").generate();
     provider.edit(KEYS, json -> json.put("keys", List.of(key.toJSONObject())));
     provider.forgeIdToken(claims -> MockProvider.sign(claims, key, JWSAlgorithm.HS256));
@@ -334,7 +334,7 @@ class LoginPathsTest {
   }
 
   @Test
-  void id_token_signed_by_another_is_refused() throws JOSEException {
+  void id_token_signed_by_another_is_rejected() throws JOSEException {
     JWK key = new RSAKeyGenerator(2048).generate();
     provider.forgeIdToken(claims -> MockProvider.sign(claims, key, JWSAlgorithm.RS256));
 
@@ -351,7 +351,7 @@ class LoginPathsTest {
   }
 
   @Test
-  void what_the_id_token_lacks_comes_from_userinfo() {
+  void claims_missing_from_the_id_token_come_from_userinfo() {
     provider.editIdToken(token -> token.claim("groups", null).claim("email", "token@example.com"));
     logIn(STAFF);
     provider.editIdToken(token -> token.claim("email", null).claim("groups", "ops"));
@@ -365,7 +365,7 @@ class LoginPathsTest {
   }
 
   @Test
-  void userinfo_of_another_subject_is_refused() {
+  void userinfo_of_another_subject_is_rejected() {
     provider.editIdToken(token -> token.claim("groups", null));
     provider.edit(USER_INFO, json -> json.put("sub", "other"));
 
@@ -373,7 +373,7 @@ class LoginPathsTest {
   }
 
   @Test
-  void role_of_everybody_needs_no_groups() {
+  void role_for_all_users_needs_no_groups() {
     roles = List.of("*=viewer");
     server = start();
 
@@ -382,14 +382,14 @@ class LoginPathsTest {
   }
 
   @Test
-  void person_without_a_role_is_refused_by_name() {
+  void user_without_a_role_is_rejected_by_name() {
     assertRejected(
         logIn("{'email': 'staff@example.com', 'groups': ['Staff']}"), "no-role", "groups");
-    assertThat(server.rejections).extracting(Refusal::principal).containsExactly(NAME);
+    assertThat(server.rejections).extracting(Rejection::principal).containsExactly(NAME);
   }
 
   @Test
-  void unverified_email_is_refused() {
+  void unverified_email_is_rejected() {
     assertRejected(logIn(STAFF.replace("{", "{'email_verified': false, ")), "denied", "verified");
   }
 
@@ -436,7 +436,7 @@ class LoginPathsTest {
 
   @ParameterizedTest
   @MethodSource("badAnswers")
-  void bad_answer_fails_this_login_and_not_the_next(String reason, Consumer<MockProvider> fault) {
+  void bad_response_fails_this_login_and_not_the_next(String reason, Consumer<MockProvider> fault) {
     fault.accept(provider);
     assertRejected(logIn(STAFF), "provider", reason);
 
@@ -465,12 +465,12 @@ class LoginPathsTest {
   }
 
   @Test
-  void provider_that_stops_within_its_answer_is_given_up() throws IOException {
+  void provider_that_stalls_during_its_response_times_out() throws IOException {
     timeout = Duration.ofSeconds(2);
     try (ServerSocket silent = silentProvider()) {
-      CompletableFuture<HttpResponse<String>> answer = browser.ask(server.uri("/auth/login"));
-      try (Socket asked = silent.accept()) {
-        asked
+      CompletableFuture<HttpResponse<String>> answer = browser.getAsync(server.uri("/auth/login"));
+      try (Socket authorizationQuery = silent.accept()) {
+        authorizationQuery
             .getOutputStream()
             .write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n{".getBytes(US_ASCII));
 
@@ -485,15 +485,15 @@ class LoginPathsTest {
   @Test
   void logins_that_wait_for_the_provider_are_bounded() throws IOException {
     List<CompletableFuture<HttpResponse<String>>> waiting = new ArrayList<>();
-    List<Socket> asked = new ArrayList<>();
+    List<Socket> authorizationQuery = new ArrayList<>();
     try (ServerSocket silent = silentProvider()) {
       for (int i = 0; i < LoginPaths.REQUESTS_MAX; i++) {
-        waiting.add(browser.ask(server.uri("/auth/login")));
-        asked.add(silent.accept());
+        waiting.add(browser.getAsync(server.uri("/auth/login")));
+        authorizationQuery.add(silent.accept());
       }
       assertThat(browser.get(server.uri("/auth/login")).statusCode()).isEqualTo(503);
 
-      for (Socket socket : asked) {
+      for (Socket socket : authorizationQuery) {
         socket
             .getOutputStream()
             .write("HTTP/1.1 500 No\r\nContent-Length: 0\r\n\r\n".getBytes(US_ASCII));
@@ -501,14 +501,14 @@ class LoginPathsTest {
       waiting.forEach(answer -> assertThat(answer.join().statusCode()).isEqualTo(303));
       assertThat(browser.visit(server.uri("/auth/callback"))).isEqualTo(FAILED + "expired");
     } finally {
-      for (Socket socket : asked) {
+      for (Socket socket : authorizationQuery) {
         socket.close();
       }
     }
   }
 
   @Test
-  void provider_that_is_away_fails_the_login_and_not_the_start() throws IOException {
+  void unavailable_provider_fails_the_login_and_not_startup() throws IOException {
     try (UnusedPort port = UnusedPort.reserve()) {
       issuer = URI.create("http://127.0.0.1:" + port.number());
       server = start();

@@ -20,10 +20,10 @@ final class LoginServer implements Sessions, AutoCloseable {
 
   record Session(String principal, List<Grant> grants) {}
 
-  record Refusal(String principal, String reason) {}
+  record Rejection(String principal, String reason) {}
 
   final List<Session> sessions = new CopyOnWriteArrayList<>();
-  final List<Refusal> rejections = new CopyOnWriteArrayList<>();
+  final List<Rejection> rejections = new CopyOnWriteArrayList<>();
   volatile boolean canStore = true;
   private final Server server;
 
@@ -50,7 +50,7 @@ final class LoginServer implements Sessions, AutoCloseable {
 
   @Override
   public void reject(String principal, String reason, ServiceRequestContext request) {
-    rejections.add(new Refusal(principal, reason));
+    rejections.add(new Rejection(principal, reason));
   }
 
   @Override

@@ -16,7 +16,7 @@ final class ExpiryTest {
   private final Expiry expiry = new Expiry();
 
   @Test
-  void warningsComeTwoWeeksBefore_dailyAndWhenItIsOver() {
+  void warningsStartTwoWeeksBefore_repeatDailyAndAtExpiry() {
     List<X509Certificate> chain = validFor(90 * 24);
 
     assertThat(at(chain, -1)).endsWith("is not valid before 2030-01-01T00:00:00Z");

@@ -61,7 +61,7 @@ final class KeyAndChainTest {
   }
 
   @Test
-  void whatIsOfNoUse_isNamed() {
+  void unusableFile_isReported() {
     String chain = EC.certificatePem();
     TestCertificate edwards = ROOT.server("Ed25519", Instant.EPOCH, Instant.EPOCH, "a");
     String oldEncrypted =
@@ -81,7 +81,7 @@ final class KeyAndChainTest {
   }
 
   @Test
-  void corruptFiles_areReadOrRefusedInOneLine() {
+  void corruptFiles_areReadOrRejectedInOneLine() {
     SplittableRandom random = Seeds.random("IdentityTest");
     String whole = EC.certificatePem() + sec1();
     int rejected = 0;

@@ -18,7 +18,7 @@ final class ReloadedTest {
   private int made;
 
   @Test
-  void change_isTakenWhenItRests_andWhatIsBrokenIsTriedOnce(@TempDir Path directory)
+  void change_isLoadedOnceStable_andAnInvalidOneIsTriedOnce(@TempDir Path directory)
       throws IOException {
     Path file = first.write(directory, "ca");
     Reloaded<List<X509Certificate>> reloaded =

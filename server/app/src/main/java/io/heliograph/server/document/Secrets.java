@@ -34,7 +34,7 @@ public final class Secrets implements SecretCipher {
       Pattern.compile(
           "\\{\"cipher\": \"AES-256-GCM\", \"key\": \"([0-9a-f]+)\", \"value\": \"([^\"]+)\"}");
 
-  private static final Pattern NAMED = Pattern.compile("\\$\\{secret:([^}]*)}");
+  private static final Pattern REFERENCE = Pattern.compile("\\$\\{secret:([^}]*)}");
 
   private static final String SAME_KEY = " (expected: the same key on all servers)";
 
@@ -57,9 +57,9 @@ public final class Secrets implements SecretCipher {
   @Override
   public String encrypt(String tenant, String name, String value) {
     try {
-      SecretsKey key = file.read().map(SecretsKey::of).orElseGet(this::firstKey);
+      SecretsKey key = file.read().map(SecretsKey::of).orElseGet(this::createFirstKey);
       if (isShared) {
-        requireCommon(key, tenant, name);
+        requireClusterKey(key, tenant, name);
       }
       byte[] nonce = new byte[NONCE_BYTES];
       random.nextBytes(nonce);
@@ -78,7 +78,7 @@ public final class Secrets implements SecretCipher {
   }
 
   /** A secret that only this server could read would fail when another one takes the lease. */
-  private void requireCommon(SecretsKey key, String tenant, String name) {
+  private void requireClusterKey(SecretsKey key, String tenant, String name) {
     Set<String> used = new TreeSet<>();
     for (String each : documents.tenants()) {
       documents
@@ -100,7 +100,7 @@ public final class Secrets implements SecretCipher {
   }
 
   /** Creates the key only if no secrets exist; a new key would hide that the old one is lost. */
-  private SecretsKey firstKey() {
+  private SecretsKey createFirstKey() {
     if (isShared) {
       throw new IllegalStateException(
           "secrets.key-file: missing file "
@@ -138,9 +138,9 @@ public final class Secrets implements SecretCipher {
    * @throws IllegalStateException if a secret can't be read; the message contains no value
    */
   public String expand(String tenant, String text) {
-    return NAMED
+    return REFERENCE
         .matcher(text)
-        .replaceAll(named -> Matcher.quoteReplacement(value(tenant, named.group(1))));
+        .replaceAll(reference -> Matcher.quoteReplacement(value(tenant, reference.group(1))));
   }
 
   private String value(String tenant, String name) {

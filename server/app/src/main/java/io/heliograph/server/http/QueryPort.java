@@ -49,7 +49,7 @@ public final class QueryPort implements AutoCloseable {
    *
    * @param basePath the path of external-url, without a trailing slash; empty for none
    * @param api adds the services of the API
-   * @param metrics the server's own, in Prometheus's text format
+   * @param metrics the server's own metrics, in the Prometheus text format
    * @param ui folder with the built UI; empty when there is none
    * @param requestTimeout the default for routes that set none
    * @throws IOException when the address cannot be bound

@@ -30,7 +30,7 @@ public final class HostWatch implements AutoCloseable {
   private volatile Supplier<List<Long>> peerClocks = List::of;
   private volatile ColumnCache columnCache = ColumnCache.NONE;
 
-  /** Reads the last known time, and frees the reserve if the disk is full. */
+  /** Reads the last known time, and frees the reserved disk space if the disk is full. */
   public HostWatch(Settings settings, Path root, InstantSource wallClock) throws IOException {
     Duration delay = settings.duration(ConfigKey.RETENTION_DELAY);
     clock = new GuardedClock(wallClock, System::nanoTime, delay);
@@ -50,7 +50,7 @@ public final class HostWatch implements AutoCloseable {
     return disk;
   }
 
-  /** Starts the thread. To be called before the stores are given frames. */
+  /** Starts the thread. Call this before the stores receive frames. */
   public void start(Storage storage) {
     clockWatch.resumeIfUnknown(storage.metrics().checkpointedUnixNanos());
     clockWatch.step();
@@ -58,7 +58,7 @@ public final class HostWatch implements AutoCloseable {
     thread.start();
   }
 
-  /** Lets the clocks of the cluster's other servers vote. */
+  /** Sets the source of the other servers' wall clocks, which are used to check the local clock. */
   public void follow(Supplier<List<Long>> clocks) {
     peerClocks = clocks;
   }

@@ -39,10 +39,10 @@ class LoginSettingsTest {
     "external-url, https://example.com/?s3cret, external-url: invalid URL",
     "auth.oidc.client-secret-file, s3cret, client-secret-file: cannot be read",
   })
-  void bad_setting_is_reported_in_one_line_without_secrets(String key, String value, String told) {
+  void bad_setting_is_reported_in_one_line_without_secrets(String key, String value, String expectedError) {
     assertThatThrownBy(() -> config(key, value))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining(told)
+        .hasMessageContaining(expectedError)
         .hasMessageNotContainingAny("s3cret", "\n");
   }
 
@@ -66,7 +66,7 @@ class LoginSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", " \n", "id\ns3cret\n"})
-  void file_without_one_secret_is_refused(String content) throws IOException {
+  void file_without_one_secret_is_rejected(String content) throws IOException {
     Path file = Files.writeString(directory.resolve("secret"), content);
 
     assertThatThrownBy(() -> config(SECRET_FILE, file.toString()))

@@ -32,7 +32,7 @@ class PortWarningsTest {
   }
 
   @Test
-  void tokens_in_the_clear_are_named() {
+  void plaintext_tokens_cause_a_warning() {
     assertThat(warnings(Map.of("otlp-http-address", "0.0.0.0:0", "auth.enabled", "true")))
         .singleElement()
         .asString()

@@ -28,7 +28,7 @@ class SettingsTest {
   }
 
   @Test
-  void value_comes_from_the_file_when_nothing_else_gives_it() throws IOException {
+  void value_comes_from_the_file_unless_overridden() throws IOException {
     Settings settings =
         Settings.resolve(file("query.timeout: 7s"), Map.of("PATH", "/bin"), Map.of());
 
@@ -85,7 +85,7 @@ class SettingsTest {
   }
 
   @Test
-  void limits_of_tenants_are_the_same_wherever_they_stand() throws IOException {
+  void tenant_limits_are_the_same_from_every_source() throws IOException {
     Map<String, Duration> expected =
         Map.of("a-1", Duration.ofDays(30), "_self", Duration.ofHours(1));
     String key = "traces.tenant-retention";
@@ -107,7 +107,7 @@ class SettingsTest {
   }
 
   @Test
-  void key_given_nested_and_dotted_is_refused() throws IOException {
+  void key_given_nested_and_dotted_is_rejected() throws IOException {
     Optional<Path> file =
         file(
             """
@@ -127,7 +127,7 @@ class SettingsTest {
   }
 
   @Test
-  void file_that_is_not_there_is_named() {
+  void missing_file_is_named() {
     Path absent = directory.resolve("absent.yaml");
 
     assertThatThrownBy(() -> Settings.resolve(Optional.of(absent), Map.of(), Map.of()))
@@ -146,7 +146,7 @@ class SettingsTest {
   }
 
   @Test
-  void file_that_is_no_mapping_is_refused() throws IOException {
+  void file_that_is_not_a_mapping_is_rejected() throws IOException {
     Optional<Path> file = file("- data-dir");
 
     assertThatThrownBy(() -> Settings.resolve(file, Map.of(), Map.of()))
@@ -227,7 +227,7 @@ class SettingsTest {
     "metrics.max-series, 3000000000",
     "self-telemetry, maybe"
   })
-  void bad_value_names_key_origin_and_what_was_expected(String key, String value) {
+  void bad_value_names_key_origin_and_expected_value(String key, String value) {
     ConfigKey configKey = ConfigKey.named(key).orElseThrow();
 
     assertThatThrownBy(() -> commandLine(key, value))

@@ -47,7 +47,7 @@ class SecretsTest {
   }
 
   @Test
-  void oneOfSeveralServers_makesNoKey_andTakesNoOtherThanTheirs() throws Exception {
+  void clusterMember_createsNoKey_andAcceptsOnlyTheClusterKey() throws Exception {
     Path own = directory.resolve("own.key");
     Secrets other = new Secrets(own, documents, true);
     assertThatThrownBy(() -> other.encrypt(TENANT, "token", "a"))
@@ -68,7 +68,7 @@ class SecretsTest {
   }
 
   @Test
-  void value_isPutWhereItIsNamed_andLiesEncrypted() {
+  void value_replacesItsReference_andIsStoredEncrypted() {
     String json = secrets.encrypt(TENANT, "token", "T0$KEN\\1");
     assertThat(json).doesNotContain("T0$KEN");
     assertThat(secrets.encrypt(TENANT, "token", "T0$KEN\\1")).isNotEqualTo(json);

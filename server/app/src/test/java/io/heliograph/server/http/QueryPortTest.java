@@ -68,7 +68,7 @@ class QueryPortTest {
   }
 
   @Test
-  void longAnswer_toTheDefaultClientOfTheJdk_comesWholeOverHttp1() throws Exception {
+  void longResponse_toTheDefaultJdkClient_arrivesCompleteOverHttp1() throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
       for (int request = 0; request < 2; request++) {
         HttpResponse<String> answer = send(client, "GET", "/metrics");
@@ -81,7 +81,7 @@ class QueryPortTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"OPTIONS", "HEAD"})
-  void upgrade_byARequestWithoutALongAnswer_isTaken(String method) throws Exception {
+  void upgrade_byARequestWithoutALongResponse_isAccepted(String method) throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
       assertThat(send(client, method, "/healthz").version()).isEqualTo(HttpClient.Version.HTTP_2);
     }
@@ -93,7 +93,7 @@ class QueryPortTest {
   }
 
   @Test
-  void address_asLongAsHttp2Takes_isAnswered() throws Exception {
+  void url_atTheHttp2LengthLimit_isServed() throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
       assertThat(send(client, "GET", "/metrics?q=" + "a".repeat(8_000)).statusCode())
           .isEqualTo(200);

@@ -31,7 +31,7 @@ final class TenantRatesTest {
   }
 
   @Test
-  void request_thatOneRateRefuses_takesNothingOfTheOther() {
+  void request_rejectedByOneRateLimit_consumesNothingOfTheOther() {
     assertThat(rates.tryTake("a", new Amount(1, 19))).isEmpty();
     assertThat(rates.tryTake("a", new Amount(1_000_000, 1))).isPresent();
 

@@ -78,7 +78,7 @@ class ClusterSettingsTest {
   }
 
   @Test
-  void what_is_wrong_is_named() {
+  void invalid_setting_is_named() {
     Map.of(
             "cluster.address", "a.example:4319",
             "cluster.max-lag", "10ms",

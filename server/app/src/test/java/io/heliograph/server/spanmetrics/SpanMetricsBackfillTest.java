@@ -153,7 +153,7 @@ class SpanMetricsBackfillTest {
   }
 
   @Test
-  void spansOfASharedLog_areNoHistory() {
+  void spansOfASharedLog_areNotBackfilled() {
     SpanMetricsBackfill.none(root);
     store(0, 1, Duration.ofMillis(8));
     clock.advance(Duration.ofMinutes(1));
@@ -193,7 +193,7 @@ class SpanMetricsBackfillTest {
   }
 
   @Test
-  void historyThatWasInterrupted_goesOnWhereItWas() throws IOException {
+  void interruptedBackfill_resumesWhereItStopped() throws IOException {
     store(0, 1, Duration.ofMillis(8));
     clock.advance(Duration.ofMinutes(30));
     store(0, 1, Duration.ofMillis(8));

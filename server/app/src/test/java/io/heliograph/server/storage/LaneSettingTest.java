@@ -31,7 +31,7 @@ class LaneSettingTest {
   }
 
   @Test
-  void auto_neverTakesLanesAway() {
+  void auto_neverReducesLanes() {
     assertThat(read("auto", 4, HEAP).toAnnounce(List.of(5, 5), true)).isEmpty();
     assertThat(read("auto", 4, HEAP).toAnnounce(List.of(5, 1), true)).isEmpty();
   }
@@ -45,7 +45,7 @@ class LaneSettingTest {
   }
 
   @Test
-  void otherTexts_stopTheStart() {
+  void invalidValues_failStartup() {
     for (String text : List.of("0", "65", "many", "2.5", "-1")) {
       assertThatThrownBy(() -> read(text, 2, HEAP))
           .isInstanceOf(ConfigException.class)

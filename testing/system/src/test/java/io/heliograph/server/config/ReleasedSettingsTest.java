@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ReleasedSettingsTest {
 
   @Test
-  void every_setting_is_there_with_its_type_and_default() throws IOException {
+  void every_released_setting_keeps_its_type_and_default() throws IOException {
     SortedMap<String, String> settings = new TreeMap<>();
     for (ConfigKey key : ConfigKey.values()) {
       String meaning = "%s, default '%s'".formatted(key.kind(), key.defaultValue());

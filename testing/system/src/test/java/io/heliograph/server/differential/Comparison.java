@@ -110,21 +110,21 @@ public final class Comparison {
         differences.addAll(differences(request, endpoint -> messages.get(all.indexOf(endpoint))));
         return;
       }
-      Function<Endpoint, Object> ask = endpoint -> ask(endpoint, request, isStrong);
+      Function<Endpoint, Object> responseOf = endpoint -> query(endpoint, request, isStrong);
       if (test.options().contains("eventually") && differences.isEmpty()) {
         await()
             .pollInSameThread()
             .pollDelay(Duration.ZERO)
             .pollInterval(Duration.ofMillis(500))
             .atMost(EVENTUALLY)
-            .untilAsserted(() -> assertThat(differences(request, ask)).isEmpty());
+            .untilAsserted(() -> assertThat(differences(request, responseOf)).isEmpty());
       } else {
-        differences.addAll(differences(request, ask));
+        differences.addAll(differences(request, responseOf));
       }
     }
 
-    private Object ask(Endpoint endpoint, String request, boolean isStrong) {
-      Map<String, Object> response = endpoint.ask(test.name(), request, isStrong);
+    private Object query(Endpoint endpoint, String request, boolean isStrong) {
+      Map<String, Object> response = endpoint.query(test.name(), request, isStrong);
       if (endpoint == reference) {
         if (response.get("failure") instanceof ResponseTrees.Failure failure) {
           assertThat(test.options()).as("%s: %s", request, failure).contains("may-fail");

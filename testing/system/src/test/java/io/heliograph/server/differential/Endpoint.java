@@ -89,7 +89,7 @@ public final class Endpoint implements AutoCloseable {
   }
 
   /** Returns the tree of all pages of a response, or of its status code if it fails. */
-  Map<String, Object> ask(String rpc, String request, boolean isStrong) {
+  Map<String, Object> query(String rpc, String request, boolean isStrong) {
     List<Object> pages = new ArrayList<>();
     String cursor = "";
     try {

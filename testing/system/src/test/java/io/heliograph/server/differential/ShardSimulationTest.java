@@ -63,7 +63,7 @@ class ShardSimulationTest {
   private final Multiset<Outcome> outcomes = EnumMultiset.create(Outcome.class);
 
   @Test
-  void every_answer_is_right_or_marked_or_fails(@TempDir Path directory) throws IOException {
+  void every_response_is_correct_or_marked_or_fails(@TempDir Path directory) throws IOException {
     SplittableRandom seeds = Seeds.random("shard simulation");
     for (int i = 0; i < Integer.getInteger("heliograph.test.histories", Rounds.of(1, 100)); i++) {
       Path own = directory.resolve("history-" + i);
@@ -180,14 +180,14 @@ class ShardSimulationTest {
 
     private void check(Block query, boolean isStrong) {
       String request = grammar.expand(query.lines().get(random.nextInt(query.lines().size())));
-      Map<String, Object> answer = front.ask(query.name(), request, isStrong);
+      Map<String, Object> answer = front.query(query.name(), request, isStrong);
       Outcome outcome = outcome(answer);
       String context =
           "%s: %s %s, strong: %s, servers: %s"
               .formatted(front, query.name(), request, isStrong, replicas);
       outcomes.add(outcome);
       if (outcome == Outcome.EQUAL) {
-        assertThat(TreeDifference.first(reference.ask(query.name(), request, false), answer))
+        assertThat(TreeDifference.first(reference.query(query.name(), request, false), answer))
             .as(context)
             .isEmpty();
       } else {

@@ -60,7 +60,7 @@ class FlippedBitTest {
   }
 
   @Test
-  void flipped_bit_is_named_and_never_makes_an_answer_wrong() throws IOException {
+  void flipped_bit_is_reported_and_never_causes_a_wrong_result() throws IOException {
     FaultFileSystem sound = stopped();
     assertThat(verify(sound)).hasSize(1);
     List<Map<Long, String>> truth = answers(sound.processKill()).items();
@@ -90,11 +90,11 @@ class FlippedBitTest {
 
   private void check(FaultFileSystem sound, Path file, long bit, List<Map<Long, String>> truth)
       throws IOException {
-    String what = "bit " + bit + " of " + file;
+    String description = "bit " + bit + " of " + file;
     FaultFileSystem corrupt = sound.processKill();
     corrupt.flipBit(corrupt.path(file.toString()), bit);
     assertThat(verify(corrupt))
-        .as(what)
+        .as(description)
         .hasSizeGreaterThan(1)
         .first()
         .asString()
@@ -103,14 +103,14 @@ class FlippedBitTest {
     try {
       answers = answers(corrupt);
     } catch (StorageException rejected) {
-      assertThat(rejected).as(what).hasMessageContaining(file.toString());
+      assertThat(rejected).as(description).hasMessageContaining(file.toString());
       return;
     }
     for (int signal = 0; signal < truth.size(); signal++) {
-      assertThat(truth.get(signal)).as(what).containsAllEntriesOf(answers.items().get(signal));
+      assertThat(truth.get(signal)).as(description).containsAllEntriesOf(answers.items().get(signal));
     }
     if (!answers.items().equals(truth)) {
-      assertThat(answers.warnings()).as(what).anyMatch(warning -> warning.contains(unit(file)));
+      assertThat(answers.warnings()).as(description).anyMatch(warning -> warning.contains(unit(file)));
     }
   }
 

@@ -79,19 +79,19 @@ class SnapshotTransferTest {
   private final Path root = disk.path("/data");
 
   /** A network fault applied to a response. */
-  enum Mishap {
+  enum TransferFault {
     FLIPPED_BYTE("snapshot chunk has the wrong checksum: "),
     SHORT_BODY("the peer sent the wrong number of bytes: 10 (expected: 1000)"),
     CUT_CONNECTION("no response: "),
     STALL("no complete response within");
 
-    private final String told;
+    private final String expectedError;
 
-    Mishap(String told) {
-      this.told = told;
+    TransferFault(String expectedError) {
+      this.expectedError = expectedError;
     }
 
-    HttpResponse befall(AggregatedHttpResponse answer) {
+    HttpResponse applyTo(AggregatedHttpResponse answer) {
       byte[] body = answer.content().array().clone();
       HttpResponseWriter response = HttpResponse.streaming();
       int length = this == SHORT_BODY ? 10 : body.length;
@@ -120,43 +120,43 @@ class SnapshotTransferTest {
 
   @ParameterizedTest
   @EnumSource
-  void chunk_that_meets_a_mishap_once_is_asked_for_again(Mishap mishap) throws Exception {
+  void chunk_that_fails_once_is_retried(TransferFault fault) throws Exception {
     AtomicBoolean isFirst = new AtomicBoolean(true);
-    Queue<String> asked = new ConcurrentLinkedQueue<>();
+    Queue<String> requestMethods = new ConcurrentLinkedQueue<>();
     SnapshotPort peer =
         peer((service, context, request) -> {
-          asked.add(request.method().name());
+          requestMethods.add(request.method().name());
           HttpResponse response = service.serve(context, request);
           return request.path().contains(SECOND_CHUNK) && isFirst.getAndSet(false)
-              ? changed(response, mishap::befall)
+              ? changed(response, fault::applyTo)
               : response;
         });
 
-    fetch(root, options(mishap.timeout(), 10), peer.address());
+    fetch(root, options(fault.timeout(), 10), peer.address());
 
     assertThat(isFirst).isFalse();
     assertThat(files(root)).isEqualTo(complete());
-    assertThat(asked).containsOnlyOnce("POST").contains("DELETE");
+    assertThat(requestMethods).containsOnlyOnce("POST").contains("DELETE");
   }
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STALL")
-  void chunk_that_always_meets_it_is_named_and_leaves_nothing(Mishap mishap) throws Exception {
-    URI peer = brokenPeer(mishap);
+  void chunk_that_always_fails_is_reported_and_leaves_no_files(TransferFault fault) throws Exception {
+    URI peer = brokenPeer(fault);
 
     assertThatThrownBy(() -> fetch(root, OPTIONS, peer))
         .isInstanceOf(FetchException.class)
-        .hasMessageContaining(peer + ": detection/a.detector at offset 1000: " + mishap.told);
+        .hasMessageContaining(peer + ": detection/a.detector at offset 1000: " + fault.expectedError);
     assertThat(files(root)).isEqualTo(BEFORE);
   }
 
   @Test
-  void dead_and_broken_peers_are_named_and_a_sound_one_after_them_is_taken() throws Exception {
+  void dead_and_broken_peers_are_reported_and_the_next_healthy_one_is_used() throws Exception {
     try (Socket bound = new Socket()) {
       // The port is ours, and nobody listens on it.
       bound.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
       URI dead = URI.create("http://127.0.0.1:" + bound.getLocalPort());
-      URI broken = brokenPeer(Mishap.CUT_CONNECTION);
+      URI broken = brokenPeer(TransferFault.CUT_CONNECTION);
       URI single = peer((service, context, request) -> HttpResponse.of(404)).address();
 
       assertThatThrownBy(() -> fetch(root, OPTIONS, dead, broken, single))
@@ -169,7 +169,7 @@ class SnapshotTransferTest {
   }
 
   @Test
-  void names_outside_a_servers_data_are_refused() throws Exception {
+  void names_outside_a_servers_data_are_rejected() throws Exception {
     AtomicReference<String> name = new AtomicReference<>("");
     URI peer =
         peer((service, context, request) ->
@@ -202,11 +202,11 @@ class SnapshotTransferTest {
   }
 
   @Test
-  void server_with_tls_shows_its_token_to_no_peer_without() throws Exception {
-    Queue<HttpMethod> asked = new ConcurrentLinkedQueue<>();
+  void server_with_tls_sends_its_token_to_no_plaintext_peer() throws Exception {
+    Queue<HttpMethod> requestMethods = new ConcurrentLinkedQueue<>();
     SnapshotPort plain =
         peer((service, context, request) -> {
-          asked.add(request.method());
+          requestMethods.add(request.method());
           return service.serve(context, request);
         });
     PeerCredentials own = new PeerCredentials(Optional.empty(), Optional.of("Bearer x"), true);
@@ -214,22 +214,22 @@ class SnapshotTransferTest {
 
     assertThatThrownBy(() -> DataSnapshots.fetch(root, peers, own, OPTIONS, System::nanoTime))
         .hasMessageContaining("expected: https");
-    assertThat(asked).isEmpty();
+    assertThat(requestMethods).isEmpty();
   }
 
   @Test
-  void lack_of_space_is_told_before_a_file_is_asked_for() throws Exception {
-    Queue<HttpMethod> asked = new ConcurrentLinkedQueue<>();
+  void lack_of_space_is_reported_before_a_file_is_requested() throws Exception {
+    Queue<HttpMethod> requestMethods = new ConcurrentLinkedQueue<>();
     SnapshotPort peer =
         peer((service, context, request) -> {
-          asked.add(request.method());
+          requestMethods.add(request.method());
           return service.serve(context, request);
         });
     disk.limitCapacity(2_000);
 
     assertThatThrownBy(() -> fetch(root, OPTIONS, peer.address()))
         .hasMessageContaining("free space in /data: ");
-    assertThat(asked).containsExactly(HttpMethod.POST, HttpMethod.DELETE);
+    assertThat(requestMethods).containsExactly(HttpMethod.POST, HttpMethod.DELETE);
   }
 
   @Test
@@ -331,12 +331,12 @@ class SnapshotTransferTest {
     return open.add(SnapshotPort.open(Snapshots.open(data, source, System::nanoTime), network));
   }
 
-  private URI brokenPeer(Mishap mishap) throws IOException {
+  private URI brokenPeer(TransferFault fault) throws IOException {
     return peer(
             (service, context, request) -> {
               HttpResponse response = service.serve(context, request);
               return request.path().contains(SECOND_CHUNK)
-                  ? changed(response, mishap::befall)
+                  ? changed(response, fault::applyTo)
                   : response;
             })
         .address();

@@ -121,7 +121,7 @@ class SnapshotUnderIngestTest {
   }
 
   @Test
-  void nothing_is_copied_but_what_is_on_the_list() throws Exception {
+  void only_listed_files_are_copied() throws Exception {
     Path root = disk.path("/origin");
     Origin origin = origin(root, Runnable::run, thread());
     List<String> wanted = List.of("cluster/state", "detection/kept.detector", "span-history");
@@ -142,7 +142,7 @@ class SnapshotUnderIngestTest {
 
   /** The background work stands still before one of its writes, a later one each time. */
   @Test
-  void sealing_and_rewriting_that_stand_still_hold_up_no_snapshot() throws Exception {
+  void stalled_sealing_and_rewriting_block_no_snapshot() throws Exception {
     Origin origin = origin(disk.path("/origin"), thread("stopped"), thread());
     List<Path> copies = new ArrayList<>();
     AtomicInteger left = new AtomicInteger(-1);
@@ -276,7 +276,7 @@ class SnapshotUnderIngestTest {
   }
 
   @Test
-  void server_that_has_set_a_partition_aside_refuses() throws Exception {
+  void server_with_a_quarantined_partition_rejects_the_request() throws Exception {
     Files.createDirectories(disk.path("/origin/logs/kept/0-00000000000000000000.damaged"));
     Origin origin = origin(disk.path("/origin"), Runnable::run, thread());
 
@@ -285,7 +285,7 @@ class SnapshotUnderIngestTest {
   }
 
   @Test
-  void peer_with_a_damaged_page_is_passed_over_by_name() throws Exception {
+  void peer_with_a_corrupt_page_is_skipped_and_reported() throws Exception {
     Origin origin = origin(disk.path("/origin"), Runnable::run, thread());
     send(origin, 12);
     assertThat(origin.agents().flush(TIMEOUT)).isTrue();
@@ -299,7 +299,7 @@ class SnapshotUnderIngestTest {
   }
 
   @Test
-  void frame_that_was_set_aside_is_copied_and_is_no_damage() throws Exception {
+  void dead_lettered_frame_is_copied_and_is_not_corruption() throws Exception {
     Path root = disk.path("/origin");
     Origin origin = origin(root, Runnable::run, thread());
     setAside(root, origin.log(), "older")
@@ -309,7 +309,7 @@ class SnapshotUnderIngestTest {
   }
 
   @Test
-  void frames_that_were_set_aside_are_not_appended_again_on_a_shared_log() throws Exception {
+  void dead_lettered_frames_are_not_appended_again_on_a_shared_log() throws Exception {
     Path root = disk.path("/origin");
     Origin origin = origin(root, Runnable::run, thread());
     send(origin, 12);
@@ -329,7 +329,7 @@ class SnapshotUnderIngestTest {
   }
 
   @Test
-  void server_whose_store_cannot_write_refuses() throws Exception {
+  void server_whose_store_cannot_write_rejects_the_request() throws Exception {
     Origin origin = origin(disk.path("/origin"), Runnable::run, thread());
     disk.failWhen(operation -> operation.path().startsWith("/origin/logs"), DiskFault.IO_ERROR);
     send(origin, 24);

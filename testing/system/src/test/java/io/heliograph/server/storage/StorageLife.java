@@ -57,9 +57,9 @@ final class StorageLife {
       // Retention must not change what is being read.
       clock.stop();
       Running running = recover(directory, open);
-      tellFound(running.storage());
+      reportFound(running.storage());
       clock.start();
-      StorageSender sender = new StorageSender(running.storage(), clock, firstRequest, this::tell);
+      StorageSender sender = new StorageSender(running.storage(), clock, firstRequest, this::report);
       Thread sending =
           Thread.ofPlatform()
               .name("sender")
@@ -117,19 +117,19 @@ final class StorageLife {
     }
   }
 
-  private void tellFound(Storage storage) {
+  private void reportFound(Storage storage) {
     StoredItems stored = new StoredItems(storage, SmallStorage.TENANTS);
-    tell(new LifeSign.Found(Signal.TRACES, clock.instant(), stored.spans()));
-    tell(new LifeSign.Found(Signal.LOGS, clock.instant(), stored.records()));
-    tell(new LifeSign.Found(Signal.METRICS, clock.instant(), stored.points()));
-    tell(
+    report(new LifeSign.Found(Signal.TRACES, clock.instant(), stored.spans()));
+    report(new LifeSign.Found(Signal.LOGS, clock.instant(), stored.records()));
+    report(new LifeSign.Found(Signal.METRICS, clock.instant(), stored.points()));
+    report(
         new LifeSign.FoundDocuments(
             new NumberedDocuments(clock, StorageSender.DOCUMENTS).found(storage.documents())));
   }
 
   private void watch() {
     while (true) {
-      tell(new LifeSign.Doing(KillStage.now()));
+      report(new LifeSign.Doing(KillStage.now()));
       LockSupport.parkNanos(WATCH_NANOS);
     }
   }
@@ -141,7 +141,7 @@ final class StorageLife {
   }
 
   /** Writes each message atomically, even with concurrent callers. */
-  private void tell(LifeSign sign) {
+  private void report(LifeSign sign) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
       sign.write(new DataOutputStream(bytes));

@@ -32,19 +32,19 @@ final class StorageSender {
   private final Storage storage;
   private final FastClock clock;
   private final long firstRequest;
-  private final Consumer<LifeSign> tell;
+  private final Consumer<LifeSign> reporter;
   private final SplittableRandom random;
   private final NumberedRequests requests;
   private final NumberedDocuments documents;
 
   /**
-   * @param tell takes signs from any thread
+   * @param reporter takes signs from any thread
    */
-  StorageSender(Storage storage, FastClock clock, long firstRequest, Consumer<LifeSign> tell) {
+  StorageSender(Storage storage, FastClock clock, long firstRequest, Consumer<LifeSign> reporter) {
     this.storage = storage;
     this.clock = clock;
     this.firstRequest = firstRequest;
-    this.tell = tell;
+    this.reporter = reporter;
     this.random = new SplittableRandom(firstRequest);
     this.requests = new NumberedRequests(clock);
     this.documents = new NumberedDocuments(clock, DOCUMENTS);
@@ -88,7 +88,7 @@ final class StorageSender {
               requests.frame(request, SmallStorage.tenant(request)),
               result -> {
                 if (result instanceof AppendResult.Appended) {
-                  tell.accept(new LifeSign.Acknowledged(request));
+                  reporter.accept(new LifeSign.Acknowledged(request));
                 }
                 answered.release();
               });
@@ -99,7 +99,7 @@ final class StorageSender {
   /** Has a request's rows deleted; points have none. */
   private void delete(long request, @Nullable UUID id) {
     if (NumberedRequests.signal(request) != Signal.METRICS) {
-      tell.accept(new LifeSign.Deleting(request));
+      reporter.accept(new LifeSign.Deleting(request));
       append(
           requests.deletion(request, SmallStorage.tenant(request), id),
           new LifeSign.Deleted(request));
@@ -112,7 +112,7 @@ final class StorageSender {
 
   private void append(IngestFrame frame, LifeSign acknowledged) {
     if (storage.ingestLog().append(frame).join() instanceof AppendResult.Appended) {
-      tell.accept(acknowledged);
+      reporter.accept(acknowledged);
     }
   }
 

@@ -39,7 +39,7 @@ class UnreadableFramesTest {
 
   @ParameterizedTest
   @EnumSource(Signal.class)
-  void items_beforeTheDamage_areThere_andTheStoreGoesOnBehindIt(Signal signal) {
+  void items_beforeTheCorruption_areKept_andTheStoreContinuesAfterIt(Signal signal) {
     long whole = 2L * place(signal);
     long unknown = whole + 1;
     long corrupt = whole + NumberedRequests.ROUND;

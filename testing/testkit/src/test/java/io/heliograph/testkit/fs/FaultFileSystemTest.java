@@ -319,7 +319,7 @@ class FaultFileSystemTest {
   }
 
   @Test
-  void powerLoss_ofALostDirectory_losesWhatIsInIt() throws IOException {
+  void powerLoss_ofALostDirectory_losesItsContents() throws IOException {
     Path below = directory.resolve("below");
     Files.createDirectory(below);
     writeDurably(below.resolve("file"), "x");
@@ -364,7 +364,7 @@ class FaultFileSystemTest {
   }
 
   @Test
-  void failedForce_isNotMadeGoodByTheNext() throws IOException {
+  void failedForce_isNotRepairedByTheNext() throws IOException {
     writeDurably(file, "x");
     write(file, "y");
     fs.failOperation(fs.operations(), DiskFault.IO_ERROR);
@@ -413,7 +413,7 @@ class FaultFileSystemTest {
   }
 
   @Test
-  void rule_failsWhatMatchesUntilCleared() throws IOException {
+  void rule_failsMatchingOperationsUntilCleared() throws IOException {
     fs.failWhen(operation -> operation.kind() == FileOperation.Kind.READ, DiskFault.IO_ERROR);
     write(file, "x");
     assertThatThrownBy(() -> Files.readString(file)).isInstanceOf(IOException.class);
@@ -423,7 +423,7 @@ class FaultFileSystemTest {
   }
 
   @Test
-  void capacity_exhausted_writesWhatFitsThenFails() throws IOException {
+  void capacity_exhausted_writesPartiallyThenFails() throws IOException {
     fs.limitCapacity(5);
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {

@@ -39,7 +39,7 @@ class OtlpTruthTest {
 
   /** Counted here in the requests, without what the truth keeps. */
   @Test
-  void manifest_counts_what_is_in_the_requests() {
+  void manifest_counts_the_items_in_the_requests() {
     long spans = 0;
     long errors = 0;
     for (int i = 0; i < 10; i++) {
