@@ -62,9 +62,9 @@ final class CorrectedAnswers {
   }
 
   /**
-   * What differs and is not listed, and what is listed and doesn't differ so, a line each.
+   * Returns one line per unlisted difference, and per listed correction that does not match.
    *
-   * @param released the release's answers by question
+   * @param released the release's responses by query
    */
   List<String> unlisted(String release, ObjectNode released, ObjectNode present) {
     List<String> lines = new ArrayList<>();

@@ -141,7 +141,7 @@ class GateIT {
     return routes("receiver", "http", "server");
   }
 
-  /** Of the very server that runs, which tells nobody but this test. */
+  /** Reads the routes of the running server by reflection, because it does not expose them. */
   private static List<ServiceConfig> routes(String... fields) throws ReflectiveOperationException {
     Object owner = gated.server;
     for (String name : fields) {
@@ -310,7 +310,7 @@ class GateIT {
   }
 
   /**
-   * Returns how many were asked. Those of gRPC, and the calls as JSON, have a test of their own.
+   * Returns the number of routes checked. gRPC methods and JSON calls have their own test.
    */
   private int checkRoutes(int port, List<ServiceConfig> routes) throws Exception {
     int count = 0;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads otlpload's manifest in the form of testkit's; words are left out. Stateless. */
+/** Reads otlpload's manifest in the testkit's format, without words. Stateless. */
 final class OtlploadManifest {
 
   private OtlploadManifest() {}

@@ -37,7 +37,7 @@ final class ReflectedGrpc {
     this.methods = methods;
   }
 
-  /** Asks a server for its services. */
+  /** Queries a server for its services. */
   static ReflectedGrpc of(Channel server) throws Exception {
     ServerReflectionResponse services =
         reflect(server, ServerReflectionRequest.newBuilder().setListServices("").build());

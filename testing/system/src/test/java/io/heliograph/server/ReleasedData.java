@@ -44,7 +44,7 @@ final class ReleasedData {
     requireSuccess("tar", tar);
   }
 
-  /** Asks a server the release's questions. */
+  /** Runs the release's queries against a server. */
   ObjectNode query(int queryPort) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(

@@ -27,7 +27,7 @@ final class ServedNames {
   /** A path that is a call of gRPC: package, service and method. */
   private static final String CALL = "/[\\w.]+\\.[A-Z]\\w*/[A-Z]\\w*";
 
-  /** How the API refuses a parameter; it names those that it knows. */
+  /** The API's error for an unknown parameter, which lists the valid ones. */
   private static final Pattern KNOWN_PARAMETERS =
       Pattern.compile("unknown parameter \\(expected: ([a-z_, ]+)\\)");
 
@@ -49,7 +49,7 @@ final class ServedNames {
     }
   }
 
-  /** Only the libraries' servers know all of their routes, and nobody else needs to see those. */
+  /** Uses reflection: only the libraries' servers list all routes, and they are not exposed. */
   private static Object part(Object owner, String field) throws ReflectiveOperationException {
     Field found = owner.getClass().getDeclaredField(field);
     found.setAccessible(true);
@@ -88,7 +88,7 @@ final class ServedNames {
     }
   }
 
-  /** A route that takes any method has a service that refuses some; the API's says which it has. */
+  /** A route for all methods may still reject some. API routes list theirs in the Allow header. */
   private List<HttpMethod> methods(Route route, String path)
       throws IOException, InterruptedException {
     if (!route.methods().equals(HttpMethod.knownMethods())) {

@@ -231,7 +231,7 @@ final class ServerClient implements AutoCloseable {
     return answer;
   }
 
-  /** They tell times. */
+  /** Removes the statistics, because they contain timings. */
   private static Message withoutStatistics(Message.Builder answer) {
     FieldDescriptor statistics = answer.getDescriptorForType().findFieldByName("statistics");
     return statistics == null ? answer.build() : answer.clearField(statistics).build();

@@ -124,7 +124,7 @@ final class ServerProcess implements AutoCloseable {
     kill();
   }
 
-  /** Asks the process to stop, and kills it after {@code delay} unless it has. */
+  /** Signals the process to stop, and kills it if it still runs after {@code delay}. */
   void stopAndKillWithin(Duration delay) throws InterruptedException {
     running().destroy();
     if (!running().waitFor(delay.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -226,7 +226,7 @@ class SharedAlertingTest {
     first.lease.hold(0);
     int before = rejected.get();
     second.take(2);
-    // One request of the first may still be under way.
+    // One request of the first may still be in flight.
     eventually(() -> assertThat(rejected).hasValueGreaterThan(before + 1));
     isAway = false;
     awaitTaken(FIRING);

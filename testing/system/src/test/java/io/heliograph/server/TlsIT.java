@@ -215,7 +215,7 @@ final class TlsIT {
     }
   }
 
-  /** After 10 seconds; idle connections have 90, and a handshake is more bytes than are asked. */
+  /** Closed after 10 s (idle connections: 90 s), though a handshake exceeds the byte minimum. */
   @Test
   void handshakeAlone_doesNotKeepAConnection_butARequestDoes() throws IOException {
     try (SSLSocket begun = http2(server, Port.OTLP_GRPC, AUTHORITY.context(), "TLSv1.3");

@@ -97,7 +97,7 @@ final class ZebraTelemetry {
   }
 
   /**
-   * What questions say of it: IDs, and times from an hour before to an hour after it.
+   * Returns the query variables: IDs, and times from an hour before to an hour after the data.
    *
    * @param record ID of the log record
    */

@@ -200,7 +200,7 @@ final class ZoneTraffic implements AutoCloseable {
     return requireNonNull(backends.get(zone));
   }
 
-  /** Begins no more requests, and waits for those under way. */
+  /** Stops sending requests, and waits for those in flight. */
   void stop() {
     timer.close();
     attempts.close();

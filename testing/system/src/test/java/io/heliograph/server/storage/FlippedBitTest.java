@@ -48,7 +48,7 @@ class FlippedBitTest {
   private final SplittableRandom random = Seeds.random("FlippedBitTest");
   private final VirtualClock clock = new VirtualClock(START);
 
-  /** Each damage is an error to all that meets it. */
+  /** Disables logging, because every reader of corrupt data logs an error. */
   @BeforeEach
   void silence() {
     root.setLevel(Level.OFF);

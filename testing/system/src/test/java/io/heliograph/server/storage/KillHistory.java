@@ -118,9 +118,9 @@ final class KillHistory {
   }
 
   /**
-   * Takes what a process tells until its end, and kills it when it is time.
+   * Reads a process's reports until it exits, and kills it once {@code isTime} matches.
    *
-   * @return what it did last
+   * @return the stages that it reported last
    */
   private Set<KillStage> follow(StorageProcess process, Predicate<Set<KillStage>> isTime)
       throws IOException, InterruptedException {

@@ -86,7 +86,7 @@ final class NumberedDocuments {
   }
 
   /**
-   * What a store has, by number.
+   * Returns a store's documents by number.
    *
    * @param warnings receives the reasons why a document is missing
    */

@@ -218,7 +218,7 @@ final class PowerLossHistory {
     }
   }
 
-  /** The log is told, as it is by a server that has nothing else to say. */
+  /** Advances the clock and appends a time frame, as an idle server does. */
   private void pass(Duration time, SteppedStorage opened) {
     clock.advance(time);
     List<AppendResult> ignored = opened.append(List.of(TimeFrames.frame(clock.instant())));

@@ -153,7 +153,7 @@ class SnapshotTransferTest {
   @Test
   void dead_and_broken_peers_are_reported_and_the_next_healthy_one_is_used() throws Exception {
     try (Socket bound = new Socket()) {
-      // The port is ours, and nobody listens on it.
+      // The port is reserved and has no listener.
       bound.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
       URI dead = URI.create("http://127.0.0.1:" + bound.getLocalPort());
       URI broken = brokenPeer(TransferFault.CUT_CONNECTION);

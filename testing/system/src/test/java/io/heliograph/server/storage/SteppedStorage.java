@@ -132,7 +132,7 @@ final class SteppedStorage implements AutoCloseable {
     deliveries.forEach(delivery -> delivery.step(Duration.ZERO));
   }
 
-  /** Stops as the server does; nobody sends any more. */
+  /** Stops as the server does, after all clients have stopped sending. */
   @Override
   public void close() {
     open.close();

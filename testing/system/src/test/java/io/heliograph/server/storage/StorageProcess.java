@@ -51,7 +51,7 @@ final class StorageProcess implements AutoCloseable {
     process.toHandle().destroyForcibly();
   }
 
-  /** Asks the process to stop. */
+  /** Requests a graceful stop of the process. */
   void stop() {
     try {
       process.getOutputStream().close();

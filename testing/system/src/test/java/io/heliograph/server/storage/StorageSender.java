@@ -38,7 +38,7 @@ final class StorageSender {
   private final NumberedDocuments documents;
 
   /**
-   * @param reporter takes signs from any thread
+   * @param reporter receives progress reports from any thread
    */
   StorageSender(Storage storage, FastClock clock, long firstRequest, Consumer<LifeSign> reporter) {
     this.storage = storage;

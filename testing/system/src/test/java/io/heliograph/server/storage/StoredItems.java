@@ -126,7 +126,7 @@ final class StoredItems {
     return found;
   }
 
-  /** Returns how many there are that nobody has sent. */
+  /** Returns the number of generated points, which no client sent. */
   private long addPoints(String tenant, Map<Long, Integer> found) {
     AtomicLong made = new AtomicLong();
     SeriesQuery everything =
