@@ -96,11 +96,36 @@ class LongestTracesRandomizedTest {
     assertThat(slowest()).isEqualTo(reference.search(longest()).subList(0, 5));
   }
 
+  @Test
+  void slowest_ofManyPages_skipsThoseWithoutALongSpan() {
+    sendTraces(SHOP, 400 * PAGE_SPANS);
+    store.pass(Duration.ofMinutes(2));
+
+    TraceSearchResult result = searchSlowest();
+
+    assertThat(result.traces()).isEqualTo(reference.search(longest()).subList(0, 5));
+    assertThat(result.outcome().statistics().pagesDecoded()).isLessThan(250);
+  }
+
+  @Test
+  void slowest_ofTracesWithShortSpansFarApart_findsAnOldOne() {
+    for (int trace = 1; trace <= 50 * PAGE_SPANS; trace++) {
+      long start = TestSpans.BASE + trace * MILLI;
+      long gap = (trace == 3 ? 5_000 : 1_000) * MILLI;
+      send(SHOP, List.of(span(trace, start, MILLI), span(trace, start + gap, MILLI)));
+    }
+    store.pass(Duration.ofMinutes(2));
+
+    assertThat(slowest().getFirst().traceId().low()).isEqualTo(3);
+  }
+
   private List<TraceSummary> slowest() {
-    return store
-        .read(budget ->
-            store.store().slowest(TestStore.TENANT, TimeRange.ALL, ofService(SHOP), 5, budget))
-        .traces();
+    return searchSlowest().traces();
+  }
+
+  private TraceSearchResult searchSlowest() {
+    return store.read(budget ->
+        store.store().slowest(TestStore.TENANT, TimeRange.ALL, ofService(SHOP), 5, budget));
   }
 
   @Test

@@ -9,9 +9,15 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import io.heliograph.tracestore.search.MatchedRows.MatchedPage;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.tracestore.span.SpanFields;
+import io.heliograph.tracestore.page.SpanPage.RowRange;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,6 +28,9 @@ import java.util.Optional;
  * duration. The approximate ranking therefore reads no page outside the range, and keeps only the
  * few longest traces regardless of data volume. {@link LongestTraces} is exact, but needs the
  * traces of all pages if many match.
+ *
+ * <p>After the newest pages, the index excludes those without a long span. A rare trace of short
+ * spans that are far apart can therefore be missed.
  */
 public final class SlowestTraces {
 
@@ -33,9 +42,33 @@ public final class SlowestTraces {
           .reversed()
           .thenComparing(TraceSummary::traceId);
 
+  /** Number of pages that are read regardless of their span durations. */
+  private static final int NEWEST_PAGES = 64;
+
+  /** A trace with its duration in one page. */
+  private record Leader(TraceHit hit, long longestSpanNanos) {
+
+    static final Comparator<Leader> ORDER = Comparator.comparing(Leader::hit, TraceHit.ORDER);
+
+    static Leader of(MatchedPage page, int trace) {
+      RowRange spans = page.page().traces().rows(trace);
+      LongColumn durations = page.page().durations();
+      long longest = Long.MIN_VALUE;
+      for (int row = spans.from(); row < spans.to(); row++) {
+        if (page.visible().contains(row)) {
+          longest = Math.max(longest, durations.at(row));
+        }
+      }
+      TraceHit hit = new TraceHit(page.envelope(trace).durationNanos(), page.traceId(trace));
+      return new Leader(hit, longest);
+    }
+  }
+
   private final MatchedRows rows;
   private final int wanted;
-  private final Map<TraceId, Long> durations = new HashMap<>();
+
+  /** The longest traces found so far, longest first. */
+  private List<Leader> leaders = List.of();
 
   private SlowestTraces(MatchedRows rows, int wanted) {
     this.rows = rows;
@@ -64,37 +97,54 @@ public final class SlowestTraces {
   }
 
   private List<TraceHit> candidates(TraceReads reads) {
-    PageScan scan = rows.scan(ScanOrder.NEWEST_FIRST);
-    reads.run(() -> reads.evaluateAll(scan, this::longest, this::include));
-    return hits();
+    reads.run(() -> walk(reads));
+    return leaders.stream().map(Leader::hit).toList();
   }
 
-  private void include(List<TraceHit> ofPage) {
-    ofPage.forEach(hit -> durations.merge(hit.traceId(), hit.sortKey(), Math::max));
-    List<TraceHit> best = hits();
-    durations.clear();
-    best.forEach(hit -> durations.put(hit.traceId(), hit.sortKey()));
+  /** Batches double in size, so that the index is queried only a few times. */
+  private void walk(TraceReads reads) {
+    PageScan scan = rows.scan(ScanOrder.NEWEST_FIRST);
+    List<ScannedPage> pages = scan.rest();
+    int from = 0;
+    while (from < pages.size()) {
+      int to = Math.min(pages.size(), Math.max(NEWEST_PAGES, 2 * from));
+      List<ScannedPage> batch = withLongSpans(pages.subList(from, to));
+      reads.evaluateAll(scan.again(batch), this::longest, this::include);
+      from = to;
+    }
+  }
+
+  /**
+   * The pages with a span at least as long as the longest span of some leader. If a leader consists
+   * of short spans that are far apart, few pages are excluded.
+   */
+  private List<ScannedPage> withLongSpans(List<ScannedPage> pages) {
+    if (leaders.size() < wanted) {
+      return pages;
+    }
+    long nanos = leaders.stream().mapToLong(Leader::longestSpanNanos).min().orElseThrow();
+    Candidates longSpans = new Candidates.Range(SpanFields.DURATION_RANGE, nanos, Long.MAX_VALUE);
+    return pages.stream().filter(page -> page.canMatch(longSpans)).toList();
+  }
+
+  private void include(List<Leader> ofPage) {
+    Set<TraceId> seen = new HashSet<>();
+    leaders =
+        Stream.concat(leaders.stream(), ofPage.stream())
+            .sorted(Leader.ORDER)
+            .filter(leader -> seen.add(leader.hit().traceId()))
+            .limit(wanted)
+            .toList();
   }
 
   /** The longest traces of a page. Thread-safe. */
-  private Optional<List<TraceHit>> longest(ScannedPage scanned) {
-    TopRows<TraceHit> best = new TopRows<>(wanted, TraceHit.ORDER);
+  private Optional<List<Leader>> longest(ScannedPage scanned) {
+    TopRows<Leader> best = new TopRows<>(wanted, Leader.ORDER);
     rows.evaluate(scanned)
         .ifPresent(page ->
             page.forEachTrace(trace -> {
-              boolean ignored =
-                  best.offer(
-                      new TraceHit(page.envelope(trace).durationNanos(), page.traceId(trace)));
+              var _ = best.offer(Leader.of(page, trace));
             }));
     return best.size() == 0 ? Optional.empty() : Optional.of(best.inOrder());
-  }
-
-  /** The longest traces found so far, longest first. */
-  private List<TraceHit> hits() {
-    return durations.entrySet().stream()
-        .map(trace -> new TraceHit(trace.getValue(), trace.getKey()))
-        .sorted(TraceHit.ORDER)
-        .limit(wanted)
-        .toList();
   }
 }
