@@ -73,7 +73,7 @@ public final class CorrelationApi implements BindableService {
   }
 
   private GetChangesResponse changes(Call call, GetChangesRequest request) {
-    GetChangesResponse changes = new Changes(traces, logs, metrics).answer(call, request);
+    GetChangesResponse changes = new Changes(traces, logs, metrics).find(call, request);
     ListNotesRequest.Builder wanted =
         ListNotesRequest.newBuilder().setRange(changes.getRange()).setLimit(NOTES_MAX);
     if (!request.getService().isEmpty()) {

@@ -60,13 +60,13 @@ final class Fanout<Q, R> {
   }
 
   /** Runs a query. The first failure cancels the other shards. */
-  Partials<R> run(Collection<Integer> asked, Local<Q, R> local, Remote remote) {
+  Partials<R> run(Collection<Integer> targets, Local<Q, R> local, Remote remote) {
     shards.reportGaps(call);
     int own = shards.local().number();
     NavigableMap<Integer, R> results = new TreeMap<>();
     try {
-      startRemote(asked, remote);
-      if (asked.contains(own)) {
+      startRemote(targets, remote);
+      if (targets.contains(own)) {
         results.put(own, local.run(requests.apply(own)));
       }
       tasks.forEach((shard, task) -> {
@@ -86,18 +86,18 @@ final class Fanout<Q, R> {
   }
 
   /** Runs a change. Every shard runs to its end, and a failure names the shards that failed. */
-  Partials<R> runToEnd(Collection<Integer> asked, Local<Q, R> local, Remote remote) {
+  Partials<R> runToEnd(Collection<Integer> targets, Local<Q, R> local, Remote remote) {
     int own = shards.local().number();
-    if (asked.size() == 1 && asked.contains(own)) {
-      return run(asked, local, remote);
+    if (targets.size() == 1 && targets.contains(own)) {
+      return run(targets, local, remote);
     }
     NavigableMap<Integer, R> results = new TreeMap<>();
     NavigableMap<Integer, Status> failures = new TreeMap<>();
     try {
-      startRemote(asked, remote);
+      startRemote(targets, remote);
       missing.forEach(
           shard -> failures.put(shard, Status.UNAVAILABLE.withDescription("no response")));
-      if (asked.contains(own)) {
+      if (targets.contains(own)) {
         FutureTask<R> here = new FutureTask<>(() -> local.run(requests.apply(own)));
         here.run();
         tasks.put(own, here);
@@ -126,8 +126,8 @@ final class Fanout<Q, R> {
   }
 
   /** A shard that is missing stays missing for the rest of the call. */
-  private void startRemote(Collection<Integer> asked, Remote remote) {
-    for (int shard : asked) {
+  private void startRemote(Collection<Integer> targets, Remote remote) {
+    for (int shard : targets) {
       if (shard == shards.local().number() || tasks.containsKey(shard)) {
         continue;
       }

@@ -8,7 +8,7 @@ import java.util.function.Function;
  * The partial results of one call on several shards.
  *
  * @param list by ascending shard number
- * @param missing the shards that were asked and did not respond; the call has a warning for each
+ * @param missing the shards that were queried and did not respond; the call has a warning for each
  */
 public record Partials<R>(List<Partial<R>> list, List<Integer> missing) {
 

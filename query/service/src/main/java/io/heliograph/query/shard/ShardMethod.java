@@ -1,7 +1,6 @@
 package io.heliograph.query.shard;
 
 import io.heliograph.query.shard.codec.ShardCodecs;
-import java.util.NavigableSet;
 
 /** Work that runs on a shard. Other servers can call it once it is in a registry. Immutable. */
 public sealed interface ShardMethod permits ShardCall, ShardSession, ShardRound, ShardStream {
@@ -29,13 +28,6 @@ public sealed interface ShardMethod permits ShardCall, ShardSession, ShardRound,
 
     R decodeResult(byte[] bytes) {
       return codecs.of(result).decode(bytes);
-    }
-
-    /** Describes the records in the request and the result. */
-    public NavigableSet<String> layouts() {
-      NavigableSet<String> layouts = codecs.layouts(request);
-      layouts.addAll(codecs.layouts(result));
-      return layouts;
     }
   }
 }

@@ -26,25 +26,25 @@ public final class ShardRounds<S, R> implements AutoCloseable {
 
   private final Shards shards;
   private final Call call;
-  private final List<Integer> asked;
+  private final List<Integer> targets;
   private final Map<Integer, ShardConnection> connections = new ConcurrentHashMap<>();
   private volatile BooleanSupplier isStopped = () -> false;
   private @Nullable Opened<S, R> local;
   private @Nullable Partials<R> first;
 
-  private ShardRounds(Shards shards, Call call, Collection<Integer> asked) {
+  private ShardRounds(Shards shards, Call call, Collection<Integer> targets) {
     this.shards = shards;
     this.call = call;
-    this.asked = List.copyOf(asked);
+    this.targets = List.copyOf(targets);
   }
 
   static <Q, S, R> ShardRounds<S, R> open(
       Shards shards,
       Call call,
-      Collection<Integer> asked,
+      Collection<Integer> targets,
       ShardSession<Q, S, R> method,
       IntFunction<Q> requests) {
-    ShardRounds<S, R> rounds = new ShardRounds<>(shards, call, asked);
+    ShardRounds<S, R> rounds = new ShardRounds<>(shards, call, targets);
     try {
       rounds.first = rounds.start(method, requests);
       return rounds;
@@ -58,7 +58,7 @@ public final class ShardRounds<S, R> implements AutoCloseable {
   private <Q> Partials<R> start(ShardSession<Q, S, R> method, IntFunction<Q> requests) {
     return fanout(method.signature(), requests)
         .run(
-            asked,
+            targets,
             request -> {
               Opened<S, R> opened = method.part().run(shards.local(), call, request);
               local = opened;
@@ -88,7 +88,7 @@ public final class ShardRounds<S, R> implements AutoCloseable {
 
   /** Runs a round on all shards of the session. */
   public <Q, T> Partials<T> next(ShardRound<S, Q, T> round, Q request) {
-    return next(asked, round, _ -> request);
+    return next(targets, round, _ -> request);
   }
 
   /** Runs a round on some shards of the session. */

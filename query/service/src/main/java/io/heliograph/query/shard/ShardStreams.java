@@ -38,18 +38,18 @@ public final class ShardStreams<R> implements AutoCloseable {
   static <Q, R> ShardStreams<R> open(
       Shards shards,
       Call call,
-      Collection<Integer> asked,
+      Collection<Integer> targets,
       ShardStream<Q, R> method,
       IntFunction<Q> requests) {
     shards.reportGaps(call);
     Map<Integer, Q> available = new HashMap<>();
-    asked.stream()
+    targets.stream()
         .filter(shard -> !call.shards().isMissing(shard))
         .forEach(shard -> available.put(shard, requests.apply(shard)));
     ShardStreams<R> streams = new ShardStreams<>(call);
     available.forEach((shard, request) -> {
       BlockingQueue<StreamPump.Item<R>> items = new LinkedBlockingQueue<>();
-      StreamPump<R> pump = new StreamPump<>(shard, items, Math.ceilDiv(BATCHES_MAX, asked.size()));
+      StreamPump<R> pump = new StreamPump<>(shard, items, Math.ceilDiv(BATCHES_MAX, targets.size()));
       pump.start(shards, call, method, request, Delivery.RETRIED, LOCAL_THREADS);
       streams.pumps.add(pump);
       streams.batches.put(shard, streams.new Batches(items));

@@ -187,19 +187,19 @@ public final class Shards {
   }
 
   /**
-   * The shards to ask for a later page of a result. A shard that was missing on the first page
+   * The shards to query for a later page of a result. A shard that was missing on the first page
    * stays out, and the call gets a warning.
    */
   public List<Integer> pinned(Call call, LogEnds pinned) {
-    List<Integer> asked = new ArrayList<>();
+    List<Integer> targets = new ArrayList<>();
     for (int shard : numbers()) {
       if (shard == 0 || ShardEnds.has(pinned, shard)) {
-        asked.add(shard);
+        targets.add(shard);
       } else {
         call.shards().missing(shard, "it was not part of the first page; repeat the search");
       }
     }
-    return asked;
+    return targets;
   }
 
   /**
@@ -222,7 +222,7 @@ public final class Shards {
         .toList();
   }
 
-  /** Tells a call about the data that this server lacks and other shards may have. */
+  /** Warns a call of the data that this server lacks and other shards may have. */
   void reportGaps(Call call) {
     if (isSingle()) {
       return;

@@ -46,40 +46,40 @@ public final class Changes {
   }
 
   /** Handles a GetChanges request. */
-  public GetChangesResponse answer(Call call, GetChangesRequest request) {
+  public GetChangesResponse find(Call call, GetChangesRequest request) {
     try (ParallelParts parts = new ParallelParts(call.budget()::fork)) {
-      ChangeQuery wanted = ChangeQuery.of(call, request);
+      ChangeQuery requested = ChangeQuery.of(call, request);
       if (request.getOnlyTraces()) {
-        return onlyTraces(parts, wanted);
+        return onlyTraces(parts, requested);
       }
       Part<List<OperationSeries>> now =
-          parts.begin("operations", List.of(), () -> operations(wanted, wanted.ranges().range()));
-      List<Later> others = new ArrayList<>();
+          parts.begin("operations", List.of(), () -> operations(requested, requested.ranges().range()));
+      List<PendingPart> others = new ArrayList<>();
       if (!request.getWithoutTraces()) {
-        others.add(beginTraces(parts, wanted));
+        others.add(beginTraces(parts, requested));
       }
-      boolean isHealthWanted = request.getHealthyBaseline() && !request.hasBaseline();
-      Optional<DegradedOperations> worse =
-          isHealthWanted ? Optional.of(worse(parts, wanted, now)) : Optional.empty();
+      boolean needsHealthyBaseline = request.getHealthyBaseline() && !request.hasBaseline();
+      Optional<DegradedOperations> degraded =
+          needsHealthyBaseline ? Optional.of(degraded(parts, requested, now)) : Optional.empty();
       Map<Operation, Long> since =
-          worse.map(operations -> since(parts, wanted, operations)).orElse(Map.of());
-      ChangeQuery asked = worse.map(found -> wanted.against(found.baseline(since))).orElse(wanted);
+          degraded.map(operations -> since(parts, requested, operations)).orElse(Map.of());
+      ChangeQuery compared = degraded.map(found -> requested.against(found.baseline(since))).orElse(requested);
       Part<List<OperationSeries>> before =
           parts.begin(
-              "baseline operations", List.of(), () -> operations(asked, asked.ranges().baseline()));
-      ChangeQuery query = withServices(asked, now, before);
+              "baseline operations", List.of(), () -> operations(compared, compared.ranges().baseline()));
+      ChangeQuery query = withServices(compared, now, before);
       if (!request.getWithoutMetrics()) {
         others.add(beginSeries(parts, query));
       }
-      BaselineCoverage coverage = coverage(parts, asked);
+      BaselineCoverage coverage = coverage(parts, compared);
       boolean isCovered = coverage.isCompleteFor(now.value());
-      OperationChanges operations = compared(call, now, before);
+      OperationChanges operations = operationChanges(call, now, before);
       if (!request.getWithoutLogs()) {
         LogThinning thinning = new LogThinning(operations.metrics(), operations.baselineMetrics());
         others.add(beginPatterns(parts, query, isCovered, thinning));
       }
       GetChangesResponse.Builder response =
-          response(asked, operations, coverage, since).setBaselineIncomplete(!isCovered);
+          response(compared, operations, coverage, since).setBaselineIncomplete(!isCovered);
       others.forEach(other -> other.addTo(response));
       return response.setStatistics(parts.statistics(call.budget())).build();
     }
@@ -103,7 +103,7 @@ public final class Changes {
   }
 
   /** Reads earlier ranges concurrently and finds the operations that have degraded since. */
-  private DegradedOperations worse(
+  private DegradedOperations degraded(
       ParallelParts parts, ChangeQuery query, Part<List<OperationSeries>> now) {
     List<TimeRange> times = EarlierRange.before(query.ranges().range());
     List<Part<List<OperationSeries>>> found =
@@ -158,11 +158,11 @@ public final class Changes {
 
   /** A pending result, to be added to the response. */
   @FunctionalInterface
-  private interface Later {
+  private interface PendingPart {
     void addTo(GetChangesResponse.Builder response);
   }
 
-  private Later beginTraces(ParallelParts parts, ChangeQuery query) {
+  private PendingPart beginTraces(ParallelParts parts, ChangeQuery query) {
     Part<List<TraceSummary>> slowest =
         parts.begin("slowest traces", List.of(), () -> slowest(query));
     Part<List<TraceSummary>> failed = parts.begin("failed traces", List.of(), () -> failed(query));
@@ -170,7 +170,7 @@ public final class Changes {
         response.addAllSlowestTraces(slowest.value()).addAllFailedTraces(failed.value());
   }
 
-  private Later beginPatterns(
+  private PendingPart beginPatterns(
       ParallelParts parts, ChangeQuery query, boolean isCoveredBySpans, LogThinning thinning) {
     Part<PatternChanges> patterns =
         parts.begin(
@@ -184,7 +184,7 @@ public final class Changes {
             .setLogBaselineIncomplete(!patterns.value().hasBaseline());
   }
 
-  private Later beginSeries(ParallelParts parts, ChangeQuery query) {
+  private PendingPart beginSeries(ParallelParts parts, ChangeQuery query) {
     Part<List<SeriesChange>> series =
         parts.begin("series", List.of(), () -> SeriesChanges.find(metrics, query));
     return response -> response.addAllSeries(series.value());
@@ -192,23 +192,23 @@ public final class Changes {
 
   /** An operation's log records and series are taken from the services that have it. */
   private static ChangeQuery withServices(
-      ChangeQuery asked, Part<List<OperationSeries>> now, Part<List<OperationSeries>> before) {
-    return asked.scope().isOfUnknownServices()
-        ? asked.of(asked.scope().ofServices(compared(asked.call(), now, before).services()))
-        : asked;
+      ChangeQuery compared, Part<List<OperationSeries>> now, Part<List<OperationSeries>> before) {
+    return compared.scope().isOfUnknownServices()
+        ? compared.of(compared.scope().ofServices(operationChanges(compared.call(), now, before).services()))
+        : compared;
   }
 
-  private static OperationChanges compared(
+  private static OperationChanges operationChanges(
       Call call, Part<List<OperationSeries>> now, Part<List<OperationSeries>> before) {
     return new OperationChanges(now.value(), before.value(), call.budget());
   }
 
   private static GetChangesResponse.Builder response(
-      ChangeQuery asked,
+      ChangeQuery compared,
       OperationChanges operations,
       BaselineCoverage coverage,
       Map<Operation, Long> since) {
-    ComparedRanges ranges = asked.ranges();
+    ComparedRanges ranges = compared.ranges();
     return GetChangesResponse.newBuilder()
         .setRange(ComparedRanges.message(ranges.range()))
         .setBaseline(ComparedRanges.message(ranges.baseline()))
@@ -220,7 +220,7 @@ public final class Changes {
                 .sorted()
                 .toList())
         .addAllOperations(
-            operations.changes(ranges.baselineLengths(), coverage, asked.limit(), since));
+            operations.changes(ranges.baselineLengths(), coverage, compared.limit(), since));
   }
 
   private Found<List<OperationSeries>> operations(ChangeQuery query, TimeRange range) {

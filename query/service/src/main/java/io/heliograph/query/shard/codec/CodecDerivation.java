@@ -1,7 +1,6 @@
 package io.heliograph.query.shard.codec;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.joining;
 
 import com.google.common.primitives.Primitives;
 import com.google.common.reflect.TypeToken;
@@ -15,9 +14,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +26,6 @@ final class CodecDerivation {
   private final Map<Class<?>, Function<CodecDerivation, ShardCodec<?>>> custom;
   private final Map<Key, ShardCodec<Object>> finished = new HashMap<>();
   private final Map<Key, ShardCodec<Object>> forwarding = new HashMap<>();
-  private final NavigableSet<String> layouts = new TreeSet<>();
 
   CodecDerivation(Map<Class<?>, Function<CodecDerivation, ShardCodec<?>>> custom) {
     this.custom = custom;
@@ -38,10 +34,6 @@ final class CodecDerivation {
   @SuppressWarnings("unchecked") // The codec was derived from this type.
   <T> ShardCodec<T> of(Class<T> type) {
     return (ShardCodec<T>) of(new Key(Primitives.wrap(type), List.of()));
-  }
-
-  NavigableSet<String> layouts() {
-    return layouts;
   }
 
   /** A recursive type refers to itself through a codec that forwards to the finished one. */
@@ -85,19 +77,11 @@ final class CodecDerivation {
     for (int i = 0; i < arguments.size(); i++) {
       variables.put(type.getTypeParameters()[i], arguments.get(i));
     }
-    layouts.add(layout(type));
     return RecordCodec.of(
         type,
         Arrays.stream(type.getRecordComponents())
             .map(component -> of(component.getAnnotatedType(), variables))
             .toList());
-  }
-
-  private static String layout(Class<?> record) {
-    return Arrays.stream(record.getRecordComponents())
-        .map(component -> component.getAnnotatedType() + " " + component.getName())
-        .collect(joining(", ", record.getName() + ": ", ""))
-        .replaceAll("\\b([a-z][a-z0-9]*\\.)+", "");
   }
 
   private ShardCodec<Object> of(AnnotatedType use, Map<Type, ShardCodec<Object>> variables) {

@@ -5,7 +5,6 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CorruptBytesException;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -77,12 +76,5 @@ public final class ShardCodecs {
             throw corrupt;
           }
         });
-  }
-
-  /** Describes each record that a type contains, for a test of compatibility between versions. */
-  public NavigableSet<String> layouts(Class<?> type) {
-    CodecDerivation derivation = new CodecDerivation(custom);
-    var _ = derivation.of(type);
-    return derivation.layouts();
   }
 }

@@ -161,7 +161,7 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
     }
   }
 
-  /** The probes of front servers tell a shard server their current addresses. */
+  /** A shard server gets the current addresses of front servers from their probes. */
   @Override
   public Roster exchange(Roster ofCaller) {
     if (ofCaller.shard() == 0 && ofCaller.isReady()) {

@@ -99,7 +99,7 @@ public final class ShardConnection implements AutoCloseable {
     }
   }
 
-  /** Whether to ask another replica as well. Leaving a suspect replica needs no allowance. */
+  /** Whether to query another replica as well. Leaving a suspect replica needs no allowance. */
   private boolean mayAdd(Replica next, boolean isSlow) {
     return next.health() == Health.READY
         && (streams.stream().allMatch(stream -> stream.replica.health() == Health.SUSPECT)
@@ -142,7 +142,7 @@ public final class ShardConnection implements AutoCloseable {
         body);
   }
 
-  /** Cancels the other streams. Replicas that were asked earlier were too slow. */
+  /** Cancels the other streams. Replicas that were queried earlier were too slow. */
   private void stayWith(ReplicaStream winner) {
     long nowNanos = client.nanoTime.getAsLong();
     streams.subList(0, streams.indexOf(winner)).forEach(slow -> slow.replica.penalize(nowNanos));
