@@ -64,7 +64,7 @@ record ServicePages(String api, SecondRange range) {
     HttpQuery degraded = call(GET_CHANGES, range, healthy + withoutTraces + onlySpans);
     Map<String, List<HttpQuery>> pages = new LinkedHashMap<>();
     pages.put("Home", List.of(totals, sparklines, baseline, degraded, changes));
-    pages.put("Home's trace lists", List.of(call(GET_CHANGES, range, healthy + onlySpans)));
+    pages.put("Home's trace lists", List.of(call(GET_CHANGES, range, "\"onlyTraces\": true")));
     pages.put("Services", List.of(totals, sparklines, baseline, degraded, graph));
     pages.put("map", List.of(totals, graph));
     pages.put(
