@@ -10,7 +10,7 @@ import controls from "../controls/controls.module.css";
 import { loginErrorText } from "./accessText";
 import css from "./access.module.css";
 
-const PATIENCE_MILLIS = 2_000;
+const NOTICE_DELAY_MILLIS = 2_000;
 
 /** Replaces every page, keeping its URL, until the user logs in. */
 export default function Login({ phase }: { readonly phase: "unknown" | "out" | "ended" }) {
@@ -24,7 +24,7 @@ export default function Login({ phase }: { readonly phase: "unknown" | "out" | "
 function Unknown() {
   const [isLate, setLate] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setLate(true), PATIENCE_MILLIS);
+    const timer = setTimeout(() => setLate(true), NOTICE_DELAY_MILLIS);
     return () => clearTimeout(timer);
   }, []);
   return (

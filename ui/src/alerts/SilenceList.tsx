@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { keep, remove, silenceOf, type Kept } from "../api/alerting";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
@@ -17,7 +17,7 @@ import css from "./receivers.module.css";
 /** The active silences. Every silence expires. */
 export function SilenceList() {
   const silences = useKept("alert-silence");
-  const refusal = useRefusal("write");
+  const refusal = usePermissionError("write");
   if (!silences.data) {
     return silences.error ? (
       <Failure

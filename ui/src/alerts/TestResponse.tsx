@@ -1,4 +1,4 @@
-import type { ReceiverAnswer } from "../api/alerting";
+import type { ReceiverResponse } from "../api/alerting";
 import { plainText } from "../controls/plainText";
 import { formatRough } from "../time/format";
 
@@ -7,7 +7,7 @@ export function TestResponse({
   trial: { data, error, isPending },
 }: {
   readonly trial: {
-    readonly data: ReceiverAnswer | undefined;
+    readonly data: ReceiverResponse | undefined;
     readonly error: Error | null;
     readonly isPending: boolean;
   };

@@ -131,7 +131,7 @@ export async function previewRule(
 }
 
 /** A receiver's response to a test notification. */
-export interface ReceiverAnswer {
+export interface ReceiverResponse {
   readonly isDelivered: boolean;
   readonly answer: string;
   readonly elapsedNanos: number;
@@ -140,7 +140,7 @@ export interface ReceiverAnswer {
 export async function testReceiver(
   http: HttpClient,
   receiver: AlertReceiverJson,
-): Promise<ReceiverAnswer> {
+): Promise<ReceiverResponse> {
   const json = (await http.call("AlertService/TestReceiver", {
     unsaved: receiver,
   })) as TestReceiverResponseJson;

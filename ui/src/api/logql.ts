@@ -15,7 +15,7 @@ import { timeRangeJson } from "./traces";
 import { readCount, readId, readText, readTime } from "./wire";
 
 /** The result of a LogQL query: lines, newest first, or series. */
-export interface LogqlAnswer {
+export interface LogqlResult {
   readonly lines: readonly LogRecord[];
   /** Set for metric queries. */
   readonly series: QueryResponseJson | undefined;
@@ -30,7 +30,7 @@ export async function queryLogs(
   stepNanos: number,
   limit: number,
   signal?: AbortSignal,
-): Promise<LogqlAnswer> {
+): Promise<LogqlResult> {
   const request = { query, range: timeRangeJson(range), stepNanos: String(stepNanos), limit };
   const lines: LogRecord[] = [];
   let last: QueryLogsResponseJson = {};

@@ -28,7 +28,7 @@ export interface SpanSeries {
   readonly exemplars: readonly SpanExemplar[];
 }
 
-export interface SpanSeriesAnswer {
+export interface SpanSeriesResult {
   readonly series: readonly SpanSeries[];
   readonly statistics: Statistics;
 }
@@ -46,7 +46,7 @@ export async function querySpanSeries(
   http: HttpClient,
   request: SpanSeriesRequest,
   signal?: AbortSignal,
-): Promise<SpanSeriesAnswer> {
+): Promise<SpanSeriesResult> {
   const body = {
     query: request.query,
     range: timeRangeJson(request.range),

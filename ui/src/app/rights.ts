@@ -4,7 +4,7 @@ import { useSession } from "./session";
 /**
  * The permission error to show for the current tenant; undefined if the user has the permission.
  */
-export function useRefusal(right: Right): string | undefined {
+export function usePermissionError(right: Right): string | undefined {
   const { tenant } = useSession().http;
   return hasRight(useIdentity(), right, tenant)
     ? undefined

@@ -1,6 +1,6 @@
 import type { ComponentProps } from "react";
 import type { Right } from "../api/identity";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import { Button } from "./Button";
 
 /** A button that needs a permission. Without it, the button is disabled and shows the reason. */
@@ -8,7 +8,7 @@ export function GuardedButton({
   needs,
   ...rest
 }: ComponentProps<typeof Button> & { readonly needs: Right }) {
-  const refusal = useRefusal(needs);
+  const refusal = usePermissionError(needs);
   return (
     <Button
       {...rest}

@@ -2,7 +2,7 @@ import { useEffect, useState } from "react";
 import { Button } from "./Button";
 import css from "./controls.module.css";
 
-const PATIENCE_SECONDS = 2;
+const NOTICE_DELAY_SECONDS = 2;
 
 /** After two seconds, shows the elapsed time and a way to cancel. */
 export function Waiting({ on, cancel }: { readonly on: boolean; readonly cancel: () => void }) {
@@ -18,7 +18,7 @@ export function Waiting({ on, cancel }: { readonly on: boolean; readonly cancel:
       setSeconds(0);
     };
   }, [on]);
-  return on && seconds >= PATIENCE_SECONDS ? (
+  return on && seconds >= NOTICE_DELAY_SECONDS ? (
     <span className={css.waiting} role="status">
       {seconds} s <Button onClick={cancel}>Cancel</Button>
     </span>

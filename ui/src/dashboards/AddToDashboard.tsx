@@ -1,6 +1,6 @@
 import { LayoutDashboard } from "lucide-react";
 import { lazy, Suspense, useState } from "react";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import type { SharedSearch } from "../app/search";
 import controls from "../controls/controls.module.css";
 import { Popover } from "../controls/Popover";
@@ -19,7 +19,7 @@ interface AddToDashboardProps {
 /** Adds the page's query to a dashboard as a panel, and opens that dashboard. */
 export function AddToDashboard({ panel, shared, isIcon = false }: AddToDashboardProps) {
   const [isOpen, setOpen] = useState(false);
-  const refusal = useRefusal("write");
+  const refusal = usePermissionError("write");
   return (
     <Popover
       label="Dashboards"

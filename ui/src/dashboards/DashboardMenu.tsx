@@ -2,7 +2,7 @@ import { useNavigate } from "@tanstack/react-router";
 import { Ellipsis } from "lucide-react";
 import { useState } from "react";
 import { BASE_PATH } from "../api/base";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import { copyText } from "../controls/CopyButton";
 import controls from "../controls/controls.module.css";
 import { Popover } from "../controls/Popover";
@@ -22,7 +22,7 @@ interface DashboardMenuProps {
 /** The menu of less common dashboard actions. */
 export function DashboardMenu({ name, dashboard }: DashboardMenuProps) {
   const { http } = useSession();
-  const refusal = useRefusal("write");
+  const refusal = usePermissionError("write");
   const [, go] = useDashboardSearch();
   const navigate = useNavigate({ from: "/dashboards/$id" });
   const [isOpen, setOpen] = useState(false);

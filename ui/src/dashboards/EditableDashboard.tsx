@@ -1,7 +1,7 @@
 import { Braces, Pencil, Plus, Save, Undo2, Variable } from "lucide-react";
 import { lazy, Suspense, type RefObject } from "react";
 import { useKeys } from "../app/keys";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import { Button } from "../controls/Button";
 import { fileOf } from "../controls/Changed";
 import { GuardedButton } from "../controls/GuardedButton";
@@ -37,7 +37,7 @@ interface EditableDashboardProps {
 /** A dashboard that can be viewed and edited in place. */
 export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashboardProps) {
   const [search, go] = useDashboardSearch();
-  const refusal = useRefusal("write");
+  const refusal = usePermissionError("write");
   const isEditing = !refusal && (search.edit === "on" || copy.name === NEW);
   const panel = search.panel === undefined ? undefined : dashboard.panels[Number(search.panel)];
   // Outside edit mode, the panel in the URL would be shown maximized.

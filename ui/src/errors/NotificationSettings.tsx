@@ -1,5 +1,5 @@
 import { setErrorNotifications, type ErrorNotifications } from "../api/errorGroups";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import { useErrorChange } from "./useErrorGroups";
 import css from "./errors.module.css";
 
@@ -11,7 +11,7 @@ const EVENTS = [
 /** The events that notify the tenant's receivers. */
 export function NotificationSettings({ stored }: { readonly stored: ErrorNotifications }) {
   const change = useErrorChange(setErrorNotifications);
-  const refusal = useRefusal("write");
+  const refusal = usePermissionError("write");
   const shown = { ...stored, ...(change.isPending ? change.variables : {}) };
   return (
     <div className={css.notify} role="group" aria-label="Notify receivers of" title={refusal}>

@@ -12,7 +12,7 @@ import { useChanges } from "../services/useServices";
 import type { UnixNanos } from "../time/units";
 import { SkeletonRows } from "../traces/SkeletonRows";
 import { ChangesView } from "./ChangesView";
-import { Lamps, useLiveStatus } from "./Lamps";
+import { StatusLights, useLiveStatus } from "./StatusLights";
 import { SendDataPage } from "./SendDataPage";
 import css from "./home.module.css";
 
@@ -43,14 +43,14 @@ export function HomePage() {
     <div className={css.home}>
       <h1 className="hidden">Home</h1>
       <OpenIncidents shared={shared} />
-      <Lamps status={status.data} fetchedMillis={status.dataUpdatedAt} feed={undefined} />
-      <WhatChanged newest={status.data.stores.traces.newest} />
+      <StatusLights status={status.data} fetchedMillis={status.dataUpdatedAt} feed={undefined} />
+      <RecentChanges newest={status.data.stores.traces.newest} />
     </div>
   );
 }
 
 /** @param newest when the newest span began */
-function WhatChanged({ newest }: { readonly newest: UnixNanos }) {
+function RecentChanges({ newest }: { readonly newest: UnixNanos }) {
   const search = useSearch({ from: "/" });
   const { range, rangeText, refresh } = useSession();
   const shared = useMemo(

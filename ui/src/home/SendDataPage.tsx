@@ -7,7 +7,7 @@ import { StatusBar } from "../controls/StatusBar";
 import { formatDuration, formatShort } from "../time/format";
 import { CodeBlock } from "./CodeBlock";
 import { IngestFeed } from "./IngestFeed";
-import { Lamps, useLiveStatus } from "./Lamps";
+import { StatusLights, useLiveStatus } from "./StatusLights";
 import { endpointUrl, LANGUAGES, linesOf, needsOf, type Endpoints } from "./languages";
 import { Needs } from "./Needs";
 import { NewestTrace } from "./NewestTrace";
@@ -62,7 +62,7 @@ export function SendDataPage() {
           </Step>
         </div>
         <aside className={css.side} aria-label="Incoming data">
-          <Lamps status={status} fetchedMillis={dataUpdatedAt} feed={feed} />
+          <StatusLights status={status} fetchedMillis={dataUpdatedAt} feed={feed} />
           <IngestFeed feed={feed} paused={paused} setPaused={setPaused} />
           <NewestTrace newest={status?.stores.traces.newest} />
           <NothingArrives endpoints={endpoints} />

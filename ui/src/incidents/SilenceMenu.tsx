@@ -3,7 +3,7 @@ import { useState } from "react";
 import { getKept, keep, remove, silenceOf } from "../api/alerting";
 import type { Incident } from "../api/incidents";
 import { useChange } from "../alerts/useKept";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import controls from "../controls/controls.module.css";
 import { Popover } from "../controls/Popover";
@@ -30,7 +30,7 @@ export function SilenceMenu({
   readonly service: string;
 }) {
   const { http } = useSession();
-  const refusal = useRefusal("write");
+  const refusal = usePermissionError("write");
   const [isOpen, setOpen] = useState(false);
   const change = useChange(async (nanos: number) => {
     if (nanos === 0) {

@@ -2,7 +2,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { labelIncident, type Incident, type IncidentVerdict } from "../api/incidents";
 import { Dialog } from "../app/Dialog";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
@@ -52,7 +52,7 @@ function effectOf(verdict: IncidentVerdict, { rule }: Incident, service: string)
 export function Verdicts({ incident, service, proposed, onClose }: VerdictsProps) {
   const { http } = useSession();
   const queries = useQueryClient();
-  const refusal = useRefusal("write");
+  const refusal = usePermissionError("write");
   const [open, setOpen] = useState<IncidentVerdict>();
   const label = useMutation({
     mutationFn: ({

@@ -1,11 +1,11 @@
 import { plainText } from "../controls/plainText";
 import { PlanView } from "../plan/PlanView";
 import { formatCount, formatDuration } from "../time/format";
-import type { AnsweredQuery } from "./joinedSets";
+import type { QueryResult } from "./joinedSets";
 import css from "./metrics.module.css";
 
 /** The time spent in each subexpression of each query, and its storage reads. */
-export function ExplainQuery({ answers }: { readonly answers: readonly AnsweredQuery[] }) {
+export function ExplainQuery({ answers }: { readonly answers: readonly QueryResult[] }) {
   return (
     <div className={css.explain} tabIndex={0} role="region" aria-label="Explanation">
       {answers.map(({ letter, text, set }) => {

@@ -13,7 +13,7 @@ import { TimeChart } from "../series/TimeChart";
 import type { SeriesChoice } from "../series/useSeriesChoice";
 import { baselineGround, type useBaselines } from "../series/useBaselines";
 import type { ResolvedRange } from "../time/range";
-import type { AnsweredQuery, JoinedSeries } from "./joinedSets";
+import type { QueryResult, JoinedSeries } from "./joinedSets";
 import { useExemplars } from "./useMetrics";
 import css from "./metrics.module.css";
 
@@ -21,7 +21,7 @@ import css from "./metrics.module.css";
 const EXEMPLARS_SHOWN = 50;
 
 interface MetricChartsProps {
-  readonly answers: readonly AnsweredQuery[];
+  readonly answers: readonly QueryResult[];
   readonly joined: JoinedSeries;
   readonly choice: SeriesChoice;
   readonly shape: Shape;
@@ -114,7 +114,7 @@ export function MetricCharts({
 }
 
 /** The query whose exemplars are shown, preferably one that measures the same quantity. */
-export function measuredOf(answers: readonly AnsweredQuery[]): AnsweredQuery | undefined {
+export function measuredOf(answers: readonly QueryResult[]): QueryResult | undefined {
   return (
     answers.find((one) => measuresExemplars(one.text) || one.set.frame.histograms) ?? answers[0]
   );

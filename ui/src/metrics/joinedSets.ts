@@ -1,7 +1,7 @@
 import { unitOfQuery } from "../series/quantity";
 import type { SeriesSet } from "../series/seriesSet";
 
-export interface AnsweredQuery {
+export interface QueryResult {
   readonly letter: string;
   readonly text: string;
   readonly set: SeriesSet;
@@ -15,7 +15,7 @@ export interface JoinedSeries {
 }
 
 /** Series keep their order; with several queries their names begin with the query's letter. All have the same times. */
-export function joinedSets(answers: readonly AnsweredQuery[]): JoinedSeries | undefined {
+export function joinedSets(answers: readonly QueryResult[]): JoinedSeries | undefined {
   if (answers.length === 0) {
     return undefined;
   }

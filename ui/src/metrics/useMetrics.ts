@@ -13,7 +13,7 @@ import { useSession } from "../app/session";
 import { querySeries } from "../series/querySeries";
 import { stepNanosFor } from "../series/chartData";
 import { SECOND } from "../time/units";
-import type { AnsweredQuery } from "./joinedSets";
+import type { QueryResult } from "./joinedSets";
 import { promqlName } from "./startQuery";
 import { LETTERS } from "./useMetricsUrl";
 
@@ -121,7 +121,7 @@ export function useSeriesOf(expressions: readonly string[], grid: TimeGrid) {
     })),
     // Parts that are equal stay the same objects, so that charts are drawn only when something has changed.
     combine: (results) => ({
-      answers: results.flatMap((one, index): AnsweredQuery[] =>
+      answers: results.flatMap((one, index): QueryResult[] =>
         one.data ? [{ letter: LETTERS[index], ...one.data }] : [],
       ),
       errors: results.map((one) => one.error),

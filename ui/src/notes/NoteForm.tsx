@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { deleteNote, saveNote, type Note, type NoteContent } from "../api/notes";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
@@ -21,7 +21,7 @@ interface NoteFormProps {
 export function NoteForm({ note, newest, done }: NoteFormProps) {
   const { http, rangeText, refresh } = useSession();
   const refusal =
-    useRefusal("write") ??
+    usePermissionError("write") ??
     (http.tenant.startsWith("_") ? "Notes cannot be added to system tenants." : undefined);
   const [fields, setFields] = useState(() => fieldsOf(note));
   const text = useRef<HTMLTextAreaElement>(null);

@@ -25,7 +25,7 @@ import { DroppedPointsNotice } from "../metrics/DroppedPointsNotice";
 import { EmptyMetrics } from "../metrics/EmptyMetrics";
 import { ExemplarList } from "../metrics/ExemplarList";
 import { ExplainQuery } from "../metrics/ExplainQuery";
-import { joinedSets, type AnsweredQuery, type JoinedSeries } from "../metrics/joinedSets";
+import { joinedSets, type QueryResult, type JoinedSeries } from "../metrics/joinedSets";
 import { MetricEditors } from "../metrics/MetricEditors";
 import { measuredOf, MetricCharts } from "../metrics/MetricCharts";
 import { histogramQueries, startQuery } from "../metrics/startQuery";
@@ -71,7 +71,7 @@ export function MetricsPage() {
                 <p>See the error above.</p>
               </Message>
             )}
-            {!failure && joined && <Answers url={url} answers={answers} joined={joined} />}
+            {!failure && joined && <Results url={url} answers={answers} joined={joined} />}
           </section>
         </div>
       )}
@@ -146,13 +146,13 @@ const SHAPES: readonly (readonly [Shape, string])[] = [
   ["bars", "Bars"],
 ];
 
-interface AnswersProps {
+interface ResultsProps {
   readonly url: MetricsUrl;
-  readonly answers: readonly AnsweredQuery[];
+  readonly answers: readonly QueryResult[];
   readonly joined: JoinedSeries;
 }
 
-function Answers({ url, answers, joined }: AnswersProps) {
+function Results({ url, answers, joined }: ResultsProps) {
   const choice = useSeriesChoice(joined.set, joined.names);
   const histograms = answers.filter((one) => one.set.frame.histograms);
   // Stacked lines are not drawn at their values, so a baseline would not line up.
@@ -278,8 +278,8 @@ function Answers({ url, answers, joined }: AnswersProps) {
   );
 }
 
-function QueryCost({ answers }: { readonly answers: readonly AnsweredQuery[] }) {
-  const sum = (of: (answer: AnsweredQuery) => number) =>
+function QueryCost({ answers }: { readonly answers: readonly QueryResult[] }) {
+  const sum = (of: (answer: QueryResult) => number) =>
     answers.reduce((all, one) => all + of(one), 0);
   return (
     <>

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { BASE_PATH } from "../api/base";
 import { deleteDocument, type DocumentVersion } from "../api/documents";
 import { useIdentity } from "../api/identity";
-import { useRefusal } from "../app/rights";
+import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { whoMade } from "../controls/Changed";
@@ -25,7 +25,7 @@ interface SearchListProps {
 export default function SearchList({ page, close }: SearchListProps) {
   const { http } = useSession();
   const router = useRouter();
-  const refusal = useRefusal("write");
+  const refusal = usePermissionError("write");
   const queries = useQueryClient();
   const key = ["saved searches", http.tenant, http.principal, page];
   const found = useQuery({

@@ -2,7 +2,7 @@ import type { Cluster } from "../api/cluster";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, StaleStrip, Strip } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
-import { useLiveStatus } from "../home/Lamps";
+import { useLiveStatus } from "../home/StatusLights";
 import { Fact } from "../controls/Fact";
 import settings from "../controls/sections.module.css";
 import { formatAge, formatCount, formatWall } from "../time/format";

@@ -4,7 +4,7 @@ import { CopyButton } from "../controls/CopyButton";
 import { Failure, LoadingBar } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
 import { endpointUrl } from "../home/languages";
-import { useLiveStatus } from "../home/Lamps";
+import { useLiveStatus } from "../home/StatusLights";
 import { formatDuration, formatWall } from "../time/format";
 import { nanosBetween, unixNanosOfMillis } from "../time/units";
 import { Fact } from "../controls/Fact";

@@ -5,7 +5,7 @@ import { useSession } from "../app/session";
 import { Strip } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
 import { IngestFeed } from "../home/IngestFeed";
-import { useLiveStatus } from "../home/Lamps";
+import { useLiveStatus } from "../home/StatusLights";
 import { useIngestFeed, type Feed } from "../home/useIngestFeed";
 import { backlogText } from "../servers/health";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../time/format";

@@ -3,7 +3,7 @@ import { administrationLinks } from "../access/administration";
 import { useIdentity } from "../api/identity";
 import { keepShared, type SharedSearch } from "../app/search";
 import { Message } from "../controls/states";
-import { useLiveStatus } from "../home/Lamps";
+import { useLiveStatus } from "../home/StatusLights";
 import { SendDataPage } from "../home/SendDataPage";
 import { ServersSection } from "../servers/ServersSection";
 import { AboutSection } from "./AboutSection";

@@ -3,7 +3,7 @@ import { CopyButton } from "../controls/CopyButton";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Strip } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
-import { useLiveStatus } from "../home/Lamps";
+import { useLiveStatus } from "../home/StatusLights";
 import { formatAge, formatBytes, formatCount, formatDuration, formatIso } from "../time/format";
 import { nanosBetween, unixNanosOfMillis } from "../time/units";
 import { ObjectStore } from "./ObjectStore";

@@ -34,7 +34,7 @@ export function TenantPicker() {
       search: (before: object) => ({ ...before, tenant: tenant || undefined }),
     });
   };
-  const isRefused = status.error instanceof ApiError && status.error.httpStatus === 403;
+  const isForbidden = status.error instanceof ApiError && status.error.httpStatus === 403;
   const dot = status.isError
     ? controls.dotError
     : status.data?.accepting === false
@@ -42,7 +42,7 @@ export function TenantPicker() {
       : status.data
         ? controls.dotOk
         : "";
-  const health = isRefused
+  const health = isForbidden
     ? "no read permission"
     : status.isError
       ? "server unavailable"

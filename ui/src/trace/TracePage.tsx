@@ -69,7 +69,7 @@ function LoadedPage({
   return <Loading />;
 }
 
-const PATIENCE_MILLIS = 2_000;
+const NOTICE_DELAY_MILLIS = 2_000;
 
 /** A thin progress bar; after a delay, also the elapsed time and a way to cancel. */
 function Loading() {
@@ -82,7 +82,7 @@ function Loading() {
   return (
     <>
       <LoadingBar on />
-      {seconds * 1_000 >= PATIENCE_MILLIS && (
+      {seconds * 1_000 >= NOTICE_DELAY_MILLIS && (
         <Message
           title="Loading the trace"
           actions={<Button onClick={() => void navigate({ to: "/traces" })}>Cancel</Button>}

@@ -39,8 +39,8 @@ export function rowsOfSpans(
   return found;
 }
 
-/** Whether a row is a server's span with the ID of the client's above it, as tracing with Zipkin makes them. */
-export function isAnswer(
+/** Whether a row is a server span that shares the ID of the client span above it, as in Zipkin. */
+export function isSharedSpan(
   {
     skeleton: {
       columns: { spanId },
@@ -58,10 +58,10 @@ export function isAnswer(
 }
 
 /** The server's span below a client's with the same ID; the row itself where there is none. */
-export function answerOf(trace: LoadedTrace, row: number): number {
+export function sharedSpanOf(trace: LoadedTrace, row: number): number {
   const { subtreeSize } = trace.structure;
   for (let child = row + 1; child < row + subtreeSize[row]; child += subtreeSize[child]) {
-    if (isAnswer(trace, child)) {
+    if (isSharedSpan(trace, child)) {
       return child;
     }
   }

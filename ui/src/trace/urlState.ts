@@ -2,7 +2,7 @@ import type { TraceSearch } from "../app/search";
 import { nanos } from "../time/units";
 import type { LoadedTrace } from "./loadedTrace";
 import { spanIdOf } from "./skeleton";
-import { answerOf, isAnswer, rowsOfSpans } from "./spanRows";
+import { sharedSpanOf, isSharedSpan, rowsOfSpans } from "./spanRows";
 import { wholeTrace, within, type TimeWindow } from "./timeScale";
 import { NO_FILTER, type SpanFilter } from "./waterfall/filter";
 import type { FoldStep } from "./waterfall/folding";
@@ -18,7 +18,7 @@ const FOLD_STEPS_MAX = 150;
 const AS_AT_FIRST = "-";
 
 /** After the ID of a server's span that it shares with the client's span above it. */
-const ANSWER = "_";
+const SHARED = "_";
 
 const VIEW_KEYS = ["span", "z", "c", "root", "only", "hide", "m", "cp", "top"] as const;
 
@@ -37,8 +37,8 @@ export function viewFromUrl(trace: LoadedTrace, search: ViewSearch): Picture {
     [search.span, search.c, search.root, search.top].join().match(/[0-9a-f]{16}/g) ?? [];
   const rows = rowsOfSpans(skeleton, named);
   const row = (id = "") => {
-    const first = rows.get(id.replace(ANSWER, "")) ?? -1;
-    return id.endsWith(ANSWER) && first >= 0 ? answerOf(trace, first) : first;
+    const first = rows.get(id.replace(SHARED, "")) ?? -1;
+    return id.endsWith(SHARED) && first >= 0 ? sharedSpanOf(trace, first) : first;
   };
   const filter = filterFromUrl(search);
   const selected = search.span === undefined ? 0 : row(search.span);
@@ -108,7 +108,7 @@ function stepFromUrl(text: string, rowOf: (id: string) => number): FoldStep | un
 /** The view state as URL values; undefined for values at their default. */
 export function viewToUrl(trace: LoadedTrace, state: ViewState, isZoomed: boolean): ViewSearch {
   const id = (row: number) =>
-    spanIdOf(trace.skeleton.columns.spanId, row) + (isAnswer(trace, row) ? ANSWER : "");
+    spanIdOf(trace.skeleton.columns.spanId, row) + (isSharedSpan(trace, row) ? SHARED : "");
   const { window, selected, root, filter, measure, rows, scrollTop } = state;
   const only = [
     filter.errors && "errors",

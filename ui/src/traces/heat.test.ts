@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { SpanSeriesAnswer } from "../api/spanSeries";
+import type { SpanSeriesResult } from "../api/spanSeries";
 import { readStatistics } from "../api/statistics";
 import { unixNanos } from "../time/units";
 import { boxCondition, boxText, firstBox, readBox, shifted, snapped, tallyIn } from "./box";
@@ -18,7 +18,7 @@ function heatOf(spans: readonly (readonly [number, number, boolean])[]): Heat {
     groups.set(key, [...(groups.get(key) ?? []), Math.floor(second / 10)]);
   }
   const label = (key: string, text: string) => ({ key, type: "f64" as const, text });
-  const answer: SpanSeriesAnswer = {
+  const answer: SpanSeriesResult = {
     statistics: readStatistics(undefined),
     series: [...groups].map(([key, columns]) => ({
       labels: [label("bucket", key.split(" ")[0]), label("failed", key.split(" ")[1])],

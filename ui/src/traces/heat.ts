@@ -1,4 +1,4 @@
-import type { SpanSeries, SpanSeriesAnswer } from "../api/spanSeries";
+import type { SpanSeries, SpanSeriesResult } from "../api/spanSeries";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos, type UnixNanos } from "../time/units";
 import { roundStep } from "../trace/timeScale";
@@ -86,10 +86,10 @@ export class Heat {
    * @param failures failure counts, for cases where the status of the spans themselves does not give them
    */
   static read(
-    { series }: SpanSeriesAnswer,
+    { series }: SpanSeriesResult,
     range: ResolvedRange,
     stepNanos: number,
-    failures?: SpanSeriesAnswer,
+    failures?: SpanSeriesResult,
   ): Heat {
     const step = BigInt(stepNanos);
     const start = (range.start / step) * step;

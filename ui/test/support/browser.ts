@@ -28,7 +28,7 @@ const FAST_FLAGS = [
   "--js-flags=--max-optimized-bytecode-size=0",
 ];
 /** Of every wait for a page; no test is about how long one takes. */
-const PATIENCE_MILLIS = 60_000;
+const TIMEOUT_MILLIS = 60_000;
 
 export const DIST = resolve(import.meta.dirname, "../../dist");
 const OUTPUT = resolve(import.meta.dirname, "../../test-output");
@@ -69,7 +69,7 @@ export async function openBrowser(
     reducedMotion: "reduce",
     permissions: ["clipboard-read", "clipboard-write"],
   });
-  context.setDefaultTimeout(PATIENCE_MILLIS);
+  context.setDefaultTimeout(TIMEOUT_MILLIS);
   if (!preloadsPages) {
     await context.addInitScript("delete window.requestIdleCallback");
   }

@@ -10,7 +10,7 @@ import {
 import { unwrapped } from "./isGrafana";
 import { listAt, textAt, valueAt } from "./json";
 import { placesOf, tilesOf } from "./layout";
-import { LeftOut } from "./LeftOut";
+import { SkippedFeatures } from "./SkippedFeatures";
 import { panelOf } from "./panels";
 import { sourcesOf, type Sources } from "./sources";
 import { variableOf } from "./variables";
@@ -29,7 +29,7 @@ export function importGrafana(json: unknown): Imported {
       "Grafana's schema V2 is not supported. Import a dashboard that was exported as Classic.",
     );
   }
-  const leftOut = new LeftOut();
+  const leftOut = new SkippedFeatures();
   const sources = sourcesOf(grafana);
   const panels = panelsOf(grafana, sources, leftOut);
   const variables = variablesOf(grafana, sources, panels, leftOut);
@@ -45,7 +45,7 @@ export function importGrafana(json: unknown): Imported {
   };
 }
 
-function panelsOf(grafana: unknown, sources: Sources, leftOut: LeftOut): Panel[] {
+function panelsOf(grafana: unknown, sources: Sources, leftOut: SkippedFeatures): Panel[] {
   const kept = tilesOf(grafana).flatMap((tile) => {
     const panel = panelOf(tile.json, sources, leftOut);
     return panel ? [{ ...tile, panel }] : [];
@@ -65,7 +65,7 @@ function variablesOf(
   grafana: unknown,
   sources: Sources,
   panels: readonly Panel[],
-  leftOut: LeftOut,
+  leftOut: SkippedFeatures,
 ): Variable[] {
   const inputs = listAt(grafana, "__inputs")
     .filter((one) => textAt(one, "type") === "constant")

@@ -8,7 +8,7 @@ import {
 } from "../model";
 import { withoutHtml } from "./html";
 import { listAt, numberAt, textAt, valueAt } from "./json";
-import type { LeftOut } from "./LeftOut";
+import type { SkippedFeatures } from "./SkippedFeatures";
 import { languageOf, sourceOf, type Sources } from "./sources";
 import { mappingsOf, thresholdsOf, unitNameOf, UNITS } from "./values";
 
@@ -58,7 +58,7 @@ const DETAILS = Object.entries({
 export function panelOf(
   json: unknown,
   sources: Sources,
-  leftOut: LeftOut,
+  leftOut: SkippedFeatures,
 ): Omit<Panel, "at"> | undefined {
   const title = textAt(json, "title");
   const owner = title || textAt(json, "libraryPanel.name") || "Untitled panel";

@@ -3,7 +3,7 @@ import { defined, type Variable } from "../model";
 import { matcherText, type Matcher } from "../variables/matchers";
 import { variableQueryOf } from "../variables/variableQuery";
 import { listAt, numberAt, textAt, valueAt } from "./json";
-import type { LeftOut } from "./LeftOut";
+import type { SkippedFeatures } from "./SkippedFeatures";
 import { languageOf, sourceOf, type Sources } from "./sources";
 
 const HIDDEN = 2;
@@ -12,7 +12,7 @@ const HIDDEN = 2;
 export function variableOf(
   json: unknown,
   sources: Sources,
-  leftOut: LeftOut,
+  leftOut: SkippedFeatures,
 ): Variable | undefined {
   const name = textAt(json, "name");
   const lose = (what: string) => leftOut.whole(`$${name}`, what);

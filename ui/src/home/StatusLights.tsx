@@ -34,7 +34,7 @@ export function useLiveStatus() {
   });
 }
 
-interface LampsProps {
+interface StatusLightsProps {
   readonly status: ServerStatus | undefined;
   /** When the status was fetched. */
   readonly fetchedMillis: number;
@@ -42,7 +42,7 @@ interface LampsProps {
 }
 
 /** One indicator per signal: off, amber if data was rejected, or green. */
-export function Lamps({ status, fetchedMillis, feed }: LampsProps) {
+export function StatusLights({ status, fetchedMillis, feed }: StatusLightsProps) {
   return (
     <div className={css.lamps}>
       {SIGNALS.map(({ signal, name, items, waiting }) => {

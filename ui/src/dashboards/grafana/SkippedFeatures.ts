@@ -1,7 +1,7 @@
 const OWNERS_NAMED = 6;
 
 /** Collects the features that an import skips, by panel and variable. */
-export class LeftOut {
+export class SkippedFeatures {
   private readonly missing = new Map<string, Set<string>>();
   private readonly details = new Map<string, Set<string>>();
 
