@@ -47,7 +47,7 @@ final class MeasureQueries {
 
   private MeasureQueries() {}
 
-  /** The time of each host's newest {@code system.*} point. CPU series are many, so read little. */
+  /** The time of each host's newest {@code system.*} point. CPU series are numerous, so read a short range. */
   static String systemSeen(HostPromql q, Duration range) {
     return q.max(q.lastSeen(range, SYSTEM_MEMORY, eitherLabel("used", MEMORY_STATE)))
         + " or "
@@ -77,7 +77,7 @@ final class MeasureQueries {
                 q.sum(q.perDevice(String.join(", ", MEMORY_STATE), states))));
 
     String files = "system_filesystem_usage_bytes";
-    String real = neitherLabel(VIRTUAL_FILE_SYSTEMS, "type", "system_filesystem_type");
+    String excludeVirtual = neitherLabel(VIRTUAL_FILE_SYSTEMS, "type", "system_filesystem_type");
     queries.put(
         DISK_UTILIZATION,
         q.max(
@@ -85,8 +85,8 @@ final class MeasureQueries {
                 .formatted(
                     q.by(),
                     MOUNT,
-                    q.level(files, real, eitherLabel("used", "state", "system_filesystem_state")),
-                    q.level(files, real))));
+                    q.level(files, excludeVirtual, eitherLabel("used", "state", "system_filesystem_state")),
+                    q.level(files, excludeVirtual))));
     queries.put(DISK_READ, systemDisks(q, "read"));
     queries.put(DISK_WRITE, systemDisks(q, "write"));
     queries.put(NETWORK_RECEIVE, systemInterfaces(q, "receive"));
@@ -136,14 +136,14 @@ final class MeasureQueries {
     queries.put(MEMORY_BYTES, total + " - " + available);
     queries.put(MEMORY_UTILIZATION, "1 - " + available + " / " + total);
 
-    String real = neitherLabel(VIRTUAL_FILE_SYSTEMS, "fstype");
+    String excludeVirtual = neitherLabel(VIRTUAL_FILE_SYSTEMS, "fstype");
     queries.put(
         DISK_UTILIZATION,
         q.max(
             "1 - %s / (%s > 0)"
                 .formatted(
-                    q.perDevice("mountpoint", q.level("node_filesystem_free_bytes", real)),
-                    q.perDevice("mountpoint", q.level("node_filesystem_size_bytes", real)))));
+                    q.perDevice("mountpoint", q.level("node_filesystem_free_bytes", excludeVirtual)),
+                    q.perDevice("mountpoint", q.level("node_filesystem_size_bytes", excludeVirtual)))));
     queries.put(DISK_READ, nodeDevices(q, "disk_read", VIRTUAL_DISKS));
     queries.put(DISK_WRITE, nodeDevices(q, "disk_written", VIRTUAL_DISKS));
     queries.put(NETWORK_RECEIVE, nodeDevices(q, "network_receive", VIRTUAL_INTERFACES));

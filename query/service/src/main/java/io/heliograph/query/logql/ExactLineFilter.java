@@ -40,7 +40,7 @@ public final class ExactLineFilter {
   /** If several attributes map to one label, the first non-empty one wins. */
   private static final List<Level> PRECEDENCE = List.of(Level.RESOURCE, Level.ITEM, Level.SCOPE);
 
-  private static final Set<ValueType> TEXTS =
+  private static final Set<ValueType> STRING_TYPES =
       Set.of(ValueType.STRING, ValueType.EMPTY, ValueType.ABSENT);
 
   private final List<AttributeKey> keys;
@@ -63,7 +63,7 @@ public final class ExactLineFilter {
     }
     LogKeys known = logs.keys(call, range);
     List<String> gaps = logs.gapWarnings(call, range);
-    requireWhole(known.statistics(), gaps);
+    requireComplete(known.statistics(), gaps);
     ExactLineFilter exact = new ExactLineFilter(known.keys());
     List<Filter> labels = new ArrayList<>(query.matchers().stream().map(exact::label).toList());
     List<Filter> lines = new ArrayList<>();
@@ -80,7 +80,7 @@ public final class ExactLineFilter {
     }
     Filter nonString = Filter.and(selected, LineFilters.NON_STRING);
     LogStreams others = logs.streams(call, range, Filter.ALL, nonString);
-    requireWhole(others.statistics(), gaps);
+    requireComplete(others.statistics(), gaps);
     if (!others.streams().isEmpty()) {
       throw rejection("a line filter on non-string bodies", "labels that exclude them");
     }
@@ -88,7 +88,7 @@ public final class ExactLineFilter {
   }
 
   /** A gap does not block a deletion: its records will never arrive. */
-  private static void requireWhole(ResultStatistics statistics, List<String> gaps) {
+  private static void requireComplete(ResultStatistics statistics, List<String> gaps) {
     if (!gaps.containsAll(statistics.warnings())) {
       throw Status.UNAVAILABLE
           .withDescription("deletion was not started: " + String.join("; ", statistics.warnings()))
@@ -97,7 +97,7 @@ public final class ExactLineFilter {
   }
 
   private static Filter line(Stage.LineFilter filter) {
-    List<Filter> either = new ArrayList<>();
+    List<Filter> alternatives = new ArrayList<>();
     for (Stage.Operand operand : filter.operands()) {
       if (operand.isAddress()) {
         throw rejection("ip()", "a string or a regular expression");
@@ -107,7 +107,7 @@ public final class ExactLineFilter {
         throw rejection(
             "an empty line filter", "a string, or no line filter to delete whole streams");
       }
-      either.add(
+      alternatives.add(
           switch (filter.match()) {
             case CONTAINS, NOT_CONTAINS -> new Filter.Substring(BODY, text, false);
             case REGEX, NOT_REGEX -> new Filter.Regex(BODY, ".*(?:" + text + ").*");
@@ -115,7 +115,7 @@ public final class ExactLineFilter {
                 throw rejection("a pattern", "a string or a regular expression");
           });
     }
-    Filter any = new Filter.Or(either);
+    Filter any = new Filter.Or(alternatives);
     return filter.match().isNegative() ? Filter.not(any) : any;
   }
 
@@ -145,11 +145,11 @@ public final class ExactLineFilter {
     for (Level level : isService ? List.of(Level.RESOURCE) : PRECEDENCE.reversed()) {
       Optional<Field> attribute = attribute(name, level);
       if (attribute.isPresent()) {
-        Filter counts = new Filter.Regex(attribute.get(), ".+");
+        Filter isNonEmpty = new Filter.Regex(attribute.get(), ".+");
         filter =
             Filter.or(
-                Filter.and(counts, value(attribute.get(), matcher)),
-                Filter.and(Filter.not(counts), filter));
+                Filter.and(isNonEmpty, value(attribute.get(), matcher)),
+                Filter.and(Filter.not(isNonEmpty), filter));
       }
     }
     return filter;
@@ -159,7 +159,7 @@ public final class ExactLineFilter {
   private Optional<Field> attribute(String label, Level level) {
     List<AttributeKey> sources =
         keys.stream().filter(key -> key.level() == level && canBe(key, label)).toList();
-    if (sources.size() > 1 || sources.stream().anyMatch(key -> !TEXTS.containsAll(key.types()))) {
+    if (sources.size() > 1 || sources.stream().anyMatch(key -> !STRING_TYPES.containsAll(key.types()))) {
       throw rejection(
           "the label "
               + label

@@ -47,13 +47,13 @@ public final class LineTail implements AutoCloseable {
   }
 
   /** The new lines that the query keeps. */
-  private static final class Found {
+  private static final class MatchedLines {
     final Pipeline pipeline;
     final List<LogqlEntry> lines = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
     long dropped;
 
-    Found(Pipeline pipeline) {
+    MatchedLines(Pipeline pipeline) {
       this.pipeline = pipeline;
     }
 
@@ -79,7 +79,7 @@ public final class LineTail implements AutoCloseable {
    */
   public TailLogLinesResponse next(Duration timeout, SearchBudget budget)
       throws InterruptedException {
-    Found found = new Found(Pipeline.of(query, new PipelineExecution(budget, clock)));
+    MatchedLines found = new MatchedLines(Pipeline.of(query, new PipelineExecution(budget, clock)));
     found.add(tail.next(timeout));
     if (!found.lines.isEmpty()) {
       gather(found, budget);
@@ -105,14 +105,14 @@ public final class LineTail implements AutoCloseable {
     tail.close();
   }
 
-  private void gather(Found found, SearchBudget budget) throws InterruptedException {
+  private void gather(MatchedLines found, SearchBudget budget) throws InterruptedException {
     long end = budget.statistics().nanos() + gathering.toNanos();
-    long left = gathering.toNanos();
-    while (left > 0 && found.lines.size() < FLUSH_LINES && budget.exceeded().isEmpty()) {
-      LogTail.Arrived arrived = tail.next(Duration.ofNanos(left));
+    long remainingNanos = gathering.toNanos();
+    while (remainingNanos > 0 && found.lines.size() < FLUSH_LINES && budget.exceeded().isEmpty()) {
+      LogTail.Arrived arrived = tail.next(Duration.ofNanos(remainingNanos));
       found.add(arrived);
       // An empty batch means that the wait timed out.
-      left = arrived.batch().entries().isEmpty() ? 0 : end - budget.statistics().nanos();
+      remainingNanos = arrived.batch().entries().isEmpty() ? 0 : end - budget.statistics().nanos();
     }
   }
 

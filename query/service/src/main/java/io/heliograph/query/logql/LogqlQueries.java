@@ -54,12 +54,12 @@ public final class LogqlQueries {
 
   private static final String FIELD = "query";
   private static final long NANOS_PER_MILLI = 1_000_000;
-  private static final int LINES_PRESET = 100;
+  private static final int DEFAULT_LINES = 100;
   private static final int STEPS_MAX = 11_000;
   private static final int SERIES_MAX = 10_000;
   private static final long GATHER_NANOS_MAX = 10_000_000_000L;
 
-  /** Lines that one message holds. */
+  /** The maximum number of lines per message. */
   private static final int CHUNK_LINES = 500;
 
   private final Logs logs;
@@ -109,10 +109,10 @@ public final class LogqlQueries {
       Call call, String text, EvaluationSteps steps, Collection<String> warnings) {
     MetricExpr metric = metric(text);
     ShardLines source = logs.lines(call, clock.instant());
-    PromqlResult reply =
+    PromqlResult result =
         source.evaluate(new MetricSearch(text, metric, steps, SERIES_MAX), _ -> {});
     warnings.addAll(source.warnings());
-    return reply;
+    return result;
   }
 
   /** Parses a metric query. Throws INVALID_ARGUMENT for any other input. */
@@ -156,7 +156,7 @@ public final class LogqlQueries {
         range.startUnixNanos(),
         range.endUnixNanos(),
         isNewestFirst,
-        ApiErrors.limit("limit", request.getLimit(), LINES_PRESET, LogSearch.LIMIT_MAX));
+        ApiErrors.limit("limit", request.getLimit(), DEFAULT_LINES, LogSearch.LIMIT_MAX));
   }
 
   private static void send(
@@ -204,13 +204,13 @@ public final class LogqlQueries {
     EvaluationSteps steps = steps(request);
     long startNanos = budget.statistics().nanos();
     List<String> warnings = new ArrayList<>();
-    PromqlResult reply =
+    PromqlResult result =
         source.evaluate(
             new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX), warnings::add);
     long nanos = budget.statistics().nanos() - startNanos;
-    return PromqlMessages.response(reply, steps, budget)
+    return PromqlMessages.response(result, steps, budget)
         .addAllWarnings(warnings)
-        .setStatistics(PromqlMessages.statistics(reply, steps, nanos))
+        .setStatistics(PromqlMessages.statistics(result, steps, nanos))
         .build();
   }
 

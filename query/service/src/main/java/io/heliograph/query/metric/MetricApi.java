@@ -105,7 +105,7 @@ public final class MetricApi implements BindableService {
     TimeRange range = ApiConversions.range(request.getRange(), "range");
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_METRICS, LIMIT_MAX);
     MetricList found = metrics.listMetrics(call, request.getContains(), range);
-    // A metric that only carries exemplars has its samples in another of the same name.
+    // A metric that only carries exemplars has its samples in another metric of the same name.
     List<MetricList.Entry> entries =
         found.metrics().stream()
             .filter(entry -> PrometheusOrigin.of(entry.metric()).hasSamples())

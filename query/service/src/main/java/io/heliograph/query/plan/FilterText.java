@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 final class FilterText {
 
   /** The maximum number of parts or values shown. */
-  private static final int SHOWN = 10;
+  private static final int MAX_SHOWN = 10;
 
   private static final int LENGTH_MAX = 1_000;
 
@@ -56,8 +56,8 @@ final class FilterText {
   }
 
   private static <T> String joined(List<T> parts, Function<T, String> text, String separator) {
-    String shown = parts.stream().limit(SHOWN).map(text).collect(Collectors.joining(separator));
-    int others = parts.size() - SHOWN;
+    String shown = parts.stream().limit(MAX_SHOWN).map(text).collect(Collectors.joining(separator));
+    int others = parts.size() - MAX_SHOWN;
     return others > 0 ? shown + separator + others + " others" : shown;
   }
 

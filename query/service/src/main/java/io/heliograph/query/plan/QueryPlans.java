@@ -97,9 +97,9 @@ public final class QueryPlans {
             logs.seenKeys(call));
     PageCounts pages = logs.countPages(call, range(request), filter);
     StepList steps = new StepList();
-    String understood = FilterText.of(filter);
-    steps.read(0, "read log records", understood, pages.inRange(), pages.candidates());
-    return response(understood, steps);
+    String filterText = FilterText.of(filter);
+    steps.read(0, "read log records", filterText, pages.inRange(), pages.candidates());
+    return response(filterText, steps);
   }
 
   private static TimeRange range(GetQueryPlanRequest request) {

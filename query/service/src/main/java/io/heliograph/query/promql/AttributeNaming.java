@@ -67,7 +67,7 @@ public record AttributeNaming(Map<String, String> values, Map<String, String> la
     StringBuilder replaced = new StringBuilder(key.length());
     for (int i = 0; i < key.length(); i += Character.charCount(key.codePointAt(i))) {
       char c = key.charAt(i);
-      replaced.append(isInLabels(c) ? c : '_');
+      replaced.append(isLabelCharacter(c) ? c : '_');
     }
     String label = replaced.toString();
     boolean isSingleUnderscore = label.startsWith("_") && !label.startsWith("__");
@@ -77,7 +77,7 @@ public record AttributeNaming(Map<String, String> values, Map<String, String> la
     return !label.isEmpty() && MetricNames.isDigit(label.charAt(0)) ? "key_" + label : label;
   }
 
-  private static boolean isInLabels(char c) {
+  private static boolean isLabelCharacter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || MetricNames.isDigit(c) || c == '_';
   }
 

@@ -17,12 +17,12 @@ import java.util.TreeSet;
 
 /**
  * Chooses a small set of labels that distinguishes concurrent exporters of one metric and target.
- * Senders that replace each other get none. Confined to one thread.
+ * Exporters that replace each other get none. Confined to one thread.
  */
 final class DistinguishingLabelChooser {
 
   /** Familiar scope and process labels are preferred, so that the choice rarely changes. */
-  private static final List<String> KNOWN =
+  private static final List<String> PREFERRED_LABELS =
       List.of(
           "otel_scope_name",
           "k8s_pod_name",
@@ -37,7 +37,7 @@ final class DistinguishingLabelChooser {
   private final List<String> chosen = new ArrayList<>();
 
   /** The sets of resources and scopes that have already been checked. */
-  private final Set<Set<Object>> settled = new HashSet<>();
+  private final Set<Set<Object>> checked = new HashSet<>();
 
   /**
    * @param areOneProcess whether the series report the same instance, as in {@link
@@ -69,7 +69,7 @@ final class DistinguishingLabelChooser {
   }
 
   private void distinguish(List<Member> members) {
-    if (members.size() > 1 && settled.add(senders(members)) && areSideBySide(members)) {
+    if (members.size() > 1 && checked.add(senders(members)) && areConcurrent(members)) {
       String next = next(members);
       if (!next.isEmpty()) {
         chosen.add(next);
@@ -88,7 +88,7 @@ final class DistinguishingLabelChooser {
     return senders;
   }
 
-  private boolean areSideBySide(List<Member> members) {
+  private boolean areConcurrent(List<Member> members) {
     return Succession.of(
             members.stream()
                 .map(member -> {
@@ -102,7 +102,7 @@ final class DistinguishingLabelChooser {
 
   /** The first preferred label that differs, else the one with the most values, else empty. */
   private static String next(List<Member> members) {
-    for (String name : KNOWN) {
+    for (String name : PREFERRED_LABELS) {
       if (values(members, name) > 1) {
         return name;
       }
@@ -113,12 +113,12 @@ final class DistinguishingLabelChooser {
       names.addAll(member.naming().resource().attributes().labels().keySet());
     }
     String best = "";
-    long most = 1;
+    long maxValueCount = 1;
     for (String name : names) {
       long values = values(members, name);
-      if (values > most) {
+      if (values > maxValueCount) {
         best = name;
-        most = values;
+        maxValueCount = values;
       }
     }
     return best;

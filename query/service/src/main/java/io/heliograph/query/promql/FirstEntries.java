@@ -21,10 +21,10 @@ final class FirstEntries<T extends Comparable<T>> {
   private boolean hasTruncatedPart;
 
   /**
-   * @param wanted the limit from the request; 0 for the default
+   * @param requestedLimit the limit from the request; 0 for the default
    */
-  FirstEntries(int wanted) {
-    this.limit = ApiErrors.limit("limit", wanted, DEFAULT_LIMIT, ENTRIES_MAX);
+  FirstEntries(int requestedLimit) {
+    this.limit = ApiErrors.limit("limit", requestedLimit, DEFAULT_LIMIT, ENTRIES_MAX);
   }
 
   void add(T entry) {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class ListedParts {
 
   /** A placeholder for bucket bounds or quantiles whose values do not matter. */
-  private static final Set<Double> ANY = Set.of(Double.POSITIVE_INFINITY);
+  private static final Set<Double> ANY_BOUNDARY = Set.of(Double.POSITIVE_INFINITY);
 
   /** The name cache is reset after this many series, to bound its memory. */
   private static final int NAME_CACHE_SERIES_MAX = 10_000;
@@ -52,7 +52,7 @@ final class ListedParts {
   private final Map<Shape, List<Labels>> labels = new HashMap<>();
   private final Set<Origin> known = new HashSet<>();
   private SeriesNames names = new SeriesNames();
-  private int named;
+  private int seriesCount;
 
   ListedParts(
       StoreSelector selector,
@@ -73,7 +73,7 @@ final class ListedParts {
 
   /** Emits them with one placeholder instead of the real bounds or quantiles. */
   void show(SeriesParts series) {
-    show(series, metric(series), ANY);
+    show(series, metric(series), ANY_BOUNDARY);
   }
 
   /** Emits them unless an earlier series differed only in the metric name. */
@@ -83,7 +83,7 @@ final class ListedParts {
     if (metric.isWanted()
         && known.add(new Origin(series.resource(), series.scope(), series.attributes(), kind))) {
       budget.reserve(ORIGIN_BYTES);
-      show(series, metric, ANY);
+      show(series, metric, ANY_BOUNDARY);
     }
   }
 
@@ -99,7 +99,7 @@ final class ListedParts {
   }
 
   private void show(SeriesParts series, MetricMatch metric, Set<Double> boundaries) {
-    if (++named % NAME_CACHE_SERIES_MAX == 0) {
+    if (++seriesCount % NAME_CACHE_SERIES_MAX == 0) {
       budget.checkTime();
       names = new SeriesNames();
     }

@@ -44,7 +44,7 @@ public final class OrderedParallelEvaluator<P, R> {
   /** A field, since the executor may refer to it only weakly. */
   private final Runnable worker = this::work;
 
-  private volatile boolean isOver;
+  private volatile boolean isFinished;
 
   /**
    * @param evaluation called concurrently
@@ -73,7 +73,7 @@ public final class OrderedParallelEvaluator<P, R> {
         sink.accept(result(inFlight.remove()));
       }
     } finally {
-      isOver = true;
+      isFinished = true;
       unclaimed.clear();
       inFlight.forEach(OrderedParallelEvaluator::await);
     }
@@ -82,7 +82,7 @@ public final class OrderedParallelEvaluator<P, R> {
   private void begin(P part) {
     FutureTask<R> task =
         new FutureTask<>(() -> {
-          if (isOver) {
+          if (isFinished) {
             throw new IllegalStateException("the evaluation has already ended");
           }
           return evaluation.apply(part);
@@ -93,8 +93,8 @@ public final class OrderedParallelEvaluator<P, R> {
 
   /** One part is left to the calling thread, so a single one needs no other thread. */
   private void startWorkers() {
-    int wanted = Math.min(threadCount, unclaimed.size()) - 1;
-    for (int running = workers.get(); running < wanted; running++) {
+    int workersNeeded = Math.min(threadCount, unclaimed.size()) - 1;
+    for (int running = workers.get(); running < workersNeeded; running++) {
       workers.incrementAndGet();
       threads.execute(worker);
     }

@@ -35,7 +35,7 @@ final class PromqlCodecs {
 
   private static Labels readLabels(ByteInput in) {
     Map<String, String> labels = new HashMap<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       labels.put(in.string(), in.string());
     }
     return Labels.of(labels);

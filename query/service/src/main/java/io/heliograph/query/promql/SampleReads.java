@@ -77,14 +77,14 @@ public final class SampleReads {
         .build();
   }
 
-  private static ReadSamplesResponse onShard(LocalShard shard, Call call, Request restRequest) {
-    ReadSamplesRequest request = restRequest.samples;
+  private static ReadSamplesResponse onShard(LocalShard shard, Call call, Request shardRequest) {
+    ReadSamplesRequest request = shardRequest.samples;
     TimeRange range = ApiConversions.range(request.getRange(), "range");
     long from = Math.ceilDiv(range.startUnixNanos(), NANOS_PER_MILLI);
     long to = Math.floorDiv(range.endUnixNanos() - 1, NANOS_PER_MILLI);
     StoreSeries source =
         new StoreSeries(
-            new OwnedSeries(shard, call, restRequest.owners), RangeDecisions.ofReadRange());
+            new OwnedSeries(shard, call, shardRequest.owners), RangeDecisions.ofReadRange());
     Map<Labels, QueriedSeries> found = new TreeMap<>();
     for (List<LabelMatcher> matchers : Expressions.conditions(request.getSelectorsList())) {
       source.select(

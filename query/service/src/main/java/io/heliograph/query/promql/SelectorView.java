@@ -54,14 +54,14 @@ final class SelectorView implements SeriesView<SelectorView.Named> {
   private final StoreSelector selector;
   private final SampleRange range;
   private final SearchBudget budget;
-  private final MemberMatcher added;
+  private final MemberMatcher newSeriesMatcher;
 
   SelectorView(SeriesScan scan, StoreSelector selector, SampleRange range, SearchBudget budget) {
     this.scan = scan;
     this.selector = selector;
     this.range = range;
     this.budget = budget;
-    this.added = new MemberMatcher(selector);
+    this.newSeriesMatcher = new MemberMatcher(selector);
   }
 
   /**
@@ -118,8 +118,8 @@ final class SelectorView implements SeriesView<SelectorView.Named> {
 
   @Override
   public boolean isOutdated(Named named, SeriesParts series) {
-    MetricMatch metric = added.metric(series);
+    MetricMatch metric = newSeriesMatcher.metric(series);
     return metric.isWanted()
-        && (!named.metrics.contains(metric.metric().name()) || added.matchesLabels(series));
+        && (!named.metrics.contains(metric.metric().name()) || newSeriesMatcher.matchesLabels(series));
   }
 }

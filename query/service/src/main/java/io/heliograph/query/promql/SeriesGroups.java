@@ -47,12 +47,12 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
     DistinguishingLabels distinguishing =
         given.orElseGet(() -> DistinguishingLabels.of(scan, collisions, range));
     if (!distinguishing.isEmpty()) {
-      groups = apart(groups, distinguishing);
+      groups = splitByDistinguishingLabels(groups, distinguishing);
     }
     List<String> requestedLabels = requestedLabels(range);
     List<SeriesGroup> all = new ArrayList<>(groups.size());
     groups.forEach((labels, ofGroup) -> {
-      ofGroup.replaceAll(member -> member.with(added(member, requestedLabels)));
+      ofGroup.replaceAll(member -> member.with(withRequestedLabels(member, requestedLabels)));
       add(labels, ofGroup, all);
     });
     return new SeriesGroups(
@@ -90,10 +90,10 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
         .allMatch(member -> member.metric().isOfNumbers() && names.add(member.metric().name("")));
   }
 
-  private static Map<Labels, List<Member>> apart(
-      Map<Labels, List<Member>> together, DistinguishingLabels distinguishing) {
+  private static Map<Labels, List<Member>> splitByDistinguishingLabels(
+      Map<Labels, List<Member>> undivided, DistinguishingLabels distinguishing) {
     Map<Labels, List<Member>> groups = new LinkedHashMap<>();
-    for (List<Member> members : together.values()) {
+    for (List<Member> members : undivided.values()) {
       for (Member member : members) {
         Labels labels = distinguishing.shown(member.metric(), member.naming());
         groups.computeIfAbsent(labels, absent -> new ArrayList<>(1)).add(member.with(labels));
@@ -102,7 +102,7 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
     return groups;
   }
 
-  private static Labels added(Member member, List<String> requestedLabels) {
+  private static Labels withRequestedLabels(Member member, List<String> requestedLabels) {
     Labels labels = member.labels();
     for (String name : requestedLabels) {
       if (labels.get(name).isEmpty()) {

@@ -68,10 +68,10 @@ final class SeriesLister {
    *
    * @param exact the labels among __name__, le and quantile whose values matter; series that differ
    *     only in the others may be skipped
-   * @param isWhole whether the complete label set matters, rather than single labels
+   * @param needsAllLabels whether the complete label set matters, rather than single labels
    */
   void forEach(
-      List<LabelMatcher> conditions, Set<String> exact, boolean isWhole, Consumer<Listed> sink) {
+      List<LabelMatcher> conditions, Set<String> exact, boolean needsAllLabels, Consumer<Listed> sink) {
     StoreSelector selector = new StoreSelector(conditions);
     boolean withBoundaries =
         Stream.concat(exact.stream(), conditions.stream().map(LabelMatcher::name))
@@ -82,7 +82,7 @@ final class SeriesLister {
           List<Metric> metrics = scan.metrics();
           Filter filter = selector.filter(metrics);
           DistinguishingLabels distinguishing =
-              isWhole ? distinguishing(scan, selector, exact) : DistinguishingLabels.NONE;
+              needsAllLabels ? distinguishing(scan, selector, exact) : DistinguishingLabels.NONE;
           ListedParts parts = new ListedParts(selector, distinguishing, budget, sink);
           if (withBoundaries) {
             NewestBoundaries boundaries = boundaries(selector, scan.metricsInRange());
@@ -93,7 +93,7 @@ final class SeriesLister {
             scan.forEachParts(filter, parts::showUnlessKnown);
           }
           if (selector.wantsTargetInfo()) {
-            showTargetInfo(scan, selector, sink);
+            emitTargetInfo(scan, selector, sink);
           }
         });
   }
@@ -140,7 +140,7 @@ final class SeriesLister {
     return NewestBoundaries.read(owned, wanted, range);
   }
 
-  private static void showTargetInfo(
+  private static void emitTargetInfo(
       SeriesScan scan, StoreSelector selector, Consumer<Listed> sink) {
     Labels name = Labels.EMPTY.with(Labels.METRIC_NAME, TargetInfo.NAME);
     for (OtlpBytes resource : scan.resourcesInRange()) {
@@ -164,7 +164,7 @@ final class SeriesLister {
           scan.metricsInRange()
               .forEach(metric -> selector.match(metric).names().values().forEach(sink));
           if (selector.wantsTargetInfo()) {
-            showTargetInfo(scan, selector, series -> sink.accept(TargetInfo.NAME));
+            emitTargetInfo(scan, selector, series -> sink.accept(TargetInfo.NAME));
           }
         });
   }

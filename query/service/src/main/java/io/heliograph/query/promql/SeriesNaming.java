@@ -29,7 +29,7 @@ final class SeriesNaming {
         AttributeNaming.ofPoints(series.attributes(), PrometheusOrigin.of(series.metric())));
   }
 
-  /** The labels that the series has in Prometheus, without a metric's name. */
+  /** The labels that the series has in Prometheus, without the metric name. */
   Labels shown() {
     return shown;
   }
@@ -43,7 +43,7 @@ final class SeriesNaming {
     return scope;
   }
 
-  /** The value of a label that resource or scope have; empty if there is none. */
+  /** The value of a resource or scope label; empty if there is none. */
   String originValue(String label) {
     return scope.getOrDefault(label, resource.attributes().labels().getOrDefault(label, ""));
   }

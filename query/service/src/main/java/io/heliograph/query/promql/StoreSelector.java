@@ -131,19 +131,19 @@ final class StoreSelector {
             slash = matcher.value().indexOf('/', slash + 1)) {
           services.add(Value.of(matcher.value().substring(slash + 1)));
         }
-        yield List.of(isOrHasOwn("service.name", services, "job"));
+        yield List.of(matchesOrHasLabelAttribute("service.name", services, "job"));
       }
       case "instance" ->
           List.of(
-              isOrHasOwn("service.instance.id", List.of(Value.of(matcher.value())), "instance"));
+              matchesOrHasLabelAttribute("service.instance.id", List.of(Value.of(matcher.value())), "instance"));
       default -> List.of();
     };
   }
 
   /** Matches the identifying attribute, or an attribute that has the label's own name. */
-  private static Filter isOrHasOwn(String identifying, List<Value> values, String own) {
+  private static Filter matchesOrHasLabelAttribute(String identifying, List<Value> values, String labelName) {
     return Filter.or(
         new Filter.In(Field.attribute(Level.RESOURCE, identifying), values),
-        Filter.exists(Field.anyAttribute(own)));
+        Filter.exists(Field.anyAttribute(labelName)));
   }
 }

@@ -88,7 +88,7 @@ final class StoreSeries implements SeriesSource {
           new SelectorView(scan, selector, range, budget).groups(decisions.labels(matchers));
       Queue<GroupReader> idle = new ConcurrentLinkedQueue<>();
       Function<List<SeriesGroup>, SeriesBatch<StoredSeries>> reading =
-          some -> {
+          batchGroups -> {
             GroupReader known = idle.poll();
             GroupReader reader =
                 known == null
@@ -96,7 +96,7 @@ final class StoreSeries implements SeriesSource {
                     : known;
             SeriesBatch<StoredSeries> batch = batches.get();
             reader.read(
-                some,
+                batchGroups,
                 series -> {
                   decisions.observe(series);
                   batch.add(series);
@@ -121,11 +121,11 @@ final class StoreSeries implements SeriesSource {
     }
   }
 
-  /** Independent of the number of cores, so that the rounding of sums is too. */
+  /** Independent of the number of cores, so that sums are rounded the same way on every machine. */
   private static int batchSize(SeriesGroups groups, SampleRange range, int steps) {
     long values = Math.max(steps, (range.to() - Math.max(0, range.from())) / SAMPLE_MILLIS);
-    int least = Math.clamp(BATCH_GROUPS_MIN * BATCH_VALUES / steps, 1, BATCH_GROUPS_MIN);
-    return groups.areNumbers() ? Math.clamp(BATCH_VALUES / values, least, BATCH_GROUPS_MAX) : least;
+    int minSize = Math.clamp(BATCH_GROUPS_MIN * BATCH_VALUES / steps, 1, BATCH_GROUPS_MIN);
+    return groups.areNumbers() ? Math.clamp(BATCH_VALUES / values, minSize, BATCH_GROUPS_MAX) : minSize;
   }
 
   /** The times of the points between two sample times, both included. */

@@ -72,11 +72,11 @@ final class TargetInfo {
         }
       }
     }
-    times.forEach((target, ofInfos) -> show(target, ofInfos, sink));
+    times.forEach((target, timesByInfo) -> emit(target, timesByInfo, sink));
   }
 
   /** Emits the selected series of one target. */
-  private void show(Labels target, Map<Labels, Set<long[]>> infos, Consumer<StoredSeries> sink) {
+  private void emit(Labels target, Map<Labels, Set<long[]>> infos, Consumer<StoredSeries> sink) {
     List<Labels> labels = List.copyOf(infos.keySet());
     List<long[]> times =
         infos.values().stream().map(arrays -> Succession.millis(arrays, range)).toList();

@@ -18,10 +18,10 @@ final class TargetSenders {
 
   private static final int ENTRY_BYTES = 90;
 
-  /** By a metric's name and a target. */
+  /** The exporter hash for each metric name and target. */
   private final Map<Long, Long> ofMetrics;
 
-  /** By a target, if the selector matches {@code target_info}. */
+  /** The resource hash for each target, if the selector matches {@code target_info}. */
   private final Map<Long, Long> ofTargets;
 
   private boolean hasSharedMetric;
@@ -32,7 +32,7 @@ final class TargetSenders {
     ofTargets = new HashMap<>();
   }
 
-  /** The form in which a shard sends its exporters. */
+  /** The wire form of this class. */
   record Sent(
       Map<Long, Long> ofMetrics,
       Map<Long, Long> ofTargets,

@@ -18,8 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The series that this server's shard owns in one query. It is the only way in which the part of a
- * query reads the metric store. Thread-safe.
+ * The series that this server's shard owns in one query. The per-shard part of a query reads the metric store only through this class. Thread-safe.
  */
 public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
 

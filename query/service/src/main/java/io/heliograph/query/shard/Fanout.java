@@ -85,7 +85,7 @@ final class Fanout<Q, R> {
     }
   }
 
-  /** Runs a change. Every shard runs to its end, and a failure names the shards that failed. */
+  /** Runs a mutation. Every shard runs to completion, and a failure names the shards that failed. */
   Partials<R> runToEnd(Collection<Integer> targets, Local<Q, R> local, Remote remote) {
     int own = shards.local().number();
     if (targets.size() == 1 && targets.contains(own)) {
@@ -98,9 +98,9 @@ final class Fanout<Q, R> {
       missing.forEach(
           shard -> failures.put(shard, Status.UNAVAILABLE.withDescription("no response")));
       if (targets.contains(own)) {
-        FutureTask<R> here = new FutureTask<>(() -> local.run(requests.apply(own)));
-        here.run();
-        tasks.put(own, here);
+        FutureTask<R> localTask = new FutureTask<>(() -> local.run(requests.apply(own)));
+        localTask.run();
+        tasks.put(own, localTask);
       }
       tasks.forEach((shard, task) -> {
         try {

@@ -181,11 +181,11 @@ final class ServedCall {
     }
   }
 
-  private void await(Precondition ofMethod) throws InterruptedException {
+  private void await(Precondition methodPrecondition) throws InterruptedException {
     if (first.policy().isStrong() || ShardEnds.has(first.required(), shard.number())) {
       runner.await(call, stream.responses, (_, watermark, timeout) -> catchUp(watermark, timeout));
     }
-    runner.await(call, stream.responses, ofMethod);
+    runner.await(call, stream.responses, methodPrecondition);
   }
 
   /** A strong call's first request writes a marker. Later ones wait only for its position. */

@@ -44,8 +44,8 @@ public final class ShardService implements BindableService {
         .addMethod(ShardProtocol.CALL, ServerCalls.asyncBidiStreamingCall(this::serve))
         .addMethod(
             ShardProtocol.ROSTER,
-            ServerCalls.asyncUnaryCall((ofCaller, response) -> {
-              response.onNext(shards.directory().exchange(ofCaller));
+            ServerCalls.asyncUnaryCall((callerRoster, response) -> {
+              response.onNext(shards.directory().exchange(callerRoster));
               response.onCompleted();
             }))
         .build();

@@ -39,7 +39,7 @@ public final class Shards {
   private final ShardClient client;
 
   /**
-   * @param number this server's shard, whose stores follow
+   * @param number the number of this server's shard, which owns the given stores
    */
   public Shards(
       int number,
@@ -107,8 +107,8 @@ public final class Shards {
   public <Q, R> Partials<R> on(
       Call call, Collection<Integer> shards, ShardCall<Q, R> method, IntFunction<Q> requests) {
     Fanout<Q, R> fanout = new Fanout<>(this, call, method.signature(), requests);
-    Fanout.Local<Q, R> here = request -> method.part().run(local, call, request);
-    Fanout.Remote there =
+    Fanout.Local<Q, R> localPart = request -> method.part().run(local, call, request);
+    Fanout.Remote remotePart =
         (shard, body) -> {
           try (ShardConnection connection =
               client.connect(call, shard, method.delivery(), fanout::isStopped)) {
@@ -116,8 +116,8 @@ public final class Shards {
           }
         };
     return method.delivery() == Delivery.ONCE
-        ? fanout.runToEnd(shards, here, there)
-        : fanout.run(shards, here, there);
+        ? fanout.runToEnd(shards, localPart, remotePart)
+        : fanout.run(shards, localPart, remotePart);
   }
 
   /** Opens a session on all shards. */
@@ -188,7 +188,7 @@ public final class Shards {
 
   /**
    * The shards to query for a later page of a result. A shard that was missing on the first page
-   * stays out, and the call gets a warning.
+   * is excluded, and the call gets a warning.
    */
   public List<Integer> pinned(Call call, LogEnds pinned) {
     List<Integer> targets = new ArrayList<>();

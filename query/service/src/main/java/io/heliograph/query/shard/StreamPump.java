@@ -35,7 +35,7 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
 
   final int shard;
   private final Queue<Item<R>> items;
-  private final Semaphore room;
+  private final Semaphore freeSlots;
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile boolean isCancelled;
 
@@ -45,7 +45,7 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
   StreamPump(int shard, Queue<Item<R>> items, int batchesMax) {
     this.shard = shard;
     this.items = items;
-    this.room = new Semaphore(batchesMax);
+    this.freeSlots = new Semaphore(batchesMax);
   }
 
   /**
@@ -103,7 +103,7 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
   @Override
   public void send(R batch) {
     if (!isCancelled) {
-      room.acquireUninterruptibly();
+      freeSlots.acquireUninterruptibly();
     }
     if (isCancelled) {
       throw Status.CANCELLED.withDescription("the reader has stopped").asRuntimeException();
@@ -118,12 +118,12 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
 
   /** Makes room for another batch. */
   void taken() {
-    room.release();
+    freeSlots.release();
   }
 
   void cancel() {
     isCancelled = true;
-    room.release();
+    freeSlots.release();
   }
 
   /** Waits for the thread, which may use the call's budget and the stores until it ends. */

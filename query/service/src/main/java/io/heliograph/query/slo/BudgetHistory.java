@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** An SLO's past, from a start time to the end of a timeline. Confined to one thread. */
+/** An SLO's history, from a start time to the end of a timeline. Confined to one thread. */
 final class BudgetHistory {
 
   private static final int POINTS_MAX = 480;

@@ -15,7 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes the limits on the meaning of an SLO's figures. */
+/** Builds the notices that explain why an SLO's figures may be incomplete or inexact. */
 final class SloNotices {
 
   /** The current window ends up to this long ago, at the last complete step. */

@@ -97,12 +97,12 @@ public final class TraceApi implements BindableService {
   private void trace(Call call, GetTraceRequest request, ResponseStream<ByteString> responses)
       throws InterruptedException {
     TraceId traceId = traceId(call, request.getTraceId());
-    TraceResponseSender reply = new TraceResponseSender(responses);
-    TraceRead read = traces.trace(call, traceId, reply);
+    TraceResponseSender responseSender = new TraceResponseSender(responses);
+    TraceRead read = traces.trace(call, traceId, responseSender);
     if (read.spanCount() == 0 && isFinal(call, traceId, read)) {
       throw notFound(call, traceId, read);
     }
-    reply.end(ApiConversions.statistics(read.outcome()));
+    responseSender.end(ApiConversions.statistics(read.outcome()));
   }
 
   private void skeleton(
@@ -163,9 +163,9 @@ public final class TraceApi implements BindableService {
       return response(result, TraceMessages::summary);
     }
     SpansetSearch query = SpansetSearch.of(request.getQuery(), spans);
-    Filter either = filter.equals(Filter.ALL) ? query.candidates() : filter;
+    Filter candidateFilter = filter.equals(Filter.ALL) ? query.candidates() : filter;
     return response(
-        found(call, search(request, either, query)),
+        found(call, search(request, candidateFilter, query)),
         trace -> TraceMessages.summary(trace, query.spansets(trace.traceId())));
   }
 

@@ -24,7 +24,7 @@ public final class TraceIdText {
   private static final int SHORT_DIGITS = 2 * TraceId.SHORT_BYTES;
 
   /** More traces than this do not share their last 64 bits by chance. */
-  private static final int SAME_END_MAX = 20;
+  private static final int SUFFIX_MATCHES_MAX = 20;
 
   private TraceIdText() {}
 
@@ -41,19 +41,19 @@ public final class TraceIdText {
    * newest trace whose ID ends with it.
    */
   public static TraceId find(Traces traces, Call call, String field, String text) {
-    TraceId whole = read(field, text);
+    TraceId paddedId = read(field, text);
     if (text.length() > SHORT_DIGITS) {
-      return whole;
+      return paddedId;
     }
-    Filter filter = Filter.equal(Field.intrinsic("short_trace_id"), Value.of(whole.shortBytes()));
+    Filter filter = Filter.equal(Field.intrinsic("short_trace_id"), Value.of(paddedId.shortBytes()));
     List<TraceId> found =
         traces
             .search(
-                call, new TraceSearch(TimeRange.ALL, filter, TraceOrder.NEWEST, SAME_END_MAX, ""))
+                call, new TraceSearch(TimeRange.ALL, filter, TraceOrder.NEWEST, SUFFIX_MATCHES_MAX, ""))
             .traces()
             .stream()
             .map(TraceSummary::traceId)
             .toList();
-    return found.isEmpty() || found.contains(whole) ? whole : found.getFirst();
+    return found.isEmpty() || found.contains(paddedId) ? paddedId : found.getFirst();
   }
 }

@@ -14,7 +14,7 @@ import io.heliograph.tracestore.read.TraceParts;
 final class TraceResponseSender implements TraceParts {
 
   private final ResponseStream<ByteString> responses;
-  private ByteString waiting = ByteString.EMPTY;
+  private ByteString pendingPart = ByteString.EMPTY;
 
   TraceResponseSender(ResponseStream<ByteString> responses) {
     this.responses = responses;
@@ -22,15 +22,15 @@ final class TraceResponseSender implements TraceParts {
 
   @Override
   public void part(byte[] source, int offset, int length) {
-    if (!waiting.isEmpty()) {
-      responses.sendWhileReading(waiting);
+    if (!pendingPart.isEmpty()) {
+      responses.sendWhileReading(pendingPart);
     }
-    waiting = ByteString.copyFrom(source, offset, length);
+    pendingPart = ByteString.copyFrom(source, offset, length);
   }
 
   /** Sends the last part. */
   void end(QueryStatistics statistics) throws InterruptedException {
     GetTraceResponse rest = GetTraceResponse.newBuilder().setStatistics(statistics).build();
-    responses.send(waiting.concat(rest.toByteString()));
+    responses.send(pendingPart.concat(rest.toByteString()));
   }
 }

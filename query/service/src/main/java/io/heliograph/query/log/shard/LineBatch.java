@@ -79,7 +79,7 @@ record LineBatch(List<LogqlEntry> entries, List<LogLine> stored, List<String> wa
 
   private static <T> List<T> list(ByteInput in, Supplier<T> element) {
     List<T> list = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       list.add(element.get());
     }
     return list;
@@ -95,7 +95,7 @@ record LineBatch(List<LogqlEntry> entries, List<LogLine> stored, List<String> wa
 
   private static Map<String, String> readParsed(ByteInput in) {
     Map<String, String> parsed = new HashMap<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       parsed.put(in.string(), in.string());
     }
     return parsed;

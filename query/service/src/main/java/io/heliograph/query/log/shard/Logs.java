@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 public final class Logs {
 
-  /** The parts that shards run for this class. */
+  /** The methods that shards serve for this class. */
   public static final List<ShardMethod> SHARD_METHODS =
       Stream.of(
               RecordSearches.SHARD_METHODS,
@@ -61,8 +61,7 @@ public final class Logs {
   }
 
   /**
-   * Returns a page of the matching records, in order. A shard that the first page lacked stays out
-   * of the later ones.
+   * Returns a page of the matching records, in order. A shard that was missing for the first page is excluded from later pages.
    *
    * @throws IllegalArgumentException if the cursor is not from this search
    */

@@ -41,7 +41,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Histograms, facets and patterns. Shards return counts that can be added; limits and ranking apply
- * to their sum. An open range takes a round before, so that all shards use the same time buckets.
+ * to their sum. An open range is resolved in an extra round trip first, so that all shards use the same time buckets.
  * Thread-safe.
  */
 final class RecordCounts {
@@ -186,12 +186,12 @@ final class RecordCounts {
     return shards.all(call, EXTENT, records).merge(parts -> LogExtent.merge(parts, call.budget()));
   }
 
-  LogHistogram histogram(Call call, TimeRange range, Filter filter, int most) {
+  LogHistogram histogram(Call call, TimeRange range, Filter filter, int maxBuckets) {
     LogExtent extent = extent(call, new Selection(range, filter, Optional.empty()));
     if (extent.times().isEmpty()) {
       return new LogHistogram(List.of(), 0, extent.statistics());
     }
-    TimeBuckets buckets = TimeBuckets.of(range, extent.times().get(), most);
+    TimeBuckets buckets = TimeBuckets.of(range, extent.times().get(), maxBuckets);
     LogHistogram sum =
         shards
             .all(call, HISTOGRAM, new Histogram(buckets, filter))
@@ -219,25 +219,25 @@ final class RecordCounts {
         call,
         new Selection(comparison.range(), comparison.filter(), Optional.empty()),
         1,
-        whole ->
+        singleBucket ->
             shards.all(
                 call,
                 COMPARED_TEMPLATES,
-                new ComparedTemplates(whole, comparison.baseline(), comparison.filter())),
+                new ComparedTemplates(singleBucket, comparison.baseline(), comparison.filter())),
         comparison.choice());
   }
 
   private LogPatterns patterns(
       Call call,
       Selection records,
-      int most,
+      int maxBuckets,
       Function<TimeBuckets, Partials<PartialPatterns>> count,
       UnaryOperator<List<MessagePattern>> choice) {
     LogExtent extent = extent(call, records);
     if (extent.times().isEmpty()) {
       return LogPatterns.none(extent.statistics());
     }
-    TimeBuckets buckets = TimeBuckets.of(records.range, extent.times().get(), most);
+    TimeBuckets buckets = TimeBuckets.of(records.range, extent.times().get(), maxBuckets);
     LogPatterns patterns =
         count
             .apply(buckets)

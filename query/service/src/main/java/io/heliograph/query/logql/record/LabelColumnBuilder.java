@@ -127,13 +127,13 @@ final class LabelColumnBuilder {
     if (keys.isEmpty() || (keys.size() == 1 && addSingle(attributes.values(keys.getFirst())))) {
       return;
     }
-    int firstOfAll = codeCount;
+    int firstAttributeCode = codeCount;
     RowSet ambiguous = RowSet.none(rowCount);
     attributes.forEach(
         isSource,
         (key, type, rows, values) -> {
           if (type != ValueType.ABSENT && type != ValueType.EMPTY) {
-            addValues(values.get(), rows, firstOfAll, ambiguous);
+            addValues(values.get(), rows, firstAttributeCode, ambiguous);
           }
         });
     for (int row : ambiguous.toArray()) {
@@ -153,25 +153,25 @@ final class LabelColumnBuilder {
     }
     Values values = byType.getFirst();
     ValueCodes dictionary = new ValueCodes(values);
-    int[] ofValues = new int[values.count()];
+    int[] codesByValue = new int[values.count()];
     int unassigned = 0;
-    for (int i = 0; i < ofValues.length; i++) {
+    for (int i = 0; i < codesByValue.length; i++) {
       int code = dictionary.code(i);
       boolean isEmpty = isEmpty(values.type(), dictionary, code);
-      ofValues[i] = isEmpty ? ValueRows.NOTHING : codeCount + code;
+      codesByValue[i] = isEmpty ? ValueRows.NOTHING : codeCount + code;
       unassigned += isEmpty ? 0 : 1;
     }
-    int[] ofRows = values.rows().carry(ofValues);
+    int[] codesByRow = values.rows().carry(codesByValue);
     for (int row = 0; row < rowCount; row++) {
       // NOTHING is negative, and becomes MISSING.
-      ofRows[row] = Math.max(ofRows[row], LabelColumn.MISSING);
-      unassigned -= Math.min(ofRows[row], 1);
+      codesByRow[row] = Math.max(codesByRow[row], LabelColumn.MISSING);
+      unassigned -= Math.min(codesByRow[row], 1);
     }
     if (unassigned > 0) {
       return false;
     }
     var _ = addSource(dictionary);
-    overwrite(ofRows);
+    overwrite(codesByRow);
     return true;
   }
 
@@ -188,14 +188,14 @@ final class LabelColumnBuilder {
   /**
    * @param ambiguous gets the rows that already have a value of another key or type
    */
-  private void addValues(Values values, int[] rows, int firstOfAll, RowSet ambiguous) {
+  private void addValues(Values values, int[] rows, int firstAttributeCode, RowSet ambiguous) {
     ValueCodes dictionary = new ValueCodes(values);
     int first = codeCount;
     int[] target = codes();
     for (int i = 0; i < rows.length; i++) {
       int code = dictionary.code(i);
       if (!isEmpty(values.type(), dictionary, code)) {
-        if (target[rows[i]] >= firstOfAll && target[rows[i]] < first) {
+        if (target[rows[i]] >= firstAttributeCode && target[rows[i]] < first) {
           ambiguous.add(rows[i]);
         }
         target[rows[i]] = first + code;
@@ -216,14 +216,14 @@ final class LabelColumnBuilder {
   void addReferenced(LabelColumn table, Supplier<int[]> references) {
     if (!table.isAbsent()) {
       int first = addSource(table.codeCount() - 1, number -> table.text(number + 1));
-      int[] ofTable = table.codes();
+      int[] tableCodes = table.codes();
       int[] referenced = references.get();
       Arrays.setAll(
           codes(),
           row ->
-              ofTable[referenced[row]] == LabelColumn.MISSING
+              tableCodes[referenced[row]] == LabelColumn.MISSING
                   ? LabelColumn.MISSING
-                  : first + ofTable[referenced[row]] - 1);
+                  : first + tableCodes[referenced[row]] - 1);
     }
   }
 

@@ -42,7 +42,7 @@ public final class LineFilters {
   public static final Filter NON_STRING = Filter.exists(Field.intrinsic("untextual_body"));
 
   /** Types whose values can be looked up from their string form. */
-  private static final Set<ValueType> SIMPLE =
+  private static final Set<ValueType> SCALAR_TYPES =
       Set.of(
           ValueType.STRING,
           ValueType.INT,
@@ -52,7 +52,7 @@ public final class LineFilters {
           ValueType.ABSENT);
 
   /** String forms of doubles that an equality filter cannot find reliably. */
-  private static final Set<String> NO_NUMBERS = Set.of("NaN", "+Inf", "-Inf");
+  private static final Set<String> NON_FINITE = Set.of("NaN", "+Inf", "-Inf");
 
   /** Looked up on first use; empty if they are unknown. */
   private final Supplier<Optional<KnownLogKeys>> keys;
@@ -230,7 +230,7 @@ public final class LineFilters {
 
   private static Filter attribute(AttributeKey key, String text) {
     Field field = Field.anyAttribute(key.key());
-    return SIMPLE.containsAll(key.types()) && !NO_NUMBERS.contains(text)
+    return SCALAR_TYPES.containsAll(key.types()) && !NON_FINITE.contains(text)
         ? new Filter.In(field, values(text))
         : Filter.exists(field);
   }
@@ -243,9 +243,9 @@ public final class LineFilters {
       values.add(Value.of(Boolean.parseBoolean(text)));
     }
     GoNumbers.parse(text).ifPresent(number -> values.add(Value.of(number)));
-    Long whole = Longs.tryParse(text);
-    if (whole != null) {
-      values.add(Value.of(whole));
+    Long integer = Longs.tryParse(text);
+    if (integer != null) {
+      values.add(Value.of(integer));
     }
     return values;
   }

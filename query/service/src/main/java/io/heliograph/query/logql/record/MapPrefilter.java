@@ -54,13 +54,13 @@ final class MapPrefilter {
   private static TextPredicate compile(Requirement requirement) {
     return switch (requirement) {
       case Requirement.Text text -> compile(text);
-      case Requirement.All(List<Requirement> parts) -> until(false, parts);
-      case Requirement.Any(List<Requirement> parts) -> until(true, parts);
+      case Requirement.All(List<Requirement> parts) -> shortCircuit(false, parts);
+      case Requirement.Any(List<Requirement> parts) -> shortCircuit(true, parts);
     };
   }
 
   /** Tests the parts in order; the first one with the {@code decisive} result decides. */
-  private static TextPredicate until(boolean decisive, List<Requirement> parts) {
+  private static TextPredicate shortCircuit(boolean decisive, List<Requirement> parts) {
     TextPredicate[] tests = parts.stream().map(MapPrefilter::compile).toArray(TextPredicate[]::new);
     return (map, from, to) -> {
       for (TextPredicate part : tests) {

@@ -51,13 +51,13 @@ public final class StoredLines implements LogSource {
             range,
             LineFilters.of(index, call, range).of(request),
             request.isNewestFirst() ? Order.NEWEST_FIRST : Order.OLDEST_FIRST);
-    LinePredicate choice = new LinePredicate(selectors);
+    LinePredicate linePredicate = new LinePredicate(selectors);
     Optional<PageMatcher> search = search(request);
     RecordPredicate selection =
         (page, rows, budget) -> {
           budget.reading(page.rowCount());
           search.ifPresent(matcher -> rows.and(matcher.match(page, budget)));
-          choice.retain(page, rows, budget);
+          linePredicate.retain(page, rows, budget);
         };
     RecordsInOrder.Visitor visitor =
         new RecordsInOrder.Visitor() {
@@ -68,7 +68,7 @@ public final class StoredLines implements LogSource {
 
           @Override
           public boolean record(RecordPage page, int row) {
-            return show(page, row, sink);
+            return emitLine(page, row, sink);
           }
         };
     var _ = index.scan(call.tenant(), scan, selection, call.budget(), visitor);
@@ -82,7 +82,7 @@ public final class StoredLines implements LogSource {
         : Optional.of(PageMatcher.of(new Filter.And(searches)));
   }
 
-  private boolean show(RecordPage page, int row, Sink sink) {
+  private boolean emitLine(RecordPage page, int row, Sink sink) {
     ByteOutput text = texts.render(page, row);
     return sink.accept(
         new LogLine(

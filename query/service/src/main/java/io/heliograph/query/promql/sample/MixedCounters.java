@@ -50,10 +50,10 @@ public final class MixedCounters {
       return List.of();
     }
     List<Counter> counters = new ArrayList<>();
-    Map<Run, Counter> ofRuns = new HashMap<>();
+    Map<Run, Counter> countersByRun = new HashMap<>();
     for (int sample : sorted) {
       Run run = run(times, sample);
-      ofRuns
+      countersByRun
           .computeIfAbsent(
               run, absent -> counter(counters, begin(times, sample), ends.getOrDefault(run, 0L)))
           .samples

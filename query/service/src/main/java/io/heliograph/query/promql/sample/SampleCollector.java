@@ -154,9 +154,9 @@ public final class SampleCollector {
   private FloatSamples floatSamples(int[] sorted) {
     int[] order = floatTimes.distinct(sorted);
     return new FloatSamples(
-        chosen(floatTimes.times(), order),
+        gather(floatTimes.times(), order),
         IntStream.of(order).mapToDouble(i -> floats[i]).toArray(),
-        chosen(floatTimes.starts(), order));
+        gather(floatTimes.starts(), order));
   }
 
   private HistogramSamples histogramSamples() {
@@ -168,12 +168,12 @@ public final class SampleCollector {
   private HistogramSamples histogramSamples(int[] sorted) {
     int[] order = histogramTimes.distinct(sorted);
     return new HistogramSamples(
-        chosen(histogramTimes.times(), order),
+        gather(histogramTimes.times(), order),
         IntStream.of(order).mapToObj(histograms::get).toList(),
-        chosen(histogramTimes.starts(), order));
+        gather(histogramTimes.starts(), order));
   }
 
-  private static long[] chosen(long[] values, int[] order) {
+  private static long[] gather(long[] values, int[] order) {
     return IntStream.of(order).mapToLong(i -> values[i]).toArray();
   }
 }

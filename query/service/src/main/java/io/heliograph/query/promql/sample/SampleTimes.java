@@ -71,9 +71,9 @@ final class SampleTimes {
     size += points.size();
   }
 
-  private void reserve(int wanted) {
-    if (wanted > times.length) {
-      int capacity = Math.max(wanted, 2 * times.length);
+  private void reserve(int minCapacity) {
+    if (minCapacity > times.length) {
+      int capacity = Math.max(minCapacity, 2 * times.length);
       times = Arrays.copyOf(times, capacity);
       starts = Arrays.copyOf(starts, capacity);
     }

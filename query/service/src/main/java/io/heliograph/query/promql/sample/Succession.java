@@ -17,11 +17,11 @@ public final class Succession {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** An exporter has stopped once its silence exceeds its longest gap by this fraction. */
-  private static final int LATE_PART = 10;
+  /** An exporter has stopped once its silence exceeds its longest gap by that gap divided by this value. */
+  private static final int GAP_TOLERANCE_DIVISOR = 10;
 
   /** A series is stale after this long without a sample. */
-  private static final long SILENT_MILLIS = Duration.ofMinutes(5).toMillis();
+  private static final long STALE_AFTER_MILLIS = Duration.ofMinutes(5).toMillis();
 
   /**
    * The time from which an exporter owns the series.
@@ -105,8 +105,8 @@ public final class Succession {
     int owner = periods.isEmpty() ? sender : periods.getLast().sender;
     boolean isNewer =
         first[sender] > first[owner] || (first[sender] == first[owner] && sender > owner);
-    boolean isOver = last[owner] < time && time - last[owner] > awaited(owner, sender);
-    if (periods.isEmpty() || (sender != owner && (isNewer || isOver))) {
+    boolean hasOwnerStopped = last[owner] < time && time - last[owner] > timeoutMillis(owner, sender);
+    if (periods.isEmpty() || (sender != owner && (isNewer || hasOwnerStopped))) {
       periods.add(new OwnershipPeriod(sender, time));
     }
   }
@@ -116,9 +116,9 @@ public final class Succession {
    *
    * @param other a similar exporter, whose interval is used if this one's is unknown
    */
-  private long awaited(int sender, int other) {
+  private long timeoutMillis(int sender, int other) {
     long gap = greatestGap[sender] == 0 ? greatestGap[other] : greatestGap[sender];
-    return gap == 0 ? SILENT_MILLIS : Math.min(SILENT_MILLIS, gap + gap / LATE_PART);
+    return gap == 0 ? STALE_AFTER_MILLIS : Math.min(STALE_AFTER_MILLIS, gap + gap / GAP_TOLERANCE_DIVISOR);
   }
 
   /**
@@ -136,12 +136,12 @@ public final class Succession {
   /** Whether more than one exporter may still be active at the end. */
   private boolean maySeveralBeActive() {
     long newest = Arrays.stream(last).max().orElse(0);
-    int going = 0;
+    int activeCount = 0;
     for (int sender = 0; sender < last.length; sender++) {
       boolean hasSamples = last[sender] != Long.MIN_VALUE;
-      going += hasSamples && newest - last[sender] < awaited(sender, sender) ? 1 : 0;
+      activeCount += hasSamples && newest - last[sender] < timeoutMillis(sender, sender) ? 1 : 0;
     }
-    return going > 1;
+    return activeCount > 1;
   }
 
   /** Whether an exporter owns the series at a time. */

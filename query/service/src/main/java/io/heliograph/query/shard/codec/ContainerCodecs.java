@@ -63,7 +63,7 @@ final class ContainerCodecs {
         },
         in -> {
           Collection<Object> values = empty.get();
-          for (int left = in.count(); left > 0; left--) {
+          for (int remaining = in.count(); remaining > 0; remaining--) {
             values.add(element.read(in));
           }
           return values;
@@ -82,7 +82,7 @@ final class ContainerCodecs {
         },
         in -> {
           Map<Object, Object> map = empty.get();
-          for (int left = in.count(); left > 0; left--) {
+          for (int remaining = in.count(); remaining > 0; remaining--) {
             map.put(keys.read(in), values.read(in));
           }
           return map;

@@ -18,7 +18,7 @@ public final class Replica {
     SUSPECT,
     /** Reachable, but lagging or starting. Its responses are marked as incomplete. */
     BEHIND,
-    /** Unreachable. It gets no requests, and those in flight are given up. */
+    /** Unreachable. It gets no requests, and those in flight are cancelled. */
     DOWN
   }
 

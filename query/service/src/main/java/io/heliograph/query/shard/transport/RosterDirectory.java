@@ -163,10 +163,10 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
 
   /** A shard server gets the current addresses of front servers from their probes. */
   @Override
-  public Roster exchange(Roster ofCaller) {
-    if (ofCaller.shard() == 0 && ofCaller.isReady()) {
+  public Roster exchange(Roster callerRoster) {
+    if (callerRoster.shard() == 0 && callerRoster.isReady()) {
       synchronized (this) {
-        reported.put(0, ofCaller.addresses());
+        reported.put(0, callerRoster.addresses());
       }
     }
     return owner.roster();

@@ -57,7 +57,7 @@ public final class ShardClient {
   }
 
   /**
-   * The replicas to try, best first. Equally good ones take turns.
+   * The replicas to try, best first. Equally ranked replicas are used round-robin.
    *
    * @param preferred the name of the replica that the call has used; empty if none
    */

@@ -99,7 +99,7 @@ public final class ShardConnection implements AutoCloseable {
     }
   }
 
-  /** Whether to query another replica as well. Leaving a suspect replica needs no allowance. */
+  /** Whether to query another replica as well. Failing over from a suspect replica does not count against the hedging limit. */
   private boolean mayAdd(Replica next, boolean isSlow) {
     return next.health() == Health.READY
         && (streams.stream().allMatch(stream -> stream.replica.health() == Health.SUSPECT)
@@ -181,7 +181,7 @@ public final class ShardConnection implements AutoCloseable {
     try {
       long waitNanos = streams.isEmpty() ? 0 : Math.min(timeoutNanos, CHECK_INTERVAL.toNanos());
       switch (events.poll(waitNanos, NANOSECONDS)) {
-        case null -> giveUpUnreachable();
+        case null -> cancelUnreachable();
         case ReplicaStream.Event event when !streams.contains(event.source()) -> {}
         case ReplicaStream.Ended ended -> ended(ended);
         case ReplicaStream.Received received -> {
@@ -194,7 +194,7 @@ public final class ShardConnection implements AutoCloseable {
     }
   }
 
-  private void giveUpUnreachable() {
+  private void cancelUnreachable() {
     for (ReplicaStream stream : List.copyOf(streams)) {
       if (stream.replica.health() == Health.DOWN) {
         stream.cancel();
@@ -205,10 +205,10 @@ public final class ShardConnection implements AutoCloseable {
 
   private void ended(ReplicaStream.Ended ended) {
     Status status = ended.status();
-    Optional<RuntimeException> ofQuery = ShardProtocol.queryFailure(status, ended.trailers());
-    if (ofQuery.isPresent()) {
+    Optional<RuntimeException> queryError = ShardProtocol.queryFailure(status, ended.trailers());
+    if (queryError.isPresent()) {
       streams.remove(ended.source());
-      throw ofQuery.get();
+      throw queryError.get();
     }
     failed(ended.source(), ShardProtocol.describe(status));
   }

@@ -31,7 +31,7 @@ public interface ShardDirectory {
   default void learn(ShardMap map) {}
 
   /** Responds to another server's probe. */
-  default Roster exchange(Roster ofCaller) {
+  default Roster exchange(Roster callerRoster) {
     throw Status.UNIMPLEMENTED
         .withDescription("this server is not in a cluster")
         .asRuntimeException();

@@ -33,7 +33,7 @@ public final class ShardProtocol {
           .setFullMethodName(SERVICE + "/Call")
           .build();
 
-  /** The health probe: the caller's roster for that of the replica. */
+  /** The health probe: the caller sends its roster and receives the replica's. */
   public static final MethodDescriptor<Roster, Roster> ROSTER =
       MethodDescriptor.newBuilder(new Encoding<>(Roster.class), new Encoding<>(Roster.class))
           .setType(MethodDescriptor.MethodType.UNARY)
@@ -54,7 +54,7 @@ public final class ShardProtocol {
   private static final String MEMORY = "memory";
   private static final String STATUS = "status";
 
-  private static final Set<Status.Code> OF_REPLICA =
+  private static final Set<Status.Code> REPLICA_FAILURE_CODES =
       Set.of(Status.Code.UNAVAILABLE, Status.Code.RESOURCE_EXHAUSTED, Status.Code.CANCELLED);
 
   private ShardProtocol() {}
@@ -68,7 +68,7 @@ public final class ShardProtocol {
       trailers.put(QUERY_FAILURE, BUDGET);
     } else if (problem instanceof CapacityExceededException) {
       trailers.put(QUERY_FAILURE, MEMORY);
-    } else if (!OF_REPLICA.contains(failure.getStatus().getCode())) {
+    } else if (!REPLICA_FAILURE_CODES.contains(failure.getStatus().getCode())) {
       trailers.put(QUERY_FAILURE, STATUS);
     }
     return failure.getStatus().asRuntimeException(trailers);
@@ -118,7 +118,7 @@ public final class ShardProtocol {
     }
   }
 
-  /** gRPC copies a message once less if it knows the length. */
+  /** gRPC avoids one copy of a message if it knows the length. */
   private static final class Encoded extends ByteArrayInputStream implements KnownLength {
     Encoded(byte[] bytes) {
       super(bytes);

@@ -120,17 +120,17 @@ public final class EventExpression {
               call.function(),
               call.arguments().stream().map(argument -> rewritten(argument, range)).toList(),
               call.location());
-      case Expr.Aggregation(var aggregator, var parameter, var inner, var grouping, var place) -> {
+      case Expr.Aggregation(var aggregator, var parameter, var inner, var grouping, var sourceLocation) -> {
         if (!AGGREGATORS.contains(aggregator)) {
           throw notCount(aggregator.text());
         }
-        yield new Expr.Aggregation(aggregator, parameter, rewritten(inner, range), grouping, place);
+        yield new Expr.Aggregation(aggregator, parameter, rewritten(inner, range), grouping, sourceLocation);
       }
       case Expr.Binary binary -> binary(binary, range);
-      case Expr.Signed(var isNegative, var inner, var place) ->
-          new Expr.Signed(isNegative, rewritten(inner, range), place);
-      case Expr.Parentheses(var inner, var place) ->
-          new Expr.Parentheses(rewritten(inner, range), place);
+      case Expr.Signed(var isNegative, var inner, var sourceLocation) ->
+          new Expr.Signed(isNegative, rewritten(inner, range), sourceLocation);
+      case Expr.Parentheses(var inner, var sourceLocation) ->
+          new Expr.Parentheses(rewritten(inner, range), sourceLocation);
       case Expr.NumberLiteral _, Expr.StringLiteral _, Expr.MatrixSelector _, Expr.Subquery _ ->
           expression;
     };
@@ -162,12 +162,12 @@ public final class EventExpression {
     }
     String counting = RATES.contains(name) ? "increase" : name;
     return switch (call.arguments().getFirst().bare()) {
-      case Expr.MatrixSelector(var series, _, var place) when name.endsWith("_over_time") ->
-          call(counting, new Expr.MatrixSelector(series, literal(range), place));
+      case Expr.MatrixSelector(var series, _, var sourceLocation) when name.endsWith("_over_time") ->
+          call(counting, new Expr.MatrixSelector(series, literal(range), sourceLocation));
       case Expr.MatrixSelector matrix -> anchored(counting, matrix.series(), range);
-      case Expr.Subquery(var inner, _, var step, var shift, var place)
+      case Expr.Subquery(var inner, _, var step, var shift, var sourceLocation)
           when name.endsWith("_over_time") ->
-          call(counting, new Expr.Subquery(inner, literal(range), step, shift, place));
+          call(counting, new Expr.Subquery(inner, literal(range), step, shift, sourceLocation));
       default -> throw notCount(name + " of a subquery");
     };
   }

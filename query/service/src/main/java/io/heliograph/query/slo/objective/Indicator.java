@@ -68,7 +68,7 @@ public record Indicator(Count part, boolean isPartGood, Count total, boolean rea
 
   private String fraction(Duration range, boolean ofGood) {
     String all = total.over(range);
-    String some = "(" + part.over(range) + " or vector(0))";
-    return (ofGood == isPartGood ? some : "(" + all + " - " + some + ")") + " / (" + all + " > 0)";
+    String partCount = "(" + part.over(range) + " or vector(0))";
+    return (ofGood == isPartGood ? partCount : "(" + all + " - " + partCount + ")") + " / (" + all + " > 0)";
   }
 }

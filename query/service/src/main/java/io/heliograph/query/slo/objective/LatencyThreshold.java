@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The longest duration of a good request, and its place among the histogram's buckets. */
+/** The longest duration of a good request, and its position among the histogram's buckets. */
 public record LatencyThreshold(long nanos) {
 
   public LatencyThreshold {

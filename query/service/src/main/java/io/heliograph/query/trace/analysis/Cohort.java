@@ -39,14 +39,14 @@ record Cohort(List<TraceId> traceIds, List<String> warnings) {
   private static final double SEARCH_SHARE = 0.5;
 
   /** Finds the cohort that a request describes. */
-  static Cohort find(Traces traces, Call call, StoredTree trace, TraceCohort wanted) {
+  static Cohort find(Traces traces, Call call, StoredTree trace, TraceCohort cohortRequest) {
     int limit =
-        ApiErrors.limit("cohort.limit", wanted.getLimit(), DEFAULT_TRACES, TraceSearch.LIMIT_MAX);
+        ApiErrors.limit("cohort.limit", cohortRequest.getLimit(), DEFAULT_TRACES, TraceSearch.LIMIT_MAX);
     TimeRange range =
         ApiConversions.range(
-            wanted.hasRange() ? wanted.getRange() : TraceTimes.around(trace.tree()),
+            cohortRequest.hasRange() ? cohortRequest.getRange() : TraceTimes.around(trace.tree()),
             "cohort.range");
-    if (wanted.getQuery().isBlank()) {
+    if (cohortRequest.getQuery().isBlank()) {
       TraceRoot root = TraceRoot.of(trace);
       return find(
           traces,
@@ -56,7 +56,7 @@ record Cohort(List<TraceId> traceIds, List<String> warnings) {
               found.rootService().equals(root.service().utf8())
                   && found.rootOperation().equals(root.name().utf8()));
     }
-    SpansetSearch query = SpansetSearch.of(wanted.getQuery(), 1);
+    SpansetSearch query = SpansetSearch.of(cohortRequest.getQuery(), 1);
     return find(
         traces, call, search(trace, range, query.candidates(), query, limit), found -> true);
   }

@@ -59,12 +59,12 @@ final class CriticalPath {
   private final int[] siblings;
 
   /** How many of {@link #rowsByEnd} started too late for the rest of the path. */
-  private int tooLate;
+  private int skippedRowCount;
 
   /** The time that the walk has reached, and the row that it came from. */
   private long time;
 
-  private int later;
+  private int previousRow;
 
   private CriticalPath(TraceTree tree, Visitor visitor) {
     this.tree = tree;
@@ -125,8 +125,8 @@ final class CriticalPath {
   }
 
   private void walk() {
-    later = rowsByEnd[0];
-    time = end(later);
+    previousRow = rowsByEnd[0];
+    time = end(previousRow);
     for (int row = endedLast(); row != NONE; row = endedLast()) {
       while (row != NONE) {
         row = walkBackwards(row);
@@ -136,22 +136,22 @@ final class CriticalPath {
 
   /** Of the spans that started before the time reached, the one that ended last. */
   private int endedLast() {
-    while (tooLate < rowsByEnd.length && start(rowsByEnd[tooLate]) >= time) {
-      tooLate++;
+    while (skippedRowCount < rowsByEnd.length && start(rowsByEnd[skippedRowCount]) >= time) {
+      skippedRowCount++;
     }
-    return tooLate < rowsByEnd.length ? rowsByEnd[tooLate] : NONE;
+    return skippedRowCount < rowsByEnd.length ? rowsByEnd[skippedRowCount] : NONE;
   }
 
   /** Walks backwards in a span, and returns the row in which the path continues. */
   private int walkBackwards(int row) {
-    goTo(end(row), later);
+    goTo(end(row), previousRow);
     int child = nextChild(row);
     if (child != NONE) {
       goTo(end(child), row);
       return child;
     }
     goTo(start(row), row);
-    later = row;
+    previousRow = row;
     return startedBefore(row);
   }
 
@@ -170,9 +170,9 @@ final class CriticalPath {
     while (child != NONE && (Math.min(end(child), end) > time || start(child) >= time)) {
       child = siblings[child];
     }
-    boolean isOfUse = child != NONE && Math.min(end(child), end) > start(row);
-    children[row] = isOfUse ? siblings[child] : NONE;
-    return isOfUse ? child : NONE;
+    boolean isOnPath = child != NONE && Math.min(end(child), end) > start(row);
+    children[row] = isOnPath ? siblings[child] : NONE;
+    return isOnPath ? child : NONE;
   }
 
   /** The nearest ancestor that started before the time reached. */

@@ -117,18 +117,18 @@ final class MergedCallTree {
 
   /** The calls in depth-first order, with siblings ordered by start. */
   List<ComparedCall> inOrder() {
-    List<Deque<Integer>> below = new ArrayList<>();
-    calls.forEach(call -> below.add(new ArrayDeque<>()));
+    List<Deque<Integer>> callees = new ArrayList<>();
+    calls.forEach(call -> callees.add(new ArrayDeque<>()));
     Deque<Integer> next = new ArrayDeque<>();
     for (int call : byOffset()) {
       int caller = calls.get(call).key().caller();
-      (caller == NO_CALLER ? next : below.get(caller)).addLast(call);
+      (caller == NO_CALLER ? next : callees.get(caller)).addLast(call);
     }
     List<ComparedCall> ordered = new ArrayList<>();
     while (!next.isEmpty()) {
       int call = next.removeFirst();
       ordered.add(message(calls.get(call)));
-      below.get(call).descendingIterator().forEachRemaining(next::addFirst);
+      callees.get(call).descendingIterator().forEachRemaining(next::addFirst);
     }
     return ordered;
   }

@@ -61,13 +61,13 @@ public final class TraceComparison {
    *
    * @throws io.grpc.StatusRuntimeException NOT_FOUND if the trace does not exist
    */
-  public CompareTracesResponse with(TraceCohort wanted) {
+  public CompareTracesResponse with(TraceCohort cohortRequest) {
     ReadTree read = ReadTree.of(traces, call, traceId);
     warnings.addAll(read.outcome().warnings());
     read.tree()
         .ifPresent(trace -> {
           add(trace, true);
-          Cohort cohort = Cohort.find(traces, call, trace, wanted);
+          Cohort cohort = Cohort.find(traces, call, trace, cohortRequest);
           warnings.addAll(cohort.warnings());
           ReadOutcome outcome = traces.trees(call, cohort.traceIds(), other -> add(other, false));
           warnings.addAll(outcome.warnings());
