@@ -52,13 +52,13 @@ record Image(String version, Path program, Path system, String base) {
   /** Writes the image as a tar file, with Jib's caches in a directory next to it. */
   void write(List<Component> systemPackages, Path tar) throws IOException, InterruptedException {
     Path scratch = Files.createTempDirectory(tar.toAbsolutePath().getParent(), "image");
-    Path bill = scratch.resolve(BillOfMaterials.FILE);
-    writeBill(systemPackages, bill);
+    Path sbom = scratch.resolve(BillOfMaterials.FILE);
+    writeSbom(systemPackages, sbom);
     Path layout = scratch.resolve("layout.tar");
     String name = "heliograph:" + version;
     try {
       JibContainerBuilder builder = configure(Jib.from(base));
-      builder.setFileEntriesLayers(layers(bill));
+      builder.setFileEntriesLayers(layers(sbom));
       builder.containerize(
           Containerizer.to(TarImage.at(layout).named(name))
               .setApplicationLayersCache(scratch.resolve("layers"))
@@ -73,18 +73,18 @@ record Image(String version, Path program, Path system, String base) {
     DockerManifest.add(layout, name, tar);
   }
 
-  private void writeBill(List<Component> systemPackages, Path file) throws IOException {
-    BillOfMaterials bill = BillOfMaterials.of(Component.Type.CONTAINER, "heliograph", version);
-    bill.addAll(program.resolve(BillOfMaterials.FILE));
-    systemPackages.forEach(bill::add);
+  private void writeSbom(List<Component> systemPackages, Path file) throws IOException {
+    BillOfMaterials sbom = BillOfMaterials.of(Component.Type.CONTAINER, "heliograph", version);
+    sbom.addAll(program.resolve(BillOfMaterials.FILE));
+    systemPackages.forEach(sbom::add);
     if (!isFromScratch()) {
       Component component = new Component();
       component.setType(Component.Type.CONTAINER);
       component.setName(base);
       component.setBomRef("base");
-      bill.add(component);
+      sbom.add(component);
     }
-    bill.write(file);
+    sbom.write(file);
   }
 
   private JibContainerBuilder configure(JibContainerBuilder builder) {
@@ -109,36 +109,36 @@ record Image(String version, Path program, Path system, String base) {
         .addLabel("org.opencontainers.image.licenses", Licenses.OWN.name());
   }
 
-  private List<FileEntriesLayer> layers(Path bill) throws IOException {
+  private List<FileEntriesLayer> layers(Path sbom) throws IOException {
     Predicate<Path> runtime = path -> path.startsWith("runtime");
     Predicate<Path> library =
         path ->
             path.startsWith("lib")
                 && path.toString().endsWith(".jar")
                 && !JavaLibraries.isOwn(path);
-    Predicate<Path> omitted = path -> path.startsWith("docs") || path.endsWith(bill.getFileName());
-    FileEntriesLayer.Builder bottom = layer("system", system, ROOT, path -> true);
-    bottom.addEntry(system, DATA, FilePermissions.fromOctalString("770"), MODIFIED, USER);
+    Predicate<Path> omitted = path -> path.startsWith("docs") || path.endsWith(sbom.getFileName());
+    FileEntriesLayer.Builder systemLayer = layer("system", system, ROOT, path -> true);
+    systemLayer.addEntry(system, DATA, FilePermissions.fromOctalString("770"), MODIFIED, USER);
     if (isFromScratch()) {
-      bottom.addEntry(system, TEMPORARY, FilePermissions.fromOctalString("777"));
+      systemLayer.addEntry(system, TEMPORARY, FilePermissions.fromOctalString("777"));
     }
     return List.of(
-        bottom.build(),
+        systemLayer.build(),
         layer("runtime", program, HOME, runtime).build(),
         layer("libraries", program, HOME, library).build(),
         layer("heliograph", program, HOME, runtime.or(library).or(omitted).negate())
-            .addEntry(bill, HOME.resolve(BillOfMaterials.FILE))
+            .addEntry(sbom, HOME.resolve(BillOfMaterials.FILE))
             .build());
   }
 
   /** Builds a layer from the files in a directory whose relative paths match the predicate. */
   private static FileEntriesLayer.Builder layer(
-      String name, Path from, AbsoluteUnixPath to, Predicate<Path> chosen) throws IOException {
+      String name, Path from, AbsoluteUnixPath to, Predicate<Path> filter) throws IOException {
     FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(name);
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path path = from.relativize(file);
-        if (chosen.test(path)) {
+        if (filter.test(path)) {
           String mode = Files.isExecutable(file) ? "755" : "644";
           layer.addEntry(file, to.resolve(path), FilePermissions.fromOctalString(mode));
         }

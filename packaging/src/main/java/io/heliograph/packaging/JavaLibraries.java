@@ -45,8 +45,8 @@ final class JavaLibraries {
   }
 
   private static Component fromRepository(Path jar) throws IOException {
-    String version = above(jar, 1).getFileName().toString();
-    String name = above(jar, 2).getFileName().toString();
+    String version = ancestor(jar, 1).getFileName().toString();
+    String name = ancestor(jar, 2).getFileName().toString();
     String stem = name + "-" + version;
     Path pomFile = jar.resolveSibling(stem + ".pom");
     if (!Files.exists(pomFile)) {
@@ -60,7 +60,7 @@ final class JavaLibraries {
     String classifier =
         jar.getFileName().toString().substring(stem.length()).replaceAll("^-|\\.jar$", "");
     Component component = component(group, name, version, classifier);
-    List<Licenses.Declared> licenses = licenses(pom, above(jar, 3 + group.split("\\.").length));
+    List<Licenses.Declared> licenses = licenses(pom, ancestor(jar, 3 + group.split("\\.").length));
     if (!licenses.isEmpty()) {
       component.setLicenses(Licenses.named(licenses));
     }
@@ -99,8 +99,8 @@ final class JavaLibraries {
     return licenses(read(repository.resolve(path)), repository);
   }
 
-  private static Path above(Path path, int levels) {
-    return levels == 0 ? path : above(Objects.requireNonNull(path.getParent()), levels - 1);
+  private static Path ancestor(Path path, int levels) {
+    return levels == 0 ? path : ancestor(Objects.requireNonNull(path.getParent()), levels - 1);
   }
 
   private static Element read(Path pom) throws IOException {

@@ -54,13 +54,13 @@ public final class Packager {
     Path runtime = program.resolve("runtime");
     Path jdk = Path.of(System.getProperty("java.home"));
     UiLibraries ui = UiLibraries.read(uiSources);
-    BillOfMaterials bill = BillOfMaterials.of(Component.Type.APPLICATION, "heliograph", version);
-    bill.add(JavaRuntime.component(jdk));
+    BillOfMaterials sbom = BillOfMaterials.of(Component.Type.APPLICATION, "heliograph", version);
+    sbom.add(JavaRuntime.component(jdk));
     for (String jar : Files.readAllLines(jarList)) {
-      bill.add(JavaLibraries.component(Path.of(jar), version));
+      sbom.add(JavaLibraries.component(Path.of(jar), version));
     }
-    ui.components().forEach(bill::add);
-    bill.write(program.resolve(BillOfMaterials.FILE));
+    ui.components().forEach(sbom::add);
+    sbom.write(program.resolve(BillOfMaterials.FILE));
     Files.writeString(program.resolve("ui-licenses.txt"), ui.licenseTexts());
     JavaRuntime.dropLocalAuthorities(jdk, JavaRuntime.PUBLIC_AUTHORITIES, runtime);
   }
@@ -70,13 +70,13 @@ public final class Packager {
     for (String module : modules) {
       Path sources = Path.of(module);
       String name = "heliograph-" + sources.getFileName();
-      BillOfMaterials bill = BillOfMaterials.of(Component.Type.LIBRARY, name, version);
+      BillOfMaterials sbom = BillOfMaterials.of(Component.Type.LIBRARY, name, version);
       String classPath = Files.readString(sources.resolve("target/classpath.txt")).strip();
       for (String jar : classPath.split(File.pathSeparator)) {
-        bill.add(JavaLibraries.component(Path.of(jar), version));
+        sbom.add(JavaLibraries.component(Path.of(jar), version));
       }
       String file = "%1$s/%2$s/%1$s-%2$s-cyclonedx.json".formatted(name, version);
-      bill.write(repository.resolve("io/heliograph").resolve(file));
+      sbom.write(repository.resolve("io/heliograph").resolve(file));
     }
     try (Stream<Path> files = Files.walk(repository)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -88,13 +88,13 @@ final class AtTraceParser {
 
   /* A cause's application frames are often among those that it shares with its wrapper. */
   private void restoreSharedFrames() {
-    int left = RESTORED_FRAMES_MAX;
+    int remainingFrames = RESTORED_FRAMES_MAX;
     for (int i = 1; i < chain.size(); i++) {
       List<Frame> outer = chain.get(i - 1).frames;
       int shared = chain.get(i).sharedFrames;
-      if (shared <= Math.min(left, outer.size())) {
+      if (shared <= Math.min(remainingFrames, outer.size())) {
         chain.get(i).frames.addAll(outer.subList(outer.size() - shared, outer.size()));
-        left -= shared;
+        remainingFrames -= shared;
       }
     }
   }

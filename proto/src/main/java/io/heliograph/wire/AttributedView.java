@@ -22,8 +22,8 @@ public abstract class AttributedView {
   }
 
   /** Starts a message that may be absent. */
-  protected final void begin(Slice sent) {
-    message.wrap(sent);
+  protected final void begin(Slice source) {
+    message.wrap(source);
     clear();
   }
 

@@ -281,7 +281,7 @@ public final class WireCursor {
 
   private long readVarint(int end) {
     if (position >= end) {
-      throw cutOff(1);
+      throw truncated(1);
     }
     byte first = array[position++];
     return first >= 0 ? first : readVarintRest(first & 0x7F, end);
@@ -327,7 +327,7 @@ public final class WireCursor {
 
   private void advance(int bytes) {
     if (bytes > limit - position) {
-      throw cutOff(bytes);
+      throw truncated(bytes);
     }
     position += bytes;
   }
@@ -337,7 +337,7 @@ public final class WireCursor {
         start, "negative length " + length + " (expected: 0 to " + (limit - position) + ")");
   }
 
-  private MalformedOtlpException cutOff(int bytes) {
+  private MalformedOtlpException truncated(int bytes) {
     return new MalformedOtlpException(
         position,
         "message truncated after "

@@ -35,13 +35,13 @@ public final class RequestMemory {
 
   /** Counts {@code length} more bytes of the request, or returns false and counts nothing. */
   public synchronized boolean tryReserve(long length) {
-    long wanted = COPIES * length;
-    long more = Math.max(0, wanted - keptBytes);
-    if (!inFlight.tryReserve(more, usedBytes + keptBytes)) {
+    long requiredBytes = COPIES * length;
+    long additionalBytes = Math.max(0, requiredBytes - keptBytes);
+    if (!inFlight.tryReserve(additionalBytes, usedBytes + keptBytes)) {
       return false;
     }
-    usedBytes += wanted;
-    keptBytes += more - wanted;
+    usedBytes += requiredBytes;
+    keptBytes += additionalBytes - requiredBytes;
     return true;
   }
 

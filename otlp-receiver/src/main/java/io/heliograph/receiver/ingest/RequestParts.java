@@ -17,34 +17,34 @@ final class RequestParts implements AutoCloseable {
   private final RequestCheck check;
 
   /**
-   * @param whole the validation result of the whole request
+   * @param requestCheck the validation result of the whole request
    * @param receivedUnixNanos when the request was received
    * @param bytesMax the maximum payload size of a frame
    * @throws FullException if no memory is available for the parts
    */
-  RequestParts(IngestRequest request, RequestCheck whole, long receivedUnixNanos, int bytesMax)
+  RequestParts(IngestRequest request, RequestCheck requestCheck, long receivedUnixNanos, int bytesMax)
       throws FullException {
-    RequestSplitter cutter = new RequestSplitter(request.signal(), request.buffer(), bytesMax);
-    parts = cutter.cut();
+    RequestSplitter splitter = new RequestSplitter(request.signal(), request.buffer(), bytesMax);
+    parts = splitter.cut();
     long accepted = 0;
     for (RequestBuffer part : parts) {
-      RequestCheck ofPart = RequestCheck.of(request.signal(), part.bytes(), part.length());
-      accepted += ofPart.accepted();
-      if (ofPart.accepted() > 0) {
-        frames.add(request.frame(part, receivedUnixNanos, ofPart.isFullyValid()));
+      RequestCheck partCheck = RequestCheck.of(request.signal(), part.bytes(), part.length());
+      accepted += partCheck.accepted();
+      if (partCheck.accepted() > 0) {
+        frames.add(request.frame(part, receivedUnixNanos, partCheck.isFullyValid()));
       }
     }
-    long tooLong = whole.accepted() - accepted;
+    long oversizedItems = requestCheck.accepted() - accepted;
     check =
-        tooLong == 0
-            ? whole
-            : whole.without(
-                tooLong,
-                tooLong
+        oversizedItems == 0
+            ? requestCheck
+            : requestCheck.without(
+                oversizedItems,
+                oversizedItems
                     + " too large for the ingest log (expected: at most "
                     + bytesMax
                     + " bytes, half of them for resource, scope and metric), first at "
-                    + cutter.firstOmitted());
+                    + splitter.firstOmitted());
   }
 
   /** The counts of accepted and rejected items, with the reason. */

@@ -96,7 +96,7 @@ final class RequestSplitter {
     while (fields.nextField()) {
       int end = fields.end();
       if (RequestLevels.leadsToItems(depth, fields.tag())) {
-        if (isCut(depth, fields, end - start)) {
+        if (needsSplit(depth, fields, end - start)) {
           cut(depth + 1, fields, item);
         } else {
           add(depth + 1, start, end, item);
@@ -108,7 +108,7 @@ final class RequestSplitter {
   }
 
   /** Whether a field that contains items must be split further, instead of being copied whole. */
-  private boolean isCut(int depth, WireCursor field, int bytes) {
+  private boolean needsSplit(int depth, WireCursor field, int bytes) {
     return switch (depth) {
       case RESOURCE, METRIC -> true;
       case SCOPE ->

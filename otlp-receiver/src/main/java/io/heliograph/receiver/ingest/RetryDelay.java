@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  */
 final class RetryDelay {
 
-  private static final long LEAST_MILLIS = 1_000;
+  private static final long MIN_MILLIS = 1_000;
   private static final long MAX_MILLIS = 30_000;
 
   private final RandomGenerator random;
@@ -23,8 +23,8 @@ final class RetryDelay {
    */
   Duration forUtilisation(double utilisation) {
     double bounded = Math.clamp(utilisation, 0, 1);
-    double middle = LEAST_MILLIS + bounded * bounded * (MAX_MILLIS / 2.0 - LEAST_MILLIS);
+    double middle = MIN_MILLIS + bounded * bounded * (MAX_MILLIS / 2.0 - MIN_MILLIS);
     long jittered = (long) (middle * (0.5 + random.nextDouble()));
-    return Duration.ofMillis(Math.clamp(jittered, LEAST_MILLIS, MAX_MILLIS));
+    return Duration.ofMillis(Math.clamp(jittered, MIN_MILLIS, MAX_MILLIS));
   }
 }

@@ -19,11 +19,11 @@ public final class Tenants {
     if (value.isEmpty()) {
       return Optional.of(DEFAULT);
     }
-    return value.filter(Tenants::canBeSentTo);
+    return value.filter(Tenants::isAllowedName);
   }
 
   /** Names that begin with an underscore are reserved for the server. */
-  private static boolean canBeSentTo(String name) {
+  private static boolean isAllowedName(String name) {
     return TenantName.isValid(name) && !name.startsWith("_");
   }
 

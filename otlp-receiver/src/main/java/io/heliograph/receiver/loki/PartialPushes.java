@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class PartialPushes {
 
   /** Enough to cover the pushes of other clients during one client's retry backoff. */
-  private static final int REMEMBERED = 1_000;
+  private static final int PUSHES_MAX = 1_000;
 
   private final Map<Push, DroppedItems> pushes =
       new LinkedHashMap<>() {
@@ -26,7 +26,7 @@ final class PartialPushes {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Push, DroppedItems> eldest) {
-          return size() > REMEMBERED;
+          return size() > PUSHES_MAX;
         }
       };
 

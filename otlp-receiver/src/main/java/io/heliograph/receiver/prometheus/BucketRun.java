@@ -54,7 +54,7 @@ final class BucketRun {
         default -> {}
       }
     }
-    requireFew(spans.size() / 2 + 1L);
+    checkBucketLimit(spans.size() / 2 + 1L);
     spans.add(offset);
     spans.add(length);
   }
@@ -62,10 +62,10 @@ final class BucketRun {
   /** Adds a delta, or several packed ones. */
   void addDeltas(WireCursor field) throws DefectException {
     if (field.wireType() == WireType.VARINT) {
-      requireFew(deltas.size() + 1L);
+      checkBucketLimit(deltas.size() + 1L);
       deltas.add(field.varint());
     } else {
-      requireFew((long) deltas.size() + field.packedVarintCount());
+      checkBucketLimit((long) deltas.size() + field.packedVarintCount());
       field.unpackVarints(deltas);
     }
   }
@@ -73,15 +73,15 @@ final class BucketRun {
   /** Adds a count, or several packed ones. */
   void addCounts(WireCursor field) throws DefectException {
     if (field.wireType() == WireType.FIXED64) {
-      requireFew(counts.size() + 1L);
+      checkBucketLimit(counts.size() + 1L);
       counts.add(field.float64());
     } else {
-      requireFew((long) counts.size() + field.packedFixed64Count());
+      checkBucketLimit((long) counts.size() + field.packedFixed64Count());
       field.unpackDoubles(counts);
     }
   }
 
-  private static void requireFew(long buckets) throws DefectException {
+  private static void checkBucketLimit(long buckets) throws DefectException {
     if (buckets > ItemValidator.ELEMENTS_MAX) {
       throw new DefectException(SeriesDefect.TOO_MANY_BUCKETS);
     }
@@ -93,26 +93,26 @@ final class BucketRun {
    * @param isFloat whether the buckets are counts, not deltas
    */
   void join(boolean isFloat) throws DefectException {
-    int given = isFloat ? counts.size() : deltas.size();
-    int taken = 0;
+    int bucketCount = isFloat ? counts.size() : deltas.size();
+    int consumed = 0;
     long count = 0;
     for (int span = 0; span < spans.size(); span += 2) {
       beginSpan(spans.at(span), span == 0);
       long length = spans.at(span + 1);
-      requireFew(joined.size() + length);
-      if (length > given - taken) {
+      checkBucketLimit(joined.size() + length);
+      if (length > bucketCount - consumed) {
         throw new DefectException(SeriesDefect.BUCKETS_MISMATCH);
       }
       for (int i = 0; i < length; i++) {
-        count = isFloat ? wholeCount(counts.at(taken)) : count + signed(deltas.at(taken));
+        count = isFloat ? wholeCount(counts.at(consumed)) : count + signed(deltas.at(consumed));
         if (count < 0) {
           throw new DefectException(SeriesDefect.BUCKETS_MISMATCH);
         }
         joined.add(count);
-        taken++;
+        consumed++;
       }
     }
-    if (taken < given) {
+    if (consumed < bucketCount) {
       throw new DefectException(SeriesDefect.BUCKETS_MISMATCH);
     }
   }
@@ -125,7 +125,7 @@ final class BucketRun {
     if (offset < 0) {
       throw new DefectException(SeriesDefect.BUCKETS_MISMATCH);
     }
-    requireFew(joined.size() + offset);
+    checkBucketLimit(joined.size() + offset);
     for (long i = 0; i < offset; i++) {
       joined.add(0);
     }

@@ -36,7 +36,7 @@ final class MetricFamilies {
   private record Family(String tenant, String name) {}
 
   /** Guarded by itself. */
-  private final Map<Family, MetricMetadata> described =
+  private final Map<Family, MetricMetadata> metadataByFamily =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Family, MetricMetadata> eldest) {
@@ -50,8 +50,8 @@ final class MetricFamilies {
       return;
     }
     boolean isShort = declared.help().length() + declared.unit().length() <= TEXT_CHARS_MAX;
-    synchronized (described) {
-      described.merge(
+    synchronized (metadataByFamily) {
+      metadataByFamily.merge(
           new Family(tenant, name),
           isShort ? declared : new MetricMetadata(declared.type(), "", ""),
           (one, other) -> PREFERRED.compare(one, other) <= 0 ? one : other);
@@ -64,15 +64,15 @@ final class MetricFamilies {
    * @param name a series name: the metric's name, with or without a suffix such as _bucket
    */
   MetricMetadata metadata(String tenant, String name) {
-    synchronized (described) {
-      MetricMetadata own = described.get(new Family(tenant, name));
-      if (own != null) {
-        return own;
+    synchronized (metadataByFamily) {
+      MetricMetadata exactMatch = metadataByFamily.get(new Family(tenant, name));
+      if (exactMatch != null) {
+        return exactMatch;
       }
       for (String suffix : SUFFIXES) {
         if (name.endsWith(suffix)) {
           String family = name.substring(0, name.length() - suffix.length());
-          return described.getOrDefault(new Family(tenant, family), MetricMetadata.UNKNOWN);
+          return metadataByFamily.getOrDefault(new Family(tenant, family), MetricMetadata.UNKNOWN);
         }
       }
     }

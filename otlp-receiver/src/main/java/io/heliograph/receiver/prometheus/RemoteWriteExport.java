@@ -49,13 +49,13 @@ final class RemoteWriteExport {
   }
 
   private DroppedItems translate(Slice body, RequestBuffer target) throws IOException {
-    SeriesLabelReader texts =
+    SeriesLabelReader labelReader =
         switch (version) {
           case V1 -> new V1LabelReader(families, tenant);
           case V2 -> new V2LabelReader(body.array());
         };
     try {
-      new RemoteWriteTranslation(version, body, texts, target, tally).translate();
+      new RemoteWriteTranslation(version, body, labelReader, target, tally).translate();
       return tally.omitted();
     } catch (MalformedOtlpException e) {
       throw new MalformedMessageException(version.messageName(), body.length(), e);

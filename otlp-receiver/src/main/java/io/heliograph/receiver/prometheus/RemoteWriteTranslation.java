@@ -21,7 +21,7 @@ final class RemoteWriteTranslation {
 
   private final RemoteWriteVersion version;
   private final Slice body;
-  private final SeriesLabelReader texts;
+  private final SeriesLabelReader labelReader;
   private final RequestPieces pieces;
   private final WriteTally tally;
   private final SeriesWriter writer;
@@ -36,18 +36,18 @@ final class RemoteWriteTranslation {
 
   /**
    * @param body the message
-   * @param texts reads the request's labels and metadata
+   * @param labelReader reads the request's labels and metadata
    * @param target receives the OTLP request
    */
   RemoteWriteTranslation(
       RemoteWriteVersion version,
       Slice body,
-      SeriesLabelReader texts,
+      SeriesLabelReader labelReader,
       RequestBuffer target,
       WriteTally tally) {
     this.version = version;
     this.body = body;
-    this.texts = texts;
+    this.labelReader = labelReader;
     this.pieces = new RequestPieces(target, body.length());
     this.writer = new SeriesWriter(pieces.out());
     this.tally = tally;
@@ -63,7 +63,7 @@ final class RemoteWriteTranslation {
     WireCursor request = new WireCursor().reset(body);
     while (request.nextField()) {
       if (request.tag() != version.seriesTag()) {
-        texts.readShared(request);
+        labelReader.readShared(request);
       }
     }
     request.reset(body);
@@ -76,14 +76,14 @@ final class RemoteWriteTranslation {
   }
 
   private void translateSeries(Slice message) throws FullException {
-    boolean isFastPath = texts.readFastPath(message, fastPath);
+    boolean isFastPath = labelReader.readFastPath(message, fastPath);
     labels.clear();
     try {
       if (isFastPath) {
-        writer.begin(fastPath, texts.metadata(message, fastPath.name()));
+        writer.begin(fastPath, labelReader.metadata(message, fastPath.name()));
       } else {
         readLabels(message);
-        writer.begin(labels, texts.metadata(message, labels.value(SeriesWriter.METRIC_NAME)));
+        writer.begin(labels, labelReader.metadata(message, labels.value(SeriesWriter.METRIC_NAME)));
       }
     } catch (DefectException e) {
       tally.drop(countItems(message), e.defect(), labels);
@@ -103,7 +103,7 @@ final class RemoteWriteTranslation {
   }
 
   private void readLabels(Slice message) throws DefectException {
-    texts.readLabels(message, labels);
+    labelReader.readLabels(message, labels);
     labels.complete();
   }
 
@@ -178,7 +178,7 @@ final class RemoteWriteTranslation {
       }
     }
     exemplarLabels.clear();
-    texts.readLabels(message, exemplarLabels);
+    labelReader.readLabels(message, exemplarLabels);
     exemplarLabels.complete();
     writer.exemplar(SampleTime.ofMillis(unixMillis, 0), valueBits, exemplarLabels);
     tally.exemplar();

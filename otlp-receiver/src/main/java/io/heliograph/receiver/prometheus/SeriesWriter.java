@@ -75,7 +75,7 @@ final class SeriesWriter {
   }
 
   /** Starts a series for the points that follow. */
-  void begin(LabelSet series, MetricMetadata described) throws DefectException {
+  void begin(LabelSet series, MetricMetadata newMetadata) throws DefectException {
     Slice newName = ABSENT;
     Slice newJob = ABSENT;
     Slice newInstance = ABSENT;
@@ -95,28 +95,28 @@ final class SeriesWriter {
     if (newName.isEmpty()) {
       throw new DefectException(SeriesDefect.NO_METRIC_NAME);
     }
-    begin(newName, newJob, newInstance, described);
+    begin(newName, newJob, newInstance, newMetadata);
     labels = series;
     fastPath = null;
   }
 
   /** Starts a fast-path series, which has only samples. */
-  void begin(FastPathSeries series, MetricMetadata described) {
-    begin(series.name(), series.job(), series.instance(), described);
+  void begin(FastPathSeries series, MetricMetadata newMetadata) {
+    begin(series.name(), series.job(), series.instance(), newMetadata);
     fastPath = series;
   }
 
-  private void begin(Slice newName, Slice newJob, Slice newInstance, MetricMetadata described) {
+  private void begin(Slice newName, Slice newJob, Slice newInstance, MetricMetadata newMetadata) {
     if (!job.contentEquals(newJob) || !instance.contentEquals(newInstance)) {
       finish();
     }
-    if (!name.contentEquals(newName) || !metadata.equals(described)) {
+    if (!name.contentEquals(newName) || !metadata.equals(newMetadata)) {
       endMetric();
     }
     job.wrap(newJob);
     instance.wrap(newInstance);
     name.wrap(newName);
-    metadata = described;
+    metadata = newMetadata;
   }
 
   /**

@@ -78,11 +78,11 @@ final class V2LabelReader implements SeriesLabelReader {
     while (cursor.nextField()) {
       switch (cursor.tag()) {
         case Labels.REFERENCES_2 -> {
-          requireFew(references.size() + 1L);
+          checkReferenceLimit(references.size() + 1L);
           references.add(cursor.varint());
         }
         case Labels.REFERENCES_2_PACKED -> {
-          requireFew((long) references.size() + cursor.packedVarintCount());
+          checkReferenceLimit((long) references.size() + cursor.packedVarintCount());
           cursor.unpackVarints(references);
         }
         default -> {}
@@ -90,7 +90,7 @@ final class V2LabelReader implements SeriesLabelReader {
     }
   }
 
-  private static void requireFew(long count) throws DefectException {
+  private static void checkReferenceLimit(long count) throws DefectException {
     if (count > 2L * ItemValidator.ELEMENTS_MAX) {
       throw new DefectException(LabelDefect.TOO_MANY_LABELS);
     }

@@ -18,9 +18,9 @@ final class EditedRequest {
    * The copy has the request's size divided by this as extra room, for replacements that are longer
    * than the original.
    */
-  private static final int SLACK_PART = 8;
+  private static final int SLACK_DIVISOR = 8;
 
-  private final RequestBuffer sent;
+  private final RequestBuffer original;
   private final WireWriter varint = new WireWriter(Long.BYTES * 2);
   private @Nullable RequestBuffer copy;
 
@@ -29,8 +29,8 @@ final class EditedRequest {
 
   private int changes;
 
-  EditedRequest(RequestBuffer sent) {
-    this.sent = sent;
+  EditedRequest(RequestBuffer original) {
+    this.original = original;
   }
 
   /** Number of changes so far. */
@@ -66,12 +66,12 @@ final class EditedRequest {
   /** Returns the edited request. If that is a copy, the original is closed. */
   RequestBuffer finish() throws FullException {
     if (copy == null) {
-      return sent;
+      return original;
     }
-    RequestBuffer whole = copyUpTo(sent.length());
+    RequestBuffer result = copyUpTo(original.length());
     copy = null;
-    sent.close();
-    return whole;
+    original.close();
+    return result;
   }
 
   /** Releases the memory of an unfinished copy. */
@@ -83,10 +83,10 @@ final class EditedRequest {
 
   private RequestBuffer copyUpTo(int index) throws FullException {
     if (copy == null) {
-      copy = sent.another();
-      copy.expect((long) sent.length() + sent.length() / SLACK_PART);
+      copy = original.another();
+      copy.expect((long) original.length() + original.length() / SLACK_DIVISOR);
     }
-    FullException.check(copy.append(sent.bytes(), copied, index - copied));
+    FullException.check(copy.append(original.bytes(), copied, index - copied));
     copied = index;
     return copy;
   }

@@ -41,7 +41,7 @@ final class RequestRedactor {
   private final WireCursor keys = new WireCursor();
   private final WireWriter value = new WireWriter(64);
   private final List<WireCursor> cursors = new ArrayList<>();
-  private final TextRedactor texts;
+  private final TextRedactor textRedactor;
   private int level;
 
   /** In kube-state-metrics the label {@code secret} names an object; a mask would merge series. */
@@ -50,15 +50,15 @@ final class RequestRedactor {
   /**
    * @param counts the counters to increment: one per rule, and a last one for unknown fields
    */
-  RequestRedactor(RequestBuffer sent, RuleSet rules, TenantHash hash, long[] counts) {
-    this.bytes = sent.bytes();
-    this.length = sent.length();
+  RequestRedactor(RequestBuffer original, RuleSet rules, TenantHash hash, long[] counts) {
+    this.bytes = original.bytes();
+    this.length = original.length();
     this.rules = rules;
     this.hash = hash;
     this.counts = counts;
-    this.edited = new EditedRequest(sent);
+    this.edited = new EditedRequest(original);
     this.matches = new WordMatches(rules);
-    this.texts = new TextRedactor(bytes, rules, matches, hash, edited, counts);
+    this.textRedactor = new TextRedactor(bytes, rules, matches, hash, edited, counts);
   }
 
   /** As {@link EditedRequest#finish}. */
@@ -136,7 +136,7 @@ final class RequestRedactor {
   private void content(FieldShape shape, int from, int to, int depth, int keyRule)
       throws FullException {
     switch (shape.kind()) {
-      case TEXT -> texts.redact(from, to);
+      case TEXT -> textRedactor.redact(from, to);
       case TRACE_ID -> id(from, to, TRACE_ID_BYTES);
       case SPAN_ID -> id(from, to, SPAN_ID_BYTES);
       case KEY_VALUE, ANY_VALUE, MESSAGE -> message(shape, from, to, depth, keyRule);

@@ -33,8 +33,8 @@ public final class RuleRedaction implements Redaction {
   private final List<RedactionRule> rules;
   private final byte[] key;
   private final Map<Signal, FieldShape> requests = new EnumMap<>(Signal.class);
-  private final Map<String, Map<Signal, RuleSet>> ofNamedTenants = new HashMap<>();
-  private final Map<Signal, RuleSet> ofOtherTenants;
+  private final Map<String, Map<Signal, RuleSet>> rulesByTenant = new HashMap<>();
+  private final Map<Signal, RuleSet> otherTenantRules;
   private final Map<String, AtomicLongArray> counts = new ConcurrentHashMap<>();
 
   /**
@@ -48,12 +48,12 @@ public final class RuleRedaction implements Redaction {
       requests.put(signal, FieldShape.ofRequest(signal));
     }
     for (RedactionRule rule : rules) {
-      rule.tenants().forEach(tenant -> ofNamedTenants.computeIfAbsent(tenant, this::arrange));
+      rule.tenants().forEach(tenant -> rulesByTenant.computeIfAbsent(tenant, this::buildRuleSets));
     }
-    ofOtherTenants = arrange(OTHER_TENANTS);
+    otherTenantRules = buildRuleSets(OTHER_TENANTS);
   }
 
-  private Map<Signal, RuleSet> arrange(String tenant) {
+  private Map<Signal, RuleSet> buildRuleSets(String tenant) {
     Map<Signal, RuleSet> sets = new EnumMap<>(Signal.class);
     for (Signal signal : Signal.values()) {
       sets.put(signal, new RuleSet(rules, rule -> rule.isFor(tenant, signal)));
@@ -62,7 +62,7 @@ public final class RuleRedaction implements Redaction {
   }
 
   private RuleSet rulesOf(String tenant, Signal signal) {
-    return requireNonNull(ofNamedTenants.getOrDefault(tenant, ofOtherTenants).get(signal));
+    return requireNonNull(rulesByTenant.getOrDefault(tenant, otherTenantRules).get(signal));
   }
 
   @Override
@@ -73,25 +73,25 @@ public final class RuleRedaction implements Redaction {
   @Override
   public Redacted redact(IngestRequest request) throws FullException {
     String tenant = request.tenant();
-    long[] done = new long[rules.size() + 1];
+    long[] ruleCounts = new long[rules.size() + 1];
     RequestBuffer redacted =
         new RequestRedactor(
                 request.buffer(),
                 rulesOf(tenant, request.signal()),
                 new TenantHash(key, tenant),
-                done)
+                ruleCounts)
             .redact(requireNonNull(requests.get(request.signal())));
-    return new Redacted(redacted, () -> count(tenant, done));
+    return new Redacted(redacted, () -> count(tenant, ruleCounts));
   }
 
-  private void count(String tenant, long[] done) {
-    for (int rule = 0; rule < done.length; rule++) {
-      if (done[rule] > 0) {
+  private void count(String tenant, long[] ruleCounts) {
+    for (int rule = 0; rule < ruleCounts.length; rule++) {
+      if (ruleCounts[rule] > 0) {
         boolean hasRoom = counts.size() < COUNTED_TENANTS_MAX || counts.containsKey(tenant);
         counts
             .computeIfAbsent(
-                hasRoom ? tenant : OTHER_TENANTS, _ -> new AtomicLongArray(done.length))
-            .addAndGet(rule, done[rule]);
+                hasRoom ? tenant : OTHER_TENANTS, _ -> new AtomicLongArray(ruleCounts.length))
+            .addAndGet(rule, ruleCounts[rule]);
       }
     }
   }
@@ -103,15 +103,15 @@ public final class RuleRedaction implements Redaction {
 
   @Override
   public List<RedactionCount> counts(String tenant) {
-    AtomicLongArray done = counts.get(tenant);
+    AtomicLongArray ruleCounts = counts.get(tenant);
     List<RedactionCount> list = new ArrayList<>();
-    for (int i = 0; done != null && i < done.length(); i++) {
-      if (done.get(i) > 0) {
+    for (int i = 0; ruleCounts != null && i < ruleCounts.length(); i++) {
+      if (ruleCounts.get(i) > 0) {
         list.add(
             i < rules.size()
                 ? new RedactionCount(
-                    rules.get(i).name(), rules.get(i).action().label(), done.get(i))
-                : new RedactionCount(UNKNOWN_FIELDS, RedactionAction.DROP.label(), done.get(i)));
+                    rules.get(i).name(), rules.get(i).action().label(), ruleCounts.get(i))
+                : new RedactionCount(UNKNOWN_FIELDS, RedactionAction.DROP.label(), ruleCounts.get(i)));
       }
     }
     return list;

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestCutter {
 
-  /** Instead of a shard number: the items of this message have different homes. */
-  private static final int SEVERAL = -1;
+  /** Used in place of a shard number if a message's items may have different home shards. */
+  private static final int MULTIPLE_SHARDS = -1;
 
   private final IngestFrame frame;
   private final Periods periods;
@@ -112,7 +112,7 @@ final class RequestCutter {
     }
     int home =
         frame.kind() == FrameKind.TRACES ? homeOfSpans(depth, field) : homeOfPoints(depth, field);
-    if (home != SEVERAL) {
+    if (home != MULTIPLE_SHARDS) {
       copy(depth, start, field.end(), part(home));
       return;
     }
@@ -134,7 +134,7 @@ final class RequestCutter {
 
   private int homeOfSpans(int depth, WireCursor field) {
     if (depth <= SCOPE) {
-      return SEVERAL;
+      return MULTIPLE_SHARDS;
     }
     slice.clear();
     item.reset(field.array(), field.offset(), field.length());
@@ -153,9 +153,9 @@ final class RequestCutter {
   private int homeOfPoints(int depth, WireCursor field) {
     return switch (depth) {
       case RESOURCE -> homeOfTarget(field);
-      case METRIC -> levels.hasDataOnce(field) ? SEVERAL : received.home(targetKey);
+      case METRIC -> levels.hasDataOnce(field) ? MULTIPLE_SHARDS : received.home(targetKey);
       case RequestLevels.COUNT -> periods.at(timeOf(field)).home(targetKey);
-      default -> SEVERAL;
+      default -> MULTIPLE_SHARDS;
     };
   }
 
@@ -174,7 +174,7 @@ final class RequestCutter {
     int home = received.home(targetKey);
     for (Period period : periods.all()) {
       if (period.home(targetKey) != home) {
-        return SEVERAL;
+        return MULTIPLE_SHARDS;
       }
     }
     return home;

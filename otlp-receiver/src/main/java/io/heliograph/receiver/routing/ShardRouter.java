@@ -35,10 +35,10 @@ import java.util.function.Supplier;
  */
 public final class ShardRouter extends ForwardingLog {
 
-  /** How long a small part should wait for others. */
+  /** How long a small part waits to be joined with others. */
   public static final Duration JOIN_DELAY = Duration.ofMillis(20);
 
-  /** The parts of a request may take this much, or twice its size if that is more. */
+  /** The size limit for all parts of a request, unless twice the request's size is larger. */
   static final long PARTS_BYTES_MAX = 32 << 20;
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
@@ -97,7 +97,7 @@ public final class ShardRouter extends ForwardingLog {
     }
   }
 
-  /** The request's home, or a working shard if the home fails and there is one. */
+  /** The request's home shard or, if that is failing, a healthy shard if there is one. */
   private int shardOfLogs(IngestFrame frame, ShardMap map) {
     long key = ShardKeys.ofLogRequest(firstResource(frame), frame.receivedUnixNanos());
     Period period = map.logs().at(frame.receivedUnixNanos());
@@ -107,7 +107,7 @@ public final class ShardRouter extends ForwardingLog {
     }
     List<Integer> working =
         period.shards().stream().filter(shard -> writer(map, shard).rejection().isEmpty()).toList();
-    // Another hash than the home's spreads the failing shard's load over all the others.
+    // A different hash function spreads the failing shard's load over all the others.
     return working.isEmpty() ? home : working.get(Math.floorMod(key, working.size()));
   }
 

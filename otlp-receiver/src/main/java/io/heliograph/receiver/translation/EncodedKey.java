@@ -35,7 +35,7 @@ public final class EncodedKey {
     begin(out, tag).varint(OtlpTag.AnyValue.INT_VALUE, value).end().end();
   }
 
-  /** Writes an attribute that is true in the field {@code tag}. */
+  /** Writes a boolean attribute with the value true in the field {@code tag}. */
   public void writeTrue(WireWriter out, int tag) {
     begin(out, tag).bool(OtlpTag.AnyValue.BOOL_VALUE, true).end().end();
   }

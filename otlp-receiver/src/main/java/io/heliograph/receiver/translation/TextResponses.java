@@ -30,32 +30,32 @@ public final class TextResponses {
    * Returns the response for an outcome.
    *
    * @param success the status if all items were accepted
-   * @param more headers that the protocol adds
+   * @param extraHeaders headers that the protocol adds
    */
-  public static HttpResponse of(IngestOutcome outcome, HttpStatus success, HttpHeaders more) {
+  public static HttpResponse of(IngestOutcome outcome, HttpStatus success, HttpHeaders extraHeaders) {
     return switch (outcome) {
       case IngestOutcome.Accepted accepted ->
           accepted.rejected() == 0
-              ? toResponse(ResponseHeaders.builder(success).add(more), "")
+              ? toResponse(ResponseHeaders.builder(success).add(extraHeaders), "")
               : toResponse(
-                  ResponseHeaders.builder(HttpStatus.BAD_REQUEST).add(more), accepted.message());
+                  ResponseHeaders.builder(HttpStatus.BAD_REQUEST).add(extraHeaders), accepted.message());
       case IngestOutcome.Malformed malformed ->
           toResponse(
-              ResponseHeaders.builder(HttpStatus.BAD_REQUEST).add(more),
+              ResponseHeaders.builder(HttpStatus.BAD_REQUEST).add(extraHeaders),
               malformed.field() + ": " + malformed.description());
       case IngestOutcome.TooLarge tooLarge ->
           toResponse(
-              ResponseHeaders.builder(HttpStatus.REQUEST_ENTITY_TOO_LARGE).add(more),
+              ResponseHeaders.builder(HttpStatus.REQUEST_ENTITY_TOO_LARGE).add(extraHeaders),
               "request is larger than the limit (expected: at most "
                   + tooLarge.limitBytes()
                   + " bytes after decompression, and as OTLP)");
       case IngestOutcome.Rejected rejected ->
           toResponse(
-              retryable(HttpStatus.SERVICE_UNAVAILABLE, rejected.retryAfter()).add(more),
+              retryable(HttpStatus.SERVICE_UNAVAILABLE, rejected.retryAfter()).add(extraHeaders),
               rejected.reason());
       case IngestOutcome.Limited limited ->
           toResponse(
-              retryable(HttpStatus.TOO_MANY_REQUESTS, limited.retryAfter()).add(more),
+              retryable(HttpStatus.TOO_MANY_REQUESTS, limited.retryAfter()).add(extraHeaders),
               limited.reason());
     };
   }

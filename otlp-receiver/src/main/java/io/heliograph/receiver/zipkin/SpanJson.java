@@ -60,17 +60,17 @@ final class SpanJson {
     span.traceIdLow = hexadecimal(digits, middle, digits.length(), SpanDefect.TRACE_ID);
   }
 
-  private long readId(SpanDefect otherwise) throws IOException, DefectException {
+  private long readId(SpanDefect defect) throws IOException, DefectException {
     String digits = json.text();
-    return hexadecimal(digits, 0, digits.length(), otherwise);
+    return hexadecimal(digits, 0, digits.length(), defect);
   }
 
-  private static long hexadecimal(String digits, int from, int to, SpanDefect otherwise)
+  private static long hexadecimal(String digits, int from, int to, SpanDefect defect)
       throws DefectException {
     try {
       return from == to ? 0 : HexFormat.fromHexDigitsToLong(digits, from, to);
     } catch (IllegalArgumentException e) {
-      throw new DefectException(otherwise);
+      throw new DefectException(defect);
     }
   }
 

@@ -25,7 +25,7 @@ final class SpanList {
   }
 
   /** Reads a list element into the cleared span and passes it to the visitor. */
-  private interface Reading {
+  private interface ElementReader {
     void read() throws IOException, DefectException;
   }
 
@@ -55,7 +55,7 @@ final class SpanList {
     SpanProtobuf reader = new SpanProtobuf();
     WireCursor list = new WireCursor().reset(body);
     Slice message = new Slice();
-    Reading element =
+    ElementReader element =
         () -> {
           reader.read(message, span);
           visitor.visit(span);
@@ -80,20 +80,20 @@ final class SpanList {
 
   private void json1(JsonInput json) throws IOException {
     Version1Json reader = new Version1Json(json);
-    Version1Span both = new Version1Span();
+    Version1Span v1Span = new Version1Span();
     elements(
         json,
         () -> {
-          both.clear();
-          reader.read(both);
-          for (Version1Side side : both.sides()) {
-            both.toVersion2(side, span);
+          v1Span.clear();
+          reader.read(v1Span);
+          for (Version1Side side : v1Span.sides()) {
+            v1Span.toVersion2(side, span);
             visitor.visit(span);
           }
         });
   }
 
-  private void elements(JsonInput json, Reading element) throws IOException {
+  private void elements(JsonInput json, ElementReader element) throws IOException {
     json.enterArray();
     int depth = json.depth();
     while (json.nextElement()) {
@@ -102,7 +102,7 @@ final class SpanList {
     }
   }
 
-  private void read(Reading element) throws IOException {
+  private void read(ElementReader element) throws IOException {
     try {
       span.clear();
       element.read();

@@ -53,9 +53,9 @@ final class SpanProtobuf {
     span.traceIdLow = bytes.getLong();
   }
 
-  private long readId(SpanDefect otherwise) throws DefectException {
+  private long readId(SpanDefect defect) throws DefectException {
     if (cursor.length() != OtlpId.SPAN_ID_BYTES) {
-      throw new DefectException(otherwise);
+      throw new DefectException(defect);
     }
     return ByteBuffer.wrap(cursor.array(), cursor.offset(), cursor.length()).getLong();
   }

@@ -34,7 +34,7 @@ final class SpanWriter {
   private static final EncodedKey NO_TIMESTAMP = new EncodedKey(ZipkinKeys.NO_TIMESTAMP);
 
   private static final EndpointKey PEER_SERVICE = new EndpointKey(ZipkinKeys.REMOTE_SERVICE);
-  private static final List<EncodedKey> TAKEN_FOR_PEER =
+  private static final List<EncodedKey> PEER_FALLBACK_KEYS =
       ZipkinKeys.CALLED_SERVICE.stream().map(EncodedKey::new).toList();
 
   private final WireWriter out;
@@ -141,7 +141,7 @@ final class SpanWriter {
   private void writePeerService(ZipkinSpan span) {
     if (span.remote.serviceName.isEmpty()
         && span.kind.isCaller()
-        && TAKEN_FOR_PEER.stream().anyMatch(key -> key.valueIn(span.tags).isPresent())) {
+        && PEER_FALLBACK_KEYS.stream().anyMatch(key -> key.valueIn(span.tags).isPresent())) {
       PEER_SERVICE.writeNothing(out);
     } else {
       PEER_SERVICE.writeText(out, span.remote.serviceName, span.tags);

@@ -14,13 +14,13 @@ public enum NestedCall {
   BOTH;
 
   public static NestedCall of(SpanPeer.Type outer, SpanPeer.Type inner) {
-    if (isPlain(inner)) {
-      return isPlain(outer) ? INNER : OUTER;
+    if (isGeneric(inner)) {
+      return isGeneric(outer) ? INNER : OUTER;
     }
     return outer == inner ? INNER : BOTH;
   }
 
-  private static boolean isPlain(SpanPeer.Type type) {
+  private static boolean isGeneric(SpanPeer.Type type) {
     return type == SpanPeer.Type.NONE || type == SpanPeer.Type.EXTERNAL;
   }
 }

@@ -101,8 +101,8 @@ public final class PeerKeys {
       return NONE;
     }
     int[] byLength = CANDIDATES[array[offset] & 0xFF];
-    for (int left = length < byLength.length ? byLength[length] : 0; left != 0; left &= left - 1) {
-      int rank = Integer.numberOfTrailingZeros(left);
+    for (int remainingRanks = length < byLength.length ? byLength[length] : 0; remainingRanks != 0; remainingRanks &= remainingRanks - 1) {
+      int rank = Integer.numberOfTrailingZeros(remainingRanks);
       if (Arrays.equals(array, offset, offset + length, KEYS[rank], 0, length)) {
         return rank;
       }

@@ -67,8 +67,8 @@ public final class SamplingThreshold {
     }
     threshold <<= 4 * (DIGITS_MAX - (end - from));
     double count = RANGE / ((long) RANGE - threshold);
-    double whole = Math.rint(count);
-    return Math.abs(count - whole) <= ROUNDING_ERROR_MAX * (count - 1) ? whole : count;
+    double rounded = Math.rint(count);
+    return Math.abs(count - rounded) <= ROUNDING_ERROR_MAX * (count - 1) ? rounded : count;
   }
 
   private static boolean startsWith(byte[] text, int from, int end, char a, char b, char c) {

@@ -116,15 +116,15 @@ public final class SpanPeer {
     }
     boolean isLocal = authority.isLocal();
     int port = isLocal || isDatabase ? port(span) : 0;
-    if (port == 0 || (!isLocal && isDefault(port))) {
+    if (port == 0 || (!isLocal && isDefaultPort(port))) {
       append(authority.host());
     } else {
-      appendHostAnd(port);
+      appendHostAndPort(port);
     }
     return true;
   }
 
-  private void appendHostAnd(int port) {
+  private void appendHostAndPort(int port) {
     if (authority.isIpv6()) {
       append('[');
       append(authority.host());
@@ -142,9 +142,9 @@ public final class SpanPeer {
 
   private int port(PeerAttributes span) {
     int port = authority.port();
-    int left = span.ranks() & PeerKeys.ranks(Part.PORT);
-    for (; port == 0 && left != 0; left &= left - 1) {
-      int rank = Integer.numberOfTrailingZeros(left);
+    int remainingRanks = span.ranks() & PeerKeys.ranks(Part.PORT);
+    for (; port == 0 && remainingRanks != 0; remainingRanks &= remainingRanks - 1) {
+      int rank = Integer.numberOfTrailingZeros(remainingRanks);
       long number =
           span.text(rank, text)
               ? Authority.port(text.array(), text.offset(), text.end())
@@ -155,7 +155,7 @@ public final class SpanPeer {
   }
 
   /** Instrumentations may omit a default port, so it must not make a second node. */
-  private static boolean isDefault(int port) {
+  private static boolean isDefaultPort(int port) {
     return switch (port) {
       case 80, 443, 1433, 1521, 3306, 5432, 6379, 8123, 9042, 9200, 11211, 26257, 27017 -> true;
       default -> false;
@@ -164,8 +164,8 @@ public final class SpanPeer {
 
   /** Whether the part has a non-empty string, to which {@link #text} then points. */
   private boolean has(PeerAttributes span, Part part) {
-    for (int left = span.ranks() & PeerKeys.ranks(part); left != 0; left &= left - 1) {
-      if (span.text(Integer.numberOfTrailingZeros(left), text) && !text.isEmpty()) {
+    for (int remainingRanks = span.ranks() & PeerKeys.ranks(part); remainingRanks != 0; remainingRanks &= remainingRanks - 1) {
+      if (span.text(Integer.numberOfTrailingZeros(remainingRanks), text) && !text.isEmpty()) {
         return true;
       }
     }
@@ -191,9 +191,9 @@ public final class SpanPeer {
     composed[length++] = (byte) ascii;
   }
 
-  private void reserve(int more) {
-    if (length + more > composed.length) {
-      composed = Arrays.copyOf(composed, 2 * (length + more));
+  private void reserve(int additionalBytes) {
+    if (length + additionalBytes > composed.length) {
+      composed = Arrays.copyOf(composed, 2 * (length + additionalBytes));
     }
   }
 

@@ -13,11 +13,11 @@ public final class WirePeerAttributes implements PeerAttributes {
   private int ranks;
 
   /** Points this object at a span's attributes. Of duplicate keys, the first counts. */
-  public WirePeerAttributes wrap(AttributesView ofSpan) {
-    attributes = ofSpan;
+  public WirePeerAttributes wrap(AttributesView spanAttributes) {
+    attributes = spanAttributes;
     ranks = 0;
-    for (int index = ofSpan.size() - 1; index >= 0; index--) {
-      int rank = PeerKeys.rank(ofSpan, index);
+    for (int index = spanAttributes.size() - 1; index >= 0; index--) {
+      int rank = PeerKeys.rank(spanAttributes, index);
       if (rank != PeerKeys.NONE) {
         ranks |= 1 << rank;
         indexes[rank] = index;

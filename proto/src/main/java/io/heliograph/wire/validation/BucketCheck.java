@@ -29,13 +29,13 @@ final class BucketCheck {
     increasing = true;
   }
 
-  void counts(int more) {
-    counts += more;
+  void counts(int added) {
+    counts += added;
   }
 
   void bounds(WireCursor packed) {
-    int more = packed.packedFixed64Count();
-    for (int i = 0; i < more; i++) {
+    int added = packed.packedFixed64Count();
+    for (int i = 0; i < added; i++) {
       bound(Double.longBitsToDouble(packed.packedFixed64(i)));
     }
   }

@@ -18,7 +18,7 @@ final class MetricCheck {
   private final ValueCheck values = new ValueCheck(fault);
   private final PointCheck replaced = new PointCheck();
 
-  /** The fault of {@code metric} or of its scope, valid until the next call. */
+  /** The first error of {@code metric} or of its scope, valid until the next call. */
   FirstError check(MetricView metric, FirstError scopeFault) {
     fault.copy(scopeFault);
     int metadata = 0;

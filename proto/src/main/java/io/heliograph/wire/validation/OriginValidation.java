@@ -23,8 +23,8 @@ abstract sealed class OriginValidation implements OriginVisitor
   /*
    * Unchecked and not yet visited. Only a valid item proves that its resource and scope are valid.
    */
-  private @Nullable ResourceView waitingResource;
-  private @Nullable ScopeView waitingScope;
+  private @Nullable ResourceView pendingResource;
+  private @Nullable ScopeView pendingScope;
 
   OriginValidation(Validation result) {
     this.result = result;
@@ -44,7 +44,7 @@ abstract sealed class OriginValidation implements OriginVisitor
   @Override
   public final void resource(ResourceView resource) {
     if (isKnownValid) {
-      waitingResource = resource;
+      pendingResource = resource;
       return;
     }
     location.nextResource();
@@ -57,7 +57,7 @@ abstract sealed class OriginValidation implements OriginVisitor
   @Override
   public final void scope(ScopeView scope) {
     if (isKnownValid) {
-      waitingScope = scope;
+      pendingScope = scope;
       return;
     }
     location.nextScope();
@@ -69,23 +69,23 @@ abstract sealed class OriginValidation implements OriginVisitor
 
   /** Visits the resource and scope of an item that is known to be valid, unless already visited. */
   final void showWaiting() {
-    if (waitingResource != null) {
-      valid.resource(waitingResource);
-      waitingResource = null;
+    if (pendingResource != null) {
+      valid.resource(pendingResource);
+      pendingResource = null;
     }
-    if (waitingScope != null) {
-      valid.scope(waitingScope);
-      waitingScope = null;
+    if (pendingScope != null) {
+      valid.scope(pendingScope);
+      pendingScope = null;
     }
   }
 
   /**
    * Counts the item at the current location; returns whether it is valid.
    *
-   * @param above the fault of its scope or metric, which takes precedence over its own
+   * @param parentFault the error of its scope or metric, which takes precedence over its own
    */
-  final boolean count(FirstError above, FirstError own, int lostIds) {
-    FirstError fault = above.reason() == null ? own : above;
+  final boolean count(FirstError parentFault, FirstError itemFault, int lostIds) {
+    FirstError fault = parentFault.reason() == null ? itemFault : parentFault;
     Rejection reason = fault.reason();
     if (reason == null) {
       result.accept(lostIds);

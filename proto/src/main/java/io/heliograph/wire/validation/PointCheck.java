@@ -24,7 +24,7 @@ final class PointCheck {
   private int lostIds;
 
   /**
-   * The fault of the point in {@code array[offset, offset + length)}, valid until the next call.
+   * The first error of the point in {@code array[offset, offset + length)}, valid until the next call.
    *
    * @param type what kind of point it is, not NONE
    */
@@ -50,7 +50,7 @@ final class PointCheck {
     return fault;
   }
 
-  /** Number of IDs that the exemplars of the point checked last lose if it is accepted. */
+  /** The number of invalid IDs in the exemplars of the point checked last; they count as absent. */
   int lostIds() {
     return lostIds;
   }

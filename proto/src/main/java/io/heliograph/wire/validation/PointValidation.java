@@ -18,7 +18,7 @@ final class PointValidation extends OriginValidation implements PointVisitor {
   private PointVisitor valid = NoOpVisitor.INSTANCE;
 
   /** Unchecked and not yet visited, like its resource and scope. */
-  private @Nullable MetricView waitingMetric;
+  private @Nullable MetricView pendingMetric;
 
   PointValidation(Validation result) {
     super(result);
@@ -32,7 +32,7 @@ final class PointValidation extends OriginValidation implements PointVisitor {
   @Override
   public void metric(MetricView metric) {
     if (isKnownValid) {
-      waitingMetric = metric;
+      pendingMetric = metric;
       return;
     }
     location.nextItem();
@@ -51,9 +51,9 @@ final class PointValidation extends OriginValidation implements PointVisitor {
   public void point(byte[] array, int offset, int length) {
     if (isKnownValid) {
       showWaiting();
-      if (waitingMetric != null) {
-        valid.metric(waitingMetric);
-        waitingMetric = null;
+      if (pendingMetric != null) {
+        valid.metric(pendingMetric);
+        pendingMetric = null;
       }
       result.accept(0);
       valid.point(array, offset, length);

@@ -74,12 +74,12 @@ final class ResourceCheck {
     scopeValues.elements(attributes, "scope.attributes");
   }
 
-  /** The fault of the resource checked last. */
+  /** The first error of the resource checked last. */
   FirstError resourceFault() {
     return resourceFault;
   }
 
-  /** The fault of the scope checked last, or of its resource. */
+  /** The first error of the scope checked last, or of its resource. */
   FirstError scopeFault() {
     return scopeFault;
   }

@@ -16,7 +16,7 @@ final class SpanCheck implements ItemCheck {
   private final ValueCheck values = new ValueCheck(fault);
   private boolean hasTraceId;
   private boolean hasSpanId;
-  private boolean hasProperParent;
+  private boolean hasValidParentId;
   private int attributes;
   private int events;
   private int links;
@@ -31,7 +31,7 @@ final class SpanCheck implements ItemCheck {
         case OtlpTag.Span.TRACE_ID -> hasTraceId = OtlpId.isTraceId(cursor);
         case OtlpTag.Span.SPAN_ID -> hasSpanId = OtlpId.isSpanId(cursor);
         case OtlpTag.Span.PARENT_SPAN_ID ->
-            hasProperParent = cursor.length() == 0 || cursor.length() == OtlpId.SPAN_ID_BYTES;
+            hasValidParentId = cursor.length() == 0 || cursor.length() == OtlpId.SPAN_ID_BYTES;
         case OtlpTag.Span.TRACE_STATE -> values.string(cursor, "trace_state");
         case OtlpTag.Span.NAME -> values.string(cursor, "name");
         case OtlpTag.Span.ATTRIBUTES -> attributes += values.attributes(cursor, "attributes");
@@ -49,7 +49,7 @@ final class SpanCheck implements ItemCheck {
     fault.clear();
     hasTraceId = false;
     hasSpanId = false;
-    hasProperParent = true;
+    hasValidParentId = true;
     attributes = 0;
     events = 0;
     links = 0;
@@ -63,7 +63,7 @@ final class SpanCheck implements ItemCheck {
     if (!hasSpanId) {
       fault.note(Rejection.INVALID_SPAN_ID, "span_id");
     }
-    if (!hasProperParent) {
+    if (!hasValidParentId) {
       fault.note(Rejection.INVALID_PARENT_SPAN_ID, "parent_span_id");
     }
     values.elements(attributes, "attributes");

@@ -79,7 +79,7 @@ public final class Validation {
       return "";
     }
     List<Tally> occurring = tallies.values().stream().filter(tally -> tally.count > 0).toList();
-    int more = occurring.size() - REASONS_MAX;
+    int unlistedReasons = occurring.size() - REASONS_MAX;
     return occurring.stream()
         .limit(REASONS_MAX)
         .map(Tally::toString)
@@ -87,7 +87,7 @@ public final class Validation {
             Collectors.joining(
                 "; ",
                 "rejected " + rejected + " of " + (accepted + rejected) + ": ",
-                more > 0 ? "; and " + more + " more reasons" : ""));
+                unlistedReasons > 0 ? "; and " + unlistedReasons + " more reasons" : ""));
   }
 
   private Tally tally(Rejection reason) {

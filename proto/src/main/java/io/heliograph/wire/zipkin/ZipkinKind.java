@@ -35,7 +35,7 @@ public enum ZipkinKind {
     return ALL.stream().filter(kind -> kind.otlpNumber == number).findFirst().orElse(NONE);
   }
 
-  /** Whether {@link ZipkinKeys#CALLED_SERVICE} name the other side, and not the span's own. */
+  /** Whether the span is the calling side, so that {@link ZipkinKeys#CALLED_SERVICE} names the remote service. */
   public boolean isCaller() {
     return this == CLIENT || this == PRODUCER;
   }

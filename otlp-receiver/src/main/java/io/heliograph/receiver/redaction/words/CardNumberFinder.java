@@ -80,15 +80,15 @@ public final class CardNumberFinder extends WordFinder {
    * @param prefix the first four digits
    */
   private static boolean isIssued(int prefix, int digits) {
-    int two = prefix / 100;
-    boolean isDiners = (prefix >= 3000 && prefix < 3060) || two == 36 || two == 38 || two == 39;
-    boolean isAmericanExpress = two == 34 || two == 37;
-    boolean isMastercard = (two >= 51 && two <= 55) || (prefix >= 2221 && prefix <= 2720);
+    int firstTwoDigits = prefix / 100;
+    boolean isDiners = (prefix >= 3000 && prefix < 3060) || firstTwoDigits == 36 || firstTwoDigits == 38 || firstTwoDigits == 39;
+    boolean isAmericanExpress = firstTwoDigits == 34 || firstTwoDigits == 37;
+    boolean isMastercard = (firstTwoDigits >= 51 && firstTwoDigits <= 55) || (prefix >= 2221 && prefix <= 2720);
     boolean isMir = prefix >= 2200 && prefix <= 2204;
     boolean isVisa = prefix / 1000 == 4;
     boolean isJcb = prefix >= 3528 && prefix <= 3589;
     boolean isDiscover = prefix == 6011 || (prefix >= 6440 && prefix < 6600);
-    boolean isUnionPay = two == 62;
+    boolean isUnionPay = firstTwoDigits == 62;
     boolean mayBeLong = isVisa || isJcb || isDiscover || isUnionPay || isMir;
     return switch (digits) {
       case 14 -> isDiners;

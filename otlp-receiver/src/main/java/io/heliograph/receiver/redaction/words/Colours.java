@@ -12,7 +12,7 @@ public final class Colours extends TextView {
 
   private static final int ESCAPE = 0x1B;
   private static final List<String> ESCAPED = List.of("u001b", "u001B", "x1b", "x1B", "033", "e");
-  private static final String OF_RSYSLOG = "#033";
+  private static final String RSYSLOG_ESCAPE = "#033";
 
   private byte[] plain = new byte[0];
   private int plainLength;
@@ -72,8 +72,8 @@ public final class Colours extends TextView {
         }
       }
     }
-    if (c == '#' && has(index, OF_RSYSLOG)) {
-      return index + OF_RSYSLOG.length();
+    if (c == '#' && has(index, RSYSLOG_ESCAPE)) {
+      return index + RSYSLOG_ESCAPE.length();
     }
     return c == ESCAPE ? index + 1 : index;
   }

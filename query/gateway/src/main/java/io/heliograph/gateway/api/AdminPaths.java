@@ -21,8 +21,8 @@ final class AdminPaths {
 
   private AdminPaths() {}
 
-  static void addTo(RestRoutes forms) {
-    forms
+  static void addTo(RestRoutes routes) {
+    routes
         .unary(
             "/status",
             AdminServiceGrpc.getGetStatusMethod(),

@@ -19,18 +19,18 @@ public final class ApiPaths {
 
   /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
-    RestRoutes forms = new RestRoutes(builder, bridge);
-    TracePaths.addTo(forms);
-    DependencyPaths.addTo(forms);
-    LogPaths.addTo(forms);
-    CorrelationPaths.addTo(forms);
-    MetricPaths.addTo(forms);
-    HostPaths.addTo(forms);
-    AdminPaths.addTo(forms);
-    SloPaths.addTo(forms);
-    DocumentPaths.addTo(forms);
-    DetectionPaths.addTo(forms);
-    ErrorPaths.addTo(forms);
+    RestRoutes routes = new RestRoutes(builder, bridge);
+    TracePaths.addTo(routes);
+    DependencyPaths.addTo(routes);
+    LogPaths.addTo(routes);
+    CorrelationPaths.addTo(routes);
+    MetricPaths.addTo(routes);
+    HostPaths.addTo(routes);
+    AdminPaths.addTo(routes);
+    SloPaths.addTo(routes);
+    DocumentPaths.addTo(routes);
+    DetectionPaths.addTo(routes);
+    ErrorPaths.addTo(routes);
     builder
         .route()
         .path(RestRoutes.ROOT + "/documents/{kind}/{name}")

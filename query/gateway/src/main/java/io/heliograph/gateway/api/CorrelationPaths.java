@@ -12,8 +12,8 @@ final class CorrelationPaths {
 
   private CorrelationPaths() {}
 
-  static void addTo(RestRoutes forms) {
-    forms
+  static void addTo(RestRoutes routes) {
+    routes
         .lines(
             "/traces/{trace_id}/correlated",
             CorrelationServiceGrpc.getCorrelateMethod(),

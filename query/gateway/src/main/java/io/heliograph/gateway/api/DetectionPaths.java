@@ -19,8 +19,8 @@ final class DetectionPaths {
 
   private DetectionPaths() {}
 
-  static void addTo(RestRoutes forms) {
-    forms
+  static void addTo(RestRoutes routes) {
+    routes
         .unary("/incidents", DetectionServiceGrpc.getListIncidentsMethod(), DetectionPaths::list)
         .unary(
             "/incidents/{id}",

@@ -14,8 +14,8 @@ final class DocumentPaths {
 
   private DocumentPaths() {}
 
-  static void addTo(RestRoutes forms) {
-    forms
+  static void addTo(RestRoutes routes) {
+    routes
         .unary("/documents", DocumentServiceGrpc.getListDocumentsMethod(), DocumentPaths::list)
         .unary(
             "/documents/{kind}/{name}/versions",

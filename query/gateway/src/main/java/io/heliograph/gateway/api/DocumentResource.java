@@ -64,22 +64,22 @@ final class DocumentResource implements HttpService {
             .setVersion(restRequest.query().number("version"))
             .build();
     restRequest.query().rejectOthers();
-    EntityTags known = EntityTags.of(restRequest.context(), HttpHeaderNames.IF_NONE_MATCH);
+    EntityTags cachedTags = EntityTags.of(restRequest.context(), HttpHeaderNames.IF_NONE_MATCH);
     return bridge.unary(
         restRequest.context(),
         DocumentServiceGrpc.getGetDocumentMethod(),
         request,
-        found -> document(found, known.has(found.getInfo().getVersion())));
+        found -> document(found, cachedTags.has(found.getInfo().getVersion())));
   }
 
-  private static HttpResponse document(GetDocumentResponse found, boolean isKnown) {
+  private static HttpResponse document(GetDocumentResponse found, boolean isCached) {
     DocumentInfo info = found.getInfo();
     if (info.getDeleted()) {
       return GrpcErrors.toResponse(
           Status.NOT_FOUND.withDescription(
               "the document was deleted in version " + info.getVersion()));
     }
-    return isKnown
+    return isCached
         ? HttpResponse.of(
             ResponseHeaders.of(
                 HttpStatus.NOT_MODIFIED, HttpHeaderNames.ETAG, EntityTags.tag(info.getVersion())))
@@ -99,10 +99,10 @@ final class DocumentResource implements HttpService {
         restRequest.context(),
         DocumentServiceGrpc.getPutDocumentMethod(),
         request,
-        (PutDocumentResponse made) ->
+        (PutDocumentResponse response) ->
             changed(
                 request.getBaseVersion() == 0 ? HttpStatus.CREATED : HttpStatus.OK,
-                made.getInfo()));
+                response.getInfo()));
   }
 
   private HttpResponse delete(RestRequest restRequest) {
@@ -117,7 +117,7 @@ final class DocumentResource implements HttpService {
         restRequest.context(),
         DocumentServiceGrpc.getDeleteDocumentMethod(),
         request,
-        (DeleteDocumentResponse made) -> changed(HttpStatus.OK, made.getInfo()));
+        (DeleteDocumentResponse response) -> changed(HttpStatus.OK, response.getInfo()));
   }
 
   private static HttpResponse changed(HttpStatus status, DocumentInfo info) {

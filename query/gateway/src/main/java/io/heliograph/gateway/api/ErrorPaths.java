@@ -11,8 +11,8 @@ final class ErrorPaths {
 
   private ErrorPaths() {}
 
-  static void addTo(RestRoutes forms) {
-    forms
+  static void addTo(RestRoutes routes) {
+    routes
         .unary("/errors", ErrorServiceGrpc.getListErrorGroupsMethod(), ErrorPaths::list)
         .unary("/errors/{id}", ErrorServiceGrpc.getGetErrorGroupMethod(), ErrorPaths::get);
   }

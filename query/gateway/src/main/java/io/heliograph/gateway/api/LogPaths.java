@@ -19,8 +19,8 @@ final class LogPaths {
 
   private LogPaths() {}
 
-  static void addTo(RestRoutes forms) {
-    forms
+  static void addTo(RestRoutes routes) {
+    routes
         .lines("/logs", LogServiceGrpc.getSearchLogsMethod(), LogPaths::search)
         .lines("/logs/query", LogServiceGrpc.getQueryLogsMethod(), LogPaths::query)
         .stream(

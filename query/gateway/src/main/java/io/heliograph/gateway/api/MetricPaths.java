@@ -10,8 +10,8 @@ final class MetricPaths {
 
   private MetricPaths() {}
 
-  static void addTo(RestRoutes forms) {
-    forms.unary("/metrics", MetricServiceGrpc.getListMetricsMethod(), MetricPaths::list).stream(
+  static void addTo(RestRoutes routes) {
+    routes.unary("/metrics", MetricServiceGrpc.getListMetricsMethod(), MetricPaths::list).stream(
         "/metrics/{name}",
         MetricServiceGrpc.getGetSeriesMethod(),
         MetricPaths::series,

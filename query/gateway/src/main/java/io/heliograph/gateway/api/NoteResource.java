@@ -134,8 +134,8 @@ final class NoteResource {
         DeleteNoteRequest.newBuilder().setId(restRequest.path("id")).build());
   }
 
-  private static long time(Parameters given, String name) {
-    return time(name, given.text(name));
+  private static long time(Parameters parameters, String name) {
+    return time(name, parameters.text(name));
   }
 
   /** Parses a time to Unix nanoseconds; 0 for an empty string. */
@@ -150,12 +150,12 @@ final class NoteResource {
         return ChronoUnit.NANOS.between(Instant.EPOCH, time);
       }
     } catch (NumberFormatException | DateTimeException | ArithmeticException e) {
-      throw noTime(name, text);
+      throw invalidTime(name, text);
     }
-    throw noTime(name, text);
+    throw invalidTime(name, text);
   }
 
-  private static StatusRuntimeException noTime(String name, String text) {
+  private static StatusRuntimeException invalidTime(String name, String text) {
     return ApiErrors.invalid(
         name,
         "'" + text + "' (expected: Unix nanoseconds, or a time such as 2026-11-24T09:31:02Z)");

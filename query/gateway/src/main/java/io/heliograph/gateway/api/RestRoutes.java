@@ -32,7 +32,7 @@ final class RestRoutes {
       String path, MethodDescriptor<ReqT, RespT> method, Function<RestRequest, ReqT> request) {
     return get(
         path,
-        restRequest -> bridge.unary(restRequest.context(), method, complete(restRequest, request)));
+        restRequest -> bridge.unary(restRequest.context(), method, buildRequest(restRequest, request)));
   }
 
   /** Adds a route that streams in the format that the request selects. */
@@ -47,7 +47,7 @@ final class RestRoutes {
             bridge.stream(
                 restRequest.context(),
                 method,
-                complete(restRequest, request),
+                buildRequest(restRequest, request),
                 format.apply(restRequest)));
   }
 
@@ -57,7 +57,7 @@ final class RestRoutes {
     return stream(path, method, request, restRequest -> new StreamFormat.JsonLines());
   }
 
-  private static <ReqT> ReqT complete(
+  private static <ReqT> ReqT buildRequest(
       RestRequest restRequest, Function<RestRequest, ReqT> request) {
     ReqT message = request.apply(restRequest);
     restRequest.query().rejectOthers();

@@ -9,8 +9,8 @@ final class SloPaths {
 
   private SloPaths() {}
 
-  static void addTo(RestRoutes forms) {
-    forms
+  static void addTo(RestRoutes routes) {
+    routes
         .unary("/slos", SloServiceGrpc.getListSlosMethod(), SloPaths::list)
         .unary("/slos/{name}", SloServiceGrpc.getGetSloMethod(), SloPaths::get);
   }

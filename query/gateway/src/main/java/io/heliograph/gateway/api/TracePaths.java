@@ -20,8 +20,8 @@ final class TracePaths {
 
   private TracePaths() {}
 
-  static void addTo(RestRoutes forms) {
-    forms.unary("/traces", TraceServiceGrpc.getSearchTracesMethod(), TracePaths::search).stream(
+  static void addTo(RestRoutes routes) {
+    routes.unary("/traces", TraceServiceGrpc.getSearchTracesMethod(), TracePaths::search).stream(
             "/traces/{trace_id}",
             TraceServiceGrpc.getGetTraceMethod(),
             restRequest -> GetTraceRequest.newBuilder().setTraceId(restRequest.traceId()).build(),

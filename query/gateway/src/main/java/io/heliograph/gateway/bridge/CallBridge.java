@@ -145,10 +145,10 @@ public final class CallBridge {
 
   /** The gRPC metadata for calls made on behalf of a request. */
   static Metadata forwarded(ServiceRequestContext context) {
-    RequestHeaders given = context.request().headers();
+    RequestHeaders requestHeaders = context.request().headers();
     Metadata metadata = new Metadata();
     for (String name : FORWARDED_HEADERS) {
-      String value = given.get(name);
+      String value = requestHeaders.get(name);
       if (value != null) {
         metadata.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value);
       }
@@ -226,12 +226,12 @@ public final class CallBridge {
       }
     }
 
-    private void finish(Optional<HttpData> ending, Status otherwise) {
+    private void finish(Optional<HttpData> ending, Status abortStatus) {
       if (ending.isPresent()) {
         write(ending.get());
         writer.close();
       } else {
-        writer.close(otherwise.asRuntimeException());
+        writer.close(abortStatus.asRuntimeException());
       }
     }
 

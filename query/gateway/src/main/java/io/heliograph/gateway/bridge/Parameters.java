@@ -15,22 +15,22 @@ import java.util.TreeSet;
  */
 public final class Parameters {
 
-  private final QueryParams given;
+  private final QueryParams parameters;
   private final Set<String> known = new TreeSet<>();
 
-  public Parameters(QueryParams given) {
-    this.given = given;
+  public Parameters(QueryParams parameters) {
+    this.parameters = parameters;
   }
 
   /** Empty if absent. */
   public String text(String name) {
     known.add(name);
-    return given.get(name, "");
+    return parameters.get(name, "");
   }
 
   public List<String> texts(String name) {
     known.add(name);
-    return given.getAll(name);
+    return parameters.getAll(name);
   }
 
   public boolean flag(String name) {
@@ -48,7 +48,7 @@ public final class Parameters {
     try {
       return text.isEmpty() ? 0 : Long.parseUnsignedLong(text);
     } catch (NumberFormatException e) {
-      throw noNumber(name, text);
+      throw invalidNumber(name, text);
     }
   }
 
@@ -58,11 +58,11 @@ public final class Parameters {
     try {
       return text.isEmpty() ? 0 : Integer.parseUnsignedInt(text);
     } catch (NumberFormatException e) {
-      throw noNumber(name, text);
+      throw invalidNumber(name, text);
     }
   }
 
-  private static RuntimeException noNumber(String name, String text) {
+  private static RuntimeException invalidNumber(String name, String text) {
     return ApiErrors.invalid(name, "'" + text + "' (expected: a whole number)");
   }
 
@@ -79,7 +79,7 @@ public final class Parameters {
    *     not read
    */
   public void rejectOthers() {
-    for (String name : given.names()) {
+    for (String name : parameters.names()) {
       if (!known.contains(name) && !name.equals(CacheBypass.PARAMETER)) {
         throw ApiErrors.invalid(
             name,
