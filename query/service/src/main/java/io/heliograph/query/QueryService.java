@@ -85,7 +85,7 @@ import java.util.stream.Stream;
 public final class QueryService implements AutoCloseable {
 
   /** Maps services whose responses do not flag missing data themselves to the store they read. */
-  private static final Map<String, String> MARKED =
+  private static final Map<String, String> STORE_BY_SERVICE =
       Map.of(
           DocumentServiceGrpc.SERVICE_NAME,
           DocumentStore.NAME,
@@ -156,7 +156,7 @@ public final class QueryService implements AutoCloseable {
   /**
    * Authentication and authorization.
    *
-   * @param gates the interceptors that intercept each call first, and may set its tenant and
+   * @param gates the interceptors that run first on each call, and may set its tenant and
    *     principal
    * @param services access management services, served alongside the others
    */
@@ -183,14 +183,14 @@ public final class QueryService implements AutoCloseable {
             nanoTime,
             slow);
     CallRunner calls = shard.calls;
-    Budgets aside = shard.aside;
+    Budgets backgroundBudgets = shard.aside;
     UsageReports usage = new UsageReports(stores.shards(), server.accounts(), shard.rates);
     ResultCache cache = new ResultCache(stores.shards(), config.cacheBytes());
     List<BindableService> apis =
         List.of(
             new TraceApi(stores.shards(), calls, cache),
             new DependencyApi(stores.shards(), calls),
-            new LogApi(logs, calls, aside, clock, cache),
+            new LogApi(logs, calls, backgroundBudgets, clock, cache),
             new MetricApi(metrics, calls, clock, cache),
             new HostApi(stores.shards(), calls, cache, clock),
             new CorrelationApi(stores.shards(), new Notes(stores.documents()), calls),
@@ -204,9 +204,7 @@ public final class QueryService implements AutoCloseable {
             new ErrorApi(
                 stores.shards(),
                 new ErrorDocuments(stores.documents(), server.documents()),
-                server.detection()::deploys,
-                calls,
-                aside,
+                server.detection()::deploys, calls, backgroundBudgets,
                 clock),
             new NoteApi(stores.documents(), server.documents(), calls, clock),
             new SecretApi(stores.documents(), server.documents(), server.secrets(), calls),
@@ -227,15 +225,15 @@ public final class QueryService implements AutoCloseable {
                 stores.shards(),
                 server.feed(),
                 new DeletionRequests(
-                    new RecordDeletions(stores.shards(), aside),
-                    new SpanDeletions(stores.shards(), config.timeout().stores(), aside),
-                    new PointDeletions(stores.shards(), aside)),
+                    new RecordDeletions(stores.shards(), backgroundBudgets),
+                    new SpanDeletions(stores.shards(), config.timeout().stores(), backgroundBudgets),
+                    new PointDeletions(stores.shards(), backgroundBudgets)),
                 new AdminApi.Reports(plans, slow, usage)));
     List<ServerServiceDefinition> services =
         Stream.concat(apis.stream(), server.access().services().stream())
             .map(BindableService::bindService)
             .map(CheckedRequests::of)
-            .map(api -> marked(api, server.watermark()))
+            .map(api -> withLagInterceptor(api, server.watermark()))
             .map(api -> ServerInterceptors.intercept(api, new ReadInterceptor()))
             .map(api -> ServerInterceptors.intercept(api, server.access().gates()))
             .toList();
@@ -252,9 +250,9 @@ public final class QueryService implements AutoCloseable {
   }
 
   /** The trace, log and metric stores need no interceptor: they flag incomplete results. */
-  private static ServerServiceDefinition marked(
+  private static ServerServiceDefinition withLagInterceptor(
       ServerServiceDefinition api, ReadWatermark watermark) {
-    String store = MARKED.get(api.getServiceDescriptor().getName());
+    String store = STORE_BY_SERVICE.get(api.getServiceDescriptor().getName());
     return store == null
         ? api
         : ServerInterceptors.intercept(api, new LaggingStoreInterceptor(watermark, store));

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  */
 public final class ShardQueries implements AutoCloseable {
 
-  /** Subscriptions and plans may use at most this fraction of query memory. */
-  private static final int ASIDE_SHARE = 4;
+  /** Subscriptions and plans may use at most the query memory divided by this. */
+  private static final int BACKGROUND_MEMORY_DIVISOR = 4;
 
   /** The server's state and operations that the parts of queries use. */
   public record Server(ReadWatermark watermark, ServerStatus status, RowDeletions deletions) {}
@@ -49,7 +49,7 @@ public final class ShardQueries implements AutoCloseable {
     MemoryBudget memory = new MemoryBudget(config.maxMemoryBytes());
     Budgets budgets = new Budgets(config.limits(), memory, nanoTime, threads::part);
     this.shards = shards;
-    this.aside = budgets.within(memory.part(config.maxMemoryBytes() / ASIDE_SHARE));
+    this.aside = budgets.within(memory.part(config.maxMemoryBytes() / BACKGROUND_MEMORY_DIVISOR));
     this.rates = new QueryRateLimiter(config.rates(), nanoTime);
     this.calls =
         new CallRunner(server.watermark, config.timeout(), budgets, threads, listener, rates);

@@ -23,7 +23,7 @@ final class StoredFilters {
           isLineStored = false;
           areLabelsStored = false;
         }
-        // Later filters must not move ahead of distinct, or it would keep other lines.
+        // Later filters must not move ahead of distinct, or it would keep different lines.
         case Stage.Distinct distinct -> {
           return filters;
         }

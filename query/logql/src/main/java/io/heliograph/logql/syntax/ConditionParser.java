@@ -17,7 +17,7 @@ record ConditionParser(Tokens tokens) {
   private static final String WHERE = "label filter";
 
   /** Maximum number of alternations between "and" and "or" in a condition. */
-  private static final int CHANGES_MAX = 100;
+  private static final int MAX_ALTERNATIONS = 100;
 
   /** Parses a label name. */
   String label(String where) {
@@ -28,7 +28,7 @@ record ConditionParser(Tokens tokens) {
   LabelCondition condition() {
     List<LabelCondition> parts = new ArrayList<>(List.of(operand()));
     boolean areAlternatives = false;
-    int changes = 0;
+    int alternations = 0;
     while (true) {
       boolean isOr = tokens.takeWord("or");
       boolean isAnd = !isOr && (tokens.takeWord("and") || tokens.take(",") || startsOperand());
@@ -37,10 +37,10 @@ record ConditionParser(Tokens tokens) {
       }
       if (parts.size() > 1 && isOr != areAlternatives) {
         parts = new ArrayList<>(List.of(combined(parts, areAlternatives)));
-        if (++changes > CHANGES_MAX) {
+        if (++alternations > MAX_ALTERNATIONS) {
           throw tokens.error(
               tokens.peek().location(),
-              "more than " + CHANGES_MAX + " alternations between 'and' and 'or'");
+              "more than " + MAX_ALTERNATIONS + " alternations between 'and' and 'or'");
         }
       }
       areAlternatives = isOr;
@@ -72,7 +72,7 @@ record ConditionParser(Tokens tokens) {
   private LabelCondition comparison() {
     String label = label(WHERE);
     Token comparison = tokens.peek();
-    if (LabelMatcher.Kind.of(comparison).isEmpty() && ofNumbers(comparison).isEmpty()) {
+    if (LabelMatcher.Kind.of(comparison).isEmpty() && numericOperator(comparison).isEmpty()) {
       throw tokens.unexpected(WHERE, "a comparison such as =, =~ or >");
     }
     tokens.next();
@@ -143,7 +143,7 @@ record ConditionParser(Tokens tokens) {
 
   private LabelCondition quantity(String label, Token comparison) {
     BinaryOperator operator =
-        ofNumbers(comparison).orElseThrow(() -> tokens.unexpected(WHERE, "a string"));
+        numericOperator(comparison).orElseThrow(() -> tokens.unexpected(WHERE, "a string"));
     boolean isNegative = tokens.take("-");
     Token number = tokens.peek();
     Unit unit =
@@ -163,7 +163,7 @@ record ConditionParser(Tokens tokens) {
   }
 
   /** PromQL's comparisons, and a single equals sign. */
-  private static Optional<BinaryOperator> ofNumbers(Token token) {
+  private static Optional<BinaryOperator> numericOperator(Token token) {
     return token.is("=")
         ? Optional.of(BinaryOperator.EQUAL)
         : BinaryOperator.of(token, 0)

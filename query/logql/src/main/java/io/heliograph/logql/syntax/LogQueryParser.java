@@ -95,13 +95,13 @@ final class LogQueryParser {
       }
       hasValues |= stage instanceof Stage.Unwrap;
     }
-    boolean isRight =
+    boolean isValid =
         switch (operation.input()) {
           case LINES -> !hasValues;
           case VALUES -> hasValues;
           case ANY -> true;
         };
-    if (!isRight) {
+    if (!isValid) {
       String problem = hasValues ? " does not support unwrap" : " requires unwrap";
       throw tokens.error(first, operation.text() + problem);
     }

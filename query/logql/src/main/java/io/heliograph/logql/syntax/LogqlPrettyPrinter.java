@@ -55,14 +55,14 @@ public final class LogqlPrettyPrinter {
     int series = arguments.size() == 2 ? 1 : 0;
     String count = series == 0 ? "" : oneLine(arguments.getFirst()) + ",";
     String inner = indent + INDENT;
-    List<String> texts =
+    List<String> stringArguments =
         arguments.stream().skip(series + 1L).map(LogqlPrettyPrinter::oneLine).toList();
-    String behind = texts.isEmpty() ? "" : ",\n" + inner + String.join(", ", texts);
+    String trailing = stringArguments.isEmpty() ? "" : ",\n" + inner + String.join(", ", stringArguments);
     return "("
         + count
         + "\n"
         + print(query, arguments.get(series), inner)
-        + behind
+        + trailing
         + "\n"
         + indent
         + ")";

@@ -66,7 +66,7 @@ final class MetricParser {
 
   /** Parses the next operator and its right operand, and checks the operand types. */
   private Expr binary(Expr left, BinaryOperator operator) {
-    SourceRange written = tokens.operator().location();
+    SourceRange operatorLocation = tokens.operator().location();
     boolean isBool = tokens.takeWord("bool");
     VectorMatching matching =
         VectorMatching.read(tokens, () -> labels("list of labels"), this::areLabelsNext);
@@ -74,20 +74,20 @@ final class MetricParser {
     String sign = operator.text();
     if (isBool && operator.kind() != BinaryOperator.Kind.COMPARISON) {
       throw tokens.error(
-          written, "the bool modifier cannot follow " + sign + " (expected: a comparison)");
+          operatorLocation, "the bool modifier cannot follow " + sign + " (expected: a comparison)");
     }
     boolean areVectors = left.type() == ExprType.VECTOR && right.type() == ExprType.VECTOR;
     if (!areVectors && !matching.equals(VectorMatching.DEFAULT)) {
-      throw tokens.error(written, "vector matching requires vectors on both sides");
+      throw tokens.error(operatorLocation, "vector matching requires vectors on both sides");
     }
     boolean isSet = operator.kind() == BinaryOperator.Kind.SET;
     if (isSet && !areVectors) {
-      throw tokens.error(written, sign + " requires vectors on both sides");
+      throw tokens.error(operatorLocation, sign + " requires vectors on both sides");
     }
     if (isSet && matching.cardinality() != VectorMatching.Cardinality.ONE_TO_ONE) {
-      throw tokens.error(written, sign + " does not allow group_left or group_right");
+      throw tokens.error(operatorLocation, sign + " does not allow group_left or group_right");
     }
-    matching.requireDisjoint(tokens, written);
+    matching.requireDisjoint(tokens, operatorLocation);
     return Expr.Binary.of(left, operator, isBool, matching, right);
   }
 
@@ -227,9 +227,9 @@ final class MetricParser {
     return number;
   }
 
-  private Optional<Grouping> grouping(boolean isPossible, String where) {
+  private Optional<Grouping> grouping(boolean isAllowed, String where) {
     Token keyword = tokens.peek();
-    if (!isPossible && (keyword.isWord("by") || keyword.isWord("without"))) {
+    if (!isAllowed && (keyword.isWord("by") || keyword.isWord("without"))) {
       throw tokens.error(
           keyword.location(),
           keyword.text() + " is not allowed with " + where + " (expected: no grouping)");

@@ -87,8 +87,8 @@ final class StageParser {
 
   private Stage piped(SourceRange first) {
     Token word = tokens.peek();
-    Token behind = tokens.peek(1);
-    boolean isLabel = behind.kind() == Kind.SIGN && COMPARISONS.contains(behind.text());
+    Token following = tokens.peek(1);
+    boolean isLabel = following.kind() == Kind.SIGN && COMPARISONS.contains(following.text());
     if (word.kind() != Kind.WORD || isLabel) {
       return labelFilter(first);
     }

@@ -71,12 +71,12 @@ final class StagePrinter {
   }
 
   /**
-   * @param isPart whether the condition is nested, so that a compound one needs parentheses
+   * @param isNested whether the condition is nested, so that a compound one needs parentheses
    */
-  private static String condition(LabelCondition condition, boolean isPart) {
+  private static String condition(LabelCondition condition, boolean isNested) {
     return switch (condition) {
-      case LabelCondition.All(List<LabelCondition> parts) -> combined(parts, " and ", isPart);
-      case LabelCondition.Any(List<LabelCondition> parts) -> combined(parts, " or ", isPart);
+      case LabelCondition.All(List<LabelCondition> parts) -> combined(parts, " and ", isNested);
+      case LabelCondition.Any(List<LabelCondition> parts) -> combined(parts, " or ", isNested);
       case LabelCondition.Text text -> text.matcher().text();
       case LabelCondition.Quantity quantity ->
           quantity.label() + " " + quantity.comparison().text() + " " + quantity.written();
@@ -89,8 +89,8 @@ final class StagePrinter {
     };
   }
 
-  private static String combined(List<LabelCondition> parts, String separator, boolean isPart) {
+  private static String combined(List<LabelCondition> parts, String separator, boolean isNested) {
     String text = listed(parts, part -> condition(part, true), separator);
-    return isPart ? "(" + text + ")" : text;
+    return isNested ? "(" + text + ")" : text;
   }
 }

@@ -107,11 +107,11 @@ final class NumberFunctions {
    */
   private static double rounded(Arguments arguments) {
     double number = real(arguments.value(0));
-    double up = arguments.count() > 2 ? real(arguments.value(2)) : 0.5;
+    double roundUpAt = arguments.count() > 2 ? real(arguments.value(2)) : 0.5;
     double power = Math.pow(10, real(arguments.value(1)));
     double digits = Math.abs(number) * power;
-    double whole = Math.floor(digits);
-    double rounded = digits - whole >= up ? Math.ceil(digits) : whole;
+    double floor = Math.floor(digits);
+    double rounded = digits - floor >= roundUpAt ? Math.ceil(digits) : floor;
     return Math.copySign(rounded / power, number);
   }
 

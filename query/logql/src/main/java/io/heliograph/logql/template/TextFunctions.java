@@ -75,8 +75,8 @@ final class TextFunctions {
     StringBuilder title = new StringBuilder(text.length());
     int previous = ' ';
     for (int letter : text.codePoints().toArray()) {
-      boolean isWithin = previous == '_' || Character.isLetterOrDigit(previous);
-      title.appendCodePoint(isWithin ? letter : Character.toTitleCase(letter));
+      boolean isInsideWord = previous == '_' || Character.isLetterOrDigit(previous);
+      title.appendCodePoint(isInsideWord ? letter : Character.toTitleCase(letter));
       previous = letter;
     }
     return title.toString();
@@ -103,12 +103,12 @@ final class TextFunctions {
   /**
    * @param max maximum number of replacements; negative for no limit
    */
-  private static String replaced(String text, String old, String by, long max) {
+  private static String replaced(String text, String old, String replacement, long max) {
     BoundedStringBuilder replaced = new BoundedStringBuilder();
     int at = 0;
     int next = text.indexOf(old);
     for (long count = 0; next >= 0 && (max < 0 || count < max); count++) {
-      replaced.append(text, at, next).append(by);
+      replaced.append(text, at, next).append(replacement);
       at = next + old.length();
       // An empty search string matches at every code point boundary.
       boolean isEnd = old.isEmpty() && at == text.length();

@@ -23,7 +23,7 @@ final class TimeFunctions {
           TemplateFunction.of("toDate", 2, a -> a.layout(0).parse(a.text(1), UTC)),
           TemplateFunction.of(
               "toDateInZone", 3, a -> a.layout(0).parse(a.text(2), zone(a.text(1)))),
-          TemplateFunction.of("date", 2, a -> a.layout(0).format(dated(a))),
+          TemplateFunction.of("date", 2, a -> a.layout(0).format(timeArgument(a))),
           TemplateFunction.of("unixEpoch", 1, a -> "" + a.time(0).toEpochSecond()),
           TemplateFunction.of("unixEpochMillis", 1, a -> "" + a.time(0).toInstant().toEpochMilli()),
           TemplateFunction.of("unixEpochNanos", 1, a -> "" + nanos(a.time(0))),
@@ -53,7 +53,7 @@ final class TimeFunctions {
   }
 
   /** Reads the second argument as a time or as Unix seconds. */
-  private static ZonedDateTime dated(Arguments arguments) {
+  private static ZonedDateTime timeArgument(Arguments arguments) {
     return arguments.value(1) instanceof Long seconds ? time(seconds, 0) : arguments.time(1);
   }
 

@@ -45,11 +45,11 @@ public record Aggregations(
     switch (aggregation.aggregator()) {
       case SUM, AVG, COUNT, GROUP, MIN, MAX, STDVAR, STDDEV -> reduce(input).give(sink);
       case QUANTILE -> {
-        double[] shares = scalars.apply(parameter());
-        Quantiles.check(shares, context.notes(parameter().location()));
+        double[] quantiles = scalars.apply(parameter());
+        Quantiles.check(quantiles, context.notes(parameter().location()));
         Runnable ignore = ignoreHistogram(notes());
         groups(
-                labels -> new Reduction<>(labels, new Quantile(shares, context.budget(), ignore)),
+                labels -> new Reduction<>(labels, new Quantile(quantiles, context.budget(), ignore)),
                 input)
             .values()
             .forEach(group -> group.give(sink));
@@ -146,7 +146,7 @@ public record Aggregations(
       Function<Labels, Group> newGroup,
       Consumer<SeriesSink> input) {
     Map<Labels, Group> groups = new LinkedHashMap<>();
-    input.accept(series -> kept(groups, grouping.apply(series.labels()), newGroup).add(series));
+    input.accept(series -> getOrCreateGroup(groups, grouping.apply(series.labels()), newGroup).add(series));
     return groups;
   }
 
@@ -159,7 +159,7 @@ public record Aggregations(
   }
 
   /** Returns the state of a group, and reserves memory if the group is new. */
-  private <T> T kept(Map<Labels, T> groups, Labels labels, Function<Labels, T> newGroup) {
+  private <T> T getOrCreateGroup(Map<Labels, T> groups, Labels labels, Function<Labels, T> newGroup) {
     T group = groups.get(labels);
     if (group == null) {
       reserveGroup();
@@ -212,7 +212,7 @@ public record Aggregations(
         if (series.values().isPresent(step)) {
           Labels labels = series.labels().with(label, text(series.values(), step));
           StepValues count =
-              kept(counts, grouping.apply(labels), _ -> new StepValues(steps.count()));
+              getOrCreateGroup(counts, grouping.apply(labels), _ -> new StepValues(steps.count()));
           count.set(step, count.isFloat(step) ? count.floatAt(step) + 1 : 1);
         }
       }

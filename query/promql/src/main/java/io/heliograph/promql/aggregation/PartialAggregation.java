@@ -39,9 +39,9 @@ final class PartialAggregation implements SeriesSink {
 
   @Override
   public void accept(SeriesValues series) {
-    int known = groups.size();
+    int sizeBefore = groups.size();
     addTo(groups, series);
-    if (groups.size() > known) {
+    if (groups.size() > sizeBefore) {
       reserveGroup.run();
     }
   }

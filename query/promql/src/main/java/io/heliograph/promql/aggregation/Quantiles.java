@@ -36,12 +36,12 @@ public final class Quantiles {
     double[] sorted = numbers.clone();
     Arrays.sort(sorted);
     // The JDK puts NaN last.
-    int missing = 0;
-    while (missing < sorted.length && Double.isNaN(sorted[sorted.length - 1 - missing])) {
-      missing++;
+    int nanCount = 0;
+    while (nanCount < sorted.length && Double.isNaN(sorted[sorted.length - 1 - nanCount])) {
+      nanCount++;
     }
-    System.arraycopy(sorted, 0, sorted, missing, sorted.length - missing);
-    Arrays.fill(sorted, 0, missing, Double.NaN);
+    System.arraycopy(sorted, 0, sorted, nanCount, sorted.length - nanCount);
+    Arrays.fill(sorted, 0, nanCount, Double.NaN);
     return sorted;
   }
 
@@ -52,7 +52,7 @@ public final class Quantiles {
     }
   }
 
-  public static void check(double[] shares, AnnotationReporter notes) {
-    Arrays.stream(shares).forEach(share -> check(share, notes));
+  public static void check(double[] quantiles, AnnotationReporter notes) {
+    Arrays.stream(quantiles).forEach(quantile -> check(quantile, notes));
   }
 }

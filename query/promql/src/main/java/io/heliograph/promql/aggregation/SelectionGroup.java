@@ -46,15 +46,15 @@ final class SelectionGroup implements Group {
     }
     // Sorting once is cheaper than comparing labels at each step.
     members.sort(Comparator.comparing(SeriesValues::labels));
-    IdentityHashMap<SeriesValues, StepValues> left = new IdentityHashMap<>();
+    IdentityHashMap<SeriesValues, StepValues> selected = new IdentityHashMap<>();
     int steps = members.getFirst().values().steps();
     for (int step = 0; step < steps; step++) {
       for (SeriesValues series : selection.choose(members, step, Integer::compare)) {
-        left.computeIfAbsent(series, ignored -> new StepValues(steps)).take(step, series.values());
+        selected.computeIfAbsent(series, ignored -> new StepValues(steps)).take(step, series.values());
       }
     }
     for (SeriesValues series : members) {
-      StepValues values = left.get(series);
+      StepValues values = selected.get(series);
       if (values != null) {
         sink.accept(series.with(values));
       }

@@ -127,7 +127,7 @@ interface SeriesSelectionAggregation {
   }
 
   private static boolean isSampled(SeriesValues series, double ratio) {
-    double place = (series.labels().stableHash() >>> 1) / (double) Long.MAX_VALUE;
-    return ratio >= 0 ? place < ratio : place >= 1 + ratio;
+    double hashFraction = (series.labels().stableHash() >>> 1) / (double) Long.MAX_VALUE;
+    return ratio >= 0 ? hashFraction < ratio : hashFraction >= 1 + ratio;
   }
 }

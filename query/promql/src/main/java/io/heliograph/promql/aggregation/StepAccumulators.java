@@ -16,11 +16,11 @@ final class StepAccumulators {
   static final class Count implements StepAccumulator.Mergeable {
 
     private final int[] counts;
-    private final boolean isOne;
+    private final boolean isGroup;
 
-    Count(int steps, boolean isOne) {
+    Count(int steps, boolean isGroup) {
       this.counts = new int[steps];
-      this.isOne = isOne;
+      this.isGroup = isGroup;
     }
 
     @Override
@@ -49,7 +49,7 @@ final class StepAccumulators {
       StepValues values = new StepValues(counts.length);
       for (int step = 0; step < counts.length; step++) {
         if (counts[step] > 0) {
-          values.set(step, isOne ? 1 : counts[step]);
+          values.set(step, isGroup ? 1 : counts[step]);
         }
       }
       return values;
@@ -87,9 +87,9 @@ final class StepAccumulators {
 
     private void addFloats(StepValues values) {
       for (int step = 0; step < best.steps(); step++) {
-        double known = best.floatAt(step);
+        double current = best.floatAt(step);
         double value = values.floatAt(step);
-        if (value * sign > known * sign || (Double.isNaN(known) && values.isFloat(step))) {
+        if (value * sign > current * sign || (Double.isNaN(current) && values.isFloat(step))) {
           best.set(step, value);
         }
       }
@@ -107,14 +107,14 @@ final class StepAccumulators {
     private final int[] counts;
     private final double[] means;
     private final double[] squares;
-    private final boolean isRoot;
+    private final boolean isStddev;
     private final Runnable ignoreHistogram;
 
-    Variance(int steps, boolean isRoot, Runnable ignoreHistogram) {
+    Variance(int steps, boolean isStddev, Runnable ignoreHistogram) {
       this.counts = new int[steps];
       this.means = new double[steps];
       this.squares = new double[steps];
-      this.isRoot = isRoot;
+      this.isStddev = isStddev;
       this.ignoreHistogram = ignoreHistogram;
     }
 
@@ -161,7 +161,7 @@ final class StepAccumulators {
       for (int step = 0; step < counts.length; step++) {
         if (counts[step] > 0) {
           double variance = squares[step] / counts[step];
-          values.set(step, isRoot ? Math.sqrt(variance) : variance);
+          values.set(step, isStddev ? Math.sqrt(variance) : variance);
         }
       }
       return values;
@@ -172,12 +172,12 @@ final class StepAccumulators {
   static final class Quantile implements StepAccumulator {
 
     private final List<StepValues> members = new ArrayList<>();
-    private final double[] shares;
+    private final double[] quantiles;
     private final EvaluationBudget budget;
     private final Runnable ignoreHistogram;
 
-    Quantile(double[] shares, EvaluationBudget budget, Runnable ignoreHistogram) {
-      this.shares = shares;
+    Quantile(double[] quantiles, EvaluationBudget budget, Runnable ignoreHistogram) {
+      this.quantiles = quantiles;
       this.budget = budget;
       this.ignoreHistogram = ignoreHistogram;
     }
@@ -191,9 +191,9 @@ final class StepAccumulators {
 
     @Override
     public StepValues values() {
-      StepValues values = new StepValues(shares.length);
+      StepValues values = new StepValues(quantiles.length);
       double[] numbers = new double[members.size()];
-      for (int step = 0; step < shares.length; step++) {
+      for (int step = 0; step < quantiles.length; step++) {
         budget.checkTime();
         int count = 0;
         for (StepValues member : members) {
@@ -202,7 +202,7 @@ final class StepAccumulators {
           }
         }
         if (count > 0) {
-          values.set(step, Quantiles.of(shares[step], Arrays.copyOf(numbers, count)));
+          values.set(step, Quantiles.of(quantiles[step], Arrays.copyOf(numbers, count)));
         }
       }
       return values;

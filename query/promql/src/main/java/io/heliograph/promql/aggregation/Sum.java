@@ -104,39 +104,39 @@ public final class Sum implements StepAccumulator.Mergeable {
     sums[step] = next;
   }
 
-  private void addHistogram(Labels ofSeries, FloatHistogram histogram, int step) {
-    HistogramSum sum = histogramsAt(step, ofSeries);
+  private void addHistogram(Labels seriesLabels, FloatHistogram histogram, int step) {
+    HistogramSum sum = histogramsAt(step, seriesLabels);
     if (sum == null) {
       histograms[step] = new HistogramSum(histogram);
     } else if (sum.accepts(histogram)) {
       sum.add(histogram);
     } else {
-      reject(step, ofSeries);
+      reject(step, seriesLabels);
     }
   }
 
-  private void mergeHistograms(Labels ofSeries, HistogramSum.State state, int step) {
-    HistogramSum sum = histogramsAt(step, ofSeries);
+  private void mergeHistograms(Labels seriesLabels, HistogramSum.State state, int step) {
+    HistogramSum sum = histogramsAt(step, seriesLabels);
     if (sum == null) {
       histograms[step] = new HistogramSum(state);
     } else if (sum.accepts(state.sums())) {
       sum.merge(state);
     } else {
-      reject(step, ofSeries);
+      reject(step, seriesLabels);
     }
   }
 
-  private @Nullable HistogramSum histogramsAt(int step, Labels ofSeries) {
+  private @Nullable HistogramSum histogramsAt(int step, Labels seriesLabels) {
     if (histograms.length == 0) {
       histograms = new HistogramSum[sums.length];
-      metricName = ofSeries.metricName();
+      metricName = seriesLabels.metricName();
     }
     return histograms[step];
   }
 
-  private void reject(int step, Labels ofSeries) {
+  private void reject(int step, Labels seriesLabels) {
     if (!rejected.get(step)) {
-      notes.mixedSchemas(ofSeries);
+      notes.mixedSchemas(seriesLabels);
       rejected.set(step);
     }
   }

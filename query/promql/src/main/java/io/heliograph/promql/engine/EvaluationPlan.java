@@ -40,14 +40,14 @@ final class EvaluationPlan {
   }
 
   void measure(Expr expression, Evaluation evaluation, SeriesSink sink) {
-    Part whole = current;
-    Part part = new Part(Printer.print(expression), whole.depth + 1);
+    Part parent = current;
+    Part part = new Part(Printer.print(expression), parent.depth + 1);
     parts.add(part);
     switchTo(part);
     try {
-      evaluation.evaluate(new MeasuredSink(part, whole, sink));
+      evaluation.evaluate(new MeasuredSink(part, parent, sink));
     } finally {
-      switchTo(whole);
+      switchTo(parent);
     }
   }
 
@@ -82,19 +82,19 @@ final class EvaluationPlan {
   private final class MeasuredSink implements SeriesSink {
 
     private final Part part;
-    private final Part whole;
+    private final Part parent;
     private final SeriesSink sink;
 
-    MeasuredSink(Part part, Part whole, SeriesSink sink) {
+    MeasuredSink(Part part, Part parent, SeriesSink sink) {
       this.part = part;
-      this.whole = whole;
+      this.parent = parent;
       this.sink = sink;
     }
 
     @Override
     public void accept(SeriesValues series) {
       part.series++;
-      switchTo(whole);
+      switchTo(parent);
       sink.accept(series);
       switchTo(part);
     }
@@ -114,7 +114,7 @@ final class EvaluationPlan {
         @Override
         public void merge() {
           part.series += count;
-          switchTo(whole);
+          switchTo(parent);
           batch.merge();
           switchTo(part);
         }

@@ -32,7 +32,7 @@ import java.util.Set;
 final class Evaluator {
 
   /** Functions that depend on the evaluation time. */
-  private static final Set<String> MOVING =
+  private static final Set<String> TIME_DEPENDENT =
       Set.of(
           "day_of_month",
           "day_of_week",
@@ -77,7 +77,7 @@ final class Evaluator {
   }
 
   private void evaluate(Expr bare, EvaluationSteps steps, SeriesSink sink) {
-    if (!steps.isInstant() && isFixed(bare)) {
+    if (!steps.isInstant() && isStepInvariant(bare)) {
       evaluate(
           bare,
           EvaluationSteps.at(steps.start()),
@@ -133,14 +133,14 @@ final class Evaluator {
   }
 
   /** Whether an expression has the same value at all steps, so that it is evaluated once. */
-  private static boolean isFixed(Expr expression) {
+  private static boolean isStepInvariant(Expr expression) {
     return switch (expression) {
       case NumberLiteral number -> true;
       case StringLiteral string -> true;
       case VectorSelector selector -> selector.shift().at().isPresent();
       case Subquery subquery -> subquery.shift().at().isPresent();
-      case Call call when MOVING.contains(call.function().name()) -> false;
-      default -> expression.parts().stream().allMatch(Evaluator::isFixed);
+      case Call call when TIME_DEPENDENT.contains(call.function().name()) -> false;
+      default -> expression.parts().stream().allMatch(Evaluator::isStepInvariant);
     };
   }
 

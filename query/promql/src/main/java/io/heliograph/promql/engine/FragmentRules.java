@@ -15,7 +15,7 @@ import java.util.Set;
 final class FragmentRules {
 
   /** Functions that need several series at once, or that can make labels collide. */
-  private static final Set<String> OF_ALL_SERIES =
+  private static final Set<String> CROSS_SERIES_FUNCTIONS =
       Set.of(
           "absent",
           "absent_over_time",
@@ -54,7 +54,7 @@ final class FragmentRules {
     return switch (expression) {
       case VectorSelector _ -> true;
       case Aggregation _ -> false;
-      case Call call when OF_ALL_SERIES.contains(call.function().name()) -> false;
+      case Call call when CROSS_SERIES_FUNCTIONS.contains(call.function().name()) -> false;
       default -> hasOneInput(expression);
     };
   }

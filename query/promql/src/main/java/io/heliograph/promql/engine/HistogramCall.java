@@ -49,14 +49,14 @@ final class HistogramCall {
     }
     SeriesMerger merger = new SeriesMerger(call.context());
     for (int i = 0; i < numbers.size(); i++) {
-      double[] shares = numbers.get(i);
-      Quantiles.check(shares, call.context().notes(scalars.get(i).location()));
+      double[] quantiles = numbers.get(i);
+      Quantiles.check(quantiles, call.context().notes(scalars.get(i).location()));
       for (HistogramSeriesGroup distribution : distributions.values()) {
-        StepValues values = quantile(distribution, shares);
+        StepValues values = quantile(distribution, quantiles);
         if (call.name().equals("histogram_quantile")) {
           new SeriesValues(distribution.labels(), true, values).emitTo(merger::add);
         } else {
-          emitLabelled(values, shares, distribution, merger::add);
+          emitLabelled(values, quantiles, distribution, merger::add);
         }
       }
     }
@@ -91,7 +91,7 @@ final class HistogramCall {
   /** Emits the values as series that are labelled with the quantile. */
   private void emitLabelled(
       StepValues values,
-      double[] shares,
+      double[] quantiles,
       HistogramSeriesGroup distribution,
       Consumer<SeriesValues> sink) {
     String label = call.strings().getFirst();
@@ -99,24 +99,24 @@ final class HistogramCall {
     for (int step = 0; step < steps.count(); step++) {
       byText
           .computeIfAbsent(
-              GoNumbers.openMetrics(shares[step]), text -> new StepValues(steps.count()))
+              GoNumbers.openMetrics(quantiles[step]), text -> new StepValues(steps.count()))
           .take(step, values);
     }
     byText.forEach((text, ofText) ->
         new SeriesValues(distribution.labels().with(label, text), true, ofText).emitTo(sink));
   }
 
-  private StepValues quantile(HistogramSeriesGroup distribution, double[] shares) {
+  private StepValues quantile(HistogramSeriesGroup distribution, double[] quantiles) {
     Labels labels = distribution.labels();
     Estimate<ClassicHistogram> ofClassic =
         (histogram, step) -> {
           histogram.repair().ifPresent(repair -> notes.repaired(labels, repair, steps.time(step)));
-          return histogram.quantile(shares[step]);
+          return histogram.quantile(quantiles[step]);
         };
     Estimate<FloatHistogram> ofNative =
         (histogram, step) -> {
-          double quantile = histogram.quantile(shares[step]);
-          if (shares[step] >= 0 && shares[step] <= 1 && histogram.hasNanObservations()) {
+          double quantile = histogram.quantile(quantiles[step]);
+          if (quantiles[step] >= 0 && quantiles[step] <= 1 && histogram.hasNanObservations()) {
             String result = Double.isNaN(quantile) ? "NaN" : "skewed higher";
             notes.addInfo(
                 labels, "input to histogram_quantile has NaN observations, result is " + result);

@@ -128,7 +128,7 @@ final class InfoCall {
     List<SeriesValues> candidates =
         identity.equals(Labels.EMPTY)
             ? List.of()
-            : likeliest(infos.getOrDefault(identity, List.of()), series.labels());
+            : compatibleInfos(infos.getOrDefault(identity, List.of()), series.labels());
     Map<Labels, StepValues> enriched = new LinkedHashMap<>();
     List<Labels> known = List.of();
     Labels labels = series.labels();
@@ -151,7 +151,7 @@ final class InfoCall {
   }
 
   /** The info series that do not conflict with a series' labels, or all of them if all conflict. */
-  private static List<SeriesValues> likeliest(List<SeriesValues> infos, Labels labels) {
+  private static List<SeriesValues> compatibleInfos(List<SeriesValues> infos, Labels labels) {
     if (infos.size() < 2) {
       return infos;
     }

@@ -28,17 +28,17 @@ record LabelChange(
 
   /** The change that {@code label_replace} or {@code label_join} makes. */
   static LabelChange of(Invocation call) {
-    List<String> texts = call.strings();
+    List<String> arguments = call.strings();
     boolean isJoin = call.name().equals("label_join");
-    if (!Labels.isName(texts.getFirst())) {
+    if (!Labels.isName(arguments.getFirst())) {
       throw new EvaluationException(
-          "invalid destination label name in %s(): %s".formatted(call.name(), texts.getFirst()));
+          "invalid destination label name in %s(): %s".formatted(call.name(), arguments.getFirst()));
     }
     return new LabelChange(
-        texts.getFirst(),
+        arguments.getFirst(),
         isJoin
-            ? join(texts.get(1), texts.subList(2, texts.size()))
-            : replace(texts.get(1), texts.get(2), texts.get(3)),
+            ? join(arguments.get(1), arguments.subList(2, arguments.size()))
+            : replace(arguments.get(1), arguments.get(2), arguments.get(3)),
         call.context().budget());
   }
 

@@ -43,8 +43,8 @@ public final class QueryEvaluation {
   private PromqlResult.Value value() {
     Expr expression = query.expression();
     ExprType type = expression.type();
-    boolean isRangeVector = type == ExprType.MATRIX || type == ExprType.STRING;
-    if (isRangeVector && !query.steps().isInstant()) {
+    boolean isInstantOnly = type == ExprType.MATRIX || type == ExprType.STRING;
+    if (isInstantOnly && !query.steps().isInstant()) {
       throw new EvaluationException(
           "invalid expression type \"%s\" for range query, must be Scalar or instant Vector"
               .formatted(type));
@@ -71,11 +71,11 @@ public final class QueryEvaluation {
 
   private List<RangeSeries> matrix(Expr expression) {
     List<RangeSeries> all = new ArrayList<>();
-    Set<Labels> known = new HashSet<>();
+    Set<Labels> seen = new HashSet<>();
     new RangeSelection(evaluator, expression, query.steps())
         .samples(unnamed -> {
           RangeSeries series = unnamed.named();
-          if (!known.add(series.labels())) {
+          if (!seen.add(series.labels())) {
             throw new EvaluationException(SeriesMerger.SAME_LABELS);
           }
           if (series.floats().size() + series.histograms().size() > 0) {

@@ -9,17 +9,17 @@ import java.util.function.DoubleBinaryOperator;
 record ScalarCall(Invocation call) {
 
   double[] evaluate() {
-    EvaluationSteps whole = call.context().query().steps();
+    EvaluationSteps querySteps = call.context().query().steps();
     return switch (call.name()) {
       case "time" -> call.steps().seconds();
       case "pi" -> constant(Math.PI);
-      case "start" -> constant(whole.start() / 1e3);
-      case "end" -> constant(whole.end() / 1e3);
-      case "range" -> constant((whole.end() - whole.start()) / 1e3);
-      case "step" -> constant(whole.isInstant() ? 0 : whole.interval() / 1e3);
+      case "start" -> constant(querySteps.start() / 1e3);
+      case "end" -> constant(querySteps.end() / 1e3);
+      case "range" -> constant((querySteps.end() - querySteps.start()) / 1e3);
+      case "step" -> constant(querySteps.isInstant() ? 0 : querySteps.interval() / 1e3);
       case "max_of" -> combined(Math::max);
       case "min_of" -> combined(Math::min);
-      case "scalar" -> onlyNumbers();
+      case "scalar" -> singleSeriesValues();
       default -> throw new IllegalStateException("unknown scalar function: " + call.name());
     };
   }
@@ -38,7 +38,7 @@ record ScalarCall(Invocation call) {
   }
 
   /** The float value at steps where exactly one series has one; NaN at other steps. */
-  private double[] onlyNumbers() {
+  private double[] singleSeriesValues() {
     double[] values = constant(Double.NaN);
     int[] counts = new int[call.steps().count()];
     call.series(series -> {

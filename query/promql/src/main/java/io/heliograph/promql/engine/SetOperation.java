@@ -54,10 +54,10 @@ final class SetOperation {
   }
 
   private void emitWhere(boolean isPresent, SeriesValues series, Consumer<SeriesValues> sink) {
-    BitSet at = present.getOrDefault(signature.apply(series.labels()), new BitSet());
+    BitSet presentSteps = present.getOrDefault(signature.apply(series.labels()), new BitSet());
     StepValues values = new StepValues(steps.count());
     for (int step = 0; step < steps.count(); step++) {
-      if (at.get(step) == isPresent) {
+      if (presentSteps.get(step) == isPresent) {
         values.take(step, series.values());
       }
     }

@@ -28,7 +28,7 @@ final class SubexpressionCache {
 
   private final QueryContext context;
   private final IdentityHashMap<Expr, String> repeated = new IdentityHashMap<>();
-  private final Map<Key, List<SeriesValues>> known = new HashMap<>();
+  private final Map<Key, List<SeriesValues>> cache = new HashMap<>();
 
   SubexpressionCache(QueryContext context, Expr root) {
     this.context = context;
@@ -57,9 +57,9 @@ final class SubexpressionCache {
       return;
     }
     Key key = new Key(text, steps);
-    List<SeriesValues> before = known.get(key);
-    if (before != null) {
-      before.forEach(sink);
+    List<SeriesValues> cached = cache.get(key);
+    if (cached != null) {
+      cached.forEach(sink);
       return;
     }
     SeriesCollector collector = new SeriesCollector();
@@ -68,7 +68,7 @@ final class SubexpressionCache {
       sink.accept(series);
     });
     if (!collector.isTooLarge()) {
-      known.put(key, collector.series);
+      cache.put(key, collector.series);
       collector.series.forEach(context::kept);
     }
   }

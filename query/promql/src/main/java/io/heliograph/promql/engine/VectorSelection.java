@@ -58,12 +58,12 @@ final class VectorSelection {
   }
 
   /** Computes a step's value from the sample found for it. */
-  private interface Choice {
-    void take(StoredSeries series, Found found, int step, StepValues values);
+  private interface SampleReader {
+    void take(StoredSeries series, SampleIndex found, int step, StepValues values);
   }
 
   /** The index of a sample. The index of the other sample type is negative. */
-  private record Found(int floatIndex, int histogramIndex) {}
+  private record SampleIndex(int floatIndex, int histogramIndex) {}
 
   void values(SeriesSink sink) {
     if (selector.ends() == RangeEnds.SMOOTHED) {
@@ -98,7 +98,7 @@ final class VectorSelection {
     }
   }
 
-  private static void takeValue(StoredSeries series, Found found, int step, StepValues values) {
+  private static void takeValue(StoredSeries series, SampleIndex found, int step, StepValues values) {
     if (found.floatIndex >= 0) {
       values.set(step, series.floats().value(found.floatIndex));
     } else {
@@ -132,7 +132,7 @@ final class VectorSelection {
 
   private void seconds(
       TimeOf<FloatSamples> ofFloat, TimeOf<HistogramSamples> ofHistogram, SeriesSink sink) {
-    Choice choice =
+    SampleReader reader =
         (series, found, step, values) -> {
           long millis =
               found.floatIndex >= 0
@@ -140,63 +140,63 @@ final class VectorSelection {
                   : ofHistogram.at(series.histograms(), found.histogramIndex);
           values.set(step, millis / 1e3);
         };
-    evaluate(0, () -> series -> latest(series, choice), false, sink);
+    evaluate(0, () -> series -> latest(series, reader), false, sink);
   }
 
-  private StepValues latest(StoredSeries series, Choice choice) {
+  private StepValues latest(StoredSeries series, SampleReader reader) {
     StepValues values = new StepValues(steps.count());
     SampleCursor floats = series.floats().cursor();
     SampleCursor histograms = series.histograms().cursor();
     for (int step = 0; step < steps.count(); step++) {
       long time = reference.of(steps.time(step));
-      Found found =
+      SampleIndex found =
           find(series, floats.firstAfter(time) - 1, histograms.firstAfter(time) - 1, time);
       if (found.floatIndex >= 0 || found.histogramIndex >= 0) {
-        choice.take(series, found, step, values);
+        reader.take(series, found, step, values);
       }
     }
     return values;
   }
 
   /**
-   * @param beyond how far after the last step samples are needed, in milliseconds
+   * @param lookaheadMillis how far after the last step samples are needed, in milliseconds
    * @param evaluations thread-safe; supplies one function per batch
-   * @param addsUp whether the results for the counters of one series are summed
+   * @param sumsCounters whether the results for the counters of one series are summed
    */
   private void evaluate(
-      long beyond,
+      long lookaheadMillis,
       Supplier<Function<StoredSeries, StepValues>> evaluations,
-      boolean addsUp,
+      boolean sumsCounters,
       SeriesSink sink) {
     SampleRange range =
-        SampleRange.of(reference.of(steps.start()) - lookback, reference.of(steps.end()) + beyond)
+        SampleRange.of(reference.of(steps.start()) - lookback, reference.of(steps.end()) + lookaheadMillis)
             .with(context.usedLabels(selector));
     SeriesSource source = context.query().source();
     source.evaluate(
         selector.matchers(),
         range,
         steps.count(),
-        () -> sink.batch(new Operator(evaluations.get(), addsUp)));
+        () -> sink.batch(new Operator(evaluations.get(), sumsCounters)));
   }
 
   /** Evaluates the series of one batch and counts their samples. */
   private final class Operator implements SeriesOperator<StoredSeries> {
 
     private final Function<StoredSeries, StepValues> evaluation;
-    private final boolean addsUp;
+    private final boolean sumsCounters;
     private final AnnotationReporter notes = context.notes(selector.location());
     private final SampleTally tally = context.tally(steps);
 
-    Operator(Function<StoredSeries, StepValues> evaluation, boolean addsUp) {
+    Operator(Function<StoredSeries, StepValues> evaluation, boolean sumsCounters) {
       this.evaluation = evaluation;
-      this.addsUp = addsUp;
+      this.sumsCounters = sumsCounters;
     }
 
     @Override
     public void apply(StoredSeries series, Consumer<SeriesValues> sink) {
       context.budget().checkTime();
       StepValues values =
-          addsUp && !series.counters().isEmpty()
+          sumsCounters && !series.counters().isEmpty()
               ? Sum.ofCounters(series.labels(), series.counters(), evaluation, notes)
               : evaluation.apply(series);
       if (values.hasAny()) {
@@ -215,10 +215,10 @@ final class VectorSelection {
     }
   }
 
-  private static final Found NONE = new Found(-1, -1);
+  private static final SampleIndex NONE = new SampleIndex(-1, -1);
 
   /** The later of the last float and histogram, unless it is too old or a staleness marker. */
-  private Found find(StoredSeries series, int floatIndex, int histogramIndex, long time) {
+  private SampleIndex find(StoredSeries series, int floatIndex, int histogramIndex, long time) {
     FloatSamples floats = series.floats();
     HistogramSamples histograms = series.histograms();
     long floatTime = floatIndex < 0 ? Long.MIN_VALUE : floats.time(floatIndex);
@@ -227,10 +227,10 @@ final class VectorSelection {
       return NONE;
     }
     if (floatTime > histogramTime) {
-      return Staleness.isMarker(floats.value(floatIndex)) ? NONE : new Found(floatIndex, -1);
+      return Staleness.isMarker(floats.value(floatIndex)) ? NONE : new SampleIndex(floatIndex, -1);
     }
     return Staleness.isMarker(histograms.value(histogramIndex))
         ? NONE
-        : new Found(-1, histogramIndex);
+        : new SampleIndex(-1, histogramIndex);
   }
 }

@@ -7,7 +7,7 @@ final class SampleCounts {
   private final long[] atStep;
   private long samples;
   private long series;
-  private long kept;
+  private long buffered;
   private long peak;
 
   /**
@@ -19,8 +19,8 @@ final class SampleCounts {
   }
 
   /** Creates a counter for series that are read at the given steps. */
-  SampleTally tally(EvaluationSteps ofSeries) {
-    return new SampleTally(this, ofSeries.equals(steps) ? steps.count() : 0);
+  SampleTally tally(EvaluationSteps seriesSteps) {
+    return new SampleTally(this, seriesSteps.equals(steps) ? steps.count() : 0);
   }
 
   /**
@@ -36,13 +36,13 @@ final class SampleCounts {
     }
     samples += sampleCount;
     series += seriesCount;
-    peak = Math.max(peak, kept + maxSamplesPerSeries);
+    peak = Math.max(peak, buffered + maxSamplesPerSeries);
   }
 
   /** Accounts for the values of a buffered series. */
   synchronized void keep(long values) {
-    kept += values;
-    peak = Math.max(peak, kept);
+    buffered += values;
+    peak = Math.max(peak, buffered);
   }
 
   synchronized QueryStatistics statistics() {

@@ -45,16 +45,16 @@ public final class SampleTally {
     if (repeats == 0) {
       return;
     }
-    long ofSeries = 0;
+    long seriesSamples = 0;
     for (int count : repeated) {
-      ofSeries += count;
+      seriesSamples += count;
     }
     for (int step = 0; step < atStep.length; step++) {
       atStep[step] += (long) repeats * repeated[step];
     }
-    samples += repeats * ofSeries;
+    samples += repeats * seriesSamples;
     series += repeats;
-    maxSamplesPerSeries = Math.max(maxSamplesPerSeries, ofSeries);
+    maxSamplesPerSeries = Math.max(maxSamplesPerSeries, seriesSamples);
     repeats = 0;
   }
 

@@ -13,7 +13,7 @@ public final class ClassicHistogram {
 
   private final double[] upperBounds;
   private final double[] counts;
-  private final double[] risingCounts;
+  private final double[] monotonicCounts;
   private final MonotonicityRepair repair;
 
   /**
@@ -38,8 +38,8 @@ public final class ClassicHistogram {
     }
     this.upperBounds = Arrays.copyOf(bounds, last + 1);
     this.counts = Arrays.copyOf(merged, last + 1);
-    this.risingCounts = counts.clone();
-    this.repair = MonotonicityRepair.force(this.upperBounds, risingCounts);
+    this.monotonicCounts = counts.clone();
+    this.repair = MonotonicityRepair.force(this.upperBounds, monotonicCounts);
   }
 
   /** The correction made for {@link #quantile}, if it was more than a rounding error. */
@@ -62,12 +62,12 @@ public final class ClassicHistogram {
       return q < 0 ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
     }
     int last = upperBounds.length - 1;
-    if (Double.isNaN(q) || !isComplete() || last == 0 || risingCounts[last] == 0) {
+    if (Double.isNaN(q) || !isComplete() || last == 0 || monotonicCounts[last] == 0) {
       return Double.NaN;
     }
-    double rank = q * risingCounts[last];
+    double rank = q * monotonicCounts[last];
     int i = 0;
-    while (i < last && risingCounts[i] < rank) {
+    while (i < last && monotonicCounts[i] < rank) {
       i++;
     }
     return i == last ? upperBounds[last - 1] : valueIn(i, rank);
@@ -78,8 +78,8 @@ public final class ClassicHistogram {
       return upperBounds[0];
     }
     double lower = i == 0 ? 0 : upperBounds[i - 1];
-    double below = i == 0 ? 0 : risingCounts[i - 1];
-    return lower + (upperBounds[i] - lower) * ((rank - below) / (risingCounts[i] - below));
+    double below = i == 0 ? 0 : monotonicCounts[i - 1];
+    return lower + (upperBounds[i] - lower) * ((rank - below) / (monotonicCounts[i] - below));
   }
 
   private boolean isComplete() {

@@ -39,10 +39,10 @@ public final class CompensatedSum {
     // Knuth's two-sum has no branch that depends on the data; it is NaN if a step overflows.
     double ofB = rounded - a;
     double error = (a - (rounded - ofB)) + (b - ofB);
-    return Double.isNaN(error) ? lostByOverflow(a, b, rounded) : error;
+    return Double.isNaN(error) ? errorNearOverflow(a, b, rounded) : error;
   }
 
-  private static double lostByOverflow(double a, double b, double rounded) {
+  private static double errorNearOverflow(double a, double b, double rounded) {
     if (Double.isInfinite(rounded)) {
       return 0;
     }

@@ -1,6 +1,6 @@
 package io.heliograph.promql.histogram;
 
-/** A hint at a histogram's relation to the previous sample of its series. */
+/** A hint about a histogram's relation to the previous sample of its series. */
 public enum CounterResetHint {
   /** Unknown: the buckets must be compared to detect a reset. */
   UNKNOWN,

@@ -67,7 +67,7 @@ final class Distribution {
   }
 
   /** The value at a fraction of a bucket. An unbounded custom bucket yields its finite bound. */
-  private double valueIn(int position, double share) {
+  private double valueIn(int position, double fractionOfBucket) {
     Bucket bucket = buckets.bucket(position);
     if (histogram.schema().isCustom()) {
       if (bucket.lower() == Double.NEGATIVE_INFINITY && bucket.upper() <= 0) {
@@ -78,7 +78,7 @@ final class Distribution {
       }
     }
     Bucket assumed = buckets.assumed(position);
-    return interpolation(assumed).valueAt(assumed, share);
+    return interpolation(assumed).valueAt(assumed, fractionOfBucket);
   }
 
   double fraction(double lower, double upper) {

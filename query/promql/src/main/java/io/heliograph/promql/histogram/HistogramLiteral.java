@@ -81,9 +81,9 @@ public record HistogramLiteral(FloatHistogram histogram, boolean hasResetHint) {
         CounterResetHint.valueOf(take(fields, "counter_reset_hint", "unknown").toUpperCase(ROOT)));
   }
 
-  private static String take(Map<String, String> fields, String key, String absent) {
+  private static String take(Map<String, String> fields, String key, String defaultValue) {
     String value = fields.remove(key);
-    return value == null ? absent : value;
+    return value == null ? defaultValue : value;
   }
 
   private static double takeNumber(Map<String, String> fields, String key) {

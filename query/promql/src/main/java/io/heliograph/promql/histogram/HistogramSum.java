@@ -68,8 +68,8 @@ public final class HistogramSum {
 
   public State state() {
     return new State(
-        part(CompensatedSum::rounded, CompensatedCounts::rounded),
-        part(CompensatedSum::lost, CompensatedCounts::lost),
+        toHistogram(CompensatedSum::rounded, CompensatedCounts::rounded),
+        toHistogram(CompensatedSum::lost, CompensatedCounts::lost),
         terms,
         sawReset,
         sawNoReset,
@@ -186,10 +186,10 @@ public final class HistogramSum {
   }
 
   private FloatHistogram dividedBy(double divisor) {
-    return part(one -> one.dividedBy(divisor), buckets -> buckets.dividedBy(divisor));
+    return toHistogram(one -> one.dividedBy(divisor), buckets -> buckets.dividedBy(divisor));
   }
 
-  private FloatHistogram part(
+  private FloatHistogram toHistogram(
       ToDoubleFunction<CompensatedSum> ofSum, Function<CompensatedCounts, BucketCounts> ofBuckets) {
     return new FloatHistogram(
         schema,

@@ -5,8 +5,8 @@ enum Interpolation {
   /** Uniform. */
   LINEAR {
     @Override
-    double valueAt(Bucket bucket, double share) {
-      return bucket.lower() + (bucket.upper() - bucket.lower()) * share;
+    double valueAt(Bucket bucket, double fraction) {
+      return bucket.lower() + (bucket.upper() - bucket.lower()) * fraction;
     }
 
     @Override
@@ -26,8 +26,8 @@ enum Interpolation {
    */
   EXPONENTIAL {
     @Override
-    double valueAt(Bucket bucket, double share) {
-      return bucket.lower() * Math.pow(bucket.upper() / bucket.lower(), share);
+    double valueAt(Bucket bucket, double fraction) {
+      return bucket.lower() * Math.pow(bucket.upper() / bucket.lower(), fraction);
     }
 
     @Override
@@ -46,7 +46,7 @@ enum Interpolation {
   }
 
   /** The value below which the given fraction of the bucket's observations lies. */
-  abstract double valueAt(Bucket bucket, double share);
+  abstract double valueAt(Bucket bucket, double fraction);
 
   /** The fraction of the bucket's observations below a value inside the bucket. */
   abstract double shareBelow(Bucket bucket, double value);

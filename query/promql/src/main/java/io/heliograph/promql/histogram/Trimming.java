@@ -18,7 +18,7 @@ record Trimming(FloatHistogram histogram, double limit, boolean keepsBelow) {
         continue;
       }
       Bucket assumed = buckets.assumed(i);
-      kept[i] = buckets.count(i) * keptShare(buckets.bucket(i), assumed);
+      kept[i] = buckets.count(i) * keptFraction(buckets.bucket(i), assumed);
       isTrimmed |= kept[i] != buckets.count(i);
       if (kept[i] != 0) {
         count += kept[i];
@@ -28,9 +28,9 @@ record Trimming(FloatHistogram histogram, double limit, boolean keepsBelow) {
     return isTrimmed ? buckets.withCounts(kept, count, sum) : histogram;
   }
 
-  private double keptShare(Bucket bucket, Bucket assumed) {
+  private double keptFraction(Bucket bucket, Bucket assumed) {
     if (Double.isInfinite(bucket.lower()) || Double.isInfinite(bucket.upper())) {
-      return keptShareOfOpen(bucket, assumed);
+      return keptFractionOfUnbounded(bucket, assumed);
     }
     return keepsBelow ? shareBelow(assumed) : 1 - shareBelow(assumed);
   }
@@ -48,7 +48,7 @@ record Trimming(FloatHistogram histogram, double limit, boolean keepsBelow) {
    * An unbounded bucket is kept entirely if it is open towards the kept side, and dropped
    * otherwise. Only a bucket that spans zero is split, as if it began at zero.
    */
-  private double keptShareOfOpen(Bucket bucket, Bucket assumed) {
+  private double keptFractionOfUnbounded(Bucket bucket, Bucket assumed) {
     if (keepsBelow ? bucket.upper() <= limit : bucket.lower() >= limit) {
       return 1;
     }

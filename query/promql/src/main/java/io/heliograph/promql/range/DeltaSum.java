@@ -25,15 +25,15 @@ record DeltaSum(boolean isPerSecond) implements RangeFunction {
       return;
     }
     CompensatedSum sum = new CompensatedSum();
-    boolean isAny = false;
+    boolean hasSamples = false;
     for (int i = 0; i < window.floatCount(); i++) {
-      double share = share(window, window.floatStart(i), window.floatTime(i));
-      if (share > 0) {
-        sum.add(share * window.floatAt(i));
-        isAny = true;
+      double fraction = fraction(window, window.floatStart(i), window.floatTime(i));
+      if (fraction > 0) {
+        sum.add(fraction * window.floatAt(i));
+        hasSamples = true;
       }
     }
-    if (isAny) {
+    if (hasSamples) {
       set(window, sum.value());
     }
   }
@@ -50,9 +50,9 @@ record DeltaSum(boolean isPerSecond) implements RangeFunction {
   private void histograms(Window window) {
     @Nullable HistogramSum sum = null;
     for (int i = 0; i < window.histogramCount(); i++) {
-      double share = share(window, window.histogramStart(i), window.histogramTime(i));
-      if (share > 0) {
-        FloatHistogram counted = window.histogramAt(i).times(share);
+      double fraction = fraction(window, window.histogramStart(i), window.histogramTime(i));
+      if (fraction > 0) {
+        FloatHistogram counted = window.histogramAt(i).times(fraction);
         if (sum == null) {
           sum = new HistogramSum(counted);
         } else if (sum.accepts(counted)) {
@@ -72,7 +72,7 @@ record DeltaSum(boolean isPerSecond) implements RangeFunction {
   }
 
   /** The fraction of a delta sample that belongs to the range, from 0 to 1. */
-  private static double share(Window window, long start, long time) {
+  private static double fraction(Window window, long start, long time) {
     if (window.ends() != RangeEnds.SMOOTHED || start == 0 || start >= time) {
       return time > window.start() && time <= window.end() ? 1 : 0;
     }

@@ -18,10 +18,10 @@ package io.heliograph.promql.range;
 record Extrapolation(Window window, long first, long last, int count, long start) {
 
   /** A gap of at least this multiple of the average sample interval means a missing sample. */
-  private static final double MISSING = 1.1;
+  private static final double MISSING_SAMPLE_FACTOR = 1.1;
 
   /** A rate before the first sample above this multiple of the later rate is an initial jump. */
-  private static final double JUMP = 100;
+  private static final double INITIAL_JUMP_FACTOR = 100;
 
   /** Whether the counter started within the range, so that its first sample is also an increase. */
   boolean beganInside() {
@@ -41,10 +41,10 @@ record Extrapolation(Window window, long first, long last, int count, long start
    */
   double factor(double shareAtFirst) {
     double betweenSamples = (last - first) / 1e3;
-    double distance = count > 1 ? betweenSamples / (count - 1) : 0;
-    double toEnd = toEnd((window.end() - last) / 1e3, distance);
+    double averageInterval = count > 1 ? betweenSamples / (count - 1) : 0;
+    double toEnd = toEnd((window.end() - last) / 1e3, averageInterval);
     if (!beganInside()) {
-      double toStart = toEnd((first - window.start()) / 1e3, distance);
+      double toStart = toEnd((first - window.start()) / 1e3, averageInterval);
       return factor(betweenSamples, Math.min(toStart, betweenSamples * shareAtFirst), toEnd);
     }
     return beginsWithJump(shareAtFirst)
@@ -59,16 +59,16 @@ record Extrapolation(Window window, long first, long last, int count, long start
   private boolean beginsWithJump(double shareAtFirst) {
     return count > 1
         && shareAtFirst <= 1
-        && shareAtFirst / (first - start) > JUMP * (1 - shareAtFirst) / (last - first);
+        && shareAtFirst / (first - start) > INITIAL_JUMP_FACTOR * (1 - shareAtFirst) / (last - first);
   }
 
-  /** The factor that extends the sampled seconds by some at both ends. */
+  /** The factor that extends the sampled interval at both ends. All arguments are in seconds. */
   static double factor(double sampled, double toStart, double toEnd) {
     return sampled == 0 ? 1 : (sampled + toStart + toEnd) / sampled;
   }
 
   /** The seconds to extrapolate towards a range boundary that is {@code seconds} away. */
-  static double toEnd(double seconds, double distance) {
-    return seconds >= distance * MISSING ? distance / 2 : seconds;
+  static double toEnd(double seconds, double averageInterval) {
+    return seconds >= averageInterval * MISSING_SAMPLE_FACTOR ? averageInterval / 2 : seconds;
   }
 }

@@ -141,11 +141,11 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
       }
     } else if (isCounter) {
       // The interpolated start value already accounts for a reset before the next sample.
-      boolean isPassed =
+      boolean isResetCounted =
           edges.isBeforeStart()
               && window.histogramAt(first + 1).isResetSince(window.histogramAt(first));
-      FloatHistogram previous = isPassed ? window.histogramAt(first + 1) : left;
-      int from = isPassed ? first + 2 : first + 1;
+      FloatHistogram previous = isResetCounted ? window.histogramAt(first + 1) : left;
+      int from = isResetCounted ? first + 2 : first + 1;
       if (from > last) {
         return Optional.of(change);
       }

@@ -16,15 +16,15 @@ final class QuantileKernel implements RangeKernel {
   /** With more new samples than this, sorting the window again is faster than inserting them. */
   private static final int INSERTS_MAX = 256;
 
-  private final double[] shares;
+  private final double[] quantiles;
   private double[] sorted = new double[0];
   private int size;
 
   /**
-   * @param shares the quantile for each step, from 0 to 1
+   * @param quantiles the quantile for each step, from 0 to 1
    */
-  QuantileKernel(double[] shares) {
-    this.shares = shares;
+  QuantileKernel(double[] quantiles) {
+    this.quantiles = quantiles;
   }
 
   @Override
@@ -51,7 +51,7 @@ final class QuantileKernel implements RangeKernel {
       first = windows.first(step);
       end = windows.end(step);
       if (size > 0) {
-        results.set(step, Quantiles.ofSorted(shares[step], sorted, size));
+        results.set(step, Quantiles.ofSorted(quantiles[step], sorted, size));
       }
     }
     return true;

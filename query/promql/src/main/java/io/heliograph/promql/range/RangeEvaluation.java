@@ -34,7 +34,7 @@ public final class RangeEvaluation {
   private final AnnotationReporter notes;
   private final List<double[]> scalars;
   private final RangeFunction function;
-  private final Optional<SummaryFunctions.SummaryFunction> ofSummaries;
+  private final Optional<SummaryFunctions.SummaryFunction> summaryFunction;
 
   /**
    * @param scalars evaluates the scalar arguments
@@ -53,20 +53,20 @@ public final class RangeEvaluation {
     this.steps = steps;
     this.notes = context.notes(call.arguments(ExprType.MATRIX).getFirst().location());
     RangeFunctions.check(name, bounds.ends());
-    AnnotationReporter ofFirst = context.notes(call.arguments().getFirst().location());
+    AnnotationReporter firstArgumentNotes = context.notes(call.arguments().getFirst().location());
     this.scalars = scalars.get();
-    this.function = RangeFunctions.of(name, this.scalars, ofFirst);
-    this.ofSummaries = SummaryFunctions.of(name);
+    this.function = RangeFunctions.of(name, this.scalars, firstArgumentNotes);
+    this.summaryFunction = SummaryFunctions.of(name);
   }
 
   /** The summaries that may replace samples, if the function and the ranges allow it. */
   public Optional<Summaries> summaries() {
-    return ofSummaries.isPresent() && bounds.isSummarizable(steps)
-        ? Optional.of(new Summaries(bounds.cuts(steps), isOfCounters()))
+    return summaryFunction.isPresent() && bounds.isSummarizable(steps)
+        ? Optional.of(new Summaries(bounds.cuts(steps), isCounterFunction()))
         : Optional.empty();
   }
 
-  private boolean isOfCounters() {
+  private boolean isCounterFunction() {
     return name.equals("rate") || name.equals("increase");
   }
 
@@ -150,13 +150,13 @@ public final class RangeEvaluation {
   /** Returns the number of samples in the window's range. */
   private int applyToSummaries(Window window, RangeSeries series) {
     Optional<SampleSummary> all = SummaryFunctions.in(series.summaries(), window);
-    all.ifPresent(summary -> ofSummaries.orElseThrow().apply(window, summary));
+    all.ifPresent(summary -> summaryFunction.orElseThrow().apply(window, summary));
     return all.isPresent() ? all.get().count() : 0;
   }
 
   /** Adds an annotation for a rate of a metric whose name does not suggest a counter. */
   private void checkName(String metric) {
-    if (isOfCounters()
+    if (isCounterFunction()
         && !metric.isEmpty()
         && COUNTER_SUFFIXES.stream().noneMatch(metric::endsWith)) {
       notes.info(

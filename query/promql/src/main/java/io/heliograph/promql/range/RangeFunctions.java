@@ -101,11 +101,11 @@ final class RangeFunctions {
     };
   }
 
-  private static RangeFunction quantile(double[] shares, AnnotationReporter ofShares) {
-    RangeFunction quantile = OverTime.ofFloats(w -> Quantiles.of(w.at(shares), OverTime.floats(w)));
+  private static RangeFunction quantile(double[] quantiles, AnnotationReporter notes) {
+    RangeFunction quantile = OverTime.ofFloats(w -> Quantiles.of(w.at(quantiles), OverTime.floats(w)));
     return window -> {
       if (window.floatCount() > 0) {
-        Quantiles.check(window.at(shares), ofShares);
+        Quantiles.check(window.at(quantiles), notes);
       }
       quantile.apply(window);
     };
@@ -114,12 +114,12 @@ final class RangeFunctions {
   /** Checks that a function supports the range's anchored or smoothed modifier, if it has one. */
   static void check(String name, RangeEnds ends) {
     boolean isAnchored = ends == RangeEnds.ANCHORED;
-    List<String> able = isAnchored ? ANCHORED : SMOOTHED;
-    if (ends != RangeEnds.PLAIN && !able.contains(name)) {
+    List<String> supported = isAnchored ? ANCHORED : SMOOTHED;
+    if (ends != RangeEnds.PLAIN && !supported.contains(name)) {
       throw new EvaluationException(
           (isAnchored ? "anchored" : "smoothed")
               + " modifier can only be used with: "
-              + String.join(", ", able)
+              + String.join(", ", supported)
               + " - not with "
               + name);
     }

@@ -39,7 +39,7 @@ final class RangeKernels {
           case "deriv" -> new TrendKernel(steps, null);
           case "predict_linear" -> new TrendKernel(steps, scalars.getFirst());
           case "quantile_over_time" ->
-              slides && areShares(scalars.getFirst())
+              slides && areValidQuantiles(scalars.getFirst())
                   ? new QuantileKernel(scalars.getFirst())
                   : null;
           default -> null;
@@ -47,7 +47,7 @@ final class RangeKernels {
     return Optional.ofNullable(kernel);
   }
 
-  private static boolean areShares(double[] numbers) {
+  private static boolean areValidQuantiles(double[] numbers) {
     return Arrays.stream(numbers).allMatch(number -> number >= 0 && number <= 1);
   }
 
@@ -69,16 +69,16 @@ final class RangeKernels {
 
   private static RangeKernel changeCount(boolean countsResets) {
     return (samples, windows, results) -> {
-      int[] upTo = new int[samples.size()];
-      for (int i = 1; i < upTo.length; i++) {
+      int[] changesUpTo = new int[samples.size()];
+      for (int i = 1; i < changesUpTo.length; i++) {
         double value = samples.value(i);
         double previous = samples.value(i - 1);
         boolean isChange = countsResets ? value < previous : ChangeCount.differ(previous, value);
-        upTo[i] = upTo[i - 1] + (isChange ? 1 : 0);
+        changesUpTo[i] = changesUpTo[i - 1] + (isChange ? 1 : 0);
       }
       for (int step = 0; step < windows.steps(); step++) {
         if (windows.count(step) > 0) {
-          results.set(step, upTo[windows.end(step) - 1] - upTo[windows.first(step)]);
+          results.set(step, changesUpTo[windows.end(step) - 1] - changesUpTo[windows.first(step)]);
         }
       }
       return true;
@@ -107,12 +107,12 @@ final class RangeKernels {
 
   private static int best(FloatSamples samples, int sign, int soFar, int from, int to) {
     int best = soFar;
-    double known = samples.value(best) * sign;
+    double bestValue = samples.value(best) * sign;
     for (int i = from; i < to; i++) {
       double value = samples.value(i) * sign;
-      if (value > known || Double.isNaN(known)) {
+      if (value > bestValue || Double.isNaN(bestValue)) {
         best = i;
-        known = value;
+        bestValue = value;
       }
     }
     return best;
@@ -143,12 +143,11 @@ final class RangeKernels {
   }
 
   /**
-   * Whether a compensated sum of the samples is exact in any order, so that subtracting one leaves
-   * no trace. Every rounding error is a multiple of the smallest sample's ulp, and 2n errors add up
+   * Whether a compensated sum of the samples is exact in any order, so that subtracting a sample exactly undoes its addition. Every rounding error is a multiple of the smallest sample's ulp, and 2n errors add up
    * to at most 2n² ulps of the greatest sample: that must fit into the 53 bits of a double.
    */
   private static boolean sumsAreExact(FloatSamples samples) {
-    double least = 1e200;
+    double smallest = 1e200;
     double greatest = 0;
     for (int i = 0; i < samples.size(); i++) {
       double size = Math.abs(samples.value(i));
@@ -158,11 +157,11 @@ final class RangeKernels {
       if (size > greatest) {
         greatest = size;
       }
-      if (size < least && size != 0) {
-        least = size;
+      if (size < smallest && size != 0) {
+        smallest = size;
       }
     }
     double count = samples.size();
-    return least > 1e-200 && count * count * greatest < least * 0x1p50;
+    return smallest > 1e-200 && count * count * greatest < smallest * 0x1p50;
   }
 }

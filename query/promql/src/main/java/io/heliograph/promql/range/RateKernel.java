@@ -84,9 +84,9 @@ final class RateKernel implements RangeKernel {
         long last = samples.time(windows.end(step) - 1);
         long end = end(step);
         sampled[step] = (last - first) / 1e3;
-        double distance = sampled[step] / (windows.count(step) - 1);
-        toStart[step] = Extrapolation.toEnd((first - (end - bounds.range())) / 1e3, distance);
-        toEnd[step] = Extrapolation.toEnd((end - last) / 1e3, distance);
+        double averageInterval = sampled[step] / (windows.count(step) - 1);
+        toStart[step] = Extrapolation.toEnd((first - (end - bounds.range())) / 1e3, averageInterval);
+        toEnd[step] = Extrapolation.toEnd((end - last) / 1e3, averageInterval);
         factors[step] = Extrapolation.factor(sampled[step], toStart[step], toEnd[step]) / divisor;
       }
     }

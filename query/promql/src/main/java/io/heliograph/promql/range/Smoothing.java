@@ -94,11 +94,11 @@ public final class Smoothing {
     FloatHistogram before = histograms.value(next - 1);
     FloatHistogram after = histograms.value(next);
     long start = histograms.time(next - 1);
-    double share = (double) (time - start) / (histograms.time(next) - start);
+    double fraction = (double) (time - start) / (histograms.time(next) - start);
     if (isCounter && after.isResetSince(before)) {
-      return after.times(share);
+      return after.times(fraction);
     }
     HistogramArithmetic arithmetic = new HistogramArithmetic(notes);
-    return arithmetic.add(arithmetic.subtract(after, before).times(share), before);
+    return arithmetic.add(arithmetic.subtract(after, before).times(fraction), before);
   }
 }

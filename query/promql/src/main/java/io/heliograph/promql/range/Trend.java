@@ -64,22 +64,22 @@ record Trend(double slope, double value) {
    * @param trend the weight of the latest change in the trend, between 0 and 1
    */
   static double smoothed(Window window, double smoothing, double trend) {
-    requireShare("smoothing factor", smoothing);
-    requireShare("trend factor", trend);
+    requireFraction("smoothing factor", smoothing);
+    requireFraction("trend factor", trend);
     double previous = 0;
     double smoothed = window.floatAt(0);
-    double rise = window.floatAt(1) - window.floatAt(0);
+    double currentTrend = window.floatAt(1) - window.floatAt(0);
     for (int i = 1; i < window.floatCount(); i++) {
       if (i > 1) {
-        rise = trend * (smoothed - previous) + (1 - trend) * rise;
+        currentTrend = trend * (smoothed - previous) + (1 - trend) * currentTrend;
       }
       previous = smoothed;
-      smoothed = smoothing * window.floatAt(i) + (1 - smoothing) * (smoothed + rise);
+      smoothed = smoothing * window.floatAt(i) + (1 - smoothing) * (smoothed + currentTrend);
     }
     return smoothed;
   }
 
-  private static void requireShare(String subject, double value) {
+  private static void requireFraction(String subject, double value) {
     if (!(value > 0 && value < 1)) {
       throw new EvaluationException(
           subject + ": " + GoNumbers.shortest(value) + " (expected: between 0 and 1)");

@@ -17,7 +17,7 @@ final class TrendKernel implements RangeKernel {
   private final EvaluationSteps steps;
 
   /** The seconds to predict at each step; null for the slope. */
-  private final double @Nullable [] ahead;
+  private final double @Nullable [] secondsAhead;
 
   /** The windows that the sums were computed for. */
   private @Nullable SampleWindows prepared;
@@ -25,9 +25,9 @@ final class TrendKernel implements RangeKernel {
   private final double[] sumsX;
   private final double[] sumsXx;
 
-  TrendKernel(EvaluationSteps steps, double @Nullable [] ahead) {
+  TrendKernel(EvaluationSteps steps, double @Nullable [] secondsAhead) {
     this.steps = steps;
-    this.ahead = ahead;
+    this.secondsAhead = secondsAhead;
     this.sumsX = new double[steps.count()];
     this.sumsXx = new double[steps.count()];
   }
@@ -38,12 +38,12 @@ final class TrendKernel implements RangeKernel {
     for (int step = 0; step < windows.steps(); step++) {
       if (windows.count(step) > 1) {
         int first = windows.first(step);
-        long origin = ahead == null ? samples.time(first) : steps.time(step);
+        long origin = secondsAhead == null ? samples.time(first) : steps.time(step);
         if (!isPrepared) {
           sumTimes(samples, first, windows.end(step), origin, step);
         }
         Trend trend = trend(samples, first, windows.end(step), origin, step);
-        results.set(step, ahead == null ? trend.slope() : trend.after(ahead[step]));
+        results.set(step, secondsAhead == null ? trend.slope() : trend.after(secondsAhead[step]));
       }
     }
     prepared = windows;

@@ -73,10 +73,10 @@ public final class FloatSamples {
 
   /** Returns a copy with its own array of values. */
   FloatSamples copy() {
-    double[] own = Arrays.copyOf(values, times.length);
+    double[] copiedValues = Arrays.copyOf(values, times.length);
     return hasOneStart
-        ? new FloatSamples(times, own, startTimes[0])
-        : new FloatSamples(times, own, startTimes);
+        ? new FloatSamples(times, copiedValues, startTimes[0])
+        : new FloatSamples(times, copiedValues, startTimes);
   }
 
   /**

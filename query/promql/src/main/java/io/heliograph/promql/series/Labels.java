@@ -102,18 +102,18 @@ public final class Labels implements Comparable<Labels> {
   public Labels with(Labels others) {
     String[] all = new String[parts.length + others.parts.length];
     int count = 0;
-    int mine = 0;
+    int index = 0;
     int other = 0;
-    while (mine < parts.length || other < others.parts.length) {
+    while (index < parts.length || other < others.parts.length) {
       int order =
-          mine == parts.length
+          index == parts.length
               ? 1
-              : other == others.parts.length ? -1 : parts[mine].compareTo(others.parts[other]);
+              : other == others.parts.length ? -1 : parts[index].compareTo(others.parts[other]);
       String[] from = order < 0 ? parts : others.parts;
-      int at = order < 0 ? mine : other;
+      int at = order < 0 ? index : other;
       all[count++] = from[at];
       all[count++] = from[at + 1];
-      mine += order <= 0 ? 2 : 0;
+      index += order <= 0 ? 2 : 0;
       other += order >= 0 ? 2 : 0;
     }
     return new Labels(count == all.length ? all : Arrays.copyOf(all, count));

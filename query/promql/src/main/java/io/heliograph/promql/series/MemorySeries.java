@@ -28,8 +28,8 @@ public final class MemorySeries implements SeriesSource {
   private boolean reportsResets;
 
   /** Sets whether histogram hints report counter resets. */
-  public void reportResets(boolean isWanted) {
-    reportsResets = isWanted;
+  public void reportResets(boolean isEnabled) {
+    reportsResets = isEnabled;
   }
 
   public void clear() {

@@ -46,12 +46,12 @@ public final class SampleCursor {
    */
   static int firstAfter(long[] times, long time, int expected) {
     int index = expected;
-    int least = Math.max(0, expected - NEAR);
-    while (index > least && times[index - 1] > time) {
+    int low = Math.max(0, expected - NEAR);
+    while (index > low && times[index - 1] > time) {
       index--;
     }
-    int greatest = Math.min(times.length, expected + NEAR);
-    while (index < greatest && times[index] <= time) {
+    int high = Math.min(times.length, expected + NEAR);
+    while (index < high && times[index] <= time) {
       index++;
     }
     boolean isFound =

@@ -39,12 +39,12 @@ record DurationParser(Tokens tokens, ToDoubleFunction<Token> seconds) {
         next.isPresent();
         next = operator(precedence)) {
       BinaryOperator operator = next.get();
-      Token written = tokens.next();
+      Token operatorToken = tokens.next();
       DurationExpr right = duration(operator.rightPrecedence());
       if ((operator == BinaryOperator.DIVIDE || operator == BinaryOperator.MODULO)
           && right instanceof DurationExpr.Literal(double length, boolean ignored)
           && length == 0) {
-        throw tokens.error(written.location(), "duration divided by 0");
+        throw tokens.error(operatorToken.location(), "duration divided by 0");
       }
       left = new DurationExpr.Binary(left, operator, right);
     }

@@ -35,8 +35,8 @@ public final class Durations {
       long millis = 0;
       for (int unit = 0; unit < UNITS.length; unit++) {
         String count = matcher.group(unit + 1);
-        long of = count == null ? 0 : Math.multiplyExact(Long.parseLong(count), UNIT_MILLIS[unit]);
-        millis = Math.addExact(millis, of);
+        long unitTotal = count == null ? 0 : Math.multiplyExact(Long.parseLong(count), UNIT_MILLIS[unit]);
+        millis = Math.addExact(millis, unitTotal);
       }
       return millis > MILLIS_MAX ? Optional.empty() : Optional.of(millis);
     } catch (ArithmeticException | NumberFormatException e) {
@@ -50,12 +50,12 @@ public final class Durations {
       return "0s";
     }
     StringBuilder text = new StringBuilder(millis < 0 ? "-" : "");
-    long left = Math.abs(millis);
+    long remaining = Math.abs(millis);
     for (int unit = 0; unit < UNITS.length; unit++) {
-      boolean isUsable = unit >= WHOLE_UNITS || left % UNIT_MILLIS[unit] == 0;
-      if (left >= UNIT_MILLIS[unit] && isUsable) {
-        text.append(left / UNIT_MILLIS[unit]).append(UNITS[unit]);
-        left %= UNIT_MILLIS[unit];
+      boolean isUsable = unit >= WHOLE_UNITS || remaining % UNIT_MILLIS[unit] == 0;
+      if (remaining >= UNIT_MILLIS[unit] && isUsable) {
+        text.append(remaining / UNIT_MILLIS[unit]).append(UNITS[unit]);
+        remaining %= UNIT_MILLIS[unit];
       }
     }
     return text.toString();

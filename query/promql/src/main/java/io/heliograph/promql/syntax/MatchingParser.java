@@ -12,24 +12,24 @@ record MatchingParser(Tokens tokens, SelectorParser selectors, Modifiers modifie
 
   /** Parses the next operator and its right operand, and checks the operand types. */
   Expr binary(Expr left, BinaryOperator operator, Supplier<Expr> rightSide) {
-    SourceRange written = tokens.operator().location();
+    SourceRange operatorLocation = tokens.operator().location();
     boolean isBool = tokens.takeWord("bool");
     VectorMatching matching = matching();
     Expr right = rightSide.get();
-    requireComparable(left, operator, written, isBool, right);
+    requireComparable(left, operator, operatorLocation, isBool, right);
     boolean areVectors = left.type() == ExprType.VECTOR && right.type() == ExprType.VECTOR;
     if (!areVectors && (!matching.labels().isEmpty() || matching.isFilled())) {
       throw tokens.error(
-          written, "vector matching and fill are allowed only between instant vectors");
+          operatorLocation, "vector matching and fill are allowed only between instant vectors");
     }
     boolean isSet = operator.kind() == BinaryOperator.Kind.SET;
     if (isSet && !areVectors) {
-      throw tokens.error(written, operator.text() + " is allowed only between instant vectors");
+      throw tokens.error(operatorLocation, operator.text() + " is allowed only between instant vectors");
     }
     if (isSet && (matching.cardinality() != Cardinality.ONE_TO_ONE || matching.isFilled())) {
-      throw tokens.error(written, operator.text() + " does not allow grouping or fill");
+      throw tokens.error(operatorLocation, operator.text() + " does not allow grouping or fill");
     }
-    matching.requireDisjoint(tokens, written);
+    matching.requireDisjoint(tokens, operatorLocation);
     return Expr.Binary.of(left, operator, isBool, matching, right);
   }
 
@@ -56,16 +56,16 @@ record MatchingParser(Tokens tokens, SelectorParser selectors, Modifiers modifie
   }
 
   private void requireComparable(
-      Expr left, BinaryOperator operator, SourceRange written, boolean isBool, Expr right) {
+      Expr left, BinaryOperator operator, SourceRange operatorLocation, boolean isBool, Expr right) {
     boolean isComparison = operator.kind() == BinaryOperator.Kind.COMPARISON;
     if (isBool && !isComparison) {
-      throw tokens.error(written, "bool modifier can only be used on comparison operators");
+      throw tokens.error(operatorLocation, "bool modifier can only be used on comparison operators");
     }
     if (isComparison
         && !isBool
         && left.type() == ExprType.SCALAR
         && right.type() == ExprType.SCALAR) {
-      throw tokens.error(written, "comparisons between scalars must use the bool modifier");
+      throw tokens.error(operatorLocation, "comparisons between scalars must use the bool modifier");
     }
     for (Expr side : List.of(left, right)) {
       if (side.type() != ExprType.SCALAR && side.type() != ExprType.VECTOR) {

@@ -125,13 +125,13 @@ public final class Parser {
 
   private Expr word() {
     Token word = tokens.peek();
-    Token behind = tokens.peek(1);
+    Token following = tokens.peek(1);
     if (word.isWord("inf") || word.isWord("nan")) {
       return new Expr.NumberLiteral(modifiers.seconds(tokens.next()), false, word.location());
     }
     Optional<Aggregator> aggregator = Aggregator.of(word.text());
-    boolean isCalled = behind.is("(");
-    if (aggregator.isPresent() && (isCalled || behind.isWord("by") || behind.isWord("without"))) {
+    boolean isCalled = following.is("(");
+    if (aggregator.isPresent() && (isCalled || following.isWord("by") || following.isWord("without"))) {
       tokens.next();
       return aggregation(aggregator.get(), word);
     }

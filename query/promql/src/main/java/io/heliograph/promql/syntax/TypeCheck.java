@@ -27,7 +27,7 @@ record TypeCheck(Tokens tokens) {
       case Expr.Signed signed -> {
         check(signed.expression());
         if (signed.type() != ExprType.SCALAR && signed.type() != ExprType.VECTOR) {
-          throw wrong(signed, "sign of a", ExprType.VECTOR);
+          throw typeError(signed, "sign of a", ExprType.VECTOR);
         }
       }
       case Expr.Subquery subquery -> {
@@ -100,11 +100,11 @@ record TypeCheck(Tokens tokens) {
 
   private void require(Expr expression, ExprType type, String where) {
     if (expression.type() != type) {
-      throw wrong(expression, where + ":", type);
+      throw typeError(expression, where + ":", type);
     }
   }
 
-  private SyntaxException wrong(Expr expression, String detail, ExprType expected) {
+  private SyntaxException typeError(Expr expression, String detail, ExprType expected) {
     return tokens.error(
         expression.location(), detail + " " + expression.type() + " (expected: " + expected + ")");
   }

@@ -40,16 +40,16 @@ public final class AdminApi implements BindableService {
   private static final int MAX_SLOW_QUERIES = 1_000;
 
   /** Bounds how long a subscription takes to notice that its client has disconnected. */
-  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** Limits how long a status waits for another shard. */
-  private static final Duration STATUS_TIME = Duration.ofSeconds(8);
+  /** Limits how long a status request waits for another shard. */
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(8);
 
   private final CallRunner calls;
   private final Shards shards;
   private final IngestFeed feed;
   private final DeletionRequests deletions;
-  private final Reports insight;
+  private final Reports reports;
 
   /** The sources of reports on queries and tenants. */
   public record Reports(QueryPlans plans, SlowQueries slow, UsageReports usage) {}
@@ -59,12 +59,12 @@ public final class AdminApi implements BindableService {
       Shards shards,
       IngestFeed feed,
       DeletionRequests deletions,
-      Reports insight) {
+      Reports reports) {
     this.calls = calls;
     this.shards = shards;
     this.feed = feed;
     this.deletions = deletions;
-    this.insight = insight;
+    this.reports = reports;
   }
 
   @Override
@@ -82,14 +82,14 @@ public final class AdminApi implements BindableService {
         .awaited(
             AdminServiceGrpc.getFlushMethod(),
             (tenant, request) -> onShards(tenant, ShardProgress::flush))
-        .unary(AdminServiceGrpc.getGetQueryPlanMethod(), insight.plans()::plan)
+        .unary(AdminServiceGrpc.getGetQueryPlanMethod(), reports.plans()::plan)
         .light(
             AdminServiceGrpc.getListSlowQueriesMethod(),
             (tenant, request) -> slowQueries(tenant, request.getLimit()))
-        .unary(AdminServiceGrpc.getGetUsageMethod(), insight.usage()::usage)
+        .unary(AdminServiceGrpc.getGetUsageMethod(), reports.usage()::usage)
         .unary(
             AdminServiceGrpc.getListTenantUsageMethod(),
-            (call, request) -> insight.usage().tenants(call))
+            (call, request) -> reports.usage().tenants(call))
         .subscription(AdminServiceGrpc.getDeleteSpansMethod(), this::deleteSpans)
         .add(AdminServiceGrpc.getDeleteLogRecordsMethod(), this::deleteLogRecords)
         .subscription(AdminServiceGrpc.getDeleteDataPointsMethod(), this::deleteDataPoints)
@@ -98,28 +98,28 @@ public final class AdminApi implements BindableService {
 
   /** Gives a budget to a call that has no query slot. */
   private <T> T onShards(String tenant, BiFunction<Shards, Call, T> body) {
-    Budgets budgets = shards.local().shared(Budgets.class).limitedTo(STATUS_TIME);
+    Budgets budgets = shards.local().shared(Budgets.class).limitedTo(STATUS_TIMEOUT);
     try (SearchBudget budget = budgets.begin(Context.current()::isCancelled)) {
       return body.apply(shards, new Call(tenant, budget, false, CallShards.current()));
     }
   }
 
-  private void watch(String tenant, int wanted, ResponseStream<IngestEvent> responses)
+  private void watch(String tenant, int requested, ResponseStream<IngestEvent> responses)
       throws InterruptedException {
-    int recent = ApiErrors.limit("recent", wanted, DEFAULT_RECENT_EVENTS, MAX_RECENT_EVENTS);
+    int recent = ApiErrors.limit("recent", requested, DEFAULT_RECENT_EVENTS, MAX_RECENT_EVENTS);
     try (IngestFeed.Subscription subscription = feed.subscribe(tenant, recent)) {
       while (!responses.isCancelled()) {
-        for (IngestEvent event : subscription.next(POLL)) {
+        for (IngestEvent event : subscription.next(POLL_INTERVAL)) {
           responses.send(event);
         }
       }
     }
   }
 
-  private ListSlowQueriesResponse slowQueries(String tenant, int wanted) {
-    int limit = ApiErrors.limit("limit", wanted, DEFAULT_SLOW_QUERIES, MAX_SLOW_QUERIES);
+  private ListSlowQueriesResponse slowQueries(String tenant, int requested) {
+    int limit = ApiErrors.limit("limit", requested, DEFAULT_SLOW_QUERIES, MAX_SLOW_QUERIES);
     return ListSlowQueriesResponse.newBuilder()
-        .addAllQueries(insight.slow().latest(tenant, limit))
+        .addAllQueries(reports.slow().latest(tenant, limit))
         .build();
   }
 

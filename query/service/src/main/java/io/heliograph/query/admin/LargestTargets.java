@@ -28,7 +28,7 @@ final class LargestTargets {
 
   private static final int COUNT = 3;
 
-  /** Before the tenant's newest point. */
+  /** The time range to search, ending at the tenant's newest point. */
   private static final Duration RANGE = Duration.ofMinutes(10);
 
   /** The search reads the series index, and open pages poll the status every few seconds. */

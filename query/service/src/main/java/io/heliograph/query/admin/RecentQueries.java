@@ -16,16 +16,16 @@ final class RecentQueries {
   private final int sizeBytesMax;
 
   /** In order of access, the most recent last. */
-  private final Map<String, OfTenant> byTenant =
+  private final Map<String, TenantQueries> byTenant =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, OfTenant> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, TenantQueries> eldest) {
           return size() > TENANTS_MAX;
         }
       };
 
   /** One tenant's queries, newest first. */
-  private static final class OfTenant {
+  private static final class TenantQueries {
     final Deque<SlowQuery> queries = new ArrayDeque<>();
     long sizeBytes;
   }
@@ -38,7 +38,7 @@ final class RecentQueries {
   }
 
   synchronized void add(String tenant, SlowQuery query) {
-    OfTenant kept = byTenant.computeIfAbsent(tenant, name -> new OfTenant());
+    TenantQueries kept = byTenant.computeIfAbsent(tenant, name -> new TenantQueries());
     kept.queries.addFirst(query);
     kept.sizeBytes += query.getSerializedSize();
     Iterator<SlowQuery> oldest = kept.queries.descendingIterator();
@@ -50,7 +50,7 @@ final class RecentQueries {
 
   /** Returns a tenant's queries, newest first. */
   synchronized List<SlowQuery> latest(String tenant, int limit) {
-    OfTenant kept = byTenant.get(tenant);
+    TenantQueries kept = byTenant.get(tenant);
     return kept == null ? List.of() : kept.queries.stream().limit(limit).toList();
   }
 }

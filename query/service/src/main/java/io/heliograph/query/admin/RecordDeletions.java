@@ -63,12 +63,12 @@ public final class RecordDeletions {
 
   /** Fails before anything is deleted if a shard is known to be unavailable. */
   DeleteLogRecordsResponse delete(Call call, DeleteLogRecordsRequest request) {
-    Call ofAllShards =
+    Call allShardsCall =
         call.shards().policy().needsAll() ? call : new Call(call.tenant(), call.budget());
-    Selection records = selection(ofAllShards, request);
+    Selection records = selection(allShardsCall, request);
     shards.requireReady();
     DeleteLogRecordsResponse.Builder response = DeleteLogRecordsResponse.newBuilder();
-    for (DeletedRows deleted : shards.all(ofAllShards, DELETE, records).values()) {
+    for (DeletedRows deleted : shards.all(allShardsCall, DELETE, records).values()) {
       response
           .setDeletedCount(response.getDeletedCount() + deleted.count())
           .addAllWarnings(deleted.unread());

@@ -12,7 +12,7 @@ final class RequestText implements Appendable {
   private static final int LENGTH_MAX = 4 << 10;
 
   /** Marks truncated output. */
-  private static final String REST = "…";
+  private static final String ELLIPSIS = "…";
 
   /** Also matches any other escape, so text after an escaped backslash is not unescaped. */
   private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(00(?:26|27|3[cde]))|.)");
@@ -28,16 +28,16 @@ final class RequestText implements Appendable {
 
   /** Returns a request as JSON, truncated if it is too long. */
   static String of(Message request) {
-    RequestText begin = new RequestText();
+    RequestText output = new RequestText();
     try {
-      JsonFormat.printer().omittingInsignificantWhitespace().appendTo(request, begin);
+      JsonFormat.printer().omittingInsignificantWhitespace().appendTo(request, output);
     } catch (FullException e) {
-      begin.text.setLength(LENGTH_MAX);
-      begin.text.append(REST);
+      output.text.setLength(LENGTH_MAX);
+      output.text.append(ELLIPSIS);
     } catch (IOException e) {
-      return REST;
+      return ELLIPSIS;
     }
-    return readable(begin.text);
+    return readable(output.text);
   }
 
   /** Unescapes the HTML special characters that protobuf's JSON printer escapes. */

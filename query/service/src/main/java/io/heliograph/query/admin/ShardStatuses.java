@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Builds the status of a cluster with shards: the sums of their stores, and each by itself. */
+/** Builds the status of a sharded cluster: the totals per store, and the status of each shard. */
 public final class ShardStatuses {
 
   private static final ShardCall<GetStatusRequest, ShardStatus> STATUS =

@@ -30,7 +30,7 @@ public final class SlowQueries implements CompletedCall.Listener {
   private static final int TENANT_BYTES = 512 << 10;
 
   /** The client of a slow query also waits for its plan. */
-  private static final Duration PLAN_TIME = Duration.ofSeconds(1);
+  private static final Duration PLAN_TIMEOUT = Duration.ofSeconds(1);
 
   private final Duration threshold;
   private final QueryPlans plans;
@@ -87,7 +87,7 @@ public final class SlowQueries implements CompletedCall.Listener {
   /** Returns no steps if the query is invalid or planning exceeds its budget. */
   private List<PlanStep> plan(CompletedCall call) {
     try (SearchBudget budget =
-        shard.shared(Budgets.class).limitedTo(PLAN_TIME).begin(() -> false)) {
+        shard.shared(Budgets.class).limitedTo(PLAN_TIMEOUT).begin(() -> false)) {
       Optional<GetQueryPlanRequest> query = PlannedRequests.of(call.request());
       return query
           .map(request -> plans.plan(new Call(call.tenant(), budget), request).getStepsList())

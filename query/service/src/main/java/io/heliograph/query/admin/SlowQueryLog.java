@@ -59,14 +59,14 @@ final class SlowQueryLog {
 
   /** Sanitizes and truncates query text so that it is safe within a log line. */
   static String sanitize(String text) {
-    StringBuilder sanitize = new StringBuilder();
+    StringBuilder sanitized = new StringBuilder();
     text.codePoints()
         .limit(LENGTH_MAX)
         .map(letter -> isPrintable(letter) ? letter : '?')
-        .forEach(sanitize::appendCodePoint);
+        .forEach(sanitized::appendCodePoint);
     return text.codePointCount(0, text.length()) > LENGTH_MAX
-        ? sanitize.append('…').toString()
-        : sanitize.toString();
+        ? sanitized.append('…').toString()
+        : sanitized.toString();
   }
 
   /** Whether a character neither breaks the line nor changes how the rest is displayed. */

@@ -23,9 +23,9 @@ final class SpanLabels {
     Map<String, String> labels = new TreeMap<>();
     for (KeyValue field : fields) {
       String name = field.getKey().equals(SERVICE) ? "service" : unscoped(field.getKey());
-      String free = labels.containsKey(name) ? plain(field.getKey()) : name;
+      String uniqueName = labels.containsKey(name) ? plain(field.getKey()) : name;
       if (!name.equals(Labels.METRIC_NAME)) {
-        labels.put(free, text(field.getValue()));
+        labels.put(uniqueName, text(field.getValue()));
       }
     }
     return Labels.of(labels);

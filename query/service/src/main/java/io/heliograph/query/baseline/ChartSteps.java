@@ -12,8 +12,8 @@ final class ChartSteps {
 
   private static final Duration RANGE_MAX = Duration.ofDays(31);
   private static final int STEPS_MAX = 11_000;
-  private static final int GOOD_STEPS = 300;
-  private static final long LEAST_GOOD_MILLIS = 10_000;
+  private static final int DEFAULT_STEPS = 300;
+  private static final long DEFAULT_STEP_UNIT_MILLIS = 10_000;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private ChartSteps() {}
@@ -27,7 +27,7 @@ final class ChartSteps {
     long end = range.endUnixNanos() / NANOS_PER_MILLI;
     long step =
         request.getStepNanos() == 0
-            ? LEAST_GOOD_MILLIS * Math.ceilDiv(end - start, GOOD_STEPS * LEAST_GOOD_MILLIS)
+            ? DEFAULT_STEP_UNIT_MILLIS * Math.ceilDiv(end - start, DEFAULT_STEPS * DEFAULT_STEP_UNIT_MILLIS)
             : request.getStepNanos() / NANOS_PER_MILLI;
     if (step <= 0) {
       throw ApiErrors.invalid(

@@ -32,7 +32,7 @@ public final class SeriesExpectations {
   private static final int SERIES_MAX = 20;
 
   /** Low, high, the value itself and its score. */
-  private static final int VALUES_A_STEP = 4;
+  private static final int VALUES_PER_STEP = 4;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -46,13 +46,13 @@ public final class SeriesExpectations {
     check(request.getQuery());
     EvaluationSteps steps = ChartSteps.of(request);
     Set<String> warnings = new LinkedHashSet<>();
-    List<ValueSeries> seen = queries.promql(call, request.getQuery(), steps, warnings);
-    if (seen.size() > SERIES_MAX) {
+    List<ValueSeries> observed = queries.promql(call, request.getQuery(), steps, warnings);
+    if (observed.size() > SERIES_MAX) {
       throw ApiErrors.invalid(
           "query",
-          "returns too many series: " + seen.size() + " (expected: at most " + SERIES_MAX + ")");
+          "returns too many series: " + observed.size() + " (expected: at most " + SERIES_MAX + ")");
     }
-    call.budget().reserve(ApiConversions.VALUE_BYTES * VALUES_A_STEP * steps.count() * seen.size());
+    call.budget().reserve(ApiConversions.VALUE_BYTES * VALUES_PER_STEP * steps.count() * observed.size());
     long[] times =
         LongStream.range(0, steps.count())
             .map(step -> steps.start() + step * steps.interval())
@@ -63,8 +63,8 @@ public final class SeriesExpectations {
       response.addTimesUnixNano(time * NANOS_PER_MILLI);
     }
     Map<Labels, ValueSeries> histories =
-        seen.isEmpty() ? Map.of() : histories(call, request.getQuery(), times, warnings);
-    for (ValueSeries series : seen) {
+        observed.isEmpty() ? Map.of() : histories(call, request.getQuery(), times, warnings);
+    for (ValueSeries series : observed) {
       ValueSeries none = new ValueSeries(series.labels(), new long[0], new double[0]);
       ValueSeries history = histories.getOrDefault(series.labels(), none);
       response.addSeries(
@@ -86,8 +86,8 @@ public final class SeriesExpectations {
 
   private Map<Labels, ValueSeries> histories(
       Call call, String query, long[] times, Set<String> warnings) {
-    EvaluationSteps learned = BaselineTraining.history(times[0], times[times.length - 1]);
-    return queries.promql(call, query, learned, warnings).stream()
+    EvaluationSteps trainingSteps = BaselineTraining.history(times[0], times[times.length - 1]);
+    return queries.promql(call, query, trainingSteps, warnings).stream()
         .collect(Collectors.toMap(ValueSeries::labels, Function.identity()));
   }
 
@@ -96,9 +96,9 @@ public final class SeriesExpectations {
     ExpectedSeries.Builder values = ExpectedSeries.newBuilder();
     int next = 0;
     for (int step = 0; step < times.length; step++) {
-      boolean isThere =
+      boolean isPresent =
           next < series.unixMillis().length && series.unixMillis()[next] == times[step];
-      double value = isThere ? series.values()[next++] : Double.NaN;
+      double value = isPresent ? series.values()[next++] : Double.NaN;
       Optional<BaselineRange> range = baselines.get(step);
       values
           .addSeen(value)

@@ -81,7 +81,7 @@ public final class CachedLogHistogram {
       return List.of(Range.closed(range.startUnixNanos(), range.lastUnixNanos()));
     }
 
-    /** Otherwise the last bucket is narrower than the others. */
+    /** False if the last bucket is narrower than the others. */
     @Override
     public boolean isSplittable() {
       return key.lengthNanos % key.buckets == 0;

@@ -17,8 +17,8 @@ final class CachedResults {
   /** Users may run one query over different time ranges. */
   private static final int RANGES_PER_QUERY = 4;
 
-  /** One result may take this fraction of the limit, so that it cannot evict all others. */
-  private static final int ENTRY_SHARE = 2 * RANGES_PER_QUERY;
+  /** One result may take at most the limit divided by this, so that it cannot evict all others. */
+  private static final int ENTRY_SIZE_DIVISOR = 2 * RANGES_PER_QUERY;
 
   private static final int ENTRY_BYTES = 512;
   private static final Duration UNUSED_MAX = Duration.ofHours(1);
@@ -91,7 +91,7 @@ final class CachedResults {
    * Adds a result, replacing entries that it mostly overlaps. A concurrent addition may be lost.
    */
   void put(String tenant, SteppedQuery<?> query, Entry added) {
-    if (added.sizeBytes > Math.min(maxBytes, Integer.MAX_VALUE) / ENTRY_SHARE) {
+    if (added.sizeBytes > Math.min(maxBytes, Integer.MAX_VALUE) / ENTRY_SIZE_DIVISOR) {
       return;
     }
     Key key = Key.of(tenant, query);

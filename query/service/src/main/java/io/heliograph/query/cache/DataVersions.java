@@ -130,7 +130,7 @@ public final class DataVersions {
     long version = in.varint();
     boolean hasRemovals = in.u8() != 0;
     RangeSet<Long> times = TreeRangeSet.create();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       times.add(Range.closed(in.u64(), in.u64()));
     }
     return new DataChanges(version, ImmutableRangeSet.copyOf(times), hasRemovals);

@@ -33,8 +33,8 @@ final class TraceqlSteps implements SteppedQuery<Found> {
   private static final int LABEL_BYTES = 100;
   private static final int EXEMPLAR_BYTES = 110;
 
-  /** Changes that cover more than this fraction of the range invalidate all of it. */
-  private static final int CHANGED_SHARE = 4;
+  /** Changes that cover more than the range divided by this invalidate all of it. */
+  private static final int CHANGED_RANGE_DIVISOR = 4;
 
   /** Requests an exemplar for every step, so that any range can choose among them. */
   static final int EXEMPLAR_PER_STEP = MetricSteps.COUNT_MAX;
@@ -103,7 +103,7 @@ final class TraceqlSteps implements SteppedQuery<Found> {
     }
     double rangeNanos = (double) steps.stepNanos() * steps.count();
     // Removed spans no longer lead to their traces.
-    return changes.hasRemovals() || lengthNanos(changed) > rangeNanos / CHANGED_SHARE
+    return changes.hasRemovals() || lengthNanos(changed) > rangeNanos / CHANGED_RANGE_DIVISOR
         ? TraceExtents.ALL
         : TraceExtents.of(shards, call, changed, Filter.ALL);
   }

@@ -37,9 +37,9 @@ public final class ApiErrors {
   }
 
   /** Parses a field, reporting an {@link IllegalArgumentException} as INVALID_ARGUMENT. */
-  public static <T> T checked(String field, Supplier<T> reading) {
+  public static <T> T checked(String field, Supplier<T> parser) {
     try {
-      return reading.get();
+      return parser.get();
     } catch (IllegalArgumentException e) {
       throw invalid(field, String.valueOf(e.getMessage()));
     }
@@ -84,12 +84,12 @@ public final class ApiErrors {
 
   /**
    * @param value the requested limit; 0 if unset
-   * @param preset the default
+   * @param defaultValue the default
    * @param max the maximum
    */
-  public static int limit(String field, int value, int preset, int max) {
+  public static int limit(String field, int value, int defaultValue, int max) {
     if (value == 0) {
-      return preset;
+      return defaultValue;
     }
     if (value < 0 || value > max) {
       throw invalid(

@@ -53,8 +53,8 @@ public final class CallFailure {
 
   private static Status status(StorageException error) {
     return switch (error) {
-      case CorruptFileException unread when RemoteReadException.isCauseOf(unread) ->
-          Status.UNAVAILABLE.withDescription(unread.getMessage());
+      case CorruptFileException remoteFailure when RemoteReadException.isCauseOf(remoteFailure) ->
+          Status.UNAVAILABLE.withDescription(remoteFailure.getMessage());
       case CorruptFileException corrupt -> Status.DATA_LOSS.withDescription(corrupt.getMessage());
       case UnknownVersionException unknown ->
           Status.FAILED_PRECONDITION.withDescription(unknown.getMessage());

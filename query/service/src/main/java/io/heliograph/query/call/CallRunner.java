@@ -238,8 +238,8 @@ public final class CallRunner implements AutoCloseable {
     }
     try (QuerySlots.Slot slot = take(slots, context, responses, timeout.slot())) {
       long waitedNanos = budgets.nanoTime().getAsLong() - arrivedNanos;
-      Budgets ofTenant = budgets.within(slot.memory());
-      workers.run(() -> compute(context, responses, body, ofTenant, Duration.ofNanos(waitedNanos)));
+      Budgets tenantBudgets = budgets.within(slot.memory());
+      workers.run(() -> compute(context, responses, body, tenantBudgets, Duration.ofNanos(waitedNanos)));
     }
   }
 
@@ -268,9 +268,9 @@ public final class CallRunner implements AutoCloseable {
       CallContext context,
       ResponseStream<T> responses,
       StreamBody<T> body,
-      Budgets ofTenant,
+      Budgets tenantBudgets,
       Duration waited) {
-    try (SearchBudget budget = ofTenant.begin(responses::isCancelled)) {
+    try (SearchBudget budget = tenantBudgets.begin(responses::isCancelled)) {
       Optional<StatusRuntimeException> failure =
           failure(() ->
               body.handle(

@@ -42,7 +42,7 @@ public final class CallShards {
   }
 
   /**
-   * The record of a remote part, for its caller.
+   * The report that a remote part returns to its caller.
    *
    * @param missing the reason for each shard that the part could not reach
    * @param hasBorrowed whether the part read from other shards
@@ -120,7 +120,7 @@ public final class CallShards {
     return "shard " + shard + " is unavailable, so its data is missing (" + reason + ")";
   }
 
-  /** The failure of a call that cannot do without a shard. */
+  /** The failure of a call that requires an unavailable shard. */
   public static StatusRuntimeException unavailable(int shard, String reason) {
     return Status.UNAVAILABLE
         .withDescription("shard " + shard + " is unavailable (" + reason + "); retry later")
@@ -172,7 +172,7 @@ public final class CallShards {
         List.copyOf(warnings), Map.copyOf(missing), required, !replicas.isEmpty(), horizons());
   }
 
-  /** Adds the record of a remote part. */
+  /** Adds the report of a remote part. */
   public synchronized void include(Report report) {
     warnings.addAll(report.warnings);
     report.missing.forEach(missing::putIfAbsent);
