@@ -26,11 +26,11 @@ public final class LoadGenerator {
    */
   public static LoadReport run(Requests requests, OtlpTarget target, LoadOptions options)
       throws IOException, InterruptedException {
-    List<int[]> lanes = lanes(requests, options.senders());
+    List<int[]> assignments = assignments(requests, options.senders());
     SendPace pace = new SendPace(options, System.nanoTime());
     List<Sender> senders = new ArrayList<>();
-    for (int lane = 0; lane < lanes.size(); lane++) {
-      senders.add(new Sender(requests, target, lane, lanes.get(lane), pace));
+    for (int senderIndex = 0; senderIndex < assignments.size(); senderIndex++) {
+      senders.add(new Sender(requests, target, senderIndex, assignments.get(senderIndex), pace));
     }
     long startNanos = System.nanoTime();
     runAll(senders);
@@ -48,21 +48,21 @@ public final class LoadGenerator {
     }
   }
 
-  private static List<int[]> lanes(Requests requests, int senders) {
-    List<List<Integer>> lanes = new ArrayList<>();
+  private static List<int[]> assignments(Requests requests, int senders) {
+    List<List<Integer>> assignments = new ArrayList<>();
     for (int i = 0; i < senders; i++) {
-      lanes.add(new ArrayList<>());
+      assignments.add(new ArrayList<>());
     }
     for (int i = 0; i < requests.size(); i++) {
-      int lane =
+      int senderIndex =
           requests.signal() == Signal.METRICS
               ? Math.floorMod(requests.resource(i), senders)
               : i % senders;
-      lanes.get(lane).add(i);
+      assignments.get(senderIndex).add(i);
     }
-    return lanes.stream()
-        .filter(lane -> !lane.isEmpty())
-        .map(lane -> lane.stream().mapToInt(Integer::intValue).toArray())
+    return assignments.stream()
+        .filter(senderIndex -> !senderIndex.isEmpty())
+        .map(senderIndex -> senderIndex.stream().mapToInt(Integer::intValue).toArray())
         .toList();
   }
 }

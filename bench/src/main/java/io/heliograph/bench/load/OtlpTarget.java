@@ -16,10 +16,10 @@ public interface OtlpTarget extends AutoCloseable {
   /**
    * Sends a request and waits for the response.
    *
-   * @param lane selects the connection; requests with the same value use the same connection
+   * @param senderIndex selects the connection; requests with the same value use the same connection
    * @throws IOException if the request failed or was rejected permanently
    */
-  Outcome send(Signal signal, byte[] request, int lane) throws IOException, InterruptedException;
+  Outcome send(Signal signal, byte[] request, int senderIndex) throws IOException, InterruptedException;
 
   @Override
   void close();

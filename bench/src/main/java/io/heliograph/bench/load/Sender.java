@@ -16,7 +16,7 @@ final class Sender implements Callable<@Nullable Void> {
 
   private final Requests source;
   private final OtlpTarget target;
-  private final int lane;
+  private final int senderIndex;
   private final int[] requests;
   private final SendPace pace;
   private final Histogram ackNanos = new Histogram(SIGNIFICANT_DIGITS);
@@ -25,10 +25,10 @@ final class Sender implements Callable<@Nullable Void> {
   private long bytes;
   private long throttled;
 
-  Sender(Requests source, OtlpTarget target, int lane, int[] requests, SendPace pace) {
+  Sender(Requests source, OtlpTarget target, int senderIndex, int[] requests, SendPace pace) {
     this.source = source;
     this.target = target;
-    this.lane = lane;
+    this.senderIndex = senderIndex;
     this.requests = requests;
     this.pace = pace;
   }
@@ -49,7 +49,7 @@ final class Sender implements Callable<@Nullable Void> {
   private void send(int request) throws IOException, InterruptedException {
     byte[] payload = source.request(request);
     long dueNanos = pace.awaitDue(source.items(request));
-    while (target.send(source.signal(), payload, lane) == OtlpTarget.Outcome.THROTTLED) {
+    while (target.send(source.signal(), payload, senderIndex) == OtlpTarget.Outcome.THROTTLED) {
       if (pace.isOver()) {
         return;
       }

@@ -35,7 +35,7 @@ public class DetectorBenchmark {
   /** The number of distinct steps, so that the input is not predictable. */
   private static final int STEPS = 64;
 
-  private static final int OPERATIONS_OF_SERVICE = 10;
+  private static final int OPERATIONS_PER_SERVICE = 10;
 
   @Param({"1000", "10000"})
   int operations = 1_000;
@@ -51,7 +51,7 @@ public class DetectorBenchmark {
       List<Step.Counts> all = new ArrayList<>();
       for (int k = 0; k < operations; k++) {
         Operation operation =
-            new Operation("service " + k / OPERATIONS_OF_SERVICE, "GET /" + k, "SPAN_KIND_SERVER");
+            new Operation("service " + k / OPERATIONS_PER_SERVICE, "GET /" + k, "SPAN_KIND_SERVER");
         long spans = 20L + random.nextInt(20);
         double logs = spans * (3 + 0.2 * random.nextDouble());
         all.add(new Step.Counts(operation, spans, random.nextInt(2), logs));

@@ -90,14 +90,14 @@ public final class Micro {
     double bytes = rate(result, "bytes");
     double cpuNanos = rate(result, "cpuNanos");
     if (items > 0) {
-      double nanosOfItem = NANOS_PER_SECOND / items;
+      double nanosPerItem = NANOS_PER_SECOND / items;
       figures.add(
-          Figure.of(subject, "time per item", nanosOfItem, "ns")
-              .withError(nanosOfItem * errorShare));
+          Figure.of(subject, "time per item", nanosPerItem, "ns")
+              .withError(nanosPerItem * errorShare));
       // On a shared machine, other processes slow down all but a few iterations.
       double fastest = primary.getStatistics().getMax() / operations;
       figures.add(
-          Figure.of(subject, "time per item, fastest iteration", nanosOfItem / fastest, "ns"));
+          Figure.of(subject, "time per item, fastest iteration", nanosPerItem / fastest, "ns"));
       figures.add(Figure.of(subject, "size per item", bytes / items, "B"));
     }
     figures.add(Figure.of(subject, "rate", bytes / BYTES_PER_MB, "MB/s"));

@@ -108,16 +108,16 @@ public class SpanPageBenchmark {
   }
 
   private void fill() {
-    TraceId open = rows.getFirst().traceId();
+    TraceId currentTraceId = rows.getFirst().traceId();
     for (Row row : rows) {
-      if (!row.traceId().equals(open)) {
-        builder.endTrace(open);
-        open = row.traceId();
+      if (!row.traceId().equals(currentTraceId)) {
+        builder.endTrace(currentTraceId);
+        currentTraceId = row.traceId();
       }
       builder.add(
           view.wrap(row.request(), row.offset(), row.length()), row.resource(), row.scope(), 0);
     }
-    builder.endTrace(open);
+    builder.endTrace(currentTraceId);
     builder.finish();
   }
 

@@ -99,10 +99,10 @@ record GroupingScore(double accuracyPercent, double mixedPercent, int patterns) 
       index.consumer().tick(0, 1);
       TimeRange range =
           index.extent(TENANT, TimeRange.ALL, Filter.ALL, budget).times().orElseThrow();
-      TimeBuckets whole = TimeBuckets.of(TimeRange.ALL, range, 1);
+      TimeBuckets singleBucket = TimeBuckets.of(TimeRange.ALL, range, 1);
       return index
-          .patterns(TENANT, whole, Filter.ALL, RecordPredicate.ALL, Sampling.NONE, budget)
-          .patterns(whole, all -> all, keys -> index.records(TENANT, keys, range, budget));
+          .patterns(TENANT, singleBucket, Filter.ALL, RecordPredicate.ALL, Sampling.NONE, budget)
+          .patterns(singleBucket, all -> all, keys -> index.records(TENANT, keys, range, budget));
     }
   }
 }

@@ -20,7 +20,7 @@ public final class Allocations implements AutoCloseable {
   }
 
   /** Connects to a process that is a JVM. */
-  @SuppressWarnings("BanJNDI") // The address is that of the process which the benchmark started.
+  @SuppressWarnings("BanJNDI") // The address belongs to a process that the benchmark started.
   public static Allocations of(MeasuredProcess process) throws IOException {
     try {
       VirtualMachine machine = VirtualMachine.attach("" + process.pid());

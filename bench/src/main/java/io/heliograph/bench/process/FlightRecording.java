@@ -34,15 +34,15 @@ public final class FlightRecording {
     return CpuProfile.read(file);
   }
 
-  private void command(List<String> words) throws IOException, InterruptedException {
+  private void command(List<String> arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString());
     command.add("" + pid);
-    command.addAll(words);
+    command.addAll(arguments);
     Process jcmd = new ProcessBuilder(command).redirectErrorStream(true).start();
     String result = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (jcmd.waitFor() != 0) {
-      throw new IOException("jcmd " + words + ": " + result.strip());
+      throw new IOException("jcmd " + arguments + ": " + result.strip());
     }
   }
 }

@@ -120,12 +120,12 @@ public final class CorrelateBench {
     List<String> traceIds = Samples.traceIds(requireNonNull(sent.get(Signal.TRACES)), reads);
     // These calls run the most code, so the JIT needs about a minute to warm up.
     new ReadTimer("warm-up", new ArrayList<>())
-        .time("trace to everything", "", traceIds, traceId -> ofTrace(client, traceId));
+        .time("trace to everything", "", traceIds, traceId -> correlateTrace(client, traceId));
     ReadTimer timer = new ReadTimer(items.toString(), figures);
-    timer.time("trace to everything", "p99 < 50 ms", traceIds, traceId -> ofTrace(client, traceId));
-    timer.time("log record to its trace", "", records(client, spans), id -> ofRecord(client, id));
+    timer.time("trace to everything", "p99 < 50 ms", traceIds, traceId -> correlateTrace(client, traceId));
+    timer.time("log record to its trace", "", records(client, spans), id -> correlateRecord(client, id));
     TimeRange last = range(times.last().minus(DataSet.SPAN.dividedBy(2)), times.last());
-    timer.time("series to everything", "", spans, span -> ofSeries(client, span, last));
+    timer.time("series to everything", "", spans, span -> correlateSeries(client, span, last));
     TimeRange half =
         range(
             times.first().plus(Duration.between(times.first(), times.last()).dividedBy(2)),
@@ -155,7 +155,7 @@ public final class CorrelateBench {
         .build();
   }
 
-  private static boolean ofTrace(HeliographClient client, String traceId) {
+  private static boolean correlateTrace(HeliographClient client, String traceId) {
     Iterator<CorrelateResponse> parts =
         client.correlate(CorrelateRequest.newBuilder().setTraceId(traceId).build());
     CorrelateResponse last = CorrelateResponse.getDefaultInstance();
@@ -181,14 +181,14 @@ public final class CorrelateBench {
     return ids;
   }
 
-  private static boolean ofRecord(HeliographClient client, String id) {
+  private static boolean correlateRecord(HeliographClient client, String id) {
     return client
         .correlateLogRecord(CorrelateLogRecordRequest.newBuilder().setId(id).build())
         .getStatistics()
         .getComplete();
   }
 
-  private static boolean ofSeries(HeliographClient client, SpanSample span, TimeRange range) {
+  private static boolean correlateSeries(HeliographClient client, SpanSample span, TimeRange range) {
     return client
         .correlateSeries(
             CorrelateSeriesRequest.newBuilder()

@@ -44,7 +44,7 @@ public final class ExplainBench {
   private static final int SAMPLES = 1_000;
 
   /** The fraction of spans, the longest ones, that count as slow. */
-  private static final double SLOW_PART = 0.01;
+  private static final double SLOW_FRACTION = 0.01;
 
   private static final double NANOS_PER_MILLI = 1e6;
   private static final double BYTES_PER_MB = 1e6;
@@ -133,7 +133,7 @@ public final class ExplainBench {
       List<Samples.SpanSample> spans = Samples.spans(sent, SAMPLES);
       long[] durations =
           spans.stream().mapToLong(Samples.SpanSample::durationNanos).sorted().toArray();
-      long slow = durations[(int) (durations.length * (1 - SLOW_PART))];
+      long slow = durations[(int) (durations.length * (1 - SLOW_FRACTION))];
       queries.put("failed", spans(Filters.field("status", "error")));
       queries.put("slow", spans(Filters.lastingAtLeast(slow)));
       queries.put("a service", spans(Filters.field("service", spans.getFirst().service())));

@@ -129,7 +129,7 @@ public final class HostileBench {
    * Measures the rates and notes CPU usage by thread, including the clients, which share the cores.
    */
   private Rates ratesAndCpu(
-      String runEnvironment,
+      String condition,
       Traffic traffic,
       ServerUnderTest running,
       OtlpTarget target,
@@ -138,7 +138,7 @@ public final class HostileBench {
     CpuTime clientsBefore = CpuTime.ofThisProcess();
     ThreadTimes threadsBefore = running.process().threadTimes();
     Rates rates = rates(traffic, running, target);
-    StringBuilder note = new StringBuilder("Seconds of CPU ").append(runEnvironment);
+    StringBuilder note = new StringBuilder("Seconds of CPU ").append(condition);
     note.append(": clients ").append(seconds(CpuTime.ofThisProcess().minus(clientsBefore)));
     running.process().threadTimes().since(threadsBefore).byName().entrySet().stream()
         .filter(kind -> seconds(kind.getValue()) > 0)

@@ -39,16 +39,16 @@ final class HostileQueryLoad implements AutoCloseable {
 
   /** Starts {@code count} query workers and the same number of live tails. */
   static HostileQueryLoad start(String queryPort, long seed, int count) {
-    HostileQueryLoad all = new HostileQueryLoad(queryPort);
+    HostileQueryLoad load = new HostileQueryLoad(queryPort);
     SplittableRandom random = new SplittableRandom(seed);
     List<HostileRequest> requests = HostileRequests.some(random, REQUESTS);
     for (int i = 0; i < count; i++) {
       int first = i * REQUESTS / count;
       HostileRequest tail = HostileRequests.tail(random);
-      all.clients.add(Thread.ofVirtual().start(() -> all.sendRequests(requests, first)));
-      all.clients.add(Thread.ofVirtual().start(() -> all.sendRequests(tail)));
+      load.clients.add(Thread.ofVirtual().start(() -> load.sendRequests(requests, first)));
+      load.clients.add(Thread.ofVirtual().start(() -> load.sendRequests(tail)));
     }
-    return all;
+    return load;
   }
 
   private void sendRequests(List<HostileRequest> requests, int first) {

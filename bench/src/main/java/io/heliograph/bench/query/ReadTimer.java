@@ -20,7 +20,7 @@ public final class ReadTimer {
   private static final int WARM_UP_PASSES = 10;
 
   /** One in this many cold reads is used for warm-up. The rest are timed. */
-  private static final int COLD_WARM_UP_PART = 5;
+  private static final int COLD_WARM_UP_DIVISOR = 5;
 
   /** The time limit per kind of read, so that slow reads on a large store do not take days. */
   private static final long LIMIT_NANOS = Duration.ofMinutes(1).toNanos();
@@ -63,7 +63,7 @@ public final class ReadTimer {
    * warm-up.
    */
   public <T> void timeCold(String name, List<T> samples, Predicate<T> read) {
-    int first = samples.size() / COLD_WARM_UP_PART;
+    int first = samples.size() / COLD_WARM_UP_DIVISOR;
     samples.subList(0, first).forEach(sample -> isFound(name, sample, read));
     timed(name, "", samples.subList(first, samples.size()), read);
   }

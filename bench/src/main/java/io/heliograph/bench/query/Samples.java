@@ -107,11 +107,11 @@ public final class Samples {
 
   /** Returns at most {@code count} evenly spaced request indexes. */
   public static int[] spread(Requests requests, int count) {
-    int[] places = new int[Math.min(count, requests.size())];
-    for (int i = 0; i < places.length; i++) {
-      places[i] = (int) ((long) i * requests.size() / places.length);
+    int[] indexes = new int[Math.min(count, requests.size())];
+    for (int i = 0; i < indexes.length; i++) {
+      indexes[i] = (int) ((long) i * requests.size() / indexes.length);
     }
-    return places;
+    return indexes;
   }
 
   /**
@@ -188,7 +188,7 @@ public final class Samples {
       }
       TextAttribute tag = null;
       TextAttribute identifier = null;
-      for (TextAttribute attribute : texts(span.attributes())) {
+      for (TextAttribute attribute : stringAttributes(span.attributes())) {
         if (IDENTIFIER.matcher(attribute.value()).find()) {
           identifier = attribute;
         } else {
@@ -207,15 +207,15 @@ public final class Samples {
       }
     }
 
-    private static List<TextAttribute> texts(AttributesView attributes) {
-      List<TextAttribute> texts = new ArrayList<>();
+    private static List<TextAttribute> stringAttributes(AttributesView attributes) {
+      List<TextAttribute> stringAttributes = new ArrayList<>();
       for (int i = 0; i < attributes.size(); i++) {
         KeyValueView attribute = attributes.at(i);
         if (attribute.value().type() == AnyValueType.STRING) {
-          texts.add(new TextAttribute(attribute.key().utf8(), attribute.value().content().utf8()));
+          stringAttributes.add(new TextAttribute(attribute.key().utf8(), attribute.value().content().utf8()));
         }
       }
-      return texts;
+      return stringAttributes;
     }
   }
 

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * A running server in the race. Immutable.
  *
- * @param title of its column in the results
- * @param root URL of its query port
+ * @param title the title of its column in the results
+ * @param root the URL of its query port
  * @param destination the option that makes otlpload send the signal to it
  * @param store the directory of the signal's data
  */

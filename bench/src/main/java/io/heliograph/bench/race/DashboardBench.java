@@ -23,7 +23,7 @@ public final class DashboardBench {
   private static final int REFRESH_SECONDS = 30;
   private static final int REFRESHES = 10;
 
-  /** Samples of a series per request: the fill is not measured. */
+  /** Samples per series per request. Loading the data is not measured. */
   private static final int FILL_BATCH = 120;
 
   private final ServerUnderTest server;

@@ -16,7 +16,7 @@ import java.time.Duration;
  * A query as an HTTP request. It is sent on the calling thread over a connection that stays open,
  * so that the client adds little to a latency of a millisecond. Immutable.
  *
- * @param url with its parameters
+ * @param url the URL, including query parameters
  * @param json the body of a POST; empty for a GET
  * @param bypassesCache whether the request tells the server not to use its result cache
  */
@@ -82,7 +82,7 @@ record HttpQuery(String url, String json, boolean bypassesCache) {
   /**
    * Returns the body of the response.
    *
-   * @throws IOException also if the status is not 200
+   * @throws IOException if the request fails or the status is not 200
    */
   byte[] send() throws IOException {
     HttpURLConnection connection = (HttpURLConnection) URI.create(url).toURL().openConnection();

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
  */
 final class Latencies {
 
-  /** A browser opens as many connections to one host. */
+  /** The number of connections that a browser opens to one host. */
   private static final int CONNECTIONS = 6;
 
   private final Competitor server;

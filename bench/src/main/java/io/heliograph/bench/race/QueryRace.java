@@ -30,7 +30,7 @@ public final class QueryRace {
 
   private static final long HOUR = Duration.ofHours(1).toSeconds();
 
-  /** Samples of a series per request: the fill is not measured. */
+  /** Samples per series per request. Loading the data is not measured. */
   private static final int FILL_BATCH = 8;
 
   private static final int BUCKET_SERIES_PER_HOST = 50;
@@ -87,7 +87,7 @@ public final class QueryRace {
     }
   }
 
-  /** None, unless the default limit would drop series and so make the queries cheaper. */
+  /** Raises the series limit if the default would drop series and make the queries cheaper. */
   private List<String> settings(Signal signal) {
     long buckets = size(Signal.METRICS) * BUCKET_SERIES_PER_HOST;
     return signal == Signal.METRICS && buckets > DEFAULT_SERIES_PER_METRIC

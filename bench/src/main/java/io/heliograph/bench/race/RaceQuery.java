@@ -3,10 +3,10 @@ package io.heliograph.bench.race;
 /**
  * One query, in Heliograph's language for its signal and in the peer's. Immutable.
  *
- * @param name of its row in the results
+ * @param name the name of its row in the results
  * @param text LogQL, TraceQL or PromQL; {@code $range} stands for the whole time range
  * @param logsql the same for VictoriaLogs or VictoriaTraces; empty for PromQL
- * @param stepSeconds of a range query, or {@link #INSTANT}
+ * @param stepSeconds the step of a range query, or {@link #INSTANT}
  */
 record RaceQuery(String name, String text, String logsql, int stepSeconds) {
 

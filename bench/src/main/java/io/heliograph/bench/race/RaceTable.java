@@ -52,7 +52,7 @@ final class RaceTable {
     notes.add(note);
   }
 
-  /** The table. It has no mean if a query failed on Heliograph, which would flatter it. */
+  /** Returns the table. If a query failed on Heliograph, the mean would be biased and is omitted. */
   Section section(String title, String target) {
     List<Figure> all = new ArrayList<>(figures);
     if (!speedups.isEmpty()) {

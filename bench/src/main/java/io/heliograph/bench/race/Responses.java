@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.Set;
 
-/** Keeps a response that is fast because it is empty or partial out of the results. */
+/** Rejects empty and partial responses, whose latency would be misleadingly low. */
 final class Responses {
 
   private static final JsonFactory JSON = new JsonFactory();

@@ -88,7 +88,7 @@ record ServicePages(String api, SecondRange range) {
     return call("TraceService/QueryTraceMetrics", range, "\"query\": \"" + query + "\"");
   }
 
-  /** The statements of a dependency, and the given methods with steps. */
+  /** Returns the request for a dependency's statements, and one with a step for each given RPC. */
   private List<HttpQuery> dependency(String name, long stepSeconds, String... stepped) {
     String fields = "\"name\": \"" + name + "\"";
     String step = ", \"stepNanos\": \"" + stepSeconds * NANOS + "\"";

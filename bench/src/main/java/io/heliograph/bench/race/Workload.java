@@ -27,7 +27,7 @@ final class Workload {
   }
 
   /**
-   * Sends the same log records, which belong to one trace in a thousand records, to each server.
+   * Sends the same log records, with one trace per 1,000 records, to each server.
    */
   void sendLogs(long records, SecondRange range, List<Competitor> servers)
       throws IOException, InterruptedException {
@@ -69,7 +69,7 @@ final class Workload {
   /**
    * Sends the same samples, of 100 series per host, to each server by remote write.
    *
-   * @param batch samples of a series per request
+   * @param batch the number of samples per series per request
    */
   void sendMetrics(long hosts, int batch, SecondRange range, List<Competitor> servers)
       throws IOException, InterruptedException {

@@ -142,7 +142,7 @@ public final class ReceiveBench {
         OtlpTarget target = target(measured.protocol(), grpcPort, httpPort)) {
       Ports.awaitListening(process, httpPort);
       load(file, target, phases.warmUp());
-      figures.addAll(counted(measured, process, file, target));
+      figures.addAll(measureThroughput(measured, process, file, target));
       if (measured.compression() == PayloadCompression.ZSTD) {
         profiles.addAll(profiled(measured, process, file, target));
       }
@@ -161,7 +161,7 @@ public final class ReceiveBench {
     return LoadGenerator.run(file, target, LoadOptions.during(senders, duration));
   }
 
-  private List<Figure> counted(
+  private List<Figure> measureThroughput(
       Case measured, MeasuredProcess process, RequestFile file, OtlpTarget target)
       throws IOException, InterruptedException {
     CpuTime before = process.cpuTime();

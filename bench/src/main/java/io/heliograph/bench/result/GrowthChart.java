@@ -99,7 +99,7 @@ public final class GrowthChart {
   }
 
   private void measure(int x, int y, String name, List<Figure> figures) {
-    double most = figures.stream().mapToDouble(Figure::value).max().orElse(0);
+    double maxValue = figures.stream().mapToDouble(Figure::value).max().orElse(0);
     double first = sizeOf.applyAsDouble(figures.getFirst().subject());
     double decades = Math.log10(sizeOf.applyAsDouble(figures.getLast().subject()) / first);
     text("name", x, y + 14.0, name);
@@ -108,7 +108,7 @@ public final class GrowthChart {
     for (Figure figure : figures) {
       double decade = Math.log10(sizeOf.applyAsDouble(figure.subject()) / first);
       double pointX = x + LEFT + (decades == 0 ? 0 : decade / decades * (RIGHT - LEFT));
-      double pointY = y + BOTTOM - (most == 0 ? 0 : figure.value() / most * (BOTTOM - TOP));
+      double pointY = y + BOTTOM - (maxValue == 0 ? 0 : figure.value() / maxValue * (BOTTOM - TOP));
       points.append(number(pointX)).append(',').append(number(pointY)).append(' ');
       point(pointX, pointY);
       text("value", pointX, pointY - 7, MarkdownTable.number(figure.value()));

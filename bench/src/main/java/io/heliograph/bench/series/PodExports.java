@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  */
 record PodExports(int seriesOfPod, boolean sharesRoutes) {
 
-  private static final int SERIES_OF_METRIC = 20;
+  private static final int SERIES_PER_METRIC = 20;
   private static final List<String> METHODS = List.of("GET", "POST", "PUT", "DELETE");
   private static final InstrumentationScope SCOPE =
       InstrumentationScope.newBuilder()
@@ -36,7 +36,7 @@ record PodExports(int seriesOfPod, boolean sharesRoutes) {
   /** Returns a request with one data point for each of a pod's series. */
   byte[] request(int pod, long timeUnixNanos, int round) {
     ScopeMetrics.Builder scope = ScopeMetrics.newBuilder().setScope(SCOPE);
-    for (int first = 0; first < seriesOfPod; first += SERIES_OF_METRIC) {
+    for (int first = 0; first < seriesOfPod; first += SERIES_PER_METRIC) {
       scope.addMetrics(metric(pod, first, timeUnixNanos, round));
     }
     return MetricsData.newBuilder()
@@ -51,7 +51,7 @@ record PodExports(int seriesOfPod, boolean sharesRoutes) {
         Sum.newBuilder()
             .setIsMonotonic(true)
             .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE);
-    int end = Math.min(first + SERIES_OF_METRIC, seriesOfPod);
+    int end = Math.min(first + SERIES_PER_METRIC, seriesOfPod);
     for (int series = first; series < end; series++) {
       int route = sharesRoutes ? series : pod * seriesOfPod + series;
       sum.addDataPoints(
@@ -65,7 +65,7 @@ record PodExports(int seriesOfPod, boolean sharesRoutes) {
               .setAsInt(count(route, round)));
     }
     return Metric.newBuilder()
-        .setName("http.server.requests." + first / SERIES_OF_METRIC)
+        .setName("http.server.requests." + first / SERIES_PER_METRIC)
         .setUnit("{request}")
         .setSum(sum)
         .build();
@@ -73,8 +73,8 @@ record PodExports(int seriesOfPod, boolean sharesRoutes) {
 
   /** Returns the cumulative request count, which grows by a few dozen per round. */
   private static long count(int route, int round) {
-    int busy = 8 + route % 64;
-    return (long) round * busy + new SplittableRandom((long) round << 32 | route).nextInt(busy);
+    int requestsPerRound = 8 + route % 64;
+    return (long) round * requestsPerRound + new SplittableRandom((long) round << 32 | route).nextInt(requestsPerRound);
   }
 
   /**

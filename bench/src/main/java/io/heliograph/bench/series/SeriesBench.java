@@ -19,7 +19,7 @@ public final class SeriesBench {
 
   private static final Duration INTERVAL = Duration.ofSeconds(15);
   private static final int ROUNDS = (int) Duration.ofHours(2).dividedBy(INTERVAL);
-  private static final int SERIES_OF_POD = 100;
+  private static final int SERIES_PER_POD = 100;
   private static final Duration POD_LIFETIME = Duration.ofMinutes(10);
   private static final int SELECTIONS = 20;
 
@@ -59,12 +59,12 @@ public final class SeriesBench {
   }
 
   private static int register(MeasuredStore store, int count) {
-    PodExports exports = new PodExports(SERIES_OF_POD, false);
-    int pods = count / SERIES_OF_POD;
+    PodExports exports = new PodExports(SERIES_PER_POD, false);
+    int pods = count / SERIES_PER_POD;
     for (int pod = 0; pod < pods; pod++) {
       store.apply(exports.request(pod, store.unixNanos(), 0));
     }
-    return pods * SERIES_OF_POD;
+    return pods * SERIES_PER_POD;
   }
 
   private Section newSeries(MeasuredStore store) {
@@ -83,7 +83,7 @@ public final class SeriesBench {
         List.of(
             count
                 + " series, of "
-                + SERIES_OF_POD
+                + SERIES_PER_POD
                 + " a resource, each with an attribute set of"
                 + " its own.",
             "CPU with the increments that are written meanwhile and with the garbage collector;"
@@ -108,31 +108,31 @@ public final class SeriesBench {
             Filter.not(new Filter.Regex(ROUTE, ".*[1-9]"))));
     List<Figure> figures = new ArrayList<>();
     filters.forEach(
-        (name, filter) -> figures.add(Figure.of("head", name, millisOf(store, filter), "ms")));
+        (name, filter) -> figures.add(Figure.of("head", name, fastestSelectMillis(store, filter), "ms")));
     store.advance(Duration.ofHours(2));
     filters.forEach((name, filter) ->
-        figures.add(Figure.of("sealed block", name, millisOf(store, filter), "ms")));
+        figures.add(Figure.of("sealed block", name, fastestSelectMillis(store, filter), "ms")));
     return new Section(
         "Selecting series",
         figures,
         List.of("Among the same series; the fastest of " + SELECTIONS + "."));
   }
 
-  private static double millisOf(MeasuredStore store, Filter filter) {
-    long least = Long.MAX_VALUE;
+  private static double fastestSelectMillis(MeasuredStore store, Filter filter) {
+    long minNanos = Long.MAX_VALUE;
     for (int i = 0; i < SELECTIONS; i++) {
       long begin = System.nanoTime();
       store.select(filter);
-      least = Math.min(least, System.nanoTime() - begin);
+      minNanos = Math.min(minNanos, System.nanoTime() - begin);
     }
-    return least / 1e6;
+    return minNanos / 1e6;
   }
 
   private Section twoHours() {
-    int pods = series / SAMPLED_DIVISOR / SERIES_OF_POD;
-    int count = pods * SERIES_OF_POD;
+    int pods = series / SAMPLED_DIVISOR / SERIES_PER_POD;
+    int count = pods * SERIES_PER_POD;
     System.err.println("series: two hours of " + count);
-    PodExports exports = new PodExports(SERIES_OF_POD, false);
+    PodExports exports = new PodExports(SERIES_PER_POD, false);
     try (MeasuredStore store = new MeasuredStore(work.resolve("sampled"))) {
       long before = MeasuredStore.heapBytes();
       long heap = 0;
@@ -172,35 +172,35 @@ public final class SeriesBench {
    * Measures churn: each pod is replaced after ten minutes, and all use the same attribute sets.
    */
   private Section churn() {
-    int alive = Math.max(1, series / SAMPLED_DIVISOR / SERIES_OF_POD / 10);
-    int roundsOfPod = (int) POD_LIFETIME.dividedBy(INTERVAL);
+    int alive = Math.max(1, series / SAMPLED_DIVISOR / SERIES_PER_POD / 10);
+    int roundsPerPod = (int) POD_LIFETIME.dividedBy(INTERVAL);
     System.err.println("series: " + alive + " pods that live ten minutes");
-    PodExports exports = new PodExports(SERIES_OF_POD, true);
+    PodExports exports = new PodExports(SERIES_PER_POD, true);
     try (MeasuredStore store = new MeasuredStore(work.resolve("churn"))) {
       for (int round = 0; round < ROUNDS; round++) {
-        int first = round / roundsOfPod * alive;
+        int first = round / roundsPerPod * alive;
         for (int pod = first; pod < first + alive; pod++) {
-          store.apply(exports.request(pod, store.unixNanos() + pod % alive, round % roundsOfPod));
+          store.apply(exports.request(pod, store.unixNanos() + pod % alive, round % roundsPerPod));
         }
         store.advance(INTERVAL);
       }
       store.advance(Duration.ofHours(2));
       MetricStoreStatistics sealed = store.statistics();
-      int pods = ROUNDS / roundsOfPod * alive;
+      int pods = ROUNDS / roundsPerPod * alive;
       double index = sealed.blockIndexBytes();
       double data = sealed.blockBytes() - index;
       return new Section(
           "Pods that live ten minutes",
           List.of(
               figure("index to data", index / data, "").withTarget("<= 0.1"),
-              figure("index per series", index / pods / SERIES_OF_POD, "B"),
-              figure("data per series", data / pods / SERIES_OF_POD, "B")),
+              figure("index per series", index / pods / SERIES_PER_POD, "B"),
+              figure("data per series", data / pods / SERIES_PER_POD, "B")),
           List.of(
               pods
                   + " pods in two hours, "
                   + alive
                   + " at a time, with "
-                  + SERIES_OF_POD
+                  + SERIES_PER_POD
                   + " series and 30 attributes of the resource each.",
               "A point every " + INTERVAL.toSeconds() + " s; sizes in the sealed block."));
     }

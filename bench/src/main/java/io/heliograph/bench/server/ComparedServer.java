@@ -118,11 +118,11 @@ public final class ComparedServer implements AutoCloseable {
 
   /** Loads the servers in turn, rotating which goes first, and returns the number of rounds. */
   public static int takeTurns(
-      List<ComparedServer> servers, List<Traffic> traffic, int senders, Duration least)
+      List<ComparedServer> servers, List<Traffic> traffic, int senders, Duration minDuration)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     int rounds = 0;
-    for (; System.nanoTime() - startNanos < least.toNanos(); rounds++) {
+    for (; System.nanoTime() - startNanos < minDuration.toNanos(); rounds++) {
       for (int i = 0; i < servers.size(); i++) {
         int next = (rounds + i) % servers.size();
         servers.get(next).takeTurn(traffic.get(next), LoadOptions.once(senders));

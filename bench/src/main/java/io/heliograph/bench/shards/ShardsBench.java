@@ -50,7 +50,7 @@ public final class ShardsBench {
     }
   }
 
-  /** The costs of one cluster; without shards and scans if it only received. */
+  /** The costs of one cluster. The lists are empty if only receiving was measured. */
   private record Run(int count, Cost receiving, List<Cost> shards, List<ScanCost> scans) {
 
     String subject() {
@@ -177,10 +177,10 @@ public final class ShardsBench {
   }
 
   private Section indexing(Run one, Run four) {
-    Cost whole = one.shards().getFirst();
+    Cost singleShard = one.shards().getFirst();
     List<Figure> figures = new ArrayList<>();
     for (Run run : List.of(one, four)) {
-      Cost most = run.shards().stream().reduce(Cost::max).orElseThrow();
+      Cost busiest = run.shards().stream().reduce(Cost::max).orElseThrow();
       Cost sum = run.shards().stream().reduce(Cost::plus).orElseThrow();
       String subject = run.subject();
       figures.add(Figure.of(subject, "CPU, all shards", sum.cpuSeconds(), "s"));
@@ -188,14 +188,14 @@ public final class ShardsBench {
           share(
               subject,
               "CPU, busiest shard",
-              most.cpuSeconds() / whole.cpuSeconds(),
+              busiest.cpuSeconds() / singleShard.cpuSeconds(),
               "<= 30 with 4 shards"));
       figures.add(Figure.of(subject, "disk, all shards", sum.megabytes(), "MB"));
       figures.add(
           share(
               subject,
               "disk, fullest shard",
-              most.megabytes() / whole.megabytes(),
+              busiest.megabytes() / singleShard.megabytes(),
               "<= 30 with 4 shards"));
     }
     String load =

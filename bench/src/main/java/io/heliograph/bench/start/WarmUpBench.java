@@ -28,7 +28,7 @@ public final class WarmUpBench {
   private static final int SENDERS = 8;
 
   /** The last third of the rounds counts as warm. */
-  private static final int WARM_PART = 3;
+  private static final int WARM_DIVISOR = 3;
 
   private static final double NANOS_PER_MICRO = 1e3;
 
@@ -40,8 +40,8 @@ public final class WarmUpBench {
    * @param work an empty directory for the server's data
    */
   public WarmUpBench(ServerCommandLine server, Path work, int rounds) {
-    if (rounds < WARM_PART) {
-      throw new IllegalArgumentException("rounds: " + rounds + " (expected: >= " + WARM_PART + ")");
+    if (rounds < WARM_DIVISOR) {
+      throw new IllegalArgumentException("rounds: " + rounds + " (expected: >= " + WARM_DIVISOR + ")");
     }
     this.server = server;
     this.work = work;
@@ -88,7 +88,7 @@ public final class WarmUpBench {
       System.err.println("warm-up: round " + round + " of " + rounds);
       costs.add(round(running, target, traffic.next()));
     }
-    int warmRounds = rounds / WARM_PART;
+    int warmRounds = rounds / WARM_DIVISOR;
     Cost first = costs.getFirst();
     Cost warm = costs.stream().skip(rounds - warmRounds).reduce(Cost::plus).orElseThrow();
     double peakMegabytes = running.process().peakResidentMegabytes();

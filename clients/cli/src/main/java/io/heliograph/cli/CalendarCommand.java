@@ -112,10 +112,10 @@ final class CalendarCommand extends ServerCommand {
   }
 
   private SetCalendarRequest request(CalendarAction chosen, TenantCalendar current) {
-    boolean isOfDate = chosen == CalendarAction.ADD || chosen == CalendarAction.REMOVE;
+    boolean targetsDate = chosen == CalendarAction.ADD || chosen == CalendarAction.REMOVE;
     List<CalendarDay> others =
         current.getDaysList().stream()
-            .filter(day -> !(isOfDate && day.getDate().equals(value)))
+            .filter(day -> !(targetsDate && day.getDate().equals(value)))
             .toList();
     SetCalendarRequest.Builder request =
         SetCalendarRequest.newBuilder()

@@ -50,7 +50,7 @@ final class ChangesCommand extends ServerCommand {
       description =
           "baseline offset, such as 1d (default: the last healthy period before the "
               + "regression)")
-  private @Nullable Duration distance;
+  private @Nullable Duration baselineOffset;
 
   ChangesCommand(Environment environment) {
     super(environment);
@@ -74,12 +74,12 @@ final class ChangesCommand extends ServerCommand {
             .setService(service)
             .setOperation(operation)
             .setRange(bounded)
-            .setHealthyBaseline(distance == null);
-    if (distance != null) {
+            .setHealthyBaseline(baselineOffset == null);
+    if (baselineOffset != null) {
       request.setBaseline(
           TimeRange.newBuilder()
-              .setStartUnixNano(bounded.getStartUnixNano() - distance.toNanos())
-              .setEndUnixNano(bounded.getEndUnixNano() - distance.toNanos()));
+              .setStartUnixNano(bounded.getStartUnixNano() - baselineOffset.toNanos())
+              .setEndUnixNano(bounded.getEndUnixNano() - baselineOffset.toNanos()));
     }
     return request.build();
   }

@@ -237,14 +237,14 @@ final class ErrorsCommand extends ServerCommand {
                         .setOnNew(chosen == Events.NEW || chosen == Events.ALL)
                         .setOnRegression(chosen == Events.REGRESSION || chosen == Events.ALL))
                 .build());
-    ErrorNotifications now = updated.getNotifications();
+    ErrorNotifications settings = updated.getNotifications();
     output.print(
         List.of(updated),
         page ->
             page.line(
                 "notifications for new groups: %s; for regressions: %s"
                     .formatted(
-                        now.getOnNew() ? "on" : "off", now.getOnRegression() ? "on" : "off")));
+                        settings.getOnNew() ? "on" : "off", settings.getOnRegression() ? "on" : "off")));
     return ExitStatus.FOUND;
   }
 }

@@ -33,7 +33,7 @@ final class HostsCommand extends ServerCommand {
   private @Nullable String name;
 
   @Option(names = "--pods", description = "list Kubernetes pods instead of hosts")
-  private boolean isOfPods;
+  private boolean listsPods;
 
   @Option(names = "--service", paramLabel = "NAME", description = "only those running this service")
   private String service = "";
@@ -71,7 +71,7 @@ final class HostsCommand extends ServerCommand {
         client.hosts(
             ListHostsRequest.newBuilder()
                 .setRange(range.range())
-                .setPods(isOfPods)
+                .setPods(listsPods)
                 .setService(service)
                 .setOrderBy(order)
                 .setEnvironment(deployment)
@@ -79,7 +79,7 @@ final class HostsCommand extends ServerCommand {
                 .build());
     output.print(
         response.getHostsList(),
-        page -> page.table(HostTables.list(response.getHostsList(), isOfPods)));
+        page -> page.table(HostTables.list(response.getHostsList(), listsPods)));
     output.notices().incomplete(response.getStatistics());
     if (response.getTotalCount() > response.getHostsCount()) {
       output
@@ -89,7 +89,7 @@ final class HostsCommand extends ServerCommand {
                   .formatted(response.getHostsCount(), response.getTotalCount()));
     }
     return output.found(
-        response.getHostsCount(), "no " + (isOfPods ? "pods" : "hosts") + " in the time range");
+        response.getHostsCount(), "no " + (listsPods ? "pods" : "hosts") + " in the time range");
   }
 
   private int show(HeliographClient client, String qualifiedName) {
@@ -99,7 +99,7 @@ final class HostsCommand extends ServerCommand {
             GetHostRequest.newBuilder()
                 .setName(qualifiedName.substring(slash + 1))
                 .setNamespace(qualifiedName.substring(0, Math.max(0, slash)))
-                .setPod(isOfPods || slash >= 0)
+                .setPod(listsPods || slash >= 0)
                 .setRange(range.range())
                 .setEnvironment(deployment)
                 .build());

@@ -39,7 +39,7 @@ final class ServicesCommand extends ServerCommand {
   @Option(
       names = "--calls",
       description = "list the calls between services (default range: the last hour)")
-  private boolean isOfCalls;
+  private boolean listsCalls;
 
   @Option(
       names = "--environment",
@@ -55,7 +55,7 @@ final class ServicesCommand extends ServerCommand {
   @Override
   public Integer call() {
     try (HeliographClient client = server.connect()) {
-      if (isOfCalls) {
+      if (listsCalls) {
         return calls(client, range.boundedRange(DEFAULT_RANGE));
       }
       return service == null
@@ -110,8 +110,8 @@ final class ServicesCommand extends ServerCommand {
         response.getCallsCount(), response.getStatistics(), "no calls in the time range");
   }
 
-  private int conclude(int found, QueryStatistics statistics, String nothing) {
+  private int conclude(int found, QueryStatistics statistics, String emptyMessage) {
     output.notices().incomplete(statistics);
-    return output.found(found, nothing);
+    return output.found(found, emptyMessage);
   }
 }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "traces", description = "Finds traces, newest first.")
 final class TracesCommand extends ServerCommand {
 
-  private static final int MAX_PAGE = 1_000;
+  private static final int MAX_PAGE_SIZE = 1_000;
 
   @Mixin private final RangeOptions range;
 
@@ -55,26 +55,26 @@ final class TracesCommand extends ServerCommand {
   public Integer call() {
     try (HeliographClient client = server.connect()) {
       Iterator<SearchTracesResponse> pages = client.tracePages(request());
-      int left = limit;
-      boolean areMore = true;
+      int remaining = limit;
+      boolean hasMore = true;
       // Print one table per page, so that only one page is in memory at a time.
-      while (areMore && left > 0) {
+      while (hasMore && remaining > 0) {
         SearchTracesResponse page = pages.next();
         List<TraceSummary> traces =
-            page.getTracesList().subList(0, Math.min(left, page.getTracesCount()));
+            page.getTracesList().subList(0, Math.min(remaining, page.getTracesCount()));
         output.print(traces, shown -> shown.table(TraceListView.table(traces, shown.terminal())));
         output.notices().incomplete(page.getStatistics());
-        left -= traces.size();
-        areMore = pages.hasNext() || traces.size() < page.getTracesCount();
+        remaining -= traces.size();
+        hasMore = pages.hasNext() || traces.size() < page.getTracesCount();
       }
-      return conclude(limit - left, areMore);
+      return conclude(limit - remaining, hasMore);
     }
   }
 
-  private int conclude(int found, boolean areMore) {
+  private int conclude(int found, boolean hasMore) {
     if (found == 0) {
       output.notices().print("no trace matches");
-    } else if (areMore) {
+    } else if (hasMore) {
       output.notices().print("more results exist (raise --limit or narrow the query)");
     }
     return ExitStatus.found(found > 0);
@@ -84,7 +84,7 @@ final class TracesCommand extends ServerCommand {
     SearchTracesRequest.Builder request =
         SearchTracesRequest.newBuilder()
             .setRange(range.range())
-            .setLimit(Math.min(limit, MAX_PAGE))
+            .setLimit(Math.min(limit, MAX_PAGE_SIZE))
             .setOrder(
                 isLongestFirst
                     ? SearchTracesRequest.Order.ORDER_DURATION

@@ -44,7 +44,7 @@ public final class BacktestCommand implements Callable<Integer> {
   private static final long STORED_SECONDS = 28 * 86_400;
 
   /** At most the last two weeks are evaluated. Earlier data is used only for training. */
-  private static final long JUDGED_SECONDS = 14 * 86_400;
+  private static final long EVALUATED_SECONDS = 14 * 86_400;
 
   /** Steps newer than this may still change. */
   private static final long OPEN_SECONDS = 60;
@@ -146,7 +146,7 @@ public final class BacktestCommand implements Callable<Integer> {
   private int run(
       StepSource source,
       DetectorSettings model,
-      BusinessCalendar ofSource,
+      BusinessCalendar sourceCalendar,
       Function<List<Incident>, List<ReplayedCause>> findCauses)
       throws IOException {
     long first = source.firstUnixSeconds();
@@ -155,13 +155,13 @@ public final class BacktestCommand implements Callable<Integer> {
       return ExitStatus.NOT_FOUND;
     }
     long end = source.lastUnixSeconds() + Step.SECONDS;
-    long judged = Math.max(end - JUDGED_SECONDS, first + (end - first) / 2);
+    long evaluationStart = Math.max(end - EVALUATED_SECONDS, first + (end - first) / 2);
     BusinessCalendar calendar =
-        calendars.apply(ofSource, end, new Notices(spec.commandLine().getErr()));
+        calendars.apply(sourceCalendar, end, new Notices(spec.commandLine().getErr()));
     if (alerts != null || incidents != null) {
-      return replay(source, new Replay(model, calendar, judged), findCauses);
+      return replay(source, new Replay(model, calendar, evaluationStart), findCauses);
     }
-    return compare(source, model, calendar, judged, end);
+    return compare(source, model, calendar, evaluationStart, end);
   }
 
   private int replay(
@@ -202,7 +202,7 @@ public final class BacktestCommand implements Callable<Integer> {
   }
 
   private int compare(
-      StepSource source, DetectorSettings model, BusinessCalendar calendar, long judged, long end)
+      StepSource source, DetectorSettings model, BusinessCalendar calendar, long evaluationStart, long end)
       throws IOException {
     boolean isDefault = model.equals(DetectorSettings.STANDARD);
     List<String> names = new ArrayList<>(List.of(isDefault ? "default" : "active"));
@@ -211,12 +211,12 @@ public final class BacktestCommand implements Callable<Integer> {
       names.add("candidate");
       settings.add(candidate);
     }
-    Backtest backtest = new Backtest(seed, judged, calendar, settings);
+    Backtest backtest = new Backtest(seed, evaluationStart, calendar, settings);
     source.forEach(backtest::step);
     QualityTables tables = new QualityTables(names, backtest.qualities());
     String summary =
         "One 30-minute fault every three hours, in the last %.1f days; seed %d"
-                .formatted((end - judged) / 86_400.0, seed)
+                .formatted((end - evaluationStart) / 86_400.0, seed)
             + (isDefault ? "" : "; active model " + model.text());
     PrintWriter out = spec.commandLine().getOut();
     TerminalPage page = new TerminalPage(out, environment.terminal());

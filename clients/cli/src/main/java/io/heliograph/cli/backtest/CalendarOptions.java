@@ -48,8 +48,8 @@ final class CalendarOptions {
 
   /** Uses the calendar among the feature files unless another was given. */
   void useDirectory(Path directory) {
-    Path own = directory.resolve("calendar.ics");
-    file = file == null && Files.exists(own) ? own : file;
+    Path bundled = directory.resolve("calendar.ics");
+    file = file == null && Files.exists(bundled) ? bundled : file;
   }
 
   /**
@@ -58,18 +58,18 @@ final class CalendarOptions {
    * @param unixSeconds the time of the data, around which recurring events are expanded
    * @throws FeatureFileException if the file is invalid
    */
-  BusinessCalendar apply(BusinessCalendar standard, long unixSeconds, Notices notices)
+  BusinessCalendar apply(BusinessCalendar sourceCalendar, long unixSeconds, Notices notices)
       throws IOException {
-    ZoneId chosen = zone == null ? standard.zone() : zone;
+    ZoneId chosen = zone == null ? sourceCalendar.zone() : zone;
     if (file == null) {
-      return new BusinessCalendar(chosen, standard.closures());
+      return new BusinessCalendar(chosen, sourceCalendar.closures());
     }
-    boolean isChosen = zone != null || !chosen.equals(BusinessCalendar.UTC.zone());
+    boolean hasExplicitZone = zone != null || !chosen.equals(BusinessCalendar.UTC.zone());
     try (InputStream in = Files.newInputStream(file)) {
       ICalendarFile read =
           ICalendarFile.parse(
               in.readNBytes(ICalendarFile.BYTES_MAX + 1),
-              isChosen ? Optional.of(chosen) : Optional.empty(),
+              hasExplicitZone ? Optional.of(chosen) : Optional.empty(),
               LocalDate.ofInstant(Instant.ofEpochSecond(unixSeconds), ZoneOffset.UTC));
       read.warnings().forEach(notices::print);
       return read.calendar();

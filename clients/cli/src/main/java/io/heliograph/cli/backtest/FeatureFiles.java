@@ -25,7 +25,7 @@ final class FeatureFiles implements StepSource {
   private static final String FEATURES =
       "unix_seconds,service,operation,spans,errors,sum_log_millis";
 
-  /** With the other signals: the role, and a histogram or the use of a resource. */
+  /** The extended header, which adds the role, and a histogram or a resource's utilization. */
   private static final String ALL_FEATURES = FEATURES + ",role,detail";
 
   private static final String CALLS = "caller,callee";
@@ -41,7 +41,7 @@ final class FeatureFiles implements StepSource {
   /**
    * One line of the features file.
    *
-   * @param share the use of a resource; NaN for other roles
+   * @param share a resource's utilization; NaN for other roles
    */
   private record Row(long unixSeconds, Step.Counts counts, double share) {}
 
@@ -149,11 +149,11 @@ final class FeatureFiles implements StepSource {
             usages.add(new Step.Usage(row.counts().operation(), row.share()));
           }
         }
-        List<Step.Deploy> newest = new ArrayList<>();
+        List<Step.Deploy> stepDeploys = new ArrayList<>();
         for (; deploy < deploys.size() && deploys.get(deploy).unixSeconds() <= now; deploy++) {
-          newest.add(new Step.Deploy(deploys.get(deploy).service(), "version " + (deploy + 1)));
+          stepDeploys.add(new Step.Deploy(deploys.get(deploy).service(), "version " + (deploy + 1)));
         }
-        consumer.accept(new Step(now, counts, calls, newest, usages, false));
+        consumer.accept(new Step(now, counts, calls, stepDeploys, usages, false));
       }
     }
   }

@@ -61,7 +61,7 @@ final class ServerCauses {
     return causes;
   }
 
-  /** Silence of all services has no suspect, and no traces to find one in. */
+  /** Skips an incident in which all services stopped sending: it has no traces to analyze. */
   private ReplayedCause analyse(Incident incident) {
     if (incident.root().isEmpty()) {
       return ReplayedCause.ofDetector(incident);
@@ -75,9 +75,9 @@ final class ServerCauses {
 
   private FindRootCauseRequest request(Incident incident) {
     long opened = incident.openedUnixSeconds();
-    long over = incident.endUnixSeconds();
+    long incidentEnd = incident.endUnixSeconds();
     long latest = Math.clamp(toUnixSeconds, opened, opened + AGE_SECONDS_MAX);
-    long end = over == 0 ? latest : Math.clamp(over, opened, latest);
+    long end = incidentEnd == 0 ? latest : Math.clamp(incidentEnd, opened, latest);
     long start = Math.min(incident.startUnixSeconds(), end - RANGE_SECONDS_MIN);
     long healthy = start - START_ERROR_SECONDS;
     return FindRootCauseRequest.newBuilder()

@@ -27,7 +27,7 @@ final class ServerPart {
   /** Evaluates a query at the end of each step. */
   private final Function<String, List<QueriedSeries>> server;
 
-  /** Both by the start of their step. */
+  /** Both maps are keyed by the start time of the step. */
   private final Map<Long, Map<Operation, Step.Counts>> counts = new TreeMap<>();
 
   private final Map<Long, List<Step.Usage>> usages = new HashMap<>();
@@ -93,12 +93,12 @@ final class ServerPart {
         (operation, sum) -> Step.Counts.ofLogMicros(operation, 0, 0, sum));
   }
 
-  private void add(Role role, String query, BiFunction<Operation, Double, Step.Counts> meaning) {
+  private void add(Role role, String query, BiFunction<Operation, Double, Step.Counts> toCounts) {
     for (QueriedSeries series : server.apply(query)) {
       Operation operation = role.ofLabels(series.getLabelsMap());
       for (int i = 0; i < series.getValuesCount(); i++) {
         if (series.getValues(i) != 0) {
-          add(series.getTimesUnixNano(i), meaning.apply(operation, series.getValues(i)));
+          add(series.getTimesUnixNano(i), toCounts.apply(operation, series.getValues(i)));
         }
       }
     }

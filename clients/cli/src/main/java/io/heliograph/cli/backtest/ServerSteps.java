@@ -77,9 +77,9 @@ final class ServerSteps implements StepSource {
     List<Step.Call> calls = calls(to);
     Map<Long, List<Step.Deploy>> deploys = deploys(from, to);
     for (Step step : steps) {
-      List<Step.Deploy> own = deploys.getOrDefault(step.unixSeconds(), List.of());
+      List<Step.Deploy> stepDeploys = deploys.getOrDefault(step.unixSeconds(), List.of());
       consumer.accept(
-          new Step(step.unixSeconds(), step.counts(), calls, own, step.usages(), false));
+          new Step(step.unixSeconds(), step.counts(), calls, stepDeploys, step.usages(), false));
     }
   }
 

@@ -53,7 +53,7 @@ final class PutCommand extends ServerCommand {
       Optional<GetDocumentResponse> newest =
           version == null ? choice.newest(client) : Optional.empty();
       if (newest.isPresent() && newest.get().getJson().equals(json)) {
-        return done(newest.get().getInfo());
+        return printSaved(newest.get().getInfo());
       }
       long base = newest.map(known -> known.getInfo().getVersion()).orElse(0L);
       PutDocumentRequest request =
@@ -62,11 +62,11 @@ final class PutCommand extends ServerCommand {
               .setBaseVersion(version == null ? base : version)
               .setJson(json)
               .build();
-      return done(client.putDocument(request).getInfo());
+      return printSaved(client.putDocument(request).getInfo());
     }
   }
 
-  private int done(DocumentInfo info) {
+  private int printSaved(DocumentInfo info) {
     output.print(List.of(info), page -> page.table(VersionsCommand.table(List.of(info))));
     return ExitStatus.FOUND;
   }

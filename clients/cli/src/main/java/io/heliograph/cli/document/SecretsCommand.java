@@ -29,10 +29,10 @@ public final class SecretsCommand extends ServerCommand {
       names = "--put",
       paramLabel = "NAME",
       description = "create or update this secret; the value is read from standard input")
-  private String put = "";
+  private String nameToPut = "";
 
   @Option(names = "--delete", paramLabel = "NAME", description = "delete this secret")
-  private String deleted = "";
+  private String nameToDelete = "";
 
   public SecretsCommand(Environment environment) {
     super(environment);
@@ -41,15 +41,15 @@ public final class SecretsCommand extends ServerCommand {
   @Override
   public Integer call() throws IOException {
     try (HeliographClient client = server.connect(author.name())) {
-      if (!put.isEmpty()) {
+      if (!nameToPut.isEmpty()) {
         String value = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
         var _ =
-            client.putSecret(PutSecretRequest.newBuilder().setName(put).setValue(value).build());
+            client.putSecret(PutSecretRequest.newBuilder().setName(nameToPut).setValue(value).build());
       }
-      if (!deleted.isEmpty()) {
-        var _ = client.deleteSecret(DeleteSecretRequest.newBuilder().setName(deleted).build());
+      if (!nameToDelete.isEmpty()) {
+        var _ = client.deleteSecret(DeleteSecretRequest.newBuilder().setName(nameToDelete).build());
       }
-      return put.isEmpty() && deleted.isEmpty() ? list(client) : ExitStatus.FOUND;
+      return nameToPut.isEmpty() && nameToDelete.isEmpty() ? list(client) : ExitStatus.FOUND;
     }
   }
 

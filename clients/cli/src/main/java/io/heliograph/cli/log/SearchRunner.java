@@ -10,7 +10,7 @@ import io.heliograph.client.Parts;
 /** Runs a query in the log search syntax and prints the result. */
 record SearchRunner(HeliographClient client, RangeOptions range, LogPrinter printer) {
 
-  private static final int MAX_PAGE = 10_000;
+  private static final int MAX_PAGE_SIZE = 10_000;
 
   /** Queries stored data and prints the result. */
   void find(String query, boolean isOldestFirst) {
@@ -18,23 +18,23 @@ record SearchRunner(HeliographClient client, RangeOptions range, LogPrinter prin
         SearchLogsRequest.newBuilder()
             .setQuery(query)
             .setRange(range.range())
-            .setLimit((int) Math.min(printer.limit(), MAX_PAGE))
+            .setLimit((int) Math.min(printer.limit(), MAX_PAGE_SIZE))
             .setOrder(
                 isOldestFirst
                     ? SearchLogsRequest.Order.ORDER_OLDEST
                     : SearchLogsRequest.Order.ORDER_NEWEST)
             .build();
     Notices notices = printer.output().notices();
-    boolean areMore = false;
+    boolean hasMore = false;
     try (Parts<SearchLogsResponse> parts = client.searchAllLogs(request)) {
-      while (!areMore && parts.hasNext()) {
+      while (!hasMore && parts.hasNext()) {
         SearchLogsResponse part = parts.next();
-        boolean isWhole = printer.print(part.getBatch());
+        boolean printedAll = printer.print(part.getBatch());
         notices.incomplete(part.getStatistics());
-        areMore = !isWhole || (printer.isFull() && !part.getNextCursor().isEmpty());
+        hasMore = !printedAll || (printer.isFull() && !part.getNextCursor().isEmpty());
       }
     }
-    if (areMore) {
+    if (hasMore) {
       notices.print("more results exist (raise --limit or narrow the query)");
     } else if (!printer.isFound()) {
       notices.print("no log record matches");

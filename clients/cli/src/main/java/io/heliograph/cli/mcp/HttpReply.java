@@ -25,7 +25,7 @@ final class HttpReply {
   private static final String EVENT_STREAM = "text/event-stream";
 
   private final HttpExchange exchange;
-  private final InFlightRequests open = new InFlightRequests();
+  private final InFlightRequests inFlight = new InFlightRequests();
   private volatile boolean hasToolStarted;
   private boolean isStream;
 
@@ -40,7 +40,7 @@ final class HttpReply {
           hasToolStarted = true;
           return tools;
         };
-    return new McpDispatcher.Caller(begin, open, Optional.of(new MirroredHeaders(this::header)));
+    return new McpDispatcher.Caller(begin, inFlight, Optional.of(new MirroredHeaders(this::header)));
   }
 
   private List<String> header(String name) {
@@ -62,7 +62,7 @@ final class HttpReply {
         send(exchange, reply.get().status(), reply.get().json());
       }
     } finally {
-      open.cancelAll();
+      inFlight.cancelAll();
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  */
 final class InFlightRequests {
 
-  private final Map<Object, Context.CancellableContext> open = new ConcurrentHashMap<>();
+  private final Map<Object, Context.CancellableContext> contextsById = new ConcurrentHashMap<>();
 
   /**
    * Registers a request so that it can be cancelled.
@@ -21,14 +21,14 @@ final class InFlightRequests {
    */
   Supplier<Optional<Reply>> add(Object id, Supplier<Reply> work) {
     Context.CancellableContext context = Context.current().withCancellation();
-    open.put(id, context);
+    contextsById.put(id, context);
     return () -> {
       Context outer = context.attach();
       try {
         Optional<Reply> reply = context.isCancelled() ? Optional.empty() : Optional.of(work.get());
         return context.isCancelled() ? Optional.empty() : reply;
       } finally {
-        open.remove(id, context);
+        contextsById.remove(id, context);
         context.detachAndCancel(outer, null);
       }
     };
@@ -36,13 +36,13 @@ final class InFlightRequests {
 
   /** Cancels a request. Does nothing if the request is unknown or has finished. */
   void cancel(Object id) {
-    Context.CancellableContext context = open.get(id);
+    Context.CancellableContext context = contextsById.get(id);
     if (context != null) {
       context.cancel(null);
     }
   }
 
   void cancelAll() {
-    open.values().forEach(context -> context.cancel(null));
+    contextsById.values().forEach(context -> context.cancel(null));
   }
 }

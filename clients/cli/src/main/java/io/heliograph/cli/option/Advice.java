@@ -79,8 +79,8 @@ public record Advice(String address, boolean isTls, boolean hasToken) {
             + ")");
   }
 
-  private String server(String does) {
-    return "the server at " + address + " " + does;
+  private String server(String problem) {
+    return "the server at " + address + " " + problem;
   }
 
   private static List<Throwable> causes(Status status) {

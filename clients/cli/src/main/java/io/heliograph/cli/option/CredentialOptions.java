@@ -62,11 +62,11 @@ final class CredentialOptions {
   }
 
   Credentials readWithoutToken() throws IOException {
-    Optional<Path> authorities = authorities();
+    Optional<Path> caCertificateFile = caCertificateFile();
     Credentials trusting =
-        authorities.isEmpty()
+        caCertificateFile.isEmpty()
             ? Credentials.NONE
-            : Credentials.NONE.withAuthorities(authorities.get());
+            : Credentials.NONE.withAuthorities(caCertificateFile.get());
     if (certificateFile != null) {
       return trusting.withCertificate(certificateFile, keyFile == null ? certificateFile : keyFile);
     }
@@ -82,10 +82,10 @@ final class CredentialOptions {
 
   /** Returns whether a CA file or client certificate is set, which implies TLS. */
   boolean isForTls() {
-    return authorities().isPresent() || certificateFile != null;
+    return caCertificateFile().isPresent() || certificateFile != null;
   }
 
-  private Optional<Path> authorities() {
+  private Optional<Path> caCertificateFile() {
     return Optional.ofNullable(caFile).or(() -> variables.find(CA_FILE).map(Path::of));
   }
 }

@@ -16,16 +16,16 @@ import picocli.CommandLine.Spec;
 public final class OutputOptions {
 
   private final Environment environment;
-  private final boolean isOfTelemetry;
+  private final boolean supportsOtlp;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
   private Format format = Format.TABLE;
 
-  private OutputOptions(Environment environment, boolean isOfTelemetry) {
+  private OutputOptions(Environment environment, boolean supportsOtlp) {
     this.environment = environment;
-    this.isOfTelemetry = isOfTelemetry;
+    this.supportsOtlp = supportsOtlp;
   }
 
   /** Creates options for a command that supports table and JSON output. */
@@ -46,7 +46,7 @@ public final class OutputOptions {
   @SuppressWarnings("unused") // called by picocli
   private void choose(Format chosen) {
     format = chosen;
-    if (!isOfTelemetry) {
+    if (!supportsOtlp) {
       var _ = isJson();
     }
   }
@@ -109,10 +109,10 @@ public final class OutputOptions {
     return new Notices(command.commandLine().getErr());
   }
 
-  /** Returns the exit status of a search. Prints {@code nothing} if there were no results. */
-  public int found(int count, String nothing) {
+  /** Returns the exit status of a search. Prints {@code emptyMessage} if there were no results. */
+  public int found(int count, String emptyMessage) {
     if (count == 0) {
-      notices().print(nothing);
+      notices().print(emptyMessage);
     }
     return ExitStatus.found(count > 0);
   }

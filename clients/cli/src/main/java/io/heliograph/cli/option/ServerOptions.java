@@ -92,31 +92,31 @@ public final class ServerOptions {
    * @param others the failover addresses, in the same format as the server option
    */
   public List<Supplier<HeliographClient>> connectors(String... others) {
-    Credentials shown = read(true);
+    Credentials clientCredentials = read(true);
     return Stream.concat(Stream.of(address), Stream.of(others))
         .map(this::parse)
-        .<Supplier<HeliographClient>>map(server -> () -> connect(server, Optional.empty(), shown))
+        .<Supplier<HeliographClient>>map(server -> () -> connect(server, Optional.empty(), clientCredentials))
         .toList();
   }
 
-  private HeliographClient connect(Address server, Optional<String> principal, Credentials shown) {
-    requireNoOptionAbove();
+  private HeliographClient connect(Address server, Optional<String> principal, Credentials clientCredentials) {
+    requireNoParentOptions();
     if (tenant != null && !TENANT.matcher(tenant).matches()) {
       throw rejection("tenant: '" + tenant + "' (expected: printable ASCII without spaces)");
     }
     return environment
         .connector()
-        .connect(server.url(), new HeliographClient.Options(tenant(), isStrong, principal), shown);
+        .connect(server.url(), new HeliographClient.Options(tenant(), isStrong, principal), clientCredentials);
   }
 
   /**
    * Rejects options before a subcommand. In {@code tokens --server X create} the option would
    * otherwise be ignored, and the request would go to the wrong server.
    */
-  private void requireNoOptionAbove() {
-    CommandLine above = command.commandLine().getParent();
-    if (above != null && !above.getParseResult().matchedOptions().isEmpty()) {
-      String option = above.getParseResult().matchedOptions().getFirst().longestName();
+  private void requireNoParentOptions() {
+    CommandLine parent = command.commandLine().getParent();
+    if (parent != null && !parent.getParseResult().matchedOptions().isEmpty()) {
+      String option = parent.getParseResult().matchedOptions().getFirst().longestName();
       throw rejection(option + ": must come after the subcommand " + command.name());
     }
   }

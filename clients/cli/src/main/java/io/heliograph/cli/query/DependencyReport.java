@@ -37,7 +37,7 @@ public record DependencyReport(
                 .setEnvironment(request.getEnvironment())
                 .build());
     GraphNode.Type type = metrics.getDependency().getNode().getType();
-    GetQueueDelayRequest ofQueue =
+    GetQueueDelayRequest delayRequest =
         GetQueueDelayRequest.newBuilder()
             .setName(request.getName())
             .setRange(request.getRange())
@@ -47,7 +47,7 @@ public record DependencyReport(
         metrics,
         client.statements(request.toBuilder().setType(type).build()),
         type == GraphNode.Type.TYPE_MESSAGING
-            ? Optional.of(client.queueDelay(ofQueue))
+            ? Optional.of(client.queueDelay(delayRequest))
             : Optional.empty());
   }
 

@@ -25,13 +25,13 @@ public final class Cell {
     return text.codePoints().map(Cell::columns).sum();
   }
 
-  private static int columns(int point) {
-    int type = Character.getType(point);
+  private static int columns(int codePoint) {
+    int type = Character.getType(codePoint);
     if (type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK) {
       return 0;
     }
     for (int[] block : WIDE) {
-      if (point >= block[0] && point <= block[1]) {
+      if (codePoint >= block[0] && codePoint <= block[1]) {
         return 2;
       }
     }
@@ -44,13 +44,13 @@ public final class Cell {
       return text;
     }
     StringBuilder kept = new StringBuilder();
-    int left = columns - 1;
-    for (int point : text.codePoints().toArray()) {
-      left -= columns(point);
-      if (left < 0) {
+    int remaining = columns - 1;
+    for (int codePoint : text.codePoints().toArray()) {
+      remaining -= columns(codePoint);
+      if (remaining < 0) {
         break;
       }
-      kept.appendCodePoint(point);
+      kept.appendCodePoint(codePoint);
     }
     return kept + "…";
   }

@@ -48,8 +48,8 @@ public final class Chart {
     for (int line = height - 1; line >= 0; line--) {
       StringBuilder text = new StringBuilder();
       for (int bar : eighths) {
-        int here = Math.clamp(bar - (long) line * STEPS, 0, STEPS);
-        text.append(here == 0 ? ' ' : BARS.charAt(here - 1));
+        int eighthsInLine = Math.clamp(bar - (long) line * STEPS, 0, STEPS);
+        text.append(eighthsInLine == 0 ? ' ' : BARS.charAt(eighthsInLine - 1));
       }
       lines.add(text.toString());
     }
@@ -74,14 +74,14 @@ public final class Chart {
     if (values.length <= columns) {
       return this;
     }
-    double[] fewer = new double[columns];
-    Arrays.fill(fewer, Double.NaN);
+    double[] downsampled = new double[columns];
+    Arrays.fill(downsampled, Double.NaN);
     for (int i = 0; i < values.length; i++) {
       int column = (int) ((long) i * columns / values.length);
-      if (Double.isNaN(fewer[column]) || values[i] > fewer[column]) {
-        fewer[column] = values[i];
+      if (Double.isNaN(downsampled[column]) || values[i] > downsampled[column]) {
+        downsampled[column] = values[i];
       }
     }
-    return new Chart(fewer);
+    return new Chart(downsampled);
   }
 }

@@ -79,20 +79,20 @@ public final class Formats {
   public static String printable(String text) {
     StringBuilder safe = new StringBuilder(text.length());
     text.codePoints()
-        .forEach(point -> {
-          if (point == '\n' || point == '\t' || point == '\r') {
+        .forEach(codePoint -> {
+          if (codePoint == '\n' || codePoint == '\t' || codePoint == '\r') {
             safe.append(' ');
-          } else if (isActive(point)) {
-            safe.append(String.format(Locale.ROOT, "\\u%04x", point));
+          } else if (needsEscaping(codePoint)) {
+            safe.append(String.format(Locale.ROOT, "\\u%04x", codePoint));
           } else {
-            safe.appendCodePoint(point);
+            safe.appendCodePoint(codePoint);
           }
         });
     return safe.toString();
   }
 
-  private static boolean isActive(int point) {
-    return switch (Character.getType(point)) {
+  private static boolean needsEscaping(int codePoint) {
+    return switch (Character.getType(codePoint)) {
       case Character.CONTROL,
           Character.FORMAT,
           Character.LINE_SEPARATOR,
@@ -112,7 +112,7 @@ public final class Formats {
     for (int i = 0; i < json.length(); i++) {
       char c = json.charAt(i);
       // Skip surrogates: no character outside the Basic Multilingual Plane controls a terminal.
-      if (c >= 0x7f && !Character.isSurrogate(c) && isActive(c)) {
+      if (c >= 0x7f && !Character.isSurrogate(c) && needsEscaping(c)) {
         safe.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
       } else {
         safe.append(c);

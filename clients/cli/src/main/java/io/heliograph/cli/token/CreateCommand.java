@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 final class CreateCommand extends ServerCommand {
 
   /** Keeps the expiry time within 63 bits of nanoseconds. */
-  private static final Duration LONGEST = Duration.ofDays(36_500);
+  private static final Duration MAX_LIFETIME = Duration.ofDays(36_500);
 
   private final InstantSource clock;
 
@@ -81,9 +81,9 @@ final class CreateCommand extends ServerCommand {
             .setEndUnixNano(end())
             .build();
     try (HeliographClient client = server.connect()) {
-      CreateTokenResponse made = client.createToken(request);
-      output.print(List.of(made), _ -> output.line(Formats.printable(made.getSecret())));
-      Token token = made.getToken();
+      CreateTokenResponse created = client.createToken(request);
+      output.print(List.of(created), _ -> output.line(Formats.printable(created.getSecret())));
+      Token token = created.getToken();
       output
           .notices()
           .print(
@@ -113,9 +113,9 @@ final class CreateCommand extends ServerCommand {
     if (lifetime == null) {
       return 0;
     }
-    if (lifetime.compareTo(LONGEST) > 0) {
+    if (lifetime.compareTo(MAX_LIFETIME) > 0) {
       throw new ParameterException(
-          spec.commandLine(), "--for: too long (expected: at most " + LONGEST.toDays() + "d)");
+          spec.commandLine(), "--for: too long (expected: at most " + MAX_LIFETIME.toDays() + "d)");
     }
     return TimeParser.unixNanos(clock.instant().plus(lifetime));
   }

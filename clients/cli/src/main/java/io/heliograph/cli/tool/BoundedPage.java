@@ -34,7 +34,7 @@ final class BoundedPage implements Page {
   private final StringBuilder text = new StringBuilder();
   private final List<String> notes = new ArrayList<>();
   private final Map<String, Integer> omitted = new LinkedHashMap<>();
-  private String part = "";
+  private String sectionTitle = "";
   private int bytes;
 
   /**
@@ -56,7 +56,7 @@ final class BoundedPage implements Page {
 
   @Override
   public void title(String title) {
-    part = title;
+    sectionTitle = title;
     line("# " + title);
   }
 
@@ -68,17 +68,17 @@ final class BoundedPage implements Page {
   @Override
   public void line(String line) {
     // A line of telemetry must not contain the closing tag or fill the whole page.
-    String shown = cut(marked(line.stripTrailing()));
+    String shown = cut(escapeClosingTag(line.stripTrailing()));
     int size = shown.getBytes(StandardCharsets.UTF_8).length + 1;
     if (!omitted.isEmpty() || bytes + size > maxBytes - RESERVED_BYTES) {
-      omitted.merge(part, 1, Integer::sum);
+      omitted.merge(sectionTitle, 1, Integer::sum);
     } else {
       text.append(shown).append('\n');
       bytes += size;
     }
   }
 
-  private static String marked(String text) {
+  private static String escapeClosingTag(String text) {
     return text.replace("</telemetry", "<\\/telemetry");
   }
 
@@ -94,7 +94,7 @@ final class BoundedPage implements Page {
 
   /** Adds a note after the result, such as how to get more data. */
   void note(String note) {
-    notes.add(marked(Formats.printable(note)));
+    notes.add(escapeClosingTag(Formats.printable(note)));
   }
 
   /** Adds the reasons why a result is incomplete. */
@@ -114,7 +114,7 @@ final class BoundedPage implements Page {
       page.append("omitted: ").append(Formats.count(lines, "line"));
       omitted.keySet().stream()
           .filter(title -> !title.isEmpty())
-          .forEach(title -> page.append(", from '").append(cut(marked(title))).append('\''));
+          .forEach(title -> page.append(", from '").append(cut(escapeClosingTag(title))).append('\''));
       page.append(" (retry with a larger ")
           .append(ToolArguments.MAX_BYTES)
           .append(", up to ")

@@ -34,30 +34,30 @@ final class CallTreeDigest {
   CallTreeDigest(List<SpanTree.Row> rows, long startUnixNanos) {
     this.rows = rows;
     this.startUnixNanos = startUnixNanos;
-    List<Integer> above = new ArrayList<>();
+    List<Integer> ancestors = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
       int depth = rows.get(i).depth();
-      above.subList(depth, above.size()).clear();
-      (depth == 0 ? roots : children.get(above.getLast())).add(i);
+      ancestors.subList(depth, ancestors.size()).clear();
+      (depth == 0 ? roots : children.get(ancestors.getLast())).add(i);
       children.add(new ArrayList<>());
-      above.add(i);
+      ancestors.add(i);
     }
   }
 
   void print(Page page) {
-    Deque<Call> open = new ArrayDeque<>();
-    push(open, roots, 0, "");
-    while (!open.isEmpty()) {
-      Call call = open.pop();
+    Deque<Call> stack = new ArrayDeque<>();
+    push(stack, roots, 0, "");
+    while (!stack.isEmpty()) {
+      Call call = stack.pop();
       page.line(line(call));
-      List<Integer> below =
+      List<Integer> childSpans =
           call.spans().stream().flatMap(span -> children.get(span).stream()).toList();
-      push(open, below, call.depth() + 1, rows.get(call.spans().getFirst()).service());
+      push(stack, childSpans, call.depth() + 1, rows.get(call.spans().getFirst()).service());
     }
   }
 
   /** Groups spans into calls and pushes them so that the earliest call is on top. */
-  private void push(Deque<Call> open, List<Integer> spans, int depth, String caller) {
+  private void push(Deque<Call> stack, List<Integer> spans, int depth, String caller) {
     Map<String, List<Integer>> calls = new LinkedHashMap<>();
     spans.stream()
         .sorted(Comparator.comparingLong(this::start))
@@ -70,7 +70,7 @@ final class CallTreeDigest {
     Collection<List<Integer>> firstToLast = calls.values();
     new ArrayList<>(firstToLast)
         .reversed()
-        .forEach(call -> open.push(new Call(depth, caller, call)));
+        .forEach(call -> stack.push(new Call(depth, caller, call)));
   }
 
   private Span span(int row) {

@@ -105,20 +105,20 @@ record CatalogueTools(HeliographClient client, Links links) {
   }
 
   private void attributes(ToolArguments arguments, BoundedPage page) {
-    boolean isOfLogs = arguments.text("of").equals("logs");
+    boolean isLogs = arguments.text("of").equals("logs");
     String key = arguments.text("key");
     if (key.isEmpty()) {
-      page.table(keys(isOfLogs, arguments.range()));
-    } else if (isOfLogs) {
+      page.table(keys(isLogs, arguments.range()));
+    } else if (isLogs) {
       logValues(key, arguments, page);
     } else {
       page.table(spanValues(key, arguments));
     }
   }
 
-  private Table keys(boolean isOfLogs, TimeRange range) {
+  private Table keys(boolean isLogs, TimeRange range) {
     List<AttributeKey> keys =
-        isOfLogs
+        isLogs
             ? client
                 .logFields(ListLogFieldsRequest.newBuilder().setRange(range).build())
                 .getFieldsList()
@@ -132,7 +132,7 @@ record CatalogueTools(HeliographClient client, Links links) {
           switch (key.getLevel()) {
             case ATTRIBUTE_LEVEL_RESOURCE -> "resource";
             case ATTRIBUTE_LEVEL_SCOPE -> "scope";
-            case ATTRIBUTE_LEVEL_ITEM -> isOfLogs ? "record" : "span";
+            case ATTRIBUTE_LEVEL_ITEM -> isLogs ? "record" : "span";
             case ATTRIBUTE_LEVEL_EVENT -> "event";
             case ATTRIBUTE_LEVEL_LINK -> "link";
             case ATTRIBUTE_LEVEL_UNSPECIFIED, UNRECOGNIZED -> "";

@@ -99,13 +99,13 @@ record ChangeTools(HeliographClient client, Links links) {
             .setOperation(arguments.text("operation"))
             .setRange(range)
             .setLimit(arguments.count("limit", 10, MAX_ITEMS));
-    long distance = arguments.duration("against", Duration.ZERO).toNanos();
-    request.setHealthyBaseline(distance <= 0);
-    if (distance > 0) {
+    long baselineOffsetNanos = arguments.duration("against", Duration.ZERO).toNanos();
+    request.setHealthyBaseline(baselineOffsetNanos <= 0);
+    if (baselineOffsetNanos > 0) {
       request.setBaseline(
           TimeRange.newBuilder()
-              .setStartUnixNano(range.getStartUnixNano() - distance)
-              .setEndUnixNano(range.getEndUnixNano() - distance));
+              .setStartUnixNano(range.getStartUnixNano() - baselineOffsetNanos)
+              .setEndUnixNano(range.getEndUnixNano() - baselineOffsetNanos));
     }
     GetChangesResponse changes = client.changes(request.build());
     ChangesView.print(changes, page);

@@ -42,38 +42,38 @@ record HostTools(HeliographClient client, Links links) {
 
   private void respond(ToolArguments arguments, BoundedPage page) {
     TimeRange range = arguments.range(Duration.ofHours(1));
-    boolean isOfPods = arguments.text("of").equals("pods");
+    boolean listsPods = arguments.text("of").equals("pods");
     if (arguments.text("name").isEmpty()) {
-      list(arguments, range, isOfPods, page);
+      list(arguments, range, listsPods, page);
     } else {
-      show(arguments, range, isOfPods, page);
+      show(arguments, range, listsPods, page);
     }
   }
 
-  private void list(ToolArguments arguments, TimeRange range, boolean isOfPods, BoundedPage page) {
+  private void list(ToolArguments arguments, TimeRange range, boolean listsPods, BoundedPage page) {
     ListHostsResponse response =
         client.hosts(
             ListHostsRequest.newBuilder()
                 .setRange(range)
-                .setPods(isOfPods)
+                .setPods(listsPods)
                 .setService(arguments.text("service"))
                 .setOrderBy(arguments.text("sort"))
                 .setEnvironment(arguments.text("environment"))
                 .setLimit(arguments.count("limit", HOSTS_DEFAULT, HOSTS_MAX))
                 .build());
-    page.table(HostTables.list(response.getHostsList(), isOfPods));
+    page.table(HostTables.list(response.getHostsList(), listsPods));
     page.note("showing %s of %s".formatted(response.getHostsCount(), response.getTotalCount()));
     page.incomplete(response.getStatistics());
-    page.note("in the browser: " + links.hosts(isOfPods, range));
+    page.note("in the browser: " + links.hosts(listsPods, range));
   }
 
-  private void show(ToolArguments arguments, TimeRange range, boolean isOfPods, BoundedPage page) {
+  private void show(ToolArguments arguments, TimeRange range, boolean listsPods, BoundedPage page) {
     GetHostResponse response =
         client.host(
             GetHostRequest.newBuilder()
                 .setName(arguments.text("name"))
                 .setNamespace(arguments.text("namespace"))
-                .setPod(isOfPods)
+                .setPod(listsPods)
                 .setRange(range)
                 .setEnvironment(arguments.text("environment"))
                 .build());

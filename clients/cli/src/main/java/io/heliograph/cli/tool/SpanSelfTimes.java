@@ -16,27 +16,27 @@ final class SpanSelfTimes {
    * @param rows the spans in waterfall order: parents before children, and siblings by start time
    */
   static long[] nanos(List<SpanTree.Row> rows) {
-    long[] own = new long[rows.size()];
+    long[] selfNanos = new long[rows.size()];
     long[] coveredUntil = new long[rows.size()];
-    List<Integer> above = new ArrayList<>();
-    for (int i = 0; i < own.length; i++) {
+    List<Integer> ancestors = new ArrayList<>();
+    for (int i = 0; i < selfNanos.length; i++) {
       SpanTree.Row row = rows.get(i);
       Span span = row.span();
-      own[i] = Math.max(0, span.getEndTimeUnixNano() - span.getStartTimeUnixNano());
+      selfNanos[i] = Math.max(0, span.getEndTimeUnixNano() - span.getStartTimeUnixNano());
       coveredUntil[i] = span.getStartTimeUnixNano();
-      above.subList(row.depth(), above.size()).clear();
+      ancestors.subList(row.depth(), ancestors.size()).clear();
       if (row.depth() > 0) {
-        int parent = above.getLast();
+        int parent = ancestors.getLast();
         long start = Math.max(span.getStartTimeUnixNano(), coveredUntil[parent]);
         long end =
             Math.min(span.getEndTimeUnixNano(), rows.get(parent).span().getEndTimeUnixNano());
         if (end > start) {
-          own[parent] -= end - start;
+          selfNanos[parent] -= end - start;
           coveredUntil[parent] = end;
         }
       }
-      above.add(i);
+      ancestors.add(i);
     }
-    return own;
+    return selfNanos;
   }
 }

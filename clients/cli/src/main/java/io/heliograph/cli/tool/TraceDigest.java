@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  */
 record TraceDigest(List<SpanTree.Row> rows) {
 
-  private static final int LISTED = 10;
+  private static final int MAX_LISTED_SPANS = 10;
 
   void print(GetCriticalPathResponse path, Page page) {
     long start = rows.stream().mapToLong(row -> row.span().getStartTimeUnixNano()).min().orElse(0);
@@ -55,12 +55,12 @@ record TraceDigest(List<SpanTree.Row> rows) {
     }
     page.title("errors, deepest first");
     Table table = new Table("AT", "DURATION", "SPAN", "SPAN_ID", "MESSAGE");
-    for (SpanTree.Row row : errors.subList(0, Math.min(LISTED, errors.size()))) {
-      table.row(at(row, start), took(row), name(row), id(row), errorText(row.span()));
+    for (SpanTree.Row row : errors.subList(0, Math.min(MAX_LISTED_SPANS, errors.size()))) {
+      table.row(formatOffset(row, start), formatDuration(row), name(row), id(row), errorText(row.span()));
     }
     page.table(table);
-    if (errors.size() > LISTED) {
-      page.line((errors.size() - LISTED) + " more");
+    if (errors.size() > MAX_LISTED_SPANS) {
+      page.line((errors.size() - MAX_LISTED_SPANS) + " more");
     }
   }
 
@@ -80,25 +80,25 @@ record TraceDigest(List<SpanTree.Row> rows) {
   }
 
   private void printSlowest(long start, Page page) {
-    long[] own = SpanSelfTimes.nanos(rows);
+    long[] selfNanos = SpanSelfTimes.nanos(rows);
     page.title("longest self time");
     Table table = new Table("SELF TIME", "DURATION", "AT", "SPAN", "SPAN_ID");
-    IntStream.range(0, own.length)
+    IntStream.range(0, selfNanos.length)
         .boxed()
-        .sorted(Comparator.comparingLong(row -> -own[row]))
-        .limit(LISTED)
+        .sorted(Comparator.comparingLong(row -> -selfNanos[row]))
+        .limit(MAX_LISTED_SPANS)
         .forEach(i -> {
           SpanTree.Row row = rows.get(i);
-          table.row(Formats.duration(own[i]), took(row), at(row, start), name(row), id(row));
+          table.row(Formats.duration(selfNanos[i]), formatDuration(row), formatOffset(row, start), name(row), id(row));
         });
     page.table(table);
   }
 
-  private static String at(SpanTree.Row row, long start) {
+  private static String formatOffset(SpanTree.Row row, long start) {
     return "+" + Formats.duration(Math.max(0, row.span().getStartTimeUnixNano() - start));
   }
 
-  private static String took(SpanTree.Row row) {
+  private static String formatDuration(SpanTree.Row row) {
     return Formats.duration(
         Math.max(0, row.span().getEndTimeUnixNano() - row.span().getStartTimeUnixNano()));
   }

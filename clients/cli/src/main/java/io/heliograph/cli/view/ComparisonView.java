@@ -32,7 +32,7 @@ public final class ComparisonView {
           count(others.getErrorCount()),
           duration(trace),
           duration(others),
-          more(trace.getDurationNanos() - others.getDurationNanos()));
+          signedDuration(trace.getDurationNanos() - others.getDurationNanos()));
     }
     page.table(table);
   }
@@ -48,7 +48,7 @@ public final class ComparisonView {
     return totals.getSpanCount() == 0 ? "" : Formats.duration((long) totals.getDurationNanos());
   }
 
-  private static String more(double nanos) {
+  private static String signedDuration(double nanos) {
     return (nanos < 0 ? "-" : "+") + Formats.duration((long) Math.abs(nanos));
   }
 }

@@ -64,8 +64,8 @@ public record CorrelatedTrace(
       page.line("no spans received for this trace");
       return;
     }
-    byte[] wholeId = rows.getFirst().span().getTraceId().toByteArray();
-    page.title("trace " + HexFormat.of().formatHex(wholeId));
+    byte[] fullId = rows.getFirst().span().getTraceId().toByteArray();
+    page.title("trace " + HexFormat.of().formatHex(fullId));
     Waterfall waterfall = new Waterfall(rows, path);
     page.line(
         Formats.time(waterfall.startUnixNanos())

@@ -24,15 +24,15 @@ public final class IncidentView {
       table.row(
           Formats.printable(incident.getId()),
           Formats.timeSeconds(incident.getStartUnixNano()),
-          lasted(incident),
+          formatDuration(incident),
           label(incident.getLabel()),
           Formats.printable(incident.getSummary()));
     }
     return table;
   }
 
-  private static String lasted(Incident incident) {
-    // Earlier servers report no end.
+  private static String formatDuration(Incident incident) {
+    // Older servers do not report the end time.
     long end =
         incident.getEndUnixNano() != 0 ? incident.getEndUnixNano() : incident.getClosedUnixNano();
     return end == 0 ? "open" : Formats.duration(Math.max(0, end - incident.getStartUnixNano()));

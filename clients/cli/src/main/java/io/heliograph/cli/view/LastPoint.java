@@ -27,8 +27,8 @@ record LastPoint(List<KeyValue> attributes, int pointCount, String value, long t
     };
   }
 
-  private static <P> LastPoint last(List<P> points, BiFunction<P, Integer, LastPoint> shown) {
-    return points.isEmpty() ? NONE : shown.apply(points.getLast(), points.size());
+  private static <P> LastPoint last(List<P> points, BiFunction<P, Integer, LastPoint> formatter) {
+    return points.isEmpty() ? NONE : formatter.apply(points.getLast(), points.size());
   }
 
   private static LastPoint number(NumberDataPoint last, int count) {

@@ -76,11 +76,11 @@ public final class LogLineView {
   }
 
   private static String coloured(String severity, Terminal terminal) {
-    String filled = String.format(Locale.ROOT, "%-5s", severity);
+    String padded = String.format(Locale.ROOT, "%-5s", severity);
     return switch (severity) {
-      case "ERROR", "FATAL" -> terminal.red(filled);
-      case "WARN" -> terminal.yellow(filled);
-      default -> filled;
+      case "ERROR", "FATAL" -> terminal.red(padded);
+      case "WARN" -> terminal.yellow(padded);
+      default -> padded;
     };
   }
 

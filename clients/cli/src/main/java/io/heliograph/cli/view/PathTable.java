@@ -11,11 +11,11 @@ public final class PathTable {
   private PathTable() {}
 
   public static Table of(GetCriticalPathResponse path) {
-    long whole = path.getSharesList().stream().mapToLong(PathShare::getNanos).sum();
+    long totalNanos = path.getSharesList().stream().mapToLong(PathShare::getNanos).sum();
     Table table = new Table(">SHARE", ">TIME", "~OPERATION");
     for (PathShare share : path.getSharesList()) {
       table.row(
-          SpanTotals.percent(share.getNanos(), whole),
+          SpanTotals.percent(share.getNanos(), totalNanos),
           Formats.duration(share.getNanos()),
           Formats.printable(share.getService() + " " + share.getName()));
     }
