@@ -28,7 +28,7 @@ final class TailPosition {
   private static final long TAIL_HASH = 0x7461696cL;
 
   /** Pages per part of a backlog, so that each part reads only a few pages. */
-  private static final int STRETCH_PAGES = 4;
+  private static final int PAGES_PER_PART = 4;
 
   /** The end of the fully delivered frames. */
   private final LogEnds seen;
@@ -112,27 +112,27 @@ final class TailPosition {
         .filter(end -> within == null ? isAhead(end) : end.partition() == within.partition())
         .findFirst()
         .map(end ->
-            stretchEnd(
+            partEnd(
                 snapshot.scan(query.candidates(), query.range(), query.order(), budget), end))
         .map(seen::reaching)
         .orElse(seen);
   }
 
-  private LogPosition stretchEnd(PageScan pages, LogPosition applied) {
+  private LogPosition partEnd(PageScan pages, LogPosition applied) {
     int partition = applied.partition();
-    NavigableSet<Long> begins = new TreeSet<>();
-    begins.add(applied.offset());
+    NavigableSet<Long> startOffsets = new TreeSet<>();
+    startOffsets.add(applied.offset());
     for (Optional<ScannedPage> page = pages.next(); page.isPresent(); page = pages.next()) {
       long begin = page.get().summary().minLogOffset();
       if (page.get().logPartition() == partition
           && begin > seen.end(partition)
           && begin < applied.offset()) {
-        begins.add(begin);
-        if (begins.size() > STRETCH_PAGES) {
-          begins.pollLast();
+        startOffsets.add(begin);
+        if (startOffsets.size() > PAGES_PER_PART) {
+          startOffsets.pollLast();
         }
       }
     }
-    return new LogPosition(partition, begins.last());
+    return new LogPosition(partition, startOffsets.last());
   }
 }

@@ -36,7 +36,7 @@ public record CardinalityCounts(
       Comparator.comparing(KeyEntry::level).thenComparing(KeyEntry::key);
   private static final Comparator<KeyEntry> MAX_VALUES_FIRST =
       Comparator.comparingLong((KeyEntry entry) -> -entry.valueCount()).thenComparing(BY_KEY);
-  private static final Comparator<KeyEntry> MAX_KEYED_FIRST =
+  private static final Comparator<KeyEntry> KEYS_BY_SERIES =
       Comparator.comparingLong((KeyEntry entry) -> -entry.seriesCount()).thenComparing(BY_KEY);
   private static final Comparator<MetricEntry> MAX_SERIES_FIRST =
       Comparator.comparingLong((MetricEntry entry) -> -entry.seriesCount())
@@ -76,7 +76,7 @@ public record CardinalityCounts(
             .map(CardinalityCounts::entry)
             .collect(Comparators.least(limit, MAX_SERIES_FIRST)),
         keys.stream().collect(Comparators.least(limit, MAX_VALUES_FIRST)),
-        keys.stream().collect(Comparators.least(limit, MAX_KEYED_FIRST)),
+        keys.stream().collect(Comparators.least(limit, KEYS_BY_SERIES)),
         attributes.greatest(limit).stream().map(CardinalityCounts::entry).toList(),
         limitedMetrics.subList(0, Math.min(limit, limitedMetrics.size())),
         statistics);

@@ -22,8 +22,8 @@ final class CardinalityReader {
   private final Map<OtlpBytes, Long> metrics = new HashMap<>();
   private final AttributeCounts attributes = new AttributeCounts();
   private long chunks;
-  private long leastTime = Long.MAX_VALUE;
-  private long greatestTime = Long.MIN_VALUE;
+  private long minTime = Long.MAX_VALUE;
+  private long maxTime = Long.MIN_VALUE;
 
   CardinalityReader(ReadSession session, SearchBudget budget) {
     this.session = session;
@@ -36,8 +36,8 @@ final class CardinalityReader {
     return new CardinalityCounts(
         distinct.count(),
         chunks,
-        leastTime,
-        greatestTime,
+        minTime,
+        maxTime,
         metrics,
         attributes,
         limited,
@@ -61,8 +61,8 @@ final class CardinalityReader {
 
   private void add(ReadSource source, SeriesIndex index, int series, int[][] seriesOfPart) {
     chunks++;
-    leastTime = Math.min(leastTime, source.firstTime(series));
-    greatestTime = Math.max(greatestTime, source.lastTime(series));
+    minTime = Math.min(minTime, source.firstTime(series));
+    maxTime = Math.max(maxTime, source.lastTime(series));
     if (distinct.add(index, series)) {
       for (PartKind kind : PartKind.all()) {
         seriesOfPart[kind.index()][index.ordinal(kind, series)]++;

@@ -38,15 +38,15 @@ final class ExemplarReader {
   ExemplarList read() {
     session.untilBudgetEnds(() -> {
       if (query.traceId().length() > 0) {
-        findOfTrace();
+        findByTrace();
       } else {
-        findOfSeries();
+        findBySeries();
       }
     });
     return ExemplarList.choose(found, 0, query, session.statistics());
   }
 
-  private void findOfTrace() {
+  private void findByTrace() {
     new TraceExemplars(session, query.traceId())
         .forEach(
             query.filter(),
@@ -61,7 +61,7 @@ final class ExemplarReader {
     return query.series().isEmpty() || query.series().contains(series);
   }
 
-  private void findOfSeries() {
+  private void findBySeries() {
     List<SelectedSeries> candidates = new ArrayList<>(session.select(query.filter()));
     candidates.removeIf(candidate -> !isWanted(candidate.id()));
     candidates.sort(SelectedSeries.ORDER);

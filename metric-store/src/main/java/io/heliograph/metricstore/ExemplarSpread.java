@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 final class ExemplarSpread {
 
-  private static final int STRETCHES_MAX = 100;
+  private static final int INTERVALS_MAX = 100;
 
   private record Measured(ExemplarList.Entry entry, double value) {}
 
@@ -26,13 +26,13 @@ final class ExemplarSpread {
       return entries;
     }
     // The limit must allow the same number of entries for each interval, or the last get too few.
-    int perStretch = Math.ceilDiv(limit, STRETCHES_MAX);
-    Collection<List<Measured>> stretches = stretches(entries, limit / perStretch);
+    int perInterval = Math.ceilDiv(limit, INTERVALS_MAX);
+    Collection<List<Measured>> intervals = intervals(entries, limit / perInterval);
     List<ExemplarList.Entry> chosen = new ArrayList<>(limit);
     for (int rank = 0; chosen.size() < limit; rank++) {
-      for (List<Measured> stretch : stretches) {
-        if (rank < stretch.size() && chosen.size() < limit) {
-          chosen.add(stretch.get(rank).entry);
+      for (List<Measured> interval : intervals) {
+        if (rank < interval.size() && chosen.size() < limit) {
+          chosen.add(interval.get(rank).entry);
         }
       }
     }
@@ -40,22 +40,22 @@ final class ExemplarSpread {
   }
 
   /** Groups the entries into time intervals, each sorted by descending value. */
-  private static Collection<List<Measured>> stretches(List<ExemplarList.Entry> entries, int count) {
+  private static Collection<List<Measured>> intervals(List<ExemplarList.Entry> entries, int count) {
     LongSummaryStatistics times =
         entries.stream().mapToLong(ExemplarList.Entry::timeUnixNanos).summaryStatistics();
     long length = (times.getMax() - times.getMin()) / count + 1;
-    TreeMap<Long, List<Measured>> stretches = new TreeMap<>();
+    TreeMap<Long, List<Measured>> intervals = new TreeMap<>();
     ExemplarView view = new ExemplarView();
     for (ExemplarList.Entry entry : entries) {
-      stretches
+      intervals
           .computeIfAbsent(
               (entry.timeUnixNanos() - times.getMin()) / length, absent -> new ArrayList<>())
           .add(new Measured(entry, value(view, entry.exemplar().array())));
     }
-    stretches
+    intervals
         .values()
-        .forEach(stretch -> stretch.sort(Comparator.comparingDouble(one -> -one.value)));
-    return stretches.values();
+        .forEach(interval -> interval.sort(Comparator.comparingDouble(one -> -one.value)));
+    return intervals.values();
   }
 
   private static double value(ExemplarView view, byte[] exemplar) {

@@ -50,8 +50,8 @@ final class MetricLister {
       for (SelectedSeries candidate : session.select(filter)) {
         Tally tally = tallies.computeIfAbsent(candidate.parts().metric(), absent -> new Tally());
         tally.series++;
-        for (SelectedSeries.Place place : candidate.places()) {
-          tally.lastTime = Math.max(tally.lastTime, session.lastTime(place));
+        for (SelectedSeries.Place location : candidate.places()) {
+          tally.lastTime = Math.max(tally.lastTime, session.lastTime(location));
         }
       }
     });

@@ -233,7 +233,7 @@ final class PointIngest implements LogConsumer {
         case TRACES -> countSpans(frame, position);
         case LOGS -> log.spans().takeRecords(frame, position, frames);
         case DELETION -> delete(frame, position);
-        case TIME -> takeTime(frame, position);
+        case TIME -> applyTimeFrame(frame, position);
         case DOCUMENT, LANES, HEARTBEAT, FENCED -> {}
       }
       log.end(frame, position);
@@ -255,7 +255,7 @@ final class PointIngest implements LogConsumer {
     heads.endGenerations(log, partition, position.offset());
   }
 
-  private void takeTime(IngestFrame frame, LogPosition position) {
+  private void applyTimeFrame(IngestFrame frame, LogPosition position) {
     SeriesAllowance.in(frame).ifPresent(allowance -> log.series(log.series().with(allowance)));
     SizeCutoff.in(frame, Signal.METRICS).ifPresent(heads::cutOff);
     CapacityAnnouncement.in(frame)
@@ -297,7 +297,7 @@ final class PointIngest implements LogConsumer {
   }
 
   /** Returns a sink that ingests the points of closed steps as part of the given frame. */
-  private SpanSteps.Sink spanMetrics(IngestFrame with, LogPosition position) {
+  private SpanSteps.Sink spanMetrics(IngestFrame sourceFrame, LogPosition position) {
     return new SpanSteps.Sink() {
       @Override
       public void step(String tenant, WireWriter metrics) {
@@ -306,7 +306,7 @@ final class PointIngest implements LogConsumer {
             new IngestFrame(
                 Signal.METRICS,
                 tenant,
-                with.receivedUnixNanos(),
+                sourceFrame.receivedUnixNanos(),
                 IngestFrame.VALID_OTLP_PROTOBUF,
                 metrics.array(),
                 0,

@@ -60,7 +60,7 @@ final class SeriesUsageReader implements ReadSource.Places {
   private double points;
 
   private double sizeBytes;
-  private boolean isCut;
+  private boolean hasPartialOverlap;
 
   SeriesUsageReader(
       ReadSession session, Function<OtlpBytes, String> serviceOfResource, SearchBudget budget) {
@@ -77,7 +77,7 @@ final class SeriesUsageReader implements ReadSource.Places {
         amounts(services),
         amounts(metrics),
         !reads.isFull(),
-        isCut,
+        hasPartialOverlap,
         session.statistics().warnings());
   }
 
@@ -159,11 +159,11 @@ final class SeriesUsageReader implements ReadSource.Places {
   @Override
   public void stored(PointScan block, int row) {
     BlockIndex index = block.index();
-    double share = share(index.firstTime(row), index.lastTime(row));
-    if (share > 0) {
-      isCut |= share < 1;
-      points += share * index.pointCount(row);
-      sizeBytes += share * rowSizes.computeIfAbsent(block, this::rowSizes)[row];
+    double overlapFraction = overlapFraction(index.firstTime(row), index.lastTime(row));
+    if (overlapFraction > 0) {
+      hasPartialOverlap |= overlapFraction < 1;
+      points += overlapFraction * index.pointCount(row);
+      sizeBytes += overlapFraction * rowSizes.computeIfAbsent(block, this::rowSizes)[row];
     }
   }
 
@@ -173,7 +173,7 @@ final class SeriesUsageReader implements ReadSource.Places {
   }
 
   /** The fraction of the time from {@code first} to {@code last} that is inside the range. */
-  private double share(long first, long last) {
+  private double overlapFraction(long first, long last) {
     long from = Math.max(first, session.startUnixNanos());
     long to = Math.min(last, session.endUnixNanos() - 1);
     return from > to ? 0 : (to - from + 1.0) / (last - first + 1.0);

@@ -151,7 +151,7 @@ final class JsonFields {
 
   /* Skips a value by counting brackets, without validating it. */
   static int skip(byte[] text, int from, int end) {
-    int open = 0;
+    int nesting = 0;
     int at = from;
     do {
       switch (text[at]) {
@@ -163,17 +163,17 @@ final class JsonFields {
           at = close + 1;
         }
         case '{', '[' -> {
-          open++;
+          nesting++;
           at++;
         }
         case '}', ']' -> {
-          open--;
+          nesting--;
           at++;
         }
-        default -> at = open > 0 ? at + 1 : Math.max(at + 1, scalarEnd(text, at, end));
+        default -> at = nesting > 0 ? at + 1 : Math.max(at + 1, scalarEnd(text, at, end));
       }
-    } while (open > 0 && at < end);
-    return open == 0 ? at : CORRUPT;
+    } while (nesting > 0 && at < end);
+    return nesting == 0 ? at : CORRUPT;
   }
 
   static int space(byte[] text, int from, int end) {
@@ -184,7 +184,7 @@ final class JsonFields {
     return at;
   }
 
-  static boolean isSpace(byte letter) {
-    return letter >= 0 && letter <= ' ';
+  static boolean isSpace(byte character) {
+    return character >= 0 && character <= ' ';
   }
 }

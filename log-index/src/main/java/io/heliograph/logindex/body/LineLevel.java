@@ -15,7 +15,7 @@ final class LineLevel {
   private static final int HEAD_BYTES = 1_024;
 
   /** A level without a key must be among this many leading words. */
-  private static final int WORDS_BEFORE = 8;
+  private static final int LEADING_WORDS = 8;
 
   private static final String OPENING = " \t[<(|*";
   private static final String CLOSING = " \t]>)|*:,!";
@@ -41,18 +41,18 @@ final class LineLevel {
         at = Math.max(at, EscapedText.closingQuote(text, at + 1, end)) + 1;
       } else if (text[at] == '{' && JsonFields.begins(text, at, end)) {
         return JsonLevel.of(text, at, end);
-      } else if (!isPart(text[at])) {
+      } else if (!isWordByte(text[at])) {
         words += JsonFields.isSpace(text[at++]) ? 1 : 0;
       } else {
         int stop = at;
-        while (stop < end && isPart(text[stop])) {
+        while (stop < end && isWordByte(text[stop])) {
           stop++;
         }
         boolean isKey = stop < end && text[stop] == '=';
         int level =
             isKey
                 ? ofPair(text, from, at, stop, end)
-                : words < WORDS_BEFORE ? ofWord(text, from, at, stop, end, hasName) : 0;
+                : words < LEADING_WORDS ? ofWord(text, from, at, stop, end, hasName) : 0;
         if (level > 0) {
           return level;
         }
@@ -63,12 +63,12 @@ final class LineLevel {
     return 0;
   }
 
-  private static boolean isPart(byte letter) {
-    return letter < 0 || Character.isLetterOrDigit(letter) || "_.-@".indexOf(letter) >= 0;
+  private static boolean isWordByte(byte character) {
+    return character < 0 || Character.isLetterOrDigit(character) || "_.-@".indexOf(character) >= 0;
   }
 
-  private static boolean isLetter(byte letter) {
-    return letter < 0 || Character.isLetter(letter);
+  private static boolean isLetter(byte character) {
+    return character < 0 || Character.isLetter(character);
   }
 
   private static int ofPair(byte[] text, int from, int key, int equals, int end) {
@@ -103,8 +103,8 @@ final class LineLevel {
     return at;
   }
 
-  private static boolean isAfter(String signs, byte[] text, int from, int at) {
-    return at == from || signs.indexOf(text[at - 1]) >= 0;
+  private static boolean isAfter(String delimiters, byte[] text, int from, int at) {
+    return at == from || delimiters.indexOf(text[at - 1]) >= 0;
   }
 
   /**
@@ -118,13 +118,13 @@ final class LineLevel {
     boolean isBracketed =
         (next == ']' || next == '>' || next == '\t') && isAfter("[<:\t", text, from, word);
     boolean isFirst = next == ':' && !hasName;
-    boolean isCapital = isCapital(text, word, stop) && isAfter(OPENING, text, from, word);
-    return (isBracketed || isFirst || isCapital) && CLOSING.indexOf(next) >= 0
+    boolean isUpperCase = isUpperCase(text, word, stop) && isAfter(OPENING, text, from, word);
+    return (isBracketed || isFirst || isUpperCase) && CLOSING.indexOf(next) >= 0
         ? LevelNames.severity(text, word, stop)
         : 0;
   }
 
-  private static boolean isCapital(byte[] text, int from, int to) {
+  private static boolean isUpperCase(byte[] text, int from, int to) {
     for (int at = from; at < to; at++) {
       if (text[at] < 'A' || text[at] > 'Z') {
         return false;
@@ -143,8 +143,8 @@ final class LineLevel {
     return to - from == 5;
   }
 
-  private static int ofLetter(byte letter) {
-    return switch (letter) {
+  private static int ofLetter(byte character) {
+    return switch (character) {
       case 'I' -> 9;
       case 'W' -> 13;
       case 'E' -> 17;

@@ -14,7 +14,7 @@ final class LogfmtFields {
   private final ValueSink sink;
 
   /** No closing quote follows this index, so later quotes are ordinary characters. */
-  private int lastString;
+  private int unclosedQuoteIndex;
 
   LogfmtFields(BodyPath path, JsonFields json, ValueSink sink) {
     this.path = path;
@@ -24,7 +24,7 @@ final class LogfmtFields {
 
   void read(byte[] text, int from, int end) {
     int at = from;
-    lastString = end;
+    unclosedQuoteIndex = end;
     while (at < end) {
       int word = at;
       while (at < end && !JsonFields.isSpace(text[at]) && text[at] != '=' && text[at] != '"') {
@@ -66,12 +66,12 @@ final class LogfmtFields {
       to++;
     }
     if (position != BodyPath.ELSEWHERE && path.endsAt(position)) {
-      bare(text, from, withoutComma(text, from, to));
+      readUnquoted(text, from, withoutComma(text, from, to));
     }
     return to;
   }
 
-  private void bare(byte[] text, int from, int to) {
+  private void readUnquoted(byte[] text, int from, int to) {
     if (!Scalars.read(text, from, to, sink)) {
       sink.text(text, from, to - from);
     }
@@ -82,9 +82,9 @@ final class LogfmtFields {
   }
 
   private int closingQuote(byte[] text, int from, int end) {
-    int close = from < lastString ? EscapedText.closingQuote(text, from + 1, end) : -1;
+    int close = from < unclosedQuoteIndex ? EscapedText.closingQuote(text, from + 1, end) : -1;
     if (close < 0) {
-      lastString = Math.min(lastString, from);
+      unclosedQuoteIndex = Math.min(unclosedQuoteIndex, from);
     }
     return close;
   }

@@ -35,7 +35,7 @@ final class Scalars {
     return switch (text[from]) {
       case 't' -> is(text, from, to, "true") && bool(sink, true);
       case 'f' -> is(text, from, to, "false") && bool(sink, false);
-      case 'n' -> is(text, from, to, "null") && nothing(sink);
+      case 'n' -> is(text, from, to, "null") && nullValue(sink);
       case '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> number(text, from, to, sink);
       default -> false;
     };
@@ -50,7 +50,7 @@ final class Scalars {
     return true;
   }
 
-  private static boolean nothing(ValueSink sink) {
+  private static boolean nullValue(ValueSink sink) {
     sink.other();
     return true;
   }
@@ -70,11 +70,11 @@ final class Scalars {
     return longOrReal(new String(text, from, to - from, ISO_8859_1), at == to, sink);
   }
 
-  private static boolean longOrReal(String number, boolean isWhole, ValueSink sink) {
+  private static boolean longOrReal(String number, boolean isInteger, ValueSink sink) {
     if (!NUMBER.matcher(number).matches()) {
       return false;
     }
-    if (isWhole) {
+    if (isInteger) {
       try {
         sink.integer(Long.parseLong(number));
         return true;

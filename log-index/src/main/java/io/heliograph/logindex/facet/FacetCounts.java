@@ -35,15 +35,15 @@ public final class FacetCounts implements ScalableCounts<FacetCounts> {
 
   private static final int FIELD_OVERHEAD_BYTES = 4_096;
 
-  private final List<Field> chosen;
+  private final List<Field> requestedFields;
   private final SearchBudget budget;
   private final Reservation memory;
   private final Map<Field, ValueCounts> fields = new HashMap<>();
   private long records;
   private boolean hasMoreFields;
 
-  private FacetCounts(List<Field> chosen, SearchBudget budget) {
-    this.chosen = chosen;
+  private FacetCounts(List<Field> requestedFields, SearchBudget budget) {
+    this.requestedFields = requestedFields;
     this.budget = budget;
     this.memory = new Reservation(budget);
   }
@@ -109,10 +109,10 @@ public final class FacetCounts implements ScalableCounts<FacetCounts> {
               budget.checkTime();
               additions.add(() -> update(field, counts -> counts.add(values, weights)));
             });
-    if (chosen.isEmpty()) {
+    if (requestedFields.isEmpty()) {
       tally.everyField();
     }
-    chosen.forEach(tally::field);
+    requestedFields.forEach(tally::field);
     additions.forEach(Runnable::run);
     records += matched.rows().count();
     reserve();

@@ -101,25 +101,23 @@ public final class ValueCounts {
     counts[value] += count;
     distinct = Math.max(distinct, values.size());
     if (values.size() > VALUES_MAX || values.sizeBytes() > BYTES_MAX) {
-      forgetRarest();
+      evictRarest();
     }
   }
 
-  private void forgetRarest() {
+  private void evictRarest() {
     long[] ascending = Arrays.copyOf(counts, values.size());
     Arrays.sort(ascending);
-    int left = values.size() / 2;
-    long least = ascending[values.size() - left];
-    int ofLeast = left - (int) Arrays.stream(ascending).filter(count -> count > least).count();
+    int keptCount = values.size() / 2; long minKeptCount = ascending[values.size() - keptCount]; int tiesToKeep = keptCount - (int) Arrays.stream(ascending).filter(count -> count > minKeptCount).count();
     BytesDictionary kept = new BytesDictionary();
     long[] keptCounts = new long[counts.length];
     for (int value = 0; value < values.size(); value++) {
-      if (counts[value] > least || (counts[value] == least && ofLeast-- > 0)) {
+      if (counts[value] > minKeptCount || (counts[value] == minKeptCount && tiesToKeep-- > 0)) {
         keptCounts[kept.size()] = counts[value];
         kept.add(values.data(), values.start(value), values.length(value));
       }
     }
-    undercount += ascending[values.size() - left - 1];
+    undercount += ascending[values.size() - keptCount - 1];
     values = kept;
     counts = keptCounts;
   }
@@ -185,7 +183,7 @@ public final class ValueCounts {
     read.records = in.varint();
     read.distinct = in.varint();
     read.undercount = in.varint();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       int length = in.size("length of a value", 1 + VALUE_BYTES_MAX);
       read.add(in.array(), in.skip(length), length, in.varint());
     }

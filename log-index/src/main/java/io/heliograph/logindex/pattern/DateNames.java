@@ -64,8 +64,8 @@ final class DateNames {
     return matches;
   }
 
-  private static int lowerCase(byte letter) {
-    return (letter | 0x20) & 0xff;
+  private static int lowerCase(byte character) {
+    return (character | 0x20) & 0xff;
   }
 
   /** Whether a number or another name follows the name that ends at {@code from}. */
@@ -79,7 +79,7 @@ final class DateNames {
   }
 
   /** Whether the byte can separate the parts of a date. */
-  static boolean isSeparator(byte letter) {
-    return letter == ' ' || letter == ',' || letter == '-' || letter == '/';
+  static boolean isSeparator(byte character) {
+    return character == ' ' || character == ',' || character == '-' || character == '/';
   }
 }

@@ -37,8 +37,8 @@ enum MergePass {
   /** Returns the end of the word at {@code from}, or {@code from} if no word starts there. */
   abstract int wordEnd(byte[] text, int from);
 
-  private static boolean isDelimiter(byte letter) {
-    return switch (letter) {
+  private static boolean isDelimiter(byte character) {
+    return switch (character) {
       case ' ',
           '\t',
           '\n',

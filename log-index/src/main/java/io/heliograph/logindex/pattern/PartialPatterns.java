@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * patterns if merged apart, and one if merged together. Confined to one thread at a time.
  *
  * @param sampledRecords the records that were read if pages were sampled; else 0
- * @param samplingInterval one in this many records below warning level was examined, at least
+ * @param samplingInterval at least one in this many records below warning level was examined
  * @param statistics completeness and cost of the scan
  */
 public record PartialPatterns(
@@ -55,7 +55,7 @@ public record PartialPatterns(
    * Merges the templates into patterns, and finds an example of each chosen pattern.
    *
    * @param buckets the time buckets that the records were counted in
-   * @param choice selects and orders the patterns to return, given all, the most frequent first
+   * @param choice receives all patterns, most frequent first, and returns the wanted ones in order
    * @param records looks up records by key
    */
   public LogPatterns patterns(

@@ -32,25 +32,24 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
 
   private final TimeBuckets buckets;
   private final TemplateBuilder builder;
-  private final RecordSampler share;
+  private final RecordSampler sampler;
   private final Role role;
   private final SearchBudget budget;
   private final Reservation memory;
   private TemplateTable all = new TemplateTable();
 
-  /**
-   * @param texts the part of each message to compare
-   * @param share the sample of records to examine
+  /** @param scope the part of each message to compare
+   * @param sampler the sample of records to examine
    */
   PatternCounts(
       TimeBuckets buckets,
-      MessageScope texts,
-      RecordSampler share,
+      MessageScope scope,
+      RecordSampler sampler,
       Role role,
       SearchBudget budget) {
     this.buckets = buckets;
-    this.builder = new TemplateBuilder(texts);
-    this.share = share;
+    this.builder = new TemplateBuilder(scope);
+    this.sampler = sampler;
     this.role = role;
     this.budget = budget;
     this.memory = new Reservation(budget);
@@ -70,7 +69,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
     @Nullable TemplateCounts[] byEntry = new TemplateCounts[column.entryCount()];
     for (int i = 0; i < entries.length; i++) {
       int row = bodies.row(i);
-      int weight = rows.contains(row) ? share.weight(row, times.at(row), severities[row]) : 0;
+      int weight = rows.contains(row) ? sampler.weight(row, times.at(row), severities[row]) : 0;
       if (weight > 0) {
         TemplateCounts tally = tally(column, entries[i], byEntry);
         if (role == Role.BASELINE) {
@@ -83,7 +82,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
     }
     all.tallies.forEach(tally -> tally.end(matched));
     all.records += role == Role.BASELINE ? 0 : rows.count();
-    bound(budget::checkTime);
+    enforceLimits(budget::checkTime);
   }
 
   /**
@@ -108,7 +107,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
     all.addAll(other.all);
 
     other.memory.release();
-    bound(() -> {});
+    enforceLimits(() -> {});
   }
 
   @Override
@@ -119,12 +118,12 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
   }
 
   /**
-   * @param clock called periodically; may throw to abort
+   * @param timeoutCheck called periodically; may throw to abort
    */
-  private void bound(Runnable clock) {
+  private void enforceLimits(Runnable timeoutCheck) {
     memory.growTo(all.sizeBytes());
     if (all.texts.size() > TEMPLATES_MAX) {
-      all = all.reduced(TEMPLATES_MAX / 2, clock);
+      all = all.reduced(TEMPLATES_MAX / 2, timeoutCheck);
     }
   }
 

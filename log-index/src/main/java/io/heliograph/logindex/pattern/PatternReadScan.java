@@ -44,16 +44,16 @@ public final class PatternReadScan {
   /** Counts the templates of first lines, also in a baseline range. */
   public PartialPatterns compare(TimeRange baseline) {
     RecordQuery before = query.within(baseline);
-    RecordSampler share =
+    RecordSampler sampler =
         RecordSampler.of(
             source.countCandidates(query) + source.countCandidates(before), COMPARED_RECORDS);
     PatternCounts counts =
-        source.aggregate(before, counts(MessageScope.FIRST_LINES, share, Role.BASELINE));
-    counts.merge(source.aggregate(query, counts(MessageScope.FIRST_LINES, share, Role.SUBJECT)));
-    return new PartialPatterns(counts.templates(), 0, share.interval(), source.statistics());
+        source.aggregate(before, counts(MessageScope.FIRST_LINES, sampler, Role.BASELINE));
+    counts.merge(source.aggregate(query, counts(MessageScope.FIRST_LINES, sampler, Role.SUBJECT)));
+    return new PartialPatterns(counts.templates(), 0, sampler.interval(), source.statistics());
   }
 
-  private Supplier<PatternCounts> counts(MessageScope texts, RecordSampler share, Role role) {
-    return () -> new PatternCounts(buckets, texts, share, role, source.budget());
+  private Supplier<PatternCounts> counts(MessageScope scope, RecordSampler sampler, Role role) {
+    return () -> new PatternCounts(buckets, scope, sampler, role, source.budget());
   }
 }

@@ -17,7 +17,7 @@ record RecordSampler(int interval) {
   private static final int WARNING = 13;
 
   /**
-   * Returns the sampling that keeps about the wanted number of records.
+   * Returns the sampler that keeps about the wanted number of records.
    *
    * @param wanted the wanted number of records, at least 1
    */

@@ -14,7 +14,7 @@ final class TemplateBuilder {
   /** Number of leading bytes to use. Patterns usually differ near the start of a message. */
   static final int LENGTH_MAX = 512;
 
-  private static final byte[] MORE = "…".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] ELLIPSIS = "…".getBytes(StandardCharsets.UTF_8);
 
   /** A word that starts with a letter is an ID if it has this many digits; utf8 and k8s are not. */
   private static final int ID_DIGITS = 3;
@@ -22,8 +22,8 @@ final class TemplateBuilder {
   /** Minimum length of a hexadecimal ID, which must include a decimal digit. */
   private static final int HEX_ID_LENGTH = 8;
 
-  private final MessageScope texts;
-  private final byte[] template = new byte[LENGTH_MAX + MORE.length];
+  private final MessageScope scope;
+  private final byte[] template = new byte[LENGTH_MAX + ELLIPSIS.length];
   private int length;
 
   /** The length of the template after the last wildcard that stands for a date. */
@@ -33,24 +33,24 @@ final class TemplateBuilder {
   private boolean varies;
 
   /**
-   * @param texts the part of each message to use
+   * @param scope the part of each message to use
    */
-  TemplateBuilder(MessageScope texts) {
-    this.texts = texts;
+  TemplateBuilder(MessageScope scope) {
+    this.scope = scope;
   }
 
   /** Makes the template of {@code text[offset, offset + textLength)}. */
   void make(byte[] text, int offset, int textLength) {
     length = 0;
     dateEnd = 0;
-    boolean isCut = textLength > LENGTH_MAX;
+    boolean isTruncated = textLength > LENGTH_MAX;
     int end = offset + Math.min(textLength, LENGTH_MAX);
     int at = offset;
     while (at < end) {
       int kind = TextRuns.kind(text[at]);
       if (kind == 0) {
-        if (text[at] == '\n' && texts == MessageScope.FIRST_LINES) {
-          isCut = true;
+        if (text[at] == '\n' && scope == MessageScope.FIRST_LINES) {
+          isTruncated = true;
           break;
         }
         template[length++] = text[at++];
@@ -60,7 +60,7 @@ final class TemplateBuilder {
       } else {
         int begin = length;
         int stop = copyWord(text, at, end);
-        if (stop == end && isCut) {
+        if (stop == end && isTruncated) {
           length = begin;
           break;
         }
@@ -76,9 +76,9 @@ final class TemplateBuilder {
         at = Math.max(stop, addressEnd);
       }
     }
-    if (isCut) {
-      System.arraycopy(MORE, 0, template, length, MORE.length);
-      length += MORE.length;
+    if (isTruncated) {
+      System.arraycopy(ELLIPSIS, 0, template, length, ELLIPSIS.length);
+      length += ELLIPSIS.length;
     }
   }
 

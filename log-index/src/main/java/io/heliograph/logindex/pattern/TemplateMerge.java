@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Merges templates that differ only in variable words. Confined to one thread.
  *
  * <p>Templates with the same number of words and the same separators form a group. A word position
- * with at most {@value #FEW} distinct words distinguishes patterns (accepted, rejected), so the
+ * with at most {@value #DISTINGUISHING_WORDS_MAX} distinct words distinguishes patterns (accepted, rejected), so the
  * group is split by it. The remaining positions, with more distinct words, are variables (names,
  * symbols), and the group becomes one template. If too few positions are constant, however, the
  * templates have too little in common and the group is split again. These steps run once for each
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class TemplateMerge {
 
-  private static final int FEW = 5;
+  private static final int DISTINGUISHING_WORDS_MAX = 5;
 
   /** Units that change with the size of the number before them. */
   private static final Pattern UNIT =
@@ -45,36 +45,36 @@ final class TemplateMerge {
    *     none does
    * @param fewestOfAll the varying position with the fewest words
    */
-  private record Places(int fewest, int fewestOfAll, int same, int varying) {}
+  private record PositionStats(int fewest, int fewestOfAll, int same, int varying) {}
 
   private final BytesDictionary words = new BytesDictionary();
   private final int wildcard = words.add(new byte[] {TextRuns.WILDCARD}, 0, 1);
   private final Map<Bytes, PatternTemplate> merged = new HashMap<>();
-  private byte[] between = new byte[TemplateBuilder.LENGTH_MAX * 2];
-  private int[] numbers = new int[TemplateBuilder.LENGTH_MAX * 2];
+  private byte[] groupKey = new byte[TemplateBuilder.LENGTH_MAX * 2];
+  private int[] wordIds = new int[TemplateBuilder.LENGTH_MAX * 2];
 
   /** For each word, the last position scan in which it was seen. */
   private int[] seenAt = new int[0];
 
-  private int position;
+  private int scanNumber;
 
   private final MergePass pass;
-  private final Runnable clock;
+  private final Runnable timeoutCheck;
 
-  private TemplateMerge(MergePass pass, Runnable clock) {
+  private TemplateMerge(MergePass pass, Runnable timeoutCheck) {
     this.pass = pass;
-    this.clock = clock;
+    this.timeoutCheck = timeoutCheck;
   }
 
   /**
    * Returns the merged templates. The inputs and their tallies are not modified.
    *
-   * @param clock called periodically; may throw to abort
+   * @param timeoutCheck called periodically; may throw to abort
    */
-  static List<PatternTemplate> merge(Collection<PatternTemplate> templates, Runnable clock) {
+  static List<PatternTemplate> merge(Collection<PatternTemplate> templates, Runnable timeoutCheck) {
     Collection<PatternTemplate> merged = templates;
     for (MergePass pass : MergePass.values()) {
-      merged = new TemplateMerge(pass, clock).run(merged);
+      merged = new TemplateMerge(pass, timeoutCheck).run(merged);
     }
     return new ArrayList<>(merged);
   }
@@ -85,7 +85,7 @@ final class TemplateMerge {
       addTo(groups, template);
     }
     seenAt = new int[words.size()];
-    groups.values().forEach(this::divide);
+    groups.values().forEach(this::split);
     return merged.values();
   }
 
@@ -96,46 +96,46 @@ final class TemplateMerge {
     for (int at = 0; at < text.length; ) {
       int end = pass.wordEnd(text, at);
       if (end == at) {
-        between[length++] = text[at++];
+        groupKey[length++] = text[at++];
       } else {
-        between[length++] = WORD;
-        numbers[count++] = words.add(text, at, end - at);
+        groupKey[length++] = WORD;
+        wordIds[count++] = words.add(text, at, end - at);
         at = end;
       }
     }
     groups
-        .computeIfAbsent(Bytes.copyOf(between, 0, length), ignored -> new ArrayList<>())
-        .add(new TemplateWords(template, Arrays.copyOf(numbers, count)));
+        .computeIfAbsent(Bytes.copyOf(groupKey, 0, length), ignored -> new ArrayList<>())
+        .add(new TemplateWords(template, Arrays.copyOf(wordIds, count)));
   }
 
-  private void divide(List<TemplateWords> group) {
-    clock.run();
+  private void split(List<TemplateWords> group) {
+    timeoutCheck.run();
     if (group.size() == 1) {
       keep(group.getFirst().template());
       return;
     }
-    Places places = places(group);
-    if (places.fewest() >= 0) {
-      divide(group, places.fewest());
-    } else if (places.same() >= pass.constantsPerVariable * places.varying()) {
+    PositionStats positionStats = positionStats(group);
+    if (positionStats.fewest() >= 0) {
+      split(group, positionStats.fewest());
+    } else if (positionStats.same() >= pass.constantsPerVariable * positionStats.varying()) {
       keep(join(group));
     } else {
-      divide(group, places.fewestOfAll());
+      split(group, positionStats.fewestOfAll());
     }
   }
 
-  private void divide(List<TemplateWords> group, int by) {
+  private void split(List<TemplateWords> group, int by) {
     Map<Integer, List<TemplateWords>> parts = new HashMap<>();
     for (TemplateWords template : group) {
       parts.computeIfAbsent(template.words()[by], ignored -> new ArrayList<>()).add(template);
     }
-    parts.values().forEach(this::divide);
+    parts.values().forEach(this::split);
   }
 
   /*
    * Analyzes the word positions. One with a wildcard is already a variable, not a discriminator.
    */
-  private Places places(List<TemplateWords> group) {
+  private PositionStats positionStats(List<TemplateWords> group) {
     int fewest = -1;
     int fewestWords = Integer.MAX_VALUE;
     int fewestOfAll = -1;
@@ -144,7 +144,7 @@ final class TemplateMerge {
     int varying = 0;
     for (int i = 0; i < group.getFirst().words().length; i++) {
       int count = distinctWords(group, i);
-      boolean hasWildcard = seenAt[wildcard] == position;
+      boolean hasWildcard = seenAt[wildcard] == scanNumber;
       if (count == 1) {
         same += hasWildcard ? 0 : 1;
         continue;
@@ -154,21 +154,21 @@ final class TemplateMerge {
         fewestWordsOfAll = count;
         fewestOfAll = i;
       }
-      if (!hasWildcard && count <= FEW && count < fewestWords && !holdsUnitsOrDates(group, i)) {
+      if (!hasWildcard && count <= DISTINGUISHING_WORDS_MAX && count < fewestWords && !holdsUnitsOrDates(group, i)) {
         fewestWords = count;
         fewest = i;
       }
     }
-    return new Places(fewest, fewestOfAll, same, varying);
+    return new PositionStats(fewest, fewestOfAll, same, varying);
   }
 
   private int distinctWords(List<TemplateWords> group, int at) {
-    position++;
+    scanNumber++;
     int count = 0;
     for (TemplateWords template : group) {
       int word = template.words()[at];
-      if (seenAt[word] != position) {
-        seenAt[word] = position;
+      if (seenAt[word] != scanNumber) {
+        seenAt[word] = scanNumber;
         count++;
       }
     }

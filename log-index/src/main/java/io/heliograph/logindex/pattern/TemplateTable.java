@@ -66,10 +66,10 @@ public final class TemplateTable {
   /**
    * Returns a table with the most frequent of the merged templates.
    *
-   * @param clock called periodically; may throw to abort
+   * @param timeoutCheck called periodically; may throw to abort
    */
-  TemplateTable reduced(int max, Runnable clock) {
-    List<PatternTemplate> merged = merged(clock);
+  TemplateTable reduced(int max, Runnable timeoutCheck) {
+    List<PatternTemplate> merged = merged(timeoutCheck);
     TemplateTable kept = new TemplateTable();
     kept.records = records;
     kept.hasForgotten = hasForgotten || merged.size() > max;
@@ -80,12 +80,12 @@ public final class TemplateTable {
     return kept;
   }
 
-  private List<PatternTemplate> merged(Runnable clock) {
+  private List<PatternTemplate> merged(Runnable timeoutCheck) {
     List<PatternTemplate> templates = new ArrayList<>(tallies.size());
     for (int i = 0; i < tallies.size(); i++) {
       templates.add(new PatternTemplate(texts.entry(i), tallies.get(i)));
     }
-    List<PatternTemplate> merged = TemplateMerge.merge(templates, clock);
+    List<PatternTemplate> merged = TemplateMerge.merge(templates, timeoutCheck);
     merged.sort(MAX_RECORDS_FIRST);
     return merged;
   }
@@ -140,7 +140,7 @@ public final class TemplateTable {
     TemplateTable read = new TemplateTable();
     read.records = in.varint();
     read.hasForgotten = in.u8() != 0;
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       int length = in.size();
       if (read.texts.add(in.array(), in.skip(length), length) != read.tallies.size()) {
         throw new CorruptBytesException("a log template is listed twice");

@@ -19,11 +19,11 @@ final class TemplateWriter {
   }
 
   /** Appends a byte. Wildcards are combined as in {@link TemplateBuilder}. */
-  void append(byte letter) {
-    if (letter == WILDCARD && TextRuns.extendsWildcard(text, length)) {
+  void append(byte character) {
+    if (character == WILDCARD && TextRuns.extendsWildcard(text, length)) {
       length--;
     } else {
-      text[length++] = letter;
+      text[length++] = character;
     }
   }
 
@@ -55,13 +55,13 @@ final class TemplateWriter {
   private static int commonLength(List<Bytes> words, int lengthMax, boolean isSuffix) {
     int common = 0;
     for (int i = 0; i < lengthMax; i++) {
-      byte letter = at(words.getFirst(), i, isSuffix);
+      byte character = at(words.getFirst(), i, isSuffix);
       for (Bytes word : words) {
-        if (at(word, i, isSuffix) != letter) {
+        if (at(word, i, isSuffix) != character) {
           return common;
         }
       }
-      common = TextRuns.kind(letter) == 0 ? i + 1 : common;
+      common = TextRuns.kind(character) == 0 ? i + 1 : common;
     }
     return common;
   }

@@ -180,16 +180,16 @@ final class BodyColumns {
       for (int row : composite.toArray()) {
         leaves.row = row;
         if (types.of(row) == ValueType.ARRAY) {
-          show(arrays, array++, strings::array);
+          visit(arrays, array++, strings::array);
         } else {
-          show(maps, map++, strings::kvlist);
+          visit(maps, map++, strings::kvlist);
         }
       }
       return leaves.values(types.rowCount());
     }
   }
 
-  private static void show(BytesColumn column, int rank, TextSink sink) {
+  private static void visit(BytesColumn column, int rank, TextSink sink) {
     int entry = column.entryOf(rank);
     sink.text(column.dataOf(entry), column.start(entry), column.length(entry));
   }

@@ -36,8 +36,8 @@ final class BodyFieldTerms {
               : exists(name);
       case Value.Int(long number) -> inText(name, NumberWords.candidates(number));
       case Value.Real(double number) -> {
-        Long whole = AttributeTerms.wholeNumber(number);
-        yield whole == null ? exists(name) : inText(name, NumberWords.candidates(whole));
+        Long integer = AttributeTerms.wholeNumber(number);
+        yield integer == null ? exists(name) : inText(name, NumberWords.candidates(integer));
       }
       case Value.Bool(boolean truth) -> inText(name, words(Bytes.utf8(Boolean.toString(truth))));
       case Value.Binary ignored -> Candidates.NONE;

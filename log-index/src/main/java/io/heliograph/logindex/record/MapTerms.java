@@ -63,9 +63,9 @@ final class MapTerms {
       case INT -> add(key, ValueType.INT, AttributeTerms.numberTerm(key, value.intValue()));
       case DOUBLE -> {
         add(key, ValueType.DOUBLE);
-        Long whole = AttributeTerms.wholeNumber(value.doubleValue());
-        if (whole != null) {
-          valueTerms.add(AttributeTerms.numberTerm(key, whole));
+        Long integer = AttributeTerms.wholeNumber(value.doubleValue());
+        if (integer != null) {
+          valueTerms.add(AttributeTerms.numberTerm(key, integer));
         }
       }
       case ARRAY -> {

@@ -25,16 +25,16 @@ final class NumberWords {
   /** Adds the numeric term of a word. Plain digits need none, as the word itself is indexed. */
   void add(byte[] word, int offset, int length) {
     int end = offset + length;
-    int whole = skipDigits(word, offset, end);
-    if (whole == offset || whole == end) {
+    int integerEnd = skipDigits(word, offset, end);
+    if (integerEnd == offset || integerEnd == end) {
       return;
     }
-    int fraction = word[whole] == '.' ? skipDigits(word, whole + 1, end) : whole;
-    if (fraction == end) {
-      if (isZero(word, whole + 1, end)) {
-        terms.add(word, offset, whole - offset);
+    int fractionEnd = word[integerEnd] == '.' ? skipDigits(word, integerEnd + 1, end) : integerEnd;
+    if (fractionEnd == end) {
+      if (isZero(word, integerEnd + 1, end)) {
+        terms.add(word, offset, integerEnd - offset);
       }
-    } else if (word[fraction] == 'e' && skipDigits(word, fraction + 1, end) == end) {
+    } else if (word[fractionEnd] == 'e' && skipDigits(word, fractionEnd + 1, end) == end) {
       terms.add(EXPONENT);
     }
   }

@@ -92,23 +92,23 @@ public final class RecordTally {
   }
 
   private void intrinsic(Field field, String name) {
-    BiConsumer<Values, long[]> shown = (values, sums) -> sink.values(field, values, sums);
+    BiConsumer<Values, long[]> emit = (values, sums) -> sink.values(field, values, sums);
     if (name.equals(RecordFields.SERVICE)) {
       attributes(
           Level.RESOURCE,
           RecordPage.SERVICE_NAME::equals,
           (attribute, values, sums) -> {
             if (values instanceof Values.Text) {
-              shown.accept(values, sums);
+              emit.accept(values, sums);
             }
           });
     } else if (RecordFields.isInBody(name)) {
-      page.bodies().fields(name).forEach(fields -> fields.weigh(weights, shown));
+      page.bodies().fields(name).forEach(fields -> fields.weigh(weights, emit));
     } else {
       // Filters also see the strings nested in a body, but these are not values of the body.
       List<Values> columns =
           name.equals(RecordFields.BODY) ? page.bodies().byType() : page.resolve(field);
-      columns.forEach(values -> shown.accept(values, ValueCounter.firstOfEach(values, rows)));
+      columns.forEach(values -> emit.accept(values, ValueCounter.firstOfEach(values, rows)));
     }
   }
 }

@@ -44,7 +44,7 @@ final class RecordTerms {
   private final PageTerms.TermSet events = terms.field(EVENT_FIELD);
   private final PageTerms.TermSet severities = terms.field(SEVERITY_FIELD);
   private final PageTerms.TermSet words = terms.field(WORD_FIELD);
-  private final WordPrefixTerms starts = new WordPrefixTerms(terms);
+  private final WordPrefixTerms prefixes = new WordPrefixTerms(terms);
   private final NumberWords numbers = new NumberWords(terms);
   private final PageTerms.TermSet bodies = terms.field(BODY_FIELD);
   private final MapTerms maps = new MapTerms(terms);
@@ -110,7 +110,7 @@ final class RecordTerms {
 
   private void addWord(byte[] lowered, int offset, int length) {
     if (words.add(lowered, offset, length)) {
-      starts.add(lowered, offset, length);
+      prefixes.add(lowered, offset, length);
       numbers.add(lowered, offset, length);
     }
   }

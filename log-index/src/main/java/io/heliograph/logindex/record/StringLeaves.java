@@ -22,32 +22,32 @@ final class StringLeaves {
 
   /** The strings of an encoded ArrayValue. */
   void array(byte[] source, int offset, int length) {
-    show(array.wrap(message.wrap(source, offset, length)));
+    visit(array.wrap(message.wrap(source, offset, length)));
   }
 
   /** The strings of an encoded KeyValueList. */
   void kvlist(byte[] source, int offset, int length) {
-    show(kvlist.wrapValues(message.wrap(source, offset, length)));
+    visit(kvlist.wrapValues(message.wrap(source, offset, length)));
   }
 
-  private void show(ArrayView values) {
+  private void visit(ArrayView values) {
     for (int i = 0; i < values.size(); i++) {
-      show(values.at(i));
+      visit(values.at(i));
     }
   }
 
-  private void show(AttributesView entries) {
+  private void visit(AttributesView entries) {
     for (int i = 0; i < entries.size(); i++) {
-      show(entries.at(i).value());
+      visit(entries.at(i).value());
     }
   }
 
-  private void show(AnyValueView value) {
+  private void visit(AnyValueView value) {
     switch (value.type()) {
       case STRING ->
           sink.text(value.content().array(), value.content().offset(), value.content().length());
-      case ARRAY -> show(value.array());
-      case KVLIST -> show(value.kvlist());
+      case ARRAY -> visit(value.array());
+      case KVLIST -> visit(value.kvlist());
       case EMPTY, BOOL, INT, DOUBLE, BYTES, STRING_INDEX -> {}
     }
   }

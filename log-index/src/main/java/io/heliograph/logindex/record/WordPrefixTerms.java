@@ -48,7 +48,7 @@ final class WordPrefixTerms {
     if (letters < SHORT) {
       return Candidates.anyTerm(RecordTerms.WORD_FIELD);
     }
-    int known = letters < LONG ? SHORT : LONG;
-    return new Candidates.Term(FIELD, Bytes.copyOf(prefix.unsafeArray(), 0, known));
+    int termLength = letters < LONG ? SHORT : LONG;
+    return new Candidates.Term(FIELD, Bytes.copyOf(prefix.unsafeArray(), 0, termLength));
   }
 }

@@ -34,8 +34,8 @@ public final class RecordContext {
 
   /** Returns the record, or empty if there is none at that position. */
   public static Optional<FoundRecord> record(RecordSource source, LogRecordId id) {
-    Set<RecordKey> place = Set.of(new RecordKey(0, id.partition(), id.offset(), id.index()));
-    RecordScan scan = source.scan(at(place, TimeRange.ALL, ScanOrder.OLDEST_FIRST));
+    Set<RecordKey> keysToFind = Set.of(new RecordKey(0, id.partition(), id.offset(), id.index()));
+    RecordScan scan = source.scan(at(keysToFind, TimeRange.ALL, ScanOrder.OLDEST_FIRST));
     Optional<MatchedPage> page = scan.next();
     while (page.isPresent() && page.get().partition() != id.partition()) {
       page = scan.next();

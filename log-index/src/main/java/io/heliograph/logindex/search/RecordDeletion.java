@@ -10,9 +10,9 @@ import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 
 /**
- * Deletes the records that match a query. One page is decoded at a time, whatever their number.
+ * Deletes the records that match a query. Only one page is decoded at a time.
  *
- * @param query its order doesn't matter
+ * @param query selects the records; its sort order is ignored
  */
 public record RecordDeletion(RecordQuery query) implements PageEdit {
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordRanking {
 
   /** A page with at most this many matches is unlikely to be the last one needed. */
-  private static final int FEW = 16;
+  private static final int FEW_MATCHES = 16;
 
   private final int capacity;
   private final Reservation memory;
@@ -58,7 +58,7 @@ public final class RecordRanking {
    */
   private static Optional<MatchedPage> decode(MatchedPage page) {
     int row = page.rows().next(0);
-    if (page.rows().count() <= FEW) {
+    if (page.rows().count() <= FEW_MATCHES) {
       FoundRecord ignored = new RecordReader(page).read(page.key(row), row);
     }
     return Optional.of(page);

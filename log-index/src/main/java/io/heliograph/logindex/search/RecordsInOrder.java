@@ -37,7 +37,7 @@ public final class RecordsInOrder {
     /**
      * Called before the first record.
      *
-     * @param statistics supplies those of the read so far, during the read and after it
+     * @param statistics supplies the current statistics, during and after the read
      */
     default void begin(Supplier<ResultStatistics> statistics) {}
   }

@@ -103,10 +103,10 @@ public final class SampleWeight {
         shape[bucket] += shape[bucket - 1];
       }
       long[] estimates = new long[counts.length];
-      long given = 0;
+      long distributed = 0;
       for (int bucket = 0; bucket < shape.length; bucket++) {
-        estimates[bucket] = Math.round(total * (shape[bucket] / shape[shape.length - 1])) - given;
-        given += estimates[bucket];
+        estimates[bucket] = Math.round(total * (shape[bucket] / shape[shape.length - 1])) - distributed;
+        distributed += estimates[bucket];
       }
       return estimates;
     }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 public final class SampledAggregation<A extends ScalableCounts<A>> {
 
-  /** Each is a stratum; the stratum before them has all other records. */
+  /** Each of these ranges is a stratum. Stratum 0 has all other records. */
   private static final List<SeverityRange> SEVERE =
       List.of(SeverityRange.WARN, SeverityRange.ERROR, SeverityRange.FATAL);
 
@@ -98,9 +98,9 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
       List<ScannedPage> candidates = source.pages(severe, ScanOrder.OLDEST_FIRST).rest();
       strata.add(new Stratum(candidates, Math.ceilDiv(sampling.records(), 2)));
     }
-    Queue<ScannedPage> left = spread(pages);
-    for (int read = 0; !left.isEmpty(); ) {
-      List<ScannedPage> round = take(left, Math.max(ROUND_PAGES_MIN, read / 4));
+    Queue<ScannedPage> remaining = spread(pages);
+    for (int read = 0; !remaining.isEmpty(); ) {
+      List<ScannedPage> round = take(remaining, Math.max(ROUND_PAGES_MIN, read / 4));
       source.feed(sampled, query, scan.again(round));
       strata.forEach(Stratum::endRound);
       read += round.size();
@@ -123,10 +123,10 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
   }
 
   /** The next pages that an open stratum needs. */
-  private List<ScannedPage> take(Queue<ScannedPage> left, int count) {
+  private List<ScannedPage> take(Queue<ScannedPage> remaining, int count) {
     List<ScannedPage> round = new ArrayList<>();
-    while (round.size() < count && !left.isEmpty()) {
-      ScannedPage page = left.remove();
+    while (round.size() < count && !remaining.isEmpty()) {
+      ScannedPage page = remaining.remove();
       boolean isNeeded = false;
       for (Stratum stratum : strata) {
         isNeeded |= stratum.take(page);

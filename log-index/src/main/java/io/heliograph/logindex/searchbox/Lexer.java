@@ -78,11 +78,11 @@ final class Lexer {
     if (isTestAhead()) {
       return Optional.empty();
     }
-    int behindColon = at;
+    int afterColon = at;
     at = name.span().start();
     SearchToken word = word();
     if (word.text().indexOf('*') >= 0) {
-      at = behindColon;
+      at = afterColon;
       return Optional.empty();
     }
     return Optional.of(word);
@@ -133,7 +133,7 @@ final class Lexer {
    */
   private SearchToken json() {
     int start = at;
-    int open = 0;
+    int nesting = 0;
     boolean isInString = false;
     do {
       char c = text.charAt(at++);
@@ -142,9 +142,9 @@ final class Lexer {
       } else if (c == '"') {
         isInString = !isInString;
       } else if (!isInString) {
-        open += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
+        nesting += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
       }
-    } while (at < text.length() && open > 0);
+    } while (at < text.length() && nesting > 0);
     return token(Kind.STRING, text.substring(start, at), start);
   }
 

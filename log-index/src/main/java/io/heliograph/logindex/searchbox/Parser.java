@@ -132,7 +132,7 @@ final class Parser {
     };
   }
 
-  private Criterion comparison(SearchToken sign) throws SearchBoxException {
+  private Criterion comparison(SearchToken operator) throws SearchBoxException {
     SearchToken token = lexer.test();
     Criterion operand =
         switch (token.kind()) {
@@ -140,18 +140,18 @@ final class Parser {
           case STRING -> new Criterion.Quoted(token.text(), token.span());
           default -> throw unexpected(token, A_VALUE);
         };
-    return new Criterion.Compare(comparisonOf(sign), operand, sign.span().to(token.span()));
+    return new Criterion.Compare(comparisonOf(operator), operand, operator.span().to(token.span()));
   }
 
-  private static Comparison comparisonOf(SearchToken sign) {
-    return switch (sign.text()) {
+  private static Comparison comparisonOf(SearchToken operator) {
+    return switch (operator.text()) {
       case "=" -> Comparison.EQUAL;
       case "!=" -> Comparison.NOT_EQUAL;
       case "<" -> Comparison.LESS;
       case "<=" -> Comparison.LESS_OR_EQUAL;
       case ">" -> Comparison.GREATER;
       case ">=" -> Comparison.GREATER_OR_EQUAL;
-      default -> throw new IllegalStateException("unknown comparison operator: " + sign.text());
+      default -> throw new IllegalStateException("unknown comparison operator: " + operator.text());
     };
   }
 

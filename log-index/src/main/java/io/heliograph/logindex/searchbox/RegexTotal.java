@@ -13,7 +13,7 @@ final class RegexTotal {
   private long bytes;
 
   /**
-   * Counts the expressions of a filter that compiles, and returns the filter.
+   * Adds the size of a valid filter's regular expressions to the total, and returns the filter.
    *
    * @throws SearchBoxException if the query's expressions are too large together
    */
