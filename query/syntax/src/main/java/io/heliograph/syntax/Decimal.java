@@ -44,11 +44,11 @@ public final class Decimal {
 
   /** The end of a run of digits with at most one point; {@code from} if there is no digit. */
   public static int end(String text, int from) {
-    int whole = endOfDigits(text, from);
-    if (whole == text.length() || text.charAt(whole) != '.') {
-      return whole;
+    int integerEnd = endOfDigits(text, from);
+    if (integerEnd == text.length() || text.charAt(integerEnd) != '.') {
+      return integerEnd;
     }
-    int fraction = endOfDigits(text, whole + 1);
+    int fraction = endOfDigits(text, integerEnd + 1);
     return fraction - from == 1 ? from : fraction;
   }
 

@@ -79,11 +79,11 @@ public final class GoDuration {
       return "0s";
     }
     StringBuilder text = new StringBuilder(nanos < 0 ? "-" : "");
-    long left = Math.abs(nanos);
+    long remainingNanos = Math.abs(nanos);
     for (int unit = 0; unit < UNITS.length; unit++) {
-      if (left >= UNIT_NANOS[unit]) {
-        text.append(left / UNIT_NANOS[unit]).append(UNITS[unit]);
-        left %= UNIT_NANOS[unit];
+      if (remainingNanos >= UNIT_NANOS[unit]) {
+        text.append(remainingNanos / UNIT_NANOS[unit]).append(UNITS[unit]);
+        remainingNanos %= UNIT_NANOS[unit];
       }
     }
     return text.toString();

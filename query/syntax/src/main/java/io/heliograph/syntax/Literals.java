@@ -97,14 +97,14 @@ public final class Literals {
   public static String quoted(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     text.codePoints()
-        .forEach(letter -> {
-          int position = letter == '\'' ? -1 : ESCAPED.indexOf(letter);
+        .forEach(codePoint -> {
+          int position = codePoint == '\'' ? -1 : ESCAPED.indexOf(codePoint);
           if (position >= 0) {
             quoted.append('\\').append(ESCAPES.charAt(position));
-          } else if (Character.isISOControl(letter)) {
-            quoted.append(String.format(letter < 0x80 ? "\\x%02x" : "\\u%04x", letter));
+          } else if (Character.isISOControl(codePoint)) {
+            quoted.append(String.format(codePoint < 0x80 ? "\\x%02x" : "\\u%04x", codePoint));
           } else {
-            quoted.appendCodePoint(letter);
+            quoted.appendCodePoint(codePoint);
           }
         });
     return quoted.append('"').toString();

@@ -112,15 +112,15 @@ public final class RegexSize {
     at = count.end();
     String max = count.group(2) == null || count.group(2).isEmpty() ? "0" : count.group(2);
     int times = Math.max(Integer.parseInt(count.group(1)), Integer.parseInt(max));
-    long more = (long) last * Math.max(0, times - 1);
-    if (added + more > ADDED_MAX) {
+    long addedParts = (long) last * Math.max(0, times - 1);
+    if (added + addedParts > ADDED_MAX) {
       throw new IllegalArgumentException(
           "regular expression: repetitions expand to at least %d more elements (expected: <= %d)"
-              .formatted(added + more, ADDED_MAX));
+              .formatted(added + addedParts, ADDED_MAX));
     }
-    added += (int) more;
-    parts += (int) more;
-    last += (int) more;
+    added += (int) addedParts;
+    parts += (int) addedParts;
+    last += (int) addedParts;
   }
 
   private void readClass() {
@@ -167,8 +167,8 @@ public final class RegexSize {
 
   private boolean skip(Pattern pattern) {
     Matcher found = pattern.matcher(expression).region(at, expression.length());
-    boolean isHere = found.lookingAt();
-    at = isHere ? found.end() : at;
-    return isHere;
+    boolean isMatch = found.lookingAt();
+    at = isMatch ? found.end() : at;
+    return isMatch;
   }
 }

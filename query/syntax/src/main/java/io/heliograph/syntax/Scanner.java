@@ -97,17 +97,17 @@ public final class Scanner {
   /**
    * Returns the string literal that comes next, with its quotes.
    *
-   * @param mayHaveLines whether it may contain line breaks even if it is not in backquotes
+   * @param allowsLineBreaks whether it may contain line breaks even if it is not in backquotes
    */
-  public String string(boolean mayHaveLines) {
+  public String string(boolean allowsLineBreaks) {
     char quote = letter();
     int end = at + 1;
     while (end < query.length() && query.charAt(end) != quote) {
       end += quote != '`' && query.charAt(end) == '\\' ? 2 : 1;
     }
-    boolean isLine =
-        mayHaveLines || quote == '`' || query.indexOf('\n', at, Math.min(end, query.length())) < 0;
-    if (end >= query.length() || !isLine) {
+    boolean areLineBreaksValid =
+        allowsLineBreaks || quote == '`' || query.indexOf('\n', at, Math.min(end, query.length())) < 0;
+    if (end >= query.length() || !areLineBreaksValid) {
       throw error("unterminated string (expected: " + quote + ")");
     }
     return query.substring(at, end + 1);

@@ -50,7 +50,7 @@ public final class SyntaxException extends IllegalArgumentException {
   }
 
   private static int line(String query, int position) {
-    return 1 + (int) query.chars().limit(position).filter(letter -> letter == '\n').count();
+    return 1 + (int) query.chars().limit(position).filter(character -> character == '\n').count();
   }
 
   private static int column(String query, int position) {

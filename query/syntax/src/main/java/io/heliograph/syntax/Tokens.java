@@ -103,9 +103,9 @@ public final class Tokens {
   /** Parses a part in parentheses. */
   public <T> T inParentheses(String where, Supplier<T> part) {
     expect("(", where);
-    T taken = part.get();
+    T result = part.get();
     expect(")", where);
-    return taken;
+    return result;
   }
 
   /** Consumes a token of this kind, or throws. */
@@ -196,9 +196,9 @@ public final class Tokens {
   /** Parses a part one nesting level deeper. */
   public <T> T nested(Supplier<T> part) {
     begin();
-    T taken = part.get();
+    T result = part.get();
     end(1);
-    return taken;
+    return result;
   }
 
   /** Consumes an operator and counts it against the limit. */

@@ -27,10 +27,10 @@ public final class BoundedStringBuilder {
     return this;
   }
 
-  /** Appends {@code whole[from, to)}. */
-  public BoundedStringBuilder append(String whole, int from, int to) {
+  /** Appends {@code source[from, to)}. */
+  public BoundedStringBuilder append(String source, int from, int to) {
     require((long) text.length() + to - from);
-    text.append(whole, from, to);
+    text.append(source, from, to);
     return this;
   }
 

@@ -26,13 +26,13 @@ public final class Escapes {
   static String script(String text) {
     StringBuilder escaped = new StringBuilder();
     text.codePoints()
-        .forEach(letter -> {
-          if (letter == '\\' || letter == '\'' || letter == '"') {
-            escaped.append('\\').appendCodePoint(letter);
-          } else if (letter < ' ' || "<>&=".indexOf(letter) >= 0) {
-            escaped.append("\\u%04X".formatted(letter));
+        .forEach(codePoint -> {
+          if (codePoint == '\\' || codePoint == '\'' || codePoint == '"') {
+            escaped.append('\\').appendCodePoint(codePoint);
+          } else if (codePoint < ' ' || "<>&=".indexOf(codePoint) >= 0) {
+            escaped.append("\\u%04X".formatted(codePoint));
           } else {
-            escaped.appendCodePoint(letter);
+            escaped.appendCodePoint(codePoint);
           }
         });
     return escaped.toString();

@@ -126,10 +126,10 @@ final class GoFormat {
       default -> {
         String text = text(verb, value);
         if (text != null) {
-          boolean isWhole = value instanceof Long && "cq".indexOf(verb) < 0;
+          boolean isInteger = value instanceof Long && "cq".indexOf(verb) < 0;
           // An integer with a precision is already zero-padded.
-          boolean hasZeros = has('0') && !(isWhole && precision >= 0);
-          pad(text, isWhole || value instanceof Double, hasZeros);
+          boolean hasZeros = has('0') && !(isInteger && precision >= 0);
+          pad(text, isInteger || value instanceof Double, hasZeros);
         } else {
           String type = TemplateValues.NIL.equals(value) ? "" : TemplateValues.type(value) + "=";
           out.append("%!" + Character.toString(verb) + "(" + type);
@@ -184,7 +184,7 @@ final class GoFormat {
   private @Nullable String text(int verb, Object value) {
     return switch (value) {
       case String text -> string(verb, text);
-      case Long number -> whole(verb, number);
+      case Long number -> integer(verb, number);
       case Double number -> real(verb, number);
       case Boolean truth -> verb == 't' || verb == 'v' ? truth.toString() : null;
       case ZonedDateTime time -> string(verb, TimeLayout.PRINTED.format(time));
@@ -196,25 +196,25 @@ final class GoFormat {
 
   private @Nullable String string(int verb, String text) {
     boolean isLonger = precision >= 0 && text.codePointCount(0, text.length()) > precision;
-    String cut = isLonger ? text.substring(0, text.offsetByCodePoints(0, precision)) : text;
+    String truncated = isLonger ? text.substring(0, text.offsetByCodePoints(0, precision)) : text;
     return switch (verb) {
-      case 's', 'v' -> cut;
-      case 'q' -> Literals.quoted(cut);
-      case 'x' -> HexFormat.of().formatHex(cut.getBytes(UTF_8));
-      case 'X' -> HexFormat.of().withUpperCase().formatHex(cut.getBytes(UTF_8));
+      case 's', 'v' -> truncated;
+      case 'q' -> Literals.quoted(truncated);
+      case 'x' -> HexFormat.of().formatHex(truncated.getBytes(UTF_8));
+      case 'X' -> HexFormat.of().withUpperCase().formatHex(truncated.getBytes(UTF_8));
       default -> null;
     };
   }
 
-  private @Nullable String whole(int verb, long number) {
+  private @Nullable String integer(int verb, long number) {
     return switch (verb) {
       case 'd', 'v' -> digits(number, 10, "");
       case 'x' -> digits(number, 16, "0x");
       case 'X' -> digits(number, 16, "0x").toUpperCase(Locale.ROOT);
       case 'o' -> digits(number, 8, "0");
       case 'b' -> digits(number, 2, "0b");
-      case 'c' -> letter(number);
-      case 'q' -> "'" + letter(number) + "'";
+      case 'c' -> character(number);
+      case 'q' -> "'" + character(number) + "'";
       default -> null;
     };
   }
@@ -228,9 +228,9 @@ final class GoFormat {
     return (number < 0 ? "-" : "") + (has('#') ? prefix : "") + "0".repeat(missing) + digits;
   }
 
-  private static String letter(long number) {
-    boolean isThere = number >= 0 && number <= Character.MAX_CODE_POINT;
-    return Character.toString(isThere ? (int) number : 0xfffd);
+  private static String character(long number) {
+    boolean isValid = number >= 0 && number <= Character.MAX_CODE_POINT;
+    return Character.toString(isValid ? (int) number : 0xfffd);
   }
 
   private @Nullable String real(int verb, double number) {

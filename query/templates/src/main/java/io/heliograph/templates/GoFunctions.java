@@ -42,11 +42,11 @@ final class GoFunctions {
   /** Go's {@code print}, which adds a space between two operands if neither is a string. */
   private static String printed(Arguments arguments) {
     BoundedStringBuilder text = new BoundedStringBuilder();
-    boolean isBehindText = true;
+    boolean isAfterString = true;
     for (Object value : arguments.values(0)) {
       boolean isText = value instanceof String;
-      text.append(isText || isBehindText ? "" : " ").append(GoFormat.printed(value));
-      isBehindText = isText;
+      text.append(isText || isAfterString ? "" : " ").append(GoFormat.printed(value));
+      isAfterString = isText;
     }
     return text.toString();
   }

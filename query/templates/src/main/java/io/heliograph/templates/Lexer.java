@@ -28,7 +28,7 @@ final class Lexer {
   private static final Pattern WORD = Pattern.compile("[$\\p{L}_][\\p{L}\\p{N}_]*");
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?\\.?[0-9](?:[eE][+-](?=[0-9])|[\\p{L}\\p{N}_.])*+");
-  private static final Pattern LETTER = Pattern.compile("'(?:[^'\\\\]|\\\\.)++'");
+  private static final Pattern CHARACTER = Pattern.compile("'(?:[^'\\\\]|\\\\.)++'");
   private static final Pattern STRING = Pattern.compile("(?s)\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*+`");
   private static final Pattern SIGN = Pattern.compile(":=|[=|(),.]");
 
@@ -51,7 +51,7 @@ final class Lexer {
     while (scanner.skip(TRIMMED, SPACE, COMMENT) && !scanner.take(Kind.SIGN, CLOSE)) {
       boolean isTaken =
           scanner.take(Kind.NUMBER, NUMBER)
-              || scanner.take(Kind.NUMBER, LETTER)
+              || scanner.take(Kind.NUMBER, CHARACTER)
               || scanner.take(Kind.ATTRIBUTE, FIELD)
               || scanner.take(Kind.WORD, WORD)
               || scanner.take(Kind.STRING, STRING)

@@ -26,8 +26,8 @@ final class Members {
           Object owner = arguments.value(0);
           Object member =
               arguments.count() == 1
-                  ? part(owner, name)
-                  : arguments.count() == 2 ? calculated(owner, name, arguments.value(1)) : null;
+                  ? getMember(owner, name)
+                  : arguments.count() == 2 ? callMethod(owner, name, arguments.value(1)) : null;
           if (member == null) {
             String type = TemplateValues.type(owner);
             throw new TemplateException("no field or method " + name + " in type " + type);
@@ -36,16 +36,16 @@ final class Members {
         });
   }
 
-  private static @Nullable Object part(Object owner, String name) {
+  private static @Nullable Object getMember(Object owner, String name) {
     return switch (owner) {
       case Struct struct -> struct.fields().get(name);
-      case ZonedDateTime time -> part(time, name);
-      case Duration duration -> part(duration, name);
+      case ZonedDateTime time -> getMember(time, name);
+      case Duration duration -> getMember(duration, name);
       default -> null;
     };
   }
 
-  private static @Nullable Object part(ZonedDateTime time, String name) {
+  private static @Nullable Object getMember(ZonedDateTime time, String name) {
     return switch (name) {
       case "String" -> TimeLayout.PRINTED.format(time);
       case "UTC", "Local" -> time.withZoneSameInstant(ZoneId.of("UTC"));
@@ -64,7 +64,7 @@ final class Members {
     };
   }
 
-  private static @Nullable Object part(Duration duration, String name) {
+  private static @Nullable Object getMember(Duration duration, String name) {
     long nanos = duration.toNanos();
     return switch (name) {
       case "String" -> text(duration);
@@ -78,7 +78,7 @@ final class Members {
     };
   }
 
-  private static @Nullable Object calculated(Object owner, String name, Object argument) {
+  private static @Nullable Object callMethod(Object owner, String name, Object argument) {
     if (!(owner instanceof ZonedDateTime time)) {
       return null;
     }
@@ -100,15 +100,15 @@ final class Members {
   /** Formats a duration as Go does, such as {@code 1h0m0.5s} or {@code 100ms}. */
   static String text(Duration duration) {
     long nanos = duration.toNanos();
-    long left = Math.abs(nanos);
+    long absoluteNanos = Math.abs(nanos);
     String sign = nanos < 0 ? "-" : "";
-    if (left > 0 && left < SECOND) {
-      String unit = left >= 1_000_000 ? "ms" : left >= 1_000 ? "\u00b5s" : "ns";
-      return sign + decimal(left, left >= 1_000_000 ? 6 : left >= 1_000 ? 3 : 0) + unit;
+    if (absoluteNanos > 0 && absoluteNanos < SECOND) {
+      String unit = absoluteNanos >= 1_000_000 ? "ms" : absoluteNanos >= 1_000 ? "\u00b5s" : "ns";
+      return sign + decimal(absoluteNanos, absoluteNanos >= 1_000_000 ? 6 : absoluteNanos >= 1_000 ? 3 : 0) + unit;
     }
-    String hours = left >= HOUR ? left / HOUR + "h" : "";
-    String minutes = left >= MINUTE ? left % HOUR / MINUTE + "m" : "";
-    return sign + hours + minutes + decimal(left % MINUTE, 9) + "s";
+    String hours = absoluteNanos >= HOUR ? absoluteNanos / HOUR + "h" : "";
+    String minutes = absoluteNanos >= MINUTE ? absoluteNanos % HOUR / MINUTE + "m" : "";
+    return sign + hours + minutes + decimal(absoluteNanos % MINUTE, 9) + "s";
   }
 
   private static String decimal(long number, int digits) {

@@ -85,11 +85,11 @@ final class Parser {
   }
 
   private boolean takeWord(String keyword) {
-    boolean isThere = TermParser.isWord(tokens.peek(), keyword);
-    if (isThere) {
+    boolean isPresent = TermParser.isWord(tokens.peek(), keyword);
+    if (isPresent) {
       tokens.next();
     }
-    return isThere;
+    return isPresent;
   }
 
   private boolean takeElse() {

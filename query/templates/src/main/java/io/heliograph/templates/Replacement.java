@@ -27,7 +27,7 @@ public final class Replacement {
    * @param isExpanded whether {@code $1}, {@code $name} and their forms with braces refer to
    *     capture groups, and {@code $$} is a dollar sign
    */
-  public static String replaceAll(Pattern pattern, String text, String by, boolean isExpanded) {
+  public static String replaceAll(Pattern pattern, String text, String replacement, boolean isExpanded) {
     BoundedStringBuilder out = new BoundedStringBuilder();
     int[] end = {0};
     eachMatch(
@@ -37,37 +37,37 @@ public final class Replacement {
           out.append(text, end[0], match.start());
           end[0] = match.end();
           if (isExpanded) {
-            expand(by, match, out);
+            expand(replacement, match, out);
           } else {
-            out.append(by);
+            out.append(replacement);
           }
         });
     return out.append(text, end[0], text.length()).toString();
   }
 
-  private static void expand(String by, Matcher match, BoundedStringBuilder out) {
+  private static void expand(String replacement, Matcher match, BoundedStringBuilder out) {
     int at = 0;
-    for (int dollar = by.indexOf('$'); dollar >= 0; dollar = by.indexOf('$', at)) {
-      out.append(by, at, dollar);
-      boolean isInBraces = by.startsWith("{", dollar + 1);
+    for (int dollar = replacement.indexOf('$'); dollar >= 0; dollar = replacement.indexOf('$', at)) {
+      out.append(replacement, at, dollar);
+      boolean isInBraces = replacement.startsWith("{", dollar + 1);
       int start = dollar + (isInBraces ? 2 : 1);
       int end = start;
-      while (end < by.length() && isNamePart(by.charAt(end))) {
+      while (end < replacement.length() && isNamePart(replacement.charAt(end))) {
         end++;
       }
-      if (end > start && (!isInBraces || by.startsWith("}", end))) {
-        out.append(group(match, by.substring(start, end)));
+      if (end > start && (!isInBraces || replacement.startsWith("}", end))) {
+        out.append(group(match, replacement.substring(start, end)));
         at = isInBraces ? end + 1 : end;
       } else {
         out.append("$");
-        at = by.startsWith("$", dollar + 1) ? dollar + 2 : dollar + 1;
+        at = replacement.startsWith("$", dollar + 1) ? dollar + 2 : dollar + 1;
       }
     }
-    out.append(by, at, by.length());
+    out.append(replacement, at, replacement.length());
   }
 
-  private static boolean isNamePart(char letter) {
-    return letter == '_' || Character.isLetterOrDigit(letter);
+  private static boolean isNamePart(char character) {
+    return character == '_' || Character.isLetterOrDigit(character);
   }
 
   /**

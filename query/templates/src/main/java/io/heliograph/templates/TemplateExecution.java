@@ -121,14 +121,14 @@ final class TemplateExecution {
     }
     switch (elements) {
       case Long count -> {
-        for (long i = 0; i < count && isContinued(loop, i, i); i++) {}
+        for (long i = 0; i < count && runIteration(loop, i, i); i++) {}
       }
       case List<?> list -> {
-        for (int i = 0; i < list.size() && isContinued(loop, (long) i, list.get(i)); i++) {}
+        for (int i = 0; i < list.size() && runIteration(loop, (long) i, list.get(i)); i++) {}
       }
       case Map<?, ?> map -> {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-          if (!isContinued(loop, entry.getKey(), entry.getValue())) {
+          if (!runIteration(loop, entry.getKey(), entry.getValue())) {
             break;
           }
         }
@@ -139,7 +139,7 @@ final class TemplateExecution {
     return Flow.NEXT;
   }
 
-  private boolean isContinued(TemplateNode.Loop loop, Object key, Object element) {
+  private boolean runIteration(TemplateNode.Loop loop, Object key, Object element) {
     variables[loop.key()] = key;
     variables[loop.element()] = element;
     return write(loop.nodes(), element) != Flow.BREAK;
@@ -156,14 +156,14 @@ final class TemplateExecution {
             variables[variable] = evaluate(of, dot);
             yield variables[variable];
           }
-          case Term.Member(Term of, TemplateFunction member, int slot) -> {
+          case Term.Member(Term of, TemplateFunction member, int sourceOffset) -> {
             Object owner = of instanceof Term.Dot ? dot : evaluate(of, dot);
             yield owner instanceof Map<?, ?> map
                 ? TemplateValues.element(map, member.name())
-                : call(member, new Object[] {owner}, slot);
+                : call(member, new Object[] {owner}, sourceOffset);
           }
-          case Term.Call(TemplateFunction function, List<Term> arguments, int slot) ->
-              call(function, evaluate(arguments, dot), slot);
+          case Term.Call(TemplateFunction function, List<Term> arguments, int sourceOffset) ->
+              call(function, evaluate(arguments, dot), sourceOffset);
           case Term.Decision(boolean isTrue, List<Term> values) -> decide(isTrue, values, dot);
           case Term.Invalid(String problem) -> throw new TemplateException(problem);
         };
@@ -191,7 +191,7 @@ final class TemplateExecution {
   }
 
   /** Calls a function. As in Go, any exception from it only fails the template. */
-  private Object call(TemplateFunction function, Object[] arguments, int slot) {
+  private Object call(TemplateFunction function, Object[] arguments, int sourceOffset) {
     try {
       Object result = function.body().call(new Arguments(arguments, this));
       long characters = length(result);
@@ -202,7 +202,7 @@ final class TemplateExecution {
       spend(characters / CHARACTERS_PER_STEP);
       return result;
     } catch (RuntimeException e) {
-      String position = SyntaxException.position(template.text(), slot);
+      String position = SyntaxException.position(template.text(), sourceOffset);
       throw new TemplateException(position + ": " + function.name() + ": " + e.getMessage());
     }
   }

@@ -103,23 +103,23 @@ public final class TemplateValues {
     return value == null ? NIL : value;
   }
 
-  static Object element(Object of, Object key) {
-    return switch (of) {
+  static Object element(Object container, Object key) {
+    return switch (container) {
       case Map<?, ?> map -> element(map, String.valueOf(key));
       case List<?> list -> list.get(toIndex(key, list.size() - 1));
       case String text -> (long) text.getBytes(UTF_8)[toIndex(key, (int) length(text) - 1)] & 0xff;
-      default -> throw new TemplateException("can't index item of type " + type(of));
+      default -> throw new TemplateException("can't index item of type " + type(container));
     };
   }
 
   /** Converts a value to an index. Accepts floats, as from JSON, and strings, as from labels. */
   private static int toIndex(Object value, int last) {
-    double place =
+    double index =
         value instanceof Number number
             ? number.doubleValue()
             : Decimal.parse(String.valueOf(value)).orElse(-1);
-    if (place >= 0 && place <= last) {
-      return (int) place;
+    if (index >= 0 && index <= last) {
+      return (int) index;
     }
     throw new TemplateException("index " + value + " (expected: 0 to " + last + ")");
   }
@@ -130,14 +130,14 @@ public final class TemplateValues {
    * @param arguments the value, then an optional start (inclusive) and end (exclusive)
    */
   static Object slice(Arguments arguments) {
-    Object of = arguments.value(0);
-    int length = (int) length(of);
+    Object container = arguments.value(0);
+    int length = (int) length(container);
     int to = arguments.count() > 2 ? toIndex(arguments.value(2), length) : length;
     int from = arguments.count() > 1 ? toIndex(arguments.value(1), to) : 0;
-    return switch (of) {
+    return switch (container) {
       case String text -> new String(text.getBytes(UTF_8), from, to - from, UTF_8);
       case List<?> list -> list.subList(from, to);
-      default -> throw new TemplateException("can't slice item of type " + type(of));
+      default -> throw new TemplateException("can't slice item of type " + type(container));
     };
   }
 }

@@ -24,7 +24,7 @@ final class TermParser {
 
   private final Variables variables = new Variables();
   private final Set<String> members = new HashSet<>();
-  private boolean areAllRead;
+  private boolean mayReadAllMembers;
 
   /** Whether dot currently refers to the top-level data. */
   private boolean dotIsData;
@@ -66,7 +66,7 @@ final class TermParser {
 
   /** Returns the members of the data that are read, or empty if any may be read. */
   Optional<Set<String>> members() {
-    return areAllRead ? Optional.empty() : Optional.of(members);
+    return mayReadAllMembers ? Optional.empty() : Optional.of(members);
   }
 
   /** Parses nodes in which dot does not refer to the top-level data. */
@@ -226,7 +226,7 @@ final class TermParser {
       operand = new Term.Member(operand, Members.function(name), member.location().start());
       end = member.location().end();
     }
-    areAllRead |= isData;
+    mayReadAllMembers |= isData;
     return operand;
   }
 

@@ -110,8 +110,8 @@ public final class TimeLayout {
     } else if (!isForParsing) {
       // Zeros mean a fixed number of digits. Nines mean that trailing zeros are dropped.
       int digits = Math.min(FRACTION_DIGITS_MAX, part.length() - 1);
-      int least = part.charAt(1) == '0' ? digits : 0;
-      builder.appendFraction(ChronoField.NANO_OF_SECOND, least, digits, true);
+      int minDigits = part.charAt(1) == '0' ? digits : 0;
+      builder.appendFraction(ChronoField.NANO_OF_SECOND, minDigits, digits, true);
     }
     if (isForParsing && part.endsWith("5") && !part.equals("15")) {
       // Seconds may have a fraction even if the layout has none. The fraction is consumed here, so

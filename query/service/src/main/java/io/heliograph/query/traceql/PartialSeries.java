@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  */
 final class PartialSeries {
 
-  /** A query travels as its text, so that the wire does not depend on the syntax tree. */
+  /** A query is sent as its text, so that the wire format does not depend on the syntax tree. */
   static final ShardCodecs CODECS =
       ShardCodecs.DEFAULT
           .via(Query.Metrics.class, String.class, Printer::print, Queries::metrics)

@@ -33,7 +33,7 @@ public final class ShardUsage {
     }
   }
 
-  /** All that a tenant has stored. */
+  /** The totals of a tenant's stored data. */
   record Totals(StorageTotals traces, StorageTotals logs, SeriesUsage.Amount metrics) {
 
     static final Totals NONE =

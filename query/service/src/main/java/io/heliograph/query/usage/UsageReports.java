@@ -138,15 +138,15 @@ public final class UsageReports {
       response.addTenants(
           TenantUsage.newBuilder()
               .setTenant(name)
-              .addSignals(held(StoredUsage.TRACES, totals.traces()))
-              .addSignals(held(StoredUsage.LOGS, totals.logs()))
+              .addSignals(storedTotals(StoredUsage.TRACES, totals.traces()))
+              .addSignals(storedTotals(StoredUsage.LOGS, totals.logs()))
               .addSignals(StoredUsage.signal(totals.metrics()))
               .setActivity(activity(name)));
     }
     return response.build();
   }
 
-  private static SignalUsage held(String signal, StorageTotals held) {
-    return StoredUsage.signal(signal, held.rows(), held.sizeBytes(), 0);
+  private static SignalUsage storedTotals(String signal, StorageTotals storedTotals) {
+    return StoredUsage.signal(signal, storedTotals.rows(), storedTotals.sizeBytes(), 0);
   }
 }

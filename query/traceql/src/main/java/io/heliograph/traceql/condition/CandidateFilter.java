@@ -46,8 +46,8 @@ public final class CandidateFilter {
         && left instanceof FieldExpr.Literal(FieldValue constant, var location)) {
       return comparison(field, operator.mirrored(), constant);
     }
-    boolean isAboutNil = isNil(left) || isNil(right);
-    return isAboutNil ? Filter.ALL : and(presence(left), presence(right));
+    boolean comparesWithNil = isNil(left) || isNil(right);
+    return comparesWithNil ? Filter.ALL : and(presence(left), presence(right));
   }
 
   private static boolean isNil(FieldExpr expression) {
@@ -61,10 +61,10 @@ public final class CandidateFilter {
       return Filter.ALL;
     }
     Field name = stored.get();
-    boolean isOfAttribute = field instanceof FieldExpr.Attribute;
+    boolean isAttribute = field instanceof FieldExpr.Attribute;
     if (constant instanceof FieldValue.Nil
         || operator == FieldOperator.NOT_MATCHES
-        || (operator == FieldOperator.NOT_EQUAL && isOfAttribute)) {
+        || (operator == FieldOperator.NOT_EQUAL && isAttribute)) {
       return operator == FieldOperator.EQUAL ? Filter.ALL : presence(field);
     }
     int idLength =
@@ -129,8 +129,8 @@ public final class CandidateFilter {
       case Filter.None none -> 0;
       case Filter.Compare(Field field, Filter.Comparison comparison, var value)
           when comparison == Filter.Comparison.EQUAL ->
-          ofEqual(field);
-      case Filter.In in -> ofEqual(in.field()) + 1;
+          equalityFrequency(field);
+      case Filter.In in -> equalityFrequency(in.field()) + 1;
       case Filter.Regex regex -> 5;
       case Filter.Word word -> 5;
       case Filter.Phrase phrase -> 5;
@@ -146,7 +146,7 @@ public final class CandidateFilter {
     };
   }
 
-  private static int ofEqual(Field field) {
+  private static int equalityFrequency(Field field) {
     return switch (field) {
       case Field.Attribute attribute -> 2;
       case Field.Intrinsic(String name) ->

@@ -25,16 +25,16 @@ public final class Comparisons {
     if (!(left instanceof FieldValue.Array) && !(right instanceof FieldValue.Array)) {
       return single(operator, left, right);
     }
-    boolean isDifference = operator == FieldOperator.NOT_EQUAL;
-    FieldOperator positive = isDifference ? FieldOperator.EQUAL : operator;
+    boolean isNotEqual = operator == FieldOperator.NOT_EQUAL;
+    FieldOperator positive = isNotEqual ? FieldOperator.EQUAL : operator;
     for (FieldValue one : elements(left)) {
       for (FieldValue other : elements(right)) {
         if (single(positive, one, other)) {
-          return !isDifference;
+          return !isNotEqual;
         }
       }
     }
-    return isDifference;
+    return isNotEqual;
   }
 
   /** Compares spanset aggregates or series values. NaN means missing and never matches. */
@@ -99,7 +99,7 @@ public final class Comparisons {
   /** Converts without rounding, because distinct integers may be equal as doubles. */
   private static BigDecimal exact(FieldValue number) {
     return switch (number) {
-      case FieldValue.Int(long whole) -> BigDecimal.valueOf(whole);
+      case FieldValue.Int(long integer) -> BigDecimal.valueOf(integer);
       case FieldValue.Duration(long nanos) -> BigDecimal.valueOf(nanos);
       default -> new BigDecimal(number.toDouble());
     };

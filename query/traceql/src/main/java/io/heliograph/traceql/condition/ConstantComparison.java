@@ -31,11 +31,11 @@ record ConstantComparison(Sources sources) {
 
   Filter filter(FieldExpr.Field field, FieldOperator operator, FieldValue constant) {
     if (constant instanceof FieldValue.Nil) {
-      Filter isThere = Filter.exists(sources.of(field));
-      return operator == FieldOperator.EQUAL ? Filter.not(isThere) : isThere;
+      Filter exists = Filter.exists(sources.of(field));
+      return operator == FieldOperator.EQUAL ? Filter.not(exists) : exists;
     }
     if (field instanceof FieldExpr.Intrinsic intrinsic) {
-      return isAboutRoots(intrinsic.field(), constant)
+      return isRootTest(intrinsic.field(), constant)
           ? roots(operator, constant)
           : intrinsic(intrinsic, operator, constant);
     }
@@ -48,7 +48,7 @@ record ConstantComparison(Sources sources) {
   }
 
   /** The nested set number of a parent is -1 for roots, and positive for all other spans. */
-  private static boolean isAboutRoots(IntrinsicField field, FieldValue constant) {
+  private static boolean isRootTest(IntrinsicField field, FieldValue constant) {
     return field == IntrinsicField.NESTED_SET_PARENT && constant.toDouble() <= 0;
   }
 
@@ -58,12 +58,12 @@ record ConstantComparison(Sources sources) {
           int[] parents = table.structure().parents();
           return PredicateRows.field(parents.length, row -> parents[row] >= 0);
         });
-    boolean ofRoots = Comparisons.holds(operator, new FieldValue.Int(-1), constant);
-    boolean ofOthers = Comparisons.holds(operator, new FieldValue.Int(1), constant);
-    if (ofRoots == ofOthers) {
-      return ofRoots ? Filter.ALL : Filter.NONE;
+    boolean holdsForRoots = Comparisons.holds(operator, new FieldValue.Int(-1), constant);
+    boolean holdsForOthers = Comparisons.holds(operator, new FieldValue.Int(1), constant);
+    if (holdsForRoots == holdsForOthers) {
+      return holdsForRoots ? Filter.ALL : Filter.NONE;
     }
-    return ofRoots ? Filter.not(Filter.exists(hasParent)) : Filter.exists(hasParent);
+    return holdsForRoots ? Filter.not(Filter.exists(hasParent)) : Filter.exists(hasParent);
   }
 
   private Filter intrinsic(FieldExpr.Intrinsic field, FieldOperator operator, FieldValue constant) {
@@ -93,11 +93,11 @@ record ConstantComparison(Sources sources) {
     if (!isEquality || !(constant instanceof FieldValue.Text(String text))) {
       return Optional.empty();
     }
-    Filter ofNone = operator == FieldOperator.EQUAL ? Filter.NONE : Filter.exists(name);
+    Filter ifInvalidId = operator == FieldOperator.EQUAL ? Filter.NONE : Filter.exists(name);
     return Optional.of(
         StoredField.id(text, length)
             .map(id -> Filter.compare(name, comparison(operator), Value.of(id)))
-            .orElse(ofNone));
+            .orElse(ifInvalidId));
   }
 
   /** Compares a field that is not an ID. */

@@ -53,8 +53,8 @@ public final class ExactSum {
 
   /** The rounding error of a sum. */
   private static double error(double left, double right, double sum) {
-    double ofRight = sum - left;
-    return (left - (sum - ofRight)) + (right - ofRight);
+    double roundedRight = sum - left;
+    return (left - (sum - roundedRight)) + (right - roundedRight);
   }
 
   public void add(ExactSum other) {

@@ -145,7 +145,7 @@ public final class SpansetCompiler {
       Sets sets = from.sets(table);
       double[] first = left.of(from, table);
       double[] second = right.of(from, table);
-      RowSet holding =
+      RowSet matchingSets =
           RowSet.all(sets.count())
               .where(set -> Comparisons.holds(comparison, first[set], second[set]));
       Sets described =
@@ -158,7 +158,7 @@ public final class SpansetCompiler {
                 ScalarCompiler.label(filter.right(), second[set]).ifPresent(labels::add);
                 return labels;
               });
-      RowSet rows = from.rows().where(row -> holding.contains(sets.byRow()[row]));
+      RowSet rows = from.rows().where(row -> matchingSets.contains(sets.byRow()[row]));
       return from.with(rows).in(described);
     };
   }

@@ -42,12 +42,12 @@ public final class SpansetMatches {
     int row = rows.next(0);
     for (int trace = 0; row >= 0; trace++) {
       int end = spans.firstRow(trace + 1);
-      List<Integer> ofTrace = new ArrayList<>();
+      List<Integer> traceRows = new ArrayList<>();
       for (; row >= 0 && row < end; row = rows.next(row + 1)) {
-        ofTrace.add(row);
+        traceRows.add(row);
       }
-      if (!ofTrace.isEmpty()) {
-        traces.add(new TraceMatch(trace, spansets(ofTrace)));
+      if (!traceRows.isEmpty()) {
+        traces.add(new TraceMatch(trace, spansets(traceRows)));
       }
     }
     return traces;
@@ -58,18 +58,18 @@ public final class SpansetMatches {
         new SpanOrder(table.spans()).sorted(rows.stream().mapToInt(Integer::intValue).toArray());
     Sets sets = found.sets(table);
     LongNumbers numbers = new LongNumbers();
-    List<ImmutableIntArray.Builder> ofSets = new ArrayList<>();
+    List<ImmutableIntArray.Builder> rowsBySet = new ArrayList<>();
     for (int row : sorted) {
       int number = numbers.number(sets.byRow()[row]);
-      if (number == ofSets.size()) {
-        ofSets.add(ImmutableIntArray.builder());
+      if (number == rowsBySet.size()) {
+        rowsBySet.add(ImmutableIntArray.builder());
       }
-      ofSets.get(number).add(row);
+      rowsBySet.get(number).add(row);
     }
     List<Spanset> spansets = new ArrayList<>();
-    for (int number = 0; number < ofSets.size(); number++) {
+    for (int number = 0; number < rowsBySet.size(); number++) {
       List<Label> labels = sets.labels().apply((int) numbers.key(number));
-      spansets.add(new Spanset(ofSets.get(number).build(), labels));
+      spansets.add(new Spanset(rowsBySet.get(number).build(), labels));
     }
     return spansets;
   }

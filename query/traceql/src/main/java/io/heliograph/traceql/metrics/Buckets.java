@@ -15,7 +15,7 @@ final class Buckets {
   private static final long MANTISSA = (1L << MANTISSA_BITS) - 1;
 
   /** The bucket whose lower bound is 1. Large enough that the smallest double is above bucket 0. */
-  private static final int OF_ONE = 9_000;
+  private static final int BUCKET_OF_ONE = 9_000;
 
   /** The mantissa bits of the bucket boundaries within a power of two. */
   private static final long[] BOUNDS = bounds();
@@ -48,7 +48,7 @@ final class Buckets {
     part += mantissa > BOUNDS[part + 1] ? 1 : 0;
     int doubling = (int) (bits >>> MANTISSA_BITS) - Double.MAX_EXPONENT;
     int isLowerBound = mantissa == 0 ? 1 : 0;
-    return OF_ONE + doubling * PER_DOUBLING + part - isLowerBound;
+    return BUCKET_OF_ONE + doubling * PER_DOUBLING + part - isLowerBound;
   }
 
   /**
@@ -60,7 +60,7 @@ final class Buckets {
     return bucket == 0
         ? 0
         : Math.signum(bucket)
-            * StrictMath.pow(2, (Math.abs(bucket) - OF_ONE + share) / PER_DOUBLING);
+            * StrictMath.pow(2, (Math.abs(bucket) - BUCKET_OF_ONE + share) / PER_DOUBLING);
   }
 
   /** Maps a bucket to its power-of-two bucket (doubling), preserving order; 0 holds zeros. */
@@ -73,7 +73,7 @@ final class Buckets {
     return doubling == 0
         ? 0
         : Math.scalb(
-            Math.signum((double) doubling), Math.abs(doubling) - OF_ONE / PER_DOUBLING + 1);
+            Math.signum((double) doubling), Math.abs(doubling) - BUCKET_OF_ONE / PER_DOUBLING + 1);
   }
 
   /**
@@ -85,20 +85,20 @@ final class Buckets {
     if (histogram == null) {
       return Double.NaN;
     }
-    double wanted = quantile * histogram.total();
+    double rank = quantile * histogram.total();
     long before = 0;
     int found = 0;
     for (int bucket = histogram.from(); bucket < histogram.to(); bucket++) {
       long count = histogram.at(bucket);
       if (count > 0) {
         found = bucket;
-        if (before + count >= wanted) {
+        if (before + count >= rank) {
           break;
         }
         before += count;
       }
     }
-    double share = (wanted - before) / histogram.at(found);
+    double share = (rank - before) / histogram.at(found);
     return within(found, found < 0 ? 1 - share : share);
   }
 }

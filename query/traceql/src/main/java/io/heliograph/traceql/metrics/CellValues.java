@@ -258,7 +258,7 @@ sealed interface CellValues {
     public void merge(int cell, ByteInput in) {
       counts[cell] += in.varint();
       addInteger(cell, in.zigzag());
-      for (int left = in.count(); left > 0; left--) {
+      for (int remaining = in.count(); remaining > 0; remaining--) {
         others(cell).add(PartialCodec.readDouble(in));
       }
     }
@@ -306,12 +306,12 @@ sealed interface CellValues {
         int cell = cells[groupOfSpan[span]];
         if (cell != NO_CELL && !Double.isNaN(values[span])) {
           int bucket = Buckets.of(values[span]);
-          created(cell).add(isByDoubling ? Buckets.doubling(bucket) : bucket, 1);
+          getOrCreate(cell).add(isByDoubling ? Buckets.doubling(bucket) : bucket, 1);
         }
       }
     }
 
-    private Counts created(int cell) {
+    private Counts getOrCreate(int cell) {
       Counts counts = histograms[cell];
       if (counts == null) {
         counts = new Counts(memory::take);
@@ -324,7 +324,7 @@ sealed interface CellValues {
     public void merge(int cell, CellValues other, int otherCell) {
       Counts theirs = ((Histograms) other).histograms[otherCell];
       if (theirs != null) {
-        created(cell).add(theirs);
+        getOrCreate(cell).add(theirs);
       }
     }
 
@@ -335,7 +335,7 @@ sealed interface CellValues {
 
     @Override
     public void merge(int cell, ByteInput in) {
-      PartialCodec.addCounts(in, () -> created(cell));
+      PartialCodec.addCounts(in, () -> getOrCreate(cell));
     }
 
     /** Null if the cell has no value. */

@@ -140,7 +140,7 @@ final class ComparisonCollector implements Collector {
 
   @Override
   public void merge(ByteInput in) {
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       tally(in.string()).merge(in);
     }
   }

@@ -35,7 +35,7 @@ public final class ShardLenders implements Lenders {
   private final Call borrowing;
   private final Optional<LogEnds> pinned;
 
-  /** The shards that lend nothing: this one, and those that a cursor lacks. */
+  /** The shards that are not queried: this one, and those that the cursor does not list. */
   private final Set<Integer> skipped = new HashSet<>();
 
   private ShardLenders(Shards shards, ShardMap map, Call call, Optional<LogEnds> pinned) {
@@ -65,7 +65,7 @@ public final class ShardLenders implements Lenders {
   public static TraceStore forLookups(Shards shards, Call call) {
     TraceStore store = shards.local().traces();
     if (!shards.isSingle() && !call.shards().policy().isStrong()) {
-      // A stale map may name no other shard, and then no call to one adds this warning.
+      // A stale map may name no other shard, and then no remote call adds this warning.
       shards.directory().lagWarning().ifPresent(call.shards()::warn);
     }
     return shards.isSingle()

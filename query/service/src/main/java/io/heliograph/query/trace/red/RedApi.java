@@ -80,7 +80,7 @@ public final class RedApi {
   }
 
   private static Optional<String> nonEmpty(String text) {
-    return Optional.of(text).filter(some -> !some.isEmpty());
+    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 
   public GetOperationMetricsResponse operations(Call call, GetOperationMetricsRequest request) {

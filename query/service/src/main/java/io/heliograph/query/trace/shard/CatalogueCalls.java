@@ -14,7 +14,7 @@ import io.heliograph.tracestore.catalogue.RedSums;
 import io.heliograph.tracestore.catalogue.ServiceCount;
 import io.heliograph.tracestore.red.StepSums;
 
-/** The shards' parts of the listings and sums over spans. None of them needs whole traces. */
+/** The per-shard calls that list and sum spans. None of them needs whole traces. */
 final class CatalogueCalls {
 
   record Services(Listing<ServiceCount> listing) {}
