@@ -88,51 +88,51 @@ record Alerting(
    *
    * @param open collects the resources to close
    */
-  static Alerting open(Settings settings, Dependencies around, Meter meter, Closeables open) {
-    Storage storage = around.storage();
-    InstantSource clock = around.clock();
-    Lease lease = around.lease();
-    LoggedDocuments leased = around.documents().through(lease.log());
-    Incidents incidents = new Incidents(storage.documents(), around.documents(), storage.guard());
-    Incidents own =
-        around.isShared() ? new Incidents(storage.documents(), leased, storage.guard()) : incidents;
+  static Alerting open(Settings settings, Dependencies dependencies, Meter meter, Closeables open) {
+    Storage storage = dependencies.storage();
+    InstantSource clock = dependencies.clock();
+    Lease lease = dependencies.lease();
+    LoggedDocuments leased = dependencies.documents().through(lease.log());
+    Incidents incidents = new Incidents(storage.documents(), dependencies.documents(), storage.guard());
+    Incidents leaderIncidents =
+        dependencies.isShared() ? new Incidents(storage.documents(), leased, storage.guard()) : incidents;
     ReceiptDocuments receipts =
         open.add(
             ReceiptDocuments.start(
                 storage.documents(), leased, lease, storage.guard().limited(clock)));
-    Deployment servers =
-        around.isShared()
+    Deployment deployment =
+        dependencies.isShared()
             ? new Deployment.Cluster(
                 lease,
-                open.add(SharedRuleIncidents.start(own, lease, clock)),
+                open.add(SharedRuleIncidents.start(leaderIncidents, lease, clock)),
                 receipts,
                 new LogOutage(lease, System::nanoTime))
             : new Deployment.Single(
-                open.add(RuleIncidents.start(own, around.areDocumentsReady(), clock)), receipts);
-    RulesConfig config = RulesSettings.read(settings, around.secrets()::expand);
+                open.add(RuleIncidents.start(leaderIncidents, dependencies.areDocumentsReady(), clock)), receipts);
+    RulesConfig config = RulesSettings.read(settings, dependencies.secrets()::expand);
     TenantReceivers receivers =
         new TenantReceivers(
             storage.documents(),
-            around.documents(),
-            around.secrets()::expand,
+            dependencies.documents(),
+            dependencies.secrets()::expand,
             config.notifier(),
             RulesSettings.destinationPolicy(settings));
-    QueryService.Stores stores = new QueryService.Stores(around.shards(), storage.documents());
+    QueryService.Stores stores = new QueryService.Stores(dependencies.shards(), storage.documents());
     IncidentCauses causes =
         open.add(
             IncidentCauses.start(
-                own,
+                leaderIncidents,
                 new StoredCauses(stores),
-                () -> lease.epoch() != 0 && around.areDocumentsReady().getAsBoolean(),
+                () -> lease.epoch() != 0 && dependencies.areDocumentsReady().getAsBoolean(),
                 clock));
     ServerRules.Dependencies ruleDependencies =
         new ServerRules.Dependencies(
             lease.log(),
             stores,
-            watermark(around.agents(), stores),
-            around.areDocumentsReady(),
+            watermark(dependencies.agents(), stores),
+            dependencies.areDocumentsReady(),
             receivers,
-            servers,
+            deployment,
             tenant -> new TenantCauses(causes, tenant),
             clock);
     ServerRules rules = open.add(openRules(config, ruleDependencies));
@@ -140,17 +140,17 @@ record Alerting(
     ErrorAlerts errors =
         open.add(
             ErrorAlerts.start(
-                around.shards(),
+                dependencies.shards(),
                 new ErrorDocuments(storage.documents(), leased),
-                () -> lease.isHeld() && around.areDocumentsReady().getAsBoolean(),
+                () -> lease.isHeld() && dependencies.areDocumentsReady().getAsBoolean(),
                 config.limits(),
                 clock));
     rules.everySecond(() -> errors.forEachNotice(rules::notifyError));
-    IncidentNotifier notifier = notifier(around, rules, incidents);
-    ClusterRole sharing = new ClusterRole(around.isShared(), lease::epoch, leased);
+    IncidentNotifier notifier = notifier(dependencies, rules, incidents);
+    ClusterRole clusterRole = new ClusterRole(dependencies.isShared(), lease::epoch, leased);
     Optional<ServerDetection> detection =
         settings.enabled(ConfigKey.DETECTION_ENABLED)
-            ? Optional.of(open.add(detection(around, own, notifier, sharing)))
+            ? Optional.of(open.add(detection(dependencies, leaderIncidents, notifier, clusterRole)))
             : Optional.empty();
     detection.ifPresent(running -> running.register(meter));
     return new Alerting(
@@ -170,33 +170,33 @@ record Alerting(
   }
 
   private static IncidentNotifier notifier(
-      Dependencies around, ServerRules rules, Incidents incidents) {
-    IncidentNotifier notifier = new AlertIncidentNotifier(rules, around.clock());
-    if (!around.isShared()) {
+      Dependencies dependencies, ServerRules rules, Incidents incidents) {
+    IncidentNotifier notifier = new AlertIncidentNotifier(rules, dependencies.clock());
+    if (!dependencies.isShared()) {
       return notifier;
     }
     IncidentWatch watch =
-        new IncidentWatch(around.storage().documents(), incidents, notifier, around.clock());
+        new IncidentWatch(dependencies.storage().documents(), incidents, notifier, dependencies.clock());
     rules.everySecond(watch::look);
     return watch;
   }
 
   private static ServerDetection detection(
-      Dependencies around, Incidents incidents, IncidentNotifier notifier, ClusterRole sharing) {
-    Storage storage = around.storage();
-    Metrics metrics = new Metrics(around.shards());
+      Dependencies dependencies, Incidents incidents, IncidentNotifier notifier, ClusterRole clusterRole) {
+    Storage storage = dependencies.storage();
+    Metrics metrics = new Metrics(dependencies.shards());
     return ServerDetection.start(
         storage.root().resolve(DataDirectory.DETECTION),
         new ServerDetection.Dependencies(
             metrics,
             SpanMetricSteps.of(metrics),
             storage.documents(),
-            around.documents(),
-            around.areDocumentsReady(),
+            dependencies.documents(),
+            dependencies.areDocumentsReady(),
             incidents,
             notifier,
-            sharing,
-            around.clock()));
+            clusterRole,
+            dependencies.clock()));
   }
 
   /**

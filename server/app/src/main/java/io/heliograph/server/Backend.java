@@ -118,7 +118,7 @@ record Backend(
             .map(shared ->
                 new Sharding.Dependencies(
                     storage, running.agents(), shared, environment.receivedTime(), clock))
-            .map(around -> open.add(Sharding.start(around)));
+            .map(dependencies -> open.add(Sharding.start(dependencies)));
     LoggedDocuments documents =
         new LoggedDocuments(
             log, storage.documents(), clock, settings.duration(ConfigKey.STRONG_READ_TIMEOUT));

@@ -50,7 +50,7 @@ public final class Heliograph implements Runnable {
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     CommandLine command = new CommandLine(new Heliograph());
-    command.setParameterExceptionHandler((error, given) -> {
+    command.setParameterExceptionHandler((error, args) -> {
       System.err.println("heliograph: " + error.getMessage());
       return EXIT_USAGE;
     });

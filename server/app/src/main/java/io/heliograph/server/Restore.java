@@ -51,7 +51,7 @@ public final class Restore implements Callable<Integer> {
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     CommandLine command = new CommandLine(new Restore());
-    command.setParameterExceptionHandler((error, given) -> fail(error.getMessage(), EXIT_USAGE));
+    command.setParameterExceptionHandler((error, args) -> fail(error.getMessage(), EXIT_USAGE));
     command.setExecutionExceptionHandler((error, line, result) ->
         fail(error instanceof ConfigException ? error.getMessage() : error, EXIT_FAILED));
     System.exit(command.execute(arguments));

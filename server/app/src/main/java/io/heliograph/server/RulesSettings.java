@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class RulesSettings {
 
   /** Rules have their own memory budget: the query budget divided by this number. */
-  private static final int MEMORY_SHARE = 2;
+  private static final int MEMORY_DIVISOR = 2;
 
   private RulesSettings() {}
 
@@ -64,7 +64,7 @@ final class RulesSettings {
         settings.duration(ConfigKey.QUERY_TIMEOUT),
         settings.sizeBytes(ConfigKey.QUERY_MAX_DECODED_SIZE),
         settings.count(ConfigKey.QUERY_MAX_ROWS),
-        HeapShares.ofThisProcess().queryBytes(settings) / MEMORY_SHARE);
+        HeapShares.ofThisProcess().queryBytes(settings) / MEMORY_DIVISOR);
   }
 
   private static NotifierConfig notifierConfig(
@@ -110,9 +110,9 @@ final class RulesSettings {
   /** Paths and patterns of rule files by tenant. */
   private static Map<String, List<String>> files(Settings settings) {
     Map<String, List<String>> files = new TreeMap<>();
-    List<String> ofDefault = settings.list(ConfigKey.RULES_FILES);
-    if (!ofDefault.isEmpty()) {
-      files.put(Tenants.DEFAULT, ofDefault);
+    List<String> defaultTenantFiles = settings.list(ConfigKey.RULES_FILES);
+    if (!defaultTenantFiles.isEmpty()) {
+      files.put(Tenants.DEFAULT, defaultTenantFiles);
     }
     settings
         .pairs(ConfigKey.RULES_TENANT_FILES)

@@ -196,44 +196,44 @@ final class StatusReport implements ServerStatus, Readiness {
         stores.logs().storageTotals(tenant));
   }
 
-  private StoreStatus pages(String signal, Duration retention, StorageTotals held) {
+  private StoreStatus pages(String signal, Duration retention, StorageTotals stats) {
     StoreStatus.Builder status =
         common(signal, retention)
-            .setItemCount(held.rows())
-            .setSizeBytes(held.sizeBytes())
-            .setPartitionCount(held.partitions());
-    if (held.rows() > 0) {
-      status.setOldestUnixNano(held.oldestUnixNanos()).setNewestUnixNano(held.newestUnixNanos());
+            .setItemCount(stats.rows())
+            .setSizeBytes(stats.sizeBytes())
+            .setPartitionCount(stats.partitions());
+    if (stats.rows() > 0) {
+      status.setOldestUnixNano(stats.oldestUnixNanos()).setNewestUnixNano(stats.newestUnixNanos());
     }
     return status.build();
   }
 
   private StoreStatus metrics(String tenant) {
-    MetricStoreStatistics held = stores.metrics().statistics(tenant);
+    MetricStoreStatistics stats = stores.metrics().statistics(tenant);
     StoreStatus.Builder status =
         common("metrics", StoreConfigs.metricsRetention(settings).ageOf(tenant))
-            .setItemCount(held.blockPoints() + held.headPoints())
-            .setSizeBytes(held.blockBytes())
-            .setPartitionCount(held.blocks())
-            .setOldestUnixNano(held.oldestUnixNanos())
-            .setNewestUnixNano(held.newestUnixNanos())
+            .setItemCount(stats.blockPoints() + stats.headPoints())
+            .setSizeBytes(stats.blockBytes())
+            .setPartitionCount(stats.blocks())
+            .setOldestUnixNano(stats.oldestUnixNanos())
+            .setNewestUnixNano(stats.newestUnixNanos())
             .setLastLimitDropUnixNano(stores.metrics().lastLimitDropUnixNanos(tenant));
-    held.limitedMetrics()
+    stats.limitedMetrics()
         .forEach(metric ->
             status.addLimitedMetrics(
                 LimitedMetric.newBuilder()
                     .setName(metric.name())
                     .setOverflowPointCount(metric.overflowPoints())
                     .setRefusedPointCount(metric.rejectedPoints())));
-    return held.failure().isEmpty() ? status.build() : status.setFailure(held.failure()).build();
+    return stats.failure().isEmpty() ? status.build() : status.setFailure(stats.failure()).build();
   }
 
   private DocumentStatus documents(String tenant) {
-    DocumentStatistics held = stores.documents().statistics(tenant);
+    DocumentStatistics stats = stores.documents().statistics(tenant);
     return DocumentStatus.newBuilder()
-        .setDocumentCount(held.documents())
-        .setVersionCount(held.versions())
-        .setSizeBytes(held.sizeBytes())
+        .setDocumentCount(stats.documents())
+        .setVersionCount(stats.versions())
+        .setSizeBytes(stats.sizeBytes())
         .setFailure(agents.errors().getOrDefault(DocumentStore.NAME, ""))
         .addAllWarnings(stores.documents().warnings())
         .build();

@@ -49,12 +49,12 @@ public final class Verify implements Callable<Integer> {
   /** Verifies and exits. */
   public static void main(String[] arguments) {
     CommandLine command = new CommandLine(new Verify());
-    command.setParameterExceptionHandler((error, given) -> notRead(error));
-    command.setExecutionExceptionHandler((error, line, result) -> notRead(error));
+    command.setParameterExceptionHandler((error, args) -> reportUnreadable(error));
+    command.setExecutionExceptionHandler((error, line, result) -> reportUnreadable(error));
     System.exit(command.execute(arguments));
   }
 
-  private static int notRead(Exception error) {
+  private static int reportUnreadable(Exception error) {
     System.err.println(
         "heliograph: " + (error instanceof ConfigException ? error.getMessage() : error));
     return EXIT_UNREADABLE;

@@ -61,9 +61,9 @@ public final class Archive implements AutoCloseable {
     this.config = config;
     this.isChecked = isChecked;
     this.shipper =
-        log instanceof FileIngestLog own
+        log instanceof FileIngestLog fileLog
             ? Optional.of(
-                new LogShipper(store, ArchiveKeys.log(timeline.number()), own, System::nanoTime))
+                new LogShipper(store, ArchiveKeys.log(timeline.number()), fileLog, System::nanoTime))
             : Optional.empty();
   }
 

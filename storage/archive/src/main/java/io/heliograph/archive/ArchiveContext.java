@@ -83,10 +83,10 @@ record ArchiveContext(
       throw new IOException(
           "object " + dataKey + " was uploaded too long ago to be committed safely");
     }
-    byte[] first = Commits.create(store, ArchiveKeys.commitOf(dataKey), commit);
-    if (!Arrays.equals(first, commit)) {
+    byte[] winner = Commits.create(store, ArchiveKeys.commitOf(dataKey), commit);
+    if (!Arrays.equals(winner, commit)) {
       store.delete(dataKey);
     }
-    return first;
+    return winner;
   }
 }

@@ -36,7 +36,7 @@ public final class ArchiveVerifier {
   /** The numbers of units, snapshots and frames that were read. */
   public record Counts(int units, int snapshots, long frames) {}
 
-  private interface Reading {
+  private interface ReadTask {
     void run() throws IOException;
   }
 
@@ -75,9 +75,9 @@ public final class ArchiveVerifier {
     return new Counts(units, snapshots, frames);
   }
 
-  private void read(String key, Reading reading) throws IOException {
+  private void read(String key, ReadTask task) throws IOException {
     try {
-      reading.run();
+      task.run();
     } catch (CorruptFileException | UnknownVersionException e) {
       corruption.accept(String.valueOf(e.getMessage()));
     } catch (NoSuchFileException | EOFException e) {

@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
  */
 final class Archiver {
 
-  private final ArchiveContext setup;
+  private final ArchiveContext context;
   private final TaskErrors errors;
   private final UnitCatalog catalog;
   private final UnitUploads uploads;
   private final UnitEvictions evictions;
   private final SnapshotUploads snapshots;
-  private final GarbageCollector cleaner;
+  private final GarbageCollector garbageCollector;
 
   /** When the archive was last reconciled with the stores; empty before the first time. */
   private OptionalLong maintenanceNanos = OptionalLong.empty();
@@ -43,14 +43,14 @@ final class Archiver {
    * @param logWholeFromOffset the offset from which the shipped log has no gap; 0 if no log is
    *     shipped
    */
-  Archiver(ArchiveContext setup, TaskErrors errors, LongSupplier logWholeFromOffset) {
-    this.setup = setup;
+  Archiver(ArchiveContext context, TaskErrors errors, LongSupplier logWholeFromOffset) {
+    this.context = context;
     this.errors = errors;
-    this.catalog = new UnitCatalog(setup.store());
-    this.uploads = new UnitUploads(setup, catalog);
-    this.evictions = new UnitEvictions(setup, catalog);
-    this.snapshots = new SnapshotUploads(setup, catalog, logWholeFromOffset);
-    this.cleaner = new GarbageCollector(setup);
+    this.catalog = new UnitCatalog(context.store());
+    this.uploads = new UnitUploads(context, catalog);
+    this.evictions = new UnitEvictions(context, catalog);
+    this.snapshots = new SnapshotUploads(context, catalog, logWholeFromOffset);
+    this.garbageCollector = new GarbageCollector(context);
   }
 
   /**
@@ -59,15 +59,15 @@ final class Archiver {
   void round() throws InterruptedException {
     boolean isMaintenanceDue =
         maintenanceNanos.isEmpty()
-            || setup.hasPassed(setup.config().maintenanceInterval(), maintenanceNanos.getAsLong());
+            || context.hasPassed(context.config().maintenanceInterval(), maintenanceNanos.getAsLong());
     if (!isMaintenanceDue || errors.attempt("listing", this::maintenance)) {
       report();
-      if (setup.server().isCurrent()) {
+      if (context.server().isCurrent()) {
         errors.attempt("uploading", this::upload);
       }
       errors.attempt("evicting", () -> evictions.evict(held));
     }
-    errors.attempt("local files", setup::deleteScratch);
+    errors.attempt("local files", context::deleteScratch);
     report();
   }
 
@@ -79,20 +79,20 @@ final class Archiver {
   }
 
   private void maintenance() throws IOException, InterruptedException {
-    ObjectStore store = setup.store();
-    Timelines.confirm(store, setup.timeline());
+    ObjectStore store = context.store();
+    Timelines.confirm(store, context.timeline());
     List<StoredObject> listed = ArchiveKeys.listOwn(store);
     objects = listed.size();
     sizeBytes = listed.stream().mapToLong(StoredObject::sizeBytes).sum();
     Set<String> keys = listed.stream().map(StoredObject::key).collect(Collectors.toSet());
-    List<LocalUnit> units = LocalUnit.all(setup);
+    List<LocalUnit> units = LocalUnit.all(context);
     catalog.compare(units, keys);
     List<String> lost = evictions.repairStubs(units, keys);
     errors.attempt("evicted data", () -> requireNone(lost));
-    hold(catalog.keys(LocalUnit.all(setup)));
+    hold(catalog.keys(LocalUnit.all(context)));
     snapshots.refreshNewest();
-    maintenanceNanos = OptionalLong.of(setup.nowNanos());
-    errors.attempt("cleaning", () -> cleaner.clean(listed, held));
+    maintenanceNanos = OptionalLong.of(context.nowNanos());
+    errors.attempt("cleaning", () -> garbageCollector.clean(listed, held));
   }
 
   private static void requireNone(List<String> lost) throws IOException {
@@ -106,19 +106,19 @@ final class Archiver {
   private void hold(Set<String> keys) throws IOException {
     String key =
         ArchiveKeys.hold(
-            setup.timeline().number(), setup.writer(), setup.clock().instant().getEpochSecond());
-    setup.store().put(key, Content.of(Hold.encode(keys)));
+            context.timeline().number(), context.writer(), context.clock().instant().getEpochSecond());
+    context.store().put(key, Content.of(Hold.encode(keys)));
     Optional<String> before = holdKey.filter(other -> !other.equals(key));
     holdKey = Optional.of(key);
     held = keys;
     if (before.isPresent()) {
-      setup.store().delete(before.get());
+      context.store().delete(before.get());
     }
   }
 
   private void report() {
     Map<String, Map<String, ArchiveProgress.Units>> units = new TreeMap<>();
-    for (LocalUnit local : LocalUnit.all(setup)) {
+    for (LocalUnit local : LocalUnit.all(context)) {
       units
           .computeIfAbsent(local.unit().tenant(), _ -> new TreeMap<>())
           .merge(

@@ -35,44 +35,44 @@ final class GarbageCollector {
 
   private static final Logger LOG = LoggerFactory.getLogger(GarbageCollector.class);
 
-  private final ArchiveContext setup;
+  private final ArchiveContext context;
   private final ObjectStore store;
 
   /** For each object, the time since which every run has found it unneeded. */
   private final Map<String, Long> unneededNanos = new HashMap<>();
 
-  GarbageCollector(ArchiveContext setup) {
-    this.setup = setup;
-    this.store = setup.store();
+  GarbageCollector(ArchiveContext context) {
+    this.context = context;
+    this.store = context.store();
   }
 
   /**
    * Collects garbage. Deletes nothing if a snapshot or hold cannot be read.
    *
-   * @param listed all objects, listed before {@code own} was determined
-   * @param own the keys of this server's units
+   * @param listed all objects, listed before {@code localKeys} was determined
+   * @param localKeys the keys of this server's units
    */
-  void clean(List<StoredObject> listed, Set<String> own) throws IOException {
-    if (!setup.server().holdsLease()) {
+  void clean(List<StoredObject> listed, Set<String> localKeys) throws IOException {
+    if (!context.server().holdsLease()) {
       unneededNanos.clear();
       return;
     }
-    List<String> unneeded = unneeded(listed, own);
+    List<String> unneeded = unneeded(listed, localKeys);
     unneededNanos.keySet().retainAll(new HashSet<>(unneeded));
-    unneeded.forEach(key -> unneededNanos.putIfAbsent(key, setup.nowNanos()));
+    unneeded.forEach(key -> unneededNanos.putIfAbsent(key, context.nowNanos()));
     List<String> due =
         unneeded.stream()
             .filter(key ->
-                setup.hasPassed(
-                    setup.config().gracePeriod(), requireNonNull(unneededNanos.get(key))))
+                context.hasPassed(
+                    context.config().gracePeriod(), requireNonNull(unneededNanos.get(key))))
             // Delete commits first, so that no commit exists without its data.
             .sorted(Comparator.comparing(key -> !ArchiveKeys.isCommit(key)))
             .toList();
-    long startNanos = setup.nowNanos();
+    long startNanos = context.nowNanos();
     int deleted = 0;
     for (String key : due) {
-      if (!setup.server().holdsLease()
-          || setup.hasPassed(setup.config().gracePeriod().dividedBy(2), startNanos)) {
+      if (!context.server().holdsLease()
+          || context.hasPassed(context.config().gracePeriod().dividedBy(2), startNanos)) {
         break;
       }
       store.delete(key);
@@ -86,15 +86,15 @@ final class GarbageCollector {
     }
   }
 
-  private List<String> unneeded(List<StoredObject> listed, Set<String> own) throws IOException {
-    Set<String> needed = new HashSet<>(own);
+  private List<String> unneeded(List<StoredObject> listed, Set<String> localKeys) throws IOException {
+    Set<String> needed = new HashSet<>(localKeys);
     Map<Integer, Long> neededOffsets = new HashMap<>();
     Map<Integer, Long> endOffsets = new HashMap<>();
     for (ArchiveKeys.Snapshot snapshot : inWindow(ArchiveKeys.snapshotCommits(listed))) {
       SnapshotCommit commit =
           SnapshotCommit.read(store, snapshot.key())
               .orElseThrow(() -> new NoSuchFileException(snapshot.key()));
-      if (!setup.isFromTheFuture(snapshot)) {
+      if (!context.isFromTheFuture(snapshot)) {
         endOffsets.merge(snapshot.timeline(), commit.endOffset(), Math::max);
       } else if (commit.endOffset() <= endOffsets.getOrDefault(snapshot.timeline(), -1L)) {
         // A later snapshot has replaced this one, whose future time would keep it in the window.
@@ -104,7 +104,7 @@ final class GarbageCollector {
       neededOffsets.merge(snapshot.timeline(), commit.neededOffset(), Math::min);
     }
     List<String> unneeded = new ArrayList<>(unneededLog(neededOffsets));
-    Instant oldestHold = setup.trustedTime().minus(setup.config().holdTime());
+    Instant oldestHold = context.trustedTime().minus(context.config().holdTime());
     for (StoredObject object : listed) {
       Optional<Instant> written = ArchiveKeys.asHold(object.key());
       if (written.isPresent() && written.get().isBefore(oldestHold)) {
@@ -116,7 +116,7 @@ final class GarbageCollector {
     needed.addAll(needed.stream().map(ArchiveKeys::commitOf).toList());
     listed.stream()
         .map(StoredObject::key)
-        .filter(key -> isSwept(key) && !needed.contains(key))
+        .filter(key -> isCollectable(key) && !needed.contains(key))
         .forEach(unneeded::add);
     return unneeded;
   }
@@ -132,7 +132,7 @@ final class GarbageCollector {
   }
 
   /** Whether an object is subject to garbage collection. Objects of unknown kinds are kept. */
-  private static boolean isSwept(String key) {
+  private static boolean isCollectable(String key) {
     return ArchiveKeys.asUnit(key).isPresent()
         || ArchiveKeys.asSnapshot(key).isPresent()
         || key.startsWith(CreateOnlyCheck.PREFIX);
@@ -144,10 +144,10 @@ final class GarbageCollector {
   private List<ArchiveKeys.Snapshot> inWindow(List<ArchiveKeys.Snapshot> oldestFirst) {
     // A snapshot is taken up to an interval after the time in its key.
     long start =
-        setup
+        context
             .trustedTime()
-            .minus(setup.config().restoreWindow())
-            .minus(setup.config().snapshotInterval())
+            .minus(context.config().restoreWindow())
+            .minus(context.config().snapshotInterval())
             .getEpochSecond();
     int first = 0;
     while (first + 1 < oldestFirst.size() && oldestFirst.get(first + 1).epochSecond() <= start) {
@@ -158,7 +158,7 @@ final class GarbageCollector {
 
   private List<String> unneededLog(Map<Integer, Long> neededOffsets) throws IOException {
     List<String> unneeded = new ArrayList<>();
-    int current = setup.timeline().number();
+    int current = context.timeline().number();
     for (int timeline = 1; timeline <= current; timeline++) {
       Long needed = neededOffsets.get(timeline);
       if (needed != null) {

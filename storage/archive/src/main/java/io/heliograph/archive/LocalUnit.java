@@ -14,15 +14,15 @@ import java.util.List;
 record LocalUnit(ArchivedStore store, SealedUnit unit, String commitKey) {
 
   /** The current sealed units of all stores. */
-  static List<LocalUnit> all(ArchiveContext setup) {
+  static List<LocalUnit> all(ArchiveContext context) {
     List<LocalUnit> all = new ArrayList<>();
-    for (ArchivedStore store : setup.server().stores()) {
+    for (ArchivedStore store : context.server().stores()) {
       for (SealedUnit unit : store.units().sealed()) {
         all.add(
             new LocalUnit(
                 store,
                 unit,
-                ArchiveKeys.unitCommit(setup.timeline().number(), store.name(), unit)));
+                ArchiveKeys.unitCommit(context.timeline().number(), store.name(), unit)));
       }
     }
     return all;
@@ -41,9 +41,9 @@ record LocalUnit(ArchivedStore store, SealedUnit unit, String commitKey) {
    * Whether frames of this unit are missing or dead-lettered, or the store lacks later frames that
    * other servers have and that may include a deletion.
    */
-  boolean hasGap(ArchiveContext setup) {
-    boolean isShared = setup.server().isShared();
-    return setup
+  boolean hasGap(ArchiveContext context) {
+    boolean isShared = context.server().isShared();
+    return context
         .ownGaps(store)
         .filter(gap -> gap.toOffset() > unit.startOffset())
         .anyMatch(gap ->

@@ -35,7 +35,7 @@ import java.util.concurrent.Future;
  */
 public final class SnapshotDownload {
 
-  private static final int STUBS_AT_ONCE = 16;
+  private static final int STUB_WRITER_THREADS = 16;
 
   private final ObjectStore store;
   private final Map<String, UnitFormat> formats;
@@ -114,7 +114,7 @@ public final class SnapshotDownload {
 
   private static void runAll(List<Callable<Boolean>> tasks)
       throws IOException, InterruptedException {
-    try (ExecutorService threads = Executors.newFixedThreadPool(STUBS_AT_ONCE)) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(STUB_WRITER_THREADS)) {
       try {
         for (Future<Boolean> task : tasks.stream().map(threads::submit).toList()) {
           task.get();

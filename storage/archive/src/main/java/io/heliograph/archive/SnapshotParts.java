@@ -31,16 +31,16 @@ record SnapshotParts(
    * Divides a snapshot. A unit that existed both before and after it is in the snapshot unchanged.
    */
   static SnapshotParts of(
-      ArchiveContext setup,
+      ArchiveContext context,
       UnitCatalog catalog,
-      SnapshotList taken,
+      SnapshotList snapshot,
       List<LocalUnit> before,
       List<LocalUnit> after) {
-    Path root = setup.server().root();
+    Path root = context.server().root();
     Map<String, String> earlier = new HashMap<>();
     before.forEach(local -> earlier.put(name(root, local), local.commitKey()));
-    Set<String> present = new HashSet<>(taken.directories());
-    taken.files().forEach(file -> present.add(file.name()));
+    Set<String> present = new HashSet<>(snapshot.directories());
+    snapshot.files().forEach(file -> present.add(file.name()));
     Map<String, RemoteObject> units = new TreeMap<>();
     for (LocalUnit local : after) {
       String name = name(root, local);
@@ -50,7 +50,7 @@ record SnapshotParts(
     }
     Set<String> held = new HashSet<>(Sets.union(catalog.keys(before), catalog.keys(after)));
     units.values().forEach(object -> held.remove(object.key()));
-    return divide(setup.server().snapshots(), taken, units, held);
+    return divide(context.server().snapshots(), snapshot, units, held);
   }
 
   private static String name(Path root, LocalUnit local) {
@@ -59,21 +59,21 @@ record SnapshotParts(
   }
 
   private static SnapshotParts divide(
-      Snapshots snapshots, SnapshotList taken, Map<String, RemoteObject> units, Set<String> held) {
+      Snapshots snapshots, SnapshotList snapshot, Map<String, RemoteObject> units, Set<String> held) {
     List<SnapshotList.Entry> files = new ArrayList<>();
     List<JoinedContent.Part> parts = new ArrayList<>();
-    for (int number = 0; number < taken.files().size(); number++) {
-      SnapshotList.Entry file = taken.files().get(number);
+    for (int number = 0; number < snapshot.files().size(); number++) {
+      SnapshotList.Entry file = snapshot.files().get(number);
       if (!isIn(file.name(), units.keySet())) {
         files.add(file);
-        parts.add(new JoinedContent.Part(file.lengthBytes(), reader(snapshots, taken, number)));
+        parts.add(new JoinedContent.Part(file.lengthBytes(), reader(snapshots, snapshot, number)));
       }
     }
     units.keySet().forEach(name -> files.add(new SnapshotList.Entry(name, 0)));
     List<String> directories =
-        taken.directories().stream().filter(name -> !isIn(name, units.keySet())).toList();
+        snapshot.directories().stream().filter(name -> !isIn(name, units.keySet())).toList();
     return new SnapshotParts(
-        new SnapshotList(taken.id(), taken.offsets(), directories, files),
+        new SnapshotList(snapshot.id(), snapshot.offsets(), directories, files),
         units,
         new JoinedContent(parts),
         held);
@@ -88,10 +88,10 @@ record SnapshotParts(
     return false;
   }
 
-  private static JoinedContent.Reader reader(Snapshots snapshots, SnapshotList taken, int file) {
+  private static JoinedContent.Reader reader(Snapshots snapshots, SnapshotList snapshot, int file) {
     return (position, length) ->
         snapshots
-            .read(taken.id(), file, position, length)
-            .orElseThrow(() -> new IOException("snapshot has expired: " + taken.id()));
+            .read(snapshot.id(), file, position, length)
+            .orElseThrow(() -> new IOException("snapshot has expired: " + snapshot.id()));
   }
 }

@@ -27,7 +27,7 @@ final class SnapshotUploads {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotUploads.class);
 
-  private final ArchiveContext setup;
+  private final ArchiveContext context;
   private final UnitCatalog catalog;
   private final LongSupplier logWholeFromOffset;
   private volatile Optional<Newest> newest = Optional.empty();
@@ -36,7 +36,7 @@ final class SnapshotUploads {
    * The time of the last attempt. Attempts are spaced out, because each makes all stores
    * checkpoint.
    */
-  private Instant attempted = Instant.EPOCH;
+  private Instant lastAttemptTime = Instant.EPOCH;
 
   /** The newest snapshot of this timeline. */
   private record Newest(ArchiveKeys.Snapshot name, Instant taken, long neededOffset) {}
@@ -45,8 +45,8 @@ final class SnapshotUploads {
    * @param logWholeFromOffset the offset from which the shipped log has no gap. If the newest
    *     snapshot needs earlier frames, another is due immediately
    */
-  SnapshotUploads(ArchiveContext setup, UnitCatalog catalog, LongSupplier logWholeFromOffset) {
-    this.setup = setup;
+  SnapshotUploads(ArchiveContext context, UnitCatalog catalog, LongSupplier logWholeFromOffset) {
+    this.context = context;
     this.catalog = catalog;
     this.logWholeFromOffset = logWholeFromOffset;
   }
@@ -58,18 +58,18 @@ final class SnapshotUploads {
 
   /** Whether it is too soon after the last attempt for another. */
   boolean isPaused() {
-    return !Intervals.isOver(attempted, setup.config().timeout(), setup.clock().instant());
+    return !Intervals.isOver(lastAttemptTime, context.config().timeout(), context.clock().instant());
   }
 
   void uploadIfDue() throws IOException, InterruptedException {
-    Instant now = setup.clock().instant();
+    Instant now = context.clock().instant();
     if (due(now).isEmpty()) {
       return;
     }
     refreshNewest();
     Optional<Instant> name = due(now);
     if (name.isPresent()) {
-      attempted = now;
+      lastAttemptTime = now;
       upload(name.get());
       refreshNewest();
     }
@@ -77,11 +77,11 @@ final class SnapshotUploads {
 
   /** Finds the newest snapshot of any server. */
   void refreshNewest() throws IOException {
-    ObjectStore store = setup.store();
+    ObjectStore store = context.store();
     List<ArchiveKeys.Snapshot> all =
-        ArchiveKeys.snapshotCommits(store.list(ArchiveKeys.snapshots(setup.timeline().number())))
+        ArchiveKeys.snapshotCommits(store.list(ArchiveKeys.snapshots(context.timeline().number())))
             .stream()
-            .filter(name -> !setup.isFromTheFuture(name))
+            .filter(name -> !context.isFromTheFuture(name))
             .toList();
     if (all.isEmpty()) {
       newest = Optional.empty();
@@ -95,7 +95,7 @@ final class SnapshotUploads {
    */
   private Optional<Newest> read(ArchiveKeys.Snapshot name) throws IOException {
     try {
-      return SnapshotCommit.read(setup.store(), name.key())
+      return SnapshotCommit.read(context.store(), name.key())
           .map(commit ->
               new Newest(
                   name, Instant.ofEpochSecond(0, commit.takenUnixNanos()), commit.neededOffset()));
@@ -106,50 +106,50 @@ final class SnapshotUploads {
   }
 
   private Instant intervalOf(Instant time) {
-    long seconds = setup.config().snapshotInterval().toSeconds();
+    long seconds = context.config().snapshotInterval().toSeconds();
     return Instant.ofEpochSecond(time.getEpochSecond() / seconds * seconds);
   }
 
   /** The time for the key of the snapshot that is due; empty if none is due. */
   private Optional<Instant> due(Instant now) {
     Instant interval = intervalOf(now);
-    Optional<Newest> last = newest.filter(known -> !setup.isFromTheFuture(known.name()));
+    Optional<Newest> last = newest.filter(known -> !context.isFromTheFuture(known.name()));
     if (last.isEmpty() || last.get().name().epochSecond() < interval.getEpochSecond()) {
       return Optional.of(interval).filter(_ -> !now.isBefore(interval.plus(waitForOthers())));
     }
-    boolean isOfNoUse = last.get().neededOffset() < logWholeFromOffset.getAsLong();
+    boolean isUnusable = last.get().neededOffset() < logWholeFromOffset.getAsLong();
     return Optional.of(now)
-        .filter(_ -> isOfNoUse && last.get().name().epochSecond() < now.getEpochSecond());
+        .filter(_ -> isUnusable && last.get().name().epochSecond() < now.getEpochSecond());
   }
 
   /** The delay before uploading: none for the lease holder, and longest for a server with gaps. */
   private Duration waitForOthers() {
-    Duration timeout = setup.config().timeout();
-    if (setup.server().stores().stream().flatMap(setup::ownGaps).findAny().isPresent()) {
+    Duration timeout = context.config().timeout();
+    if (context.server().stores().stream().flatMap(context::ownGaps).findAny().isPresent()) {
       return timeout.plus(timeout.dividedBy(2));
     }
-    return setup.server().holdsLease() ? Duration.ZERO : timeout;
+    return context.server().holdsLease() ? Duration.ZERO : timeout;
   }
 
   private void upload(Instant name) throws IOException, InterruptedException {
-    Snapshots snapshots = setup.server().snapshots();
-    List<LocalUnit> before = LocalUnit.all(setup);
+    Snapshots snapshots = context.server().snapshots();
+    List<LocalUnit> before = LocalUnit.all(context);
     SnapshotList taken = snapshots.take();
     try {
-      long takenUnixNanos = UnixNanos.of(setup.clock().instant());
-      long endOffset = setup.server().endOffset();
-      SnapshotParts parts = SnapshotParts.of(setup, catalog, taken, before, LocalUnit.all(setup));
+      long takenUnixNanos = UnixNanos.of(context.clock().instant());
+      long endOffset = context.server().endOffset();
+      SnapshotParts parts = SnapshotParts.of(context, catalog, taken, before, LocalUnit.all(context));
       String commitKey =
-          ArchiveKeys.snapshotCommit(setup.timeline().number(), name.getEpochSecond());
+          ArchiveKeys.snapshotCommit(context.timeline().number(), name.getEpochSecond());
       RemoteObject data =
           new RemoteObject(
               ArchiveKeys.data(commitKey, UUID.randomUUID()), parts.content().sizeBytes());
       int crc = parts.content().crc();
-      setup.store().put(data.key(), parts.content());
-      long writtenNanos = setup.nowNanos();
+      context.store().put(data.key(), parts.content());
+      long writtenNanos = context.nowNanos();
       SnapshotCommit commit =
           new SnapshotCommit(
-              setup.writer(),
+              context.writer(),
               takenUnixNanos,
               endOffset,
               parts.list(),
@@ -157,7 +157,7 @@ final class SnapshotUploads {
               data,
               crc,
               parts.held());
-      var _ = setup.commit(data.key(), writtenNanos, commit.encode());
+      var _ = context.commit(data.key(), writtenNanos, commit.encode());
       LOG.atInfo()
           .addKeyValue("key", commitKey)
           .addKeyValue("bytes", data.sizeBytes())

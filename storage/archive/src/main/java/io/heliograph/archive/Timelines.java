@@ -29,7 +29,7 @@ public final class Timelines {
   /** The timeline that the directory has recorded for this store and log. Makes no request. */
   static Optional<Timeline> noted(ObjectStore store, Path root, UUID incarnation) {
     return ArchiveLink.read(root)
-        .filter(note -> note.url().equals(store.url()))
+        .filter(link -> link.url().equals(store.url()))
         .map(ArchiveLink::timeline)
         .filter(timeline -> timeline.incarnation().equals(incarnation));
   }

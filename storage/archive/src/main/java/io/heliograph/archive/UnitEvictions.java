@@ -30,7 +30,7 @@ final class UnitEvictions {
 
   private static final Logger LOG = LoggerFactory.getLogger(UnitEvictions.class);
 
-  private final ArchiveContext setup;
+  private final ArchiveContext context;
   private final UnitCatalog catalog;
 
   /**
@@ -38,8 +38,8 @@ final class UnitEvictions {
    */
   private final Set<String> verified = new HashSet<>();
 
-  UnitEvictions(ArchiveContext setup, UnitCatalog catalog) {
-    this.setup = setup;
+  UnitEvictions(ArchiveContext context, UnitCatalog catalog) {
+    this.context = context;
     this.catalog = catalog;
   }
 
@@ -49,23 +49,23 @@ final class UnitEvictions {
    * @param held the keys in this server's hold, which garbage collection keeps
    */
   void evict(Set<String> held) throws IOException, InterruptedException {
-    long startNanos = setup.nowNanos();
+    long startNanos = context.nowNanos();
     List<LocalUnit> due =
-        LocalUnit.all(setup).stream()
+        LocalUnit.all(context).stream()
             .filter(local -> isDue(local, held))
             .sorted(Comparator.comparingLong(local -> local.unit().lastUnixNanos()))
             .toList();
     verified.retainAll(catalog.keys(due));
     for (LocalUnit local : due) {
       evict(local, catalog.object(local).orElseThrow());
-      if (setup.hasPassed(setup.config().timeout(), startNanos)) {
+      if (context.hasPassed(context.config().timeout(), startNanos)) {
         return;
       }
     }
   }
 
   private boolean isDue(LocalUnit local, Set<String> held) {
-    long ageNanos = UnixNanos.of(setup.trustedTime()) - local.unit().lastUnixNanos();
+    long ageNanos = UnixNanos.of(context.trustedTime()) - local.unit().lastUnixNanos();
     return !local.isEvicted()
         && local.unit().isFinal()
         && Duration.ofNanos(ageNanos).compareTo(local.store().localRetention()) >= 0
@@ -78,7 +78,7 @@ final class UnitEvictions {
     Path summary;
     try {
       if (!verified.contains(object.key())) {
-        UnitObject.verifyData(setup.store(), object);
+        UnitObject.verifyData(context.store(), object);
         verified.add(object.key());
       }
       summary = summary(object);
@@ -94,9 +94,9 @@ final class UnitEvictions {
   }
 
   private Path summary(RemoteObject object) throws IOException {
-    Path file = setup.scratch().resolve("summary");
+    Path file = context.scratch().resolve("summary");
     try (OutputStream out = Files.newOutputStream(file)) {
-      UnitObject.readSummary(setup.store(), object, out);
+      UnitObject.readSummary(context.store(), object, out);
     }
     return file;
   }
@@ -112,9 +112,9 @@ final class UnitEvictions {
       throws IOException, InterruptedException {
     List<String> lost = new ArrayList<>();
     for (LocalUnit local : units) {
-      Optional<RemoteObject> gone = local.unit().remote().filter(at -> !listed.contains(at.key()));
-      if (gone.isPresent() && !replace(local)) {
-        lost.add(gone.get().key());
+      Optional<RemoteObject> missing = local.unit().remote().filter(at -> !listed.contains(at.key()));
+      if (missing.isPresent() && !replace(local)) {
+        lost.add(missing.get().key());
       }
     }
     return lost;
@@ -124,7 +124,7 @@ final class UnitEvictions {
     Optional<ArchiveKeys.Unit> latest =
         catalog.latest(local).filter(commit -> commit.items() <= local.unit().items());
     Optional<UnitCommit> commit =
-        latest.isEmpty() ? Optional.empty() : UnitCommit.read(setup.store(), latest.get().key());
+        latest.isEmpty() ? Optional.empty() : UnitCommit.read(context.store(), latest.get().key());
     if (commit.isEmpty()) {
       return false;
     }

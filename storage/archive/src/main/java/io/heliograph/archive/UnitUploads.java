@@ -31,17 +31,17 @@ final class UnitUploads {
 
   private static final Logger LOG = LoggerFactory.getLogger(UnitUploads.class);
 
-  private final ArchiveContext setup;
+  private final ArchiveContext context;
   private final UnitCatalog catalog;
 
   /** Since when each unit has been waiting, by the key of its commit. */
-  private final Map<String, Long> seenNanos = new HashMap<>();
+  private final Map<String, Long> waitingSinceNanos = new HashMap<>();
 
   /** Units that failed their checksums on the local disk. */
   private final Set<String> corrupt = ConcurrentHashMap.newKeySet();
 
-  UnitUploads(ArchiveContext setup, UnitCatalog catalog) {
-    this.setup = setup;
+  UnitUploads(ArchiveContext context, UnitCatalog catalog) {
+    this.context = context;
     this.catalog = catalog;
   }
 
@@ -49,7 +49,7 @@ final class UnitUploads {
    * Whether a unit is incomplete or corrupt. Uploading it would spread the loss to other servers.
    */
   boolean isHeldBack(LocalUnit local) {
-    return local.hasGap(setup) || corrupt.contains(local.commitKey());
+    return local.hasGap(context) || corrupt.contains(local.commitKey());
   }
 
   /**
@@ -58,9 +58,9 @@ final class UnitUploads {
    * @return whether all due units were processed
    */
   boolean upload() throws IOException {
-    long startNanos = setup.nowNanos();
+    long startNanos = context.nowNanos();
     for (LocalUnit local : due()) {
-      if (setup.hasPassed(setup.config().maintenanceInterval(), startNanos)) {
+      if (context.hasPassed(context.config().maintenanceInterval(), startNanos)) {
         return false;
       }
       upload(local);
@@ -70,24 +70,24 @@ final class UnitUploads {
 
   private List<LocalUnit> due() {
     Map<String, LocalUnit> waiting = new HashMap<>();
-    for (LocalUnit local : LocalUnit.all(setup)) {
+    for (LocalUnit local : LocalUnit.all(context)) {
       if (catalog.object(local).isEmpty() && !isHeldBack(local)) {
         waiting.put(local.commitKey(), local);
-        seenNanos.putIfAbsent(local.commitKey(), setup.nowNanos());
+        waitingSinceNanos.putIfAbsent(local.commitKey(), context.nowNanos());
       }
     }
-    seenNanos.keySet().retainAll(waiting.keySet());
-    if (setup.server().holdsLease()) {
+    waitingSinceNanos.keySet().retainAll(waiting.keySet());
+    if (context.server().holdsLease()) {
       return waiting.values().stream()
           .sorted(Comparator.comparingLong(local -> local.unit().lastUnixNanos()))
           .toList();
     }
     // Each server uses its own order, so servers that share a backlog rarely upload the same unit.
-    HashFunction order = Hashing.murmur3_32_fixed(setup.writer().hashCode());
+    HashFunction order = Hashing.murmur3_32_fixed(context.writer().hashCode());
     return waiting.values().stream()
         .filter(local ->
-            setup.hasPassed(
-                setup.config().timeout(), requireNonNull(seenNanos.get(local.commitKey()))))
+            context.hasPassed(
+                context.config().timeout(), requireNonNull(waitingSinceNanos.get(local.commitKey()))))
         .sorted(
             Comparator.comparingInt(local -> order.hashString(local.commitKey(), UTF_8).asInt()))
         .toList();
@@ -106,7 +106,7 @@ final class UnitUploads {
   private void write(LocalUnit local) throws IOException {
     Optional<PackedUnit> found;
     try {
-      found = local.store().units().pack(local.unit(), setup.scratch());
+      found = local.store().units().pack(local.unit(), context.scratch());
     } catch (CorruptFileException e) {
       corrupt.add(local.commitKey());
       LOG.atError().addKeyValue("why", e.getMessage()).log("skipping upload of corrupt data");
@@ -117,10 +117,10 @@ final class UnitUploads {
     }
     try (PackedUnit packed = found.get()) {
       String key = ArchiveKeys.data(local.commitKey(), UUID.randomUUID());
-      RemoteObject object = UnitObject.write(setup.store(), key, packed);
-      byte[] own = new UnitCommit(setup.writer(), local.unit().items(), object).encode();
-      byte[] first = setup.commit(key, setup.nowNanos(), own);
-      catalog.add(local, UnitCommit.decode(local.commitKey(), first).object());
+      RemoteObject object = UnitObject.write(context.store(), key, packed);
+      byte[] ownCommit = new UnitCommit(context.writer(), local.unit().items(), object).encode();
+      byte[] winningCommit = context.commit(key, context.nowNanos(), ownCommit);
+      catalog.add(local, UnitCommit.decode(local.commitKey(), winningCommit).object());
     }
   }
 }

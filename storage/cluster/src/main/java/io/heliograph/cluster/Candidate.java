@@ -28,7 +28,7 @@ final class Candidate {
   private final LongSupplier nanoTime;
 
   /** The epoch of this server's last claim; 0 before the first. */
-  private long claimed;
+  private long claimedEpoch;
 
   /** Whether the leader was already silent when the previous heartbeat was created. */
   private boolean wasSilent;
@@ -65,21 +65,21 @@ final class Candidate {
     // Read before the state, so that a change between the two reads makes the claim fail.
     long seenOffset = members.appliedOffset();
     LeaseState lease = members.lease();
-    boolean isFit = !isLast && (report.isReady() || !isAnotherReady(report.identity().name()));
+    boolean isEligible = !isLast && (report.isReady() || !isAnotherReady(report.identity().name()));
     // After a log outage, give the leader one heartbeat interval to renew its lease.
     boolean isSilent = members.leaseSilence().compareTo(SILENCE) >= 0;
-    boolean isOpen = lease.isFree() || (isSilent && wasSilent);
+    boolean isClaimable = lease.isFree() || (isSilent && wasSilent);
     wasSilent = isSilent;
     if (isOwn(lease)) {
-      if (!isFit) {
+      if (!isEligible) {
         holding = null;
       }
       Heartbeat.LeaseRequest leaseRequest =
-          isFit ? Heartbeat.LeaseRequest.RENEW : Heartbeat.LeaseRequest.RELEASE;
-      return new Heartbeat(leaseRequest, claimed, isLast, report);
+          isEligible ? Heartbeat.LeaseRequest.RENEW : Heartbeat.LeaseRequest.RELEASE;
+      return new Heartbeat(leaseRequest, claimedEpoch, isLast, report);
     }
     // A second claim would fail, and make this server forget a successful first one.
-    return isFit && isOpen && seenOffset >= claimed
+    return isEligible && isClaimable && seenOffset >= claimedEpoch
         ? new Heartbeat(Heartbeat.LeaseRequest.CLAIM, seenOffset, false, report)
         : new Heartbeat(Heartbeat.LeaseRequest.NONE, 0, isLast, report);
   }
@@ -91,13 +91,13 @@ final class Candidate {
   }
 
   private boolean isOwn(LeaseState lease) {
-    return claimed != 0 && lease.epoch() == claimed && !lease.isFree();
+    return claimedEpoch != 0 && lease.epoch() == claimedEpoch && !lease.isFree();
   }
 
   /** Records that a heartbeat was appended. */
   void appended(Heartbeat beat, long offset) {
     if (beat.leaseRequest() == Heartbeat.LeaseRequest.CLAIM) {
-      claimed = offset + 1;
+      claimedEpoch = offset + 1;
     }
   }
 
@@ -106,11 +106,11 @@ final class Candidate {
    * the last heartbeat.
    */
   long granted() {
-    return isOwn(members.lease()) ? claimed : 0;
+    return isOwn(members.lease()) ? claimedEpoch : 0;
   }
 
   /** Starts or extends the term in the granted epoch, counted from when the heartbeat was sent. */
   void hold(long sentNanos) {
-    holding = new Holding(claimed, sentNanos);
+    holding = new Holding(claimedEpoch, sentNanos);
   }
 }

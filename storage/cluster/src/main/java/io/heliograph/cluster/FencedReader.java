@@ -19,7 +19,7 @@ final class FencedReader implements LogReader {
   private final MemberList members;
 
   /** A fenced frame that waits until the heartbeats before it have been read. */
-  private LogEntry.@Nullable Delivered held;
+  private LogEntry.@Nullable Delivered pending;
 
   FencedReader(LogReader reader, Set<FrameKind> kinds, MemberList members) {
     this.reader = reader;
@@ -29,7 +29,7 @@ final class FencedReader implements LogReader {
 
   @Override
   public LogEntry poll(Duration timeout) {
-    LogEntry entry = held == null ? reader.poll(timeout) : held;
+    LogEntry entry = pending == null ? reader.poll(timeout) : pending;
     if (!(entry instanceof LogEntry.Delivered read) || read.frame().kind() != FrameKind.FENCED) {
       return entry;
     }
@@ -49,11 +49,11 @@ final class FencedReader implements LogReader {
     if (!kinds.contains(fenced.inner().kind())) {
       return LogEntry.Nothing.NOTHING;
     }
-    held = read;
+    pending = read;
     if (!awaitMembers(position.offset(), timeout)) {
       return LogEntry.Nothing.NOTHING;
     }
-    held = null;
+    pending = null;
     return members.wasCurrent(fenced.epoch(), position.offset())
         ? new LogEntry.Delivered(position, fenced.inner())
         : LogEntry.Nothing.NOTHING;
@@ -75,7 +75,7 @@ final class FencedReader implements LogReader {
 
   @Override
   public long nextOffset() {
-    return held == null ? reader.nextOffset() : held.position().offset();
+    return pending == null ? reader.nextOffset() : pending.position().offset();
   }
 
   @Override

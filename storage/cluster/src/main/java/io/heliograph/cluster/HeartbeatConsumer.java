@@ -83,10 +83,10 @@ final class HeartbeatConsumer implements LogConsumer {
 
   @Override
   public void apply(IngestFrame frame, LogPosition position) {
-    Heartbeat.of(frame).ifPresent(beat -> take(beat, position.offset(), frame.receivedUnixNanos()));
+    Heartbeat.of(frame).ifPresent(beat -> applyHeartbeat(beat, position.offset(), frame.receivedUnixNanos()));
   }
 
-  private void take(Heartbeat beat, long offset, long unixNanos) {
+  private void applyHeartbeat(Heartbeat beat, long offset, long unixNanos) {
     HeartbeatHistory next = history.after(beat, offset, unixNanos, this::hasRecentHeartbeat);
     if (offset >= liveOffset) {
       lastHeartbeatNanos.put(beat.report().identity().name(), nanoTime.getAsLong());
@@ -129,12 +129,12 @@ final class HeartbeatConsumer implements LogConsumer {
   /** The members, sorted by name. */
   List<Member> members() {
     return history.servers().values().stream()
-        .map(receivedNanos ->
+        .map(latest ->
             new Member(
-                receivedNanos.beat().report(),
-                receivedNanos.unixNanos(),
-                stateOf(receivedNanos.beat()),
-                receivedNanos.beat().sharding()))
+                latest.beat().report(),
+                latest.unixNanos(),
+                stateOf(latest.beat()),
+                latest.beat().sharding()))
         .toList();
   }
 

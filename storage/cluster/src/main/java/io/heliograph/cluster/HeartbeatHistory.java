@@ -29,7 +29,7 @@ record HeartbeatHistory(
    */
   private static final int EPOCHS_MAX = 10_000;
 
-  private static final long FORGOTTEN_NANOS = Duration.ofDays(1).toNanos();
+  private static final long MEMBER_EXPIRY_NANOS = Duration.ofDays(1).toNanos();
 
   record ReceivedHeartbeat(Heartbeat beat, long unixNanos) {}
 
@@ -45,7 +45,7 @@ record HeartbeatHistory(
     latest
         .entrySet()
         .removeIf(last ->
-            last.getValue().unixNanos() < unixNanos - FORGOTTEN_NANOS
+            last.getValue().unixNanos() < unixNanos - MEMBER_EXPIRY_NANOS
                 && !hasRecentHeartbeat.test(last.getKey()));
     return new HeartbeatHistory(
         next, next.epoch() == lease.epoch() ? epochs : with(next.epoch()), latest);
@@ -80,11 +80,11 @@ record HeartbeatHistory(
   static HeartbeatHistory decode(ByteInput in) {
     LeaseState lease = new LeaseState(in.varint(), in.string(), in.u64(), in.u64());
     List<Long> epochs = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       epochs.add(in.varint());
     }
     Map<String, ReceivedHeartbeat> servers = new TreeMap<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       ReceivedHeartbeat latest = new ReceivedHeartbeat(Heartbeat.decode(in), in.u64());
       servers.put(latest.beat().report().identity().name(), latest);
     }

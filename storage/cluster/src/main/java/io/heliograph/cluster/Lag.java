@@ -15,7 +15,7 @@ final class Lag {
   private final LongSupplier nanoTime;
 
   /** The sent heartbeats that some store has not passed. Guarded by itself, as are the next two. */
-  private final ArrayDeque<Sent> ahead = new ArrayDeque<>();
+  private final ArrayDeque<Sent> pending = new ArrayDeque<>();
 
   /**
    * The send time of the newest heartbeat that all stores have passed; initially the startup time.
@@ -31,8 +31,8 @@ final class Lag {
 
   /** Records an appended heartbeat. */
   void sent(long offset, long sentNanos) {
-    synchronized (ahead) {
-      ahead.addLast(new Sent(offset, sentNanos));
+    synchronized (pending) {
+      pending.addLast(new Sent(offset, sentNanos));
     }
   }
 
@@ -42,9 +42,9 @@ final class Lag {
    * @param appliedOffset the lowest applied offset among the stores
    */
   Duration at(long appliedOffset) {
-    synchronized (ahead) {
-      while (!ahead.isEmpty() && ahead.getFirst().offset() < appliedOffset) {
-        passedNanos = ahead.removeFirst().nanos();
+    synchronized (pending) {
+      while (!pending.isEmpty() && pending.getFirst().offset() < appliedOffset) {
+        passedNanos = pending.removeFirst().nanos();
         hasPassedAny = true;
       }
       long due = hasPassedAny ? passedNanos + Membership.INTERVAL.toNanos() : passedNanos;

@@ -208,7 +208,7 @@ public final class Membership implements Lease, AutoCloseable {
     if (append(beat).get() instanceof AppendResult.Appended(LogPosition position)) {
       unacknowledgedSince = OptionalLong.empty();
       lag.sent(position.offset(), sentNanos);
-      storeLags.values().forEach(ofStore -> ofStore.sent(position.offset(), sentNanos));
+      storeLags.values().forEach(storeLag -> storeLag.sent(position.offset(), sentNanos));
       candidate.appended(beat, position.offset());
       if (beat.leaseRequest() != Heartbeat.LeaseRequest.RELEASE
           && memberList.awaitApplied(position.offset() + 1, TIMEOUT)) {

@@ -63,7 +63,7 @@ public record ServerReport(Identity identity, Duration lag, String failure, List
     Duration lag = Duration.ofMillis(in.varint());
     String failure = in.string();
     List<Store> stores = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       stores.add(new Store(in.string(), in.varint(), in.varint(), in.varint(), in.varint()));
     }
     return new ServerReport(identity, lag, failure, stores);

@@ -44,7 +44,7 @@ public record ShardingReport(boolean isReceiver, Map<String, Map<String, Long>> 
     for (int limits = in.count(); limits > 0; limits--) {
       Map<String, Long> tenants = new HashMap<>();
       demand.put(in.string(), tenants);
-      for (int left = in.count(); left > 0; left--) {
+      for (int remaining = in.count(); remaining > 0; remaining--) {
         tenants.put(in.string(), in.varint());
       }
     }

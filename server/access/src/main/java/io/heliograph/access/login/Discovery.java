@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Fetches the provider's endpoints on demand, and caches them. Thread-safe. */
 final class Discovery {
 
-  private static final Duration KEPT = Duration.ofMinutes(10);
+  private static final Duration CACHE_TTL = Duration.ofMinutes(10);
 
   /**
    * The part of the provider's metadata that is used; no other part can fail a login.
@@ -32,12 +32,12 @@ final class Discovery {
       @Nullable URI userInfo,
       boolean wantsSecretInBody) {}
 
-  private record Known(Endpoints endpoints, Instant until) {}
+  private record CacheEntry(Endpoints endpoints, Instant until) {}
 
   private final URI issuer;
   private final BackChannel channel;
   private final InstantSource clock;
-  private volatile @Nullable Known known;
+  private volatile @Nullable CacheEntry cached;
 
   Discovery(URI issuer, BackChannel channel, InstantSource clock) {
     this.issuer = issuer;
@@ -46,17 +46,17 @@ final class Discovery {
   }
 
   Endpoints endpoints() throws LoginException, InterruptedException {
-    Known now = known;
-    if (now == null || clock.instant().isAfter(now.until)) {
-      now = new Known(fetch(), clock.instant().plus(KEPT));
-      known = now;
+    CacheEntry entry = cached;
+    if (entry == null || clock.instant().isAfter(entry.until)) {
+      entry = new CacheEntry(fetch(), clock.instant().plus(CACHE_TTL));
+      cached = entry;
     }
-    return now.endpoints;
+    return entry.endpoints;
   }
 
   /** Clears the cache, so that the next login fetches the endpoints again. */
   void forget() {
-    known = null;
+    cached = null;
   }
 
   private Endpoints fetch() throws LoginException, InterruptedException {
@@ -75,11 +75,11 @@ final class Discovery {
   }
 
   private Endpoints read(Map<String, Object> metadata) throws LoginException, ParseException {
-    URI named = endpoint(metadata, "issuer");
-    if (!withoutSlash(named.toString()).equals(withoutSlash(issuer.toString()))) {
+    URI reportedIssuer = endpoint(metadata, "issuer");
+    if (!withoutSlash(reportedIssuer.toString()).equals(withoutSlash(issuer.toString()))) {
       throw LoginException.ofProvider(
           "discovery: the provider reports a different issuer: "
-              + named
+              + reportedIssuer
               + " (expected: "
               + issuer
               + ")");
@@ -87,7 +87,7 @@ final class Discovery {
     List<String> methods =
         JSONObjectUtils.getStringList(metadata, "token_endpoint_auth_methods_supported");
     return new Endpoints(
-        new Issuer(named),
+        new Issuer(reportedIssuer),
         endpoint(metadata, "authorization_endpoint"),
         endpoint(metadata, "token_endpoint"),
         endpoint(metadata, "jwks_uri"),

@@ -43,9 +43,9 @@ public final class LoginPaths {
   private static final String MOVED = "moved";
 
   /** The request timeout, in provider timeouts: for four requests and for storing the session. */
-  private static final int TIMEOUTS_OF_REQUEST = 6;
+  private static final int REQUEST_TIMEOUT_FACTOR = 6;
 
-  private static final Duration WARNING_PAUSE = Duration.ofSeconds(10);
+  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
   private static final Logger logger = LoggerFactory.getLogger(LoginPaths.class);
 
   private interface Step {
@@ -91,7 +91,7 @@ public final class LoginPaths {
       return unavailable("too many concurrent logins");
     }
     request.setRequestTimeout(
-        TimeoutMode.SET_FROM_NOW, config.timeout().multipliedBy(TIMEOUTS_OF_REQUEST));
+        TimeoutMode.SET_FROM_NOW, config.timeout().multipliedBy(REQUEST_TIMEOUT_FACTOR));
     return HttpResponse.of(
         CompletableFuture.supplyAsync(
             () -> toResponse(step, request), task -> Thread.ofVirtual().name("login").start(task)));
@@ -144,12 +144,12 @@ public final class LoginPaths {
                 new LoginException(
                     Kind.EXPIRED,
                     "callback: state does not match a login started in this browser"));
-    Cookie used = attempts.remove(attempt);
+    Cookie removalCookie = attempts.remove(attempt);
     try {
       Claims claims = provider.identify(code(query, attempt), query.get("iss"), attempt);
-      return redirect(attempt.next(), List.of(admit(claims, request), used));
+      return redirect(attempt.next(), List.of(admit(claims, request), removalCookie));
     } catch (LoginException e) {
-      return reject(e, request, List.of(used));
+      return reject(e, request, List.of(removalCookie));
     }
   }
 
@@ -194,7 +194,7 @@ public final class LoginPaths {
 
   private boolean isTimeToWarn() {
     Instant now = clock.instant();
-    Instant next = nextWarning.getAndUpdate(at -> now.isBefore(at) ? at : now.plus(WARNING_PAUSE));
+    Instant next = nextWarning.getAndUpdate(at -> now.isBefore(at) ? at : now.plus(WARNING_INTERVAL));
     return !now.isBefore(next);
   }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class Expiry {
 
   private static final Duration NOTICE_MAX = Duration.ofDays(14);
-  private static final Duration REPEAT = Duration.ofDays(1);
+  private static final Duration REPEAT_INTERVAL = Duration.ofDays(1);
 
   /**
    * Warns only in the last fifth of the lifetime. Renewal usually happens with a third left, and
@@ -29,7 +29,7 @@ final class Expiry {
     Optional<String> warning =
         chain.stream().flatMap(certificate -> problem(certificate, now).stream()).findFirst();
     if (warning.isEmpty()
-        || (warning.get().equals(lastWarning) && now.isBefore(lastWarnedAt.plus(REPEAT)))) {
+        || (warning.get().equals(lastWarning) && now.isBefore(lastWarnedAt.plus(REPEAT_INTERVAL)))) {
       return Optional.empty();
     }
     lastWarning = warning.get();
@@ -40,14 +40,14 @@ final class Expiry {
   private static Optional<String> problem(X509Certificate certificate, Instant now) {
     Instant start = certificate.getNotBefore().toInstant();
     Instant end = certificate.getNotAfter().toInstant();
-    Duration left = Duration.between(now, end);
+    Duration remaining = Duration.between(now, end);
     String problem;
     if (now.isAfter(end)) {
       problem = "expired at " + end;
     } else if (now.isBefore(start)) {
       problem = "is not valid before " + start;
-    } else if (left.compareTo(NOTICE_MAX) < 0
-        && left.compareTo(Duration.between(start, end).dividedBy(LIFETIME_DIVISOR)) < 0) {
+    } else if (remaining.compareTo(NOTICE_MAX) < 0
+        && remaining.compareTo(Duration.between(start, end).dividedBy(LIFETIME_DIVISOR)) < 0) {
       problem = "expires at " + end;
     } else {
       return Optional.empty();

@@ -34,7 +34,7 @@ record KeyAndChain(PrivateKey key, List<X509Certificate> chain) {
     for (X509Certificate certificate : certificates) {
       PublicKey publicKey = certificate.getPublicKey();
       byte[] pkcs8 = block.label.equals("PRIVATE KEY") ? bytes : Pkcs8.around(bytes, publicKey);
-      Optional<PrivateKey> key = privateHalf(pkcs8, publicKey);
+      Optional<PrivateKey> key = matchingPrivateKey(pkcs8, publicKey);
       if (key.isPresent()) {
         return new KeyAndChain(key.get(), chain(certificate, certificates));
       }
@@ -49,7 +49,7 @@ record KeyAndChain(PrivateKey key, List<X509Certificate> chain) {
   }
 
   /** Returns the private key if the public key verifies its signature. */
-  private static Optional<PrivateKey> privateHalf(byte[] pkcs8, PublicKey publicKey) {
+  private static Optional<PrivateKey> matchingPrivateKey(byte[] pkcs8, PublicKey publicKey) {
     String algorithm = SIGNATURES.get(publicKey.getAlgorithm());
     if (algorithm == null) {
       return Optional.empty();

@@ -34,20 +34,20 @@ public final class OutgoingTls extends SSLContextSpi {
   /** The files of the client certificate for mutual TLS. */
   public record ClientCertificate(PemFile certificate, PemFile key) {}
 
-  private record Made(
+  private record CachedContext(
       Optional<List<X509Certificate>> own, Optional<KeyAndChain> identity, SSLContext context) {}
 
   private final Optional<Supplier<List<X509Certificate>>> authorities;
   private final Optional<Supplier<KeyAndChain>> identity;
-  private @Nullable Made made;
+  private @Nullable CachedContext cached;
 
-  private OutgoingTls(Optional<PemFile> authorities, Optional<ClientCertificate> shown) {
+  private OutgoingTls(Optional<PemFile> authorities, Optional<ClientCertificate> clientCertificate) {
     this.authorities =
         authorities.map(
             file -> new Reloaded<>(List.of(file), pem -> pem.get(0).certificates()).onDemand(true));
     // The ports use the same files, and already log warnings about them.
     this.identity =
-        shown.map(files ->
+        clientCertificate.map(files ->
             new Reloaded<>(
                     List.of(files.certificate(), files.key()),
                     pem -> KeyAndChain.of(pem.get(0), pem.get(1)))
@@ -59,8 +59,8 @@ public final class OutgoingTls extends SSLContextSpi {
    * @throws TlsFileException if a file is unusable
    */
   public static SSLContext context(
-      Optional<PemFile> authorities, Optional<ClientCertificate> shown) {
-    OutgoingTls tls = new OutgoingTls(authorities, shown);
+      Optional<PemFile> authorities, Optional<ClientCertificate> clientCertificate) {
+    OutgoingTls tls = new OutgoingTls(authorities, clientCertificate);
     return new SSLContext(tls, tls.current().getProvider(), "TLS") {};
   }
 
@@ -68,7 +68,7 @@ public final class OutgoingTls extends SSLContextSpi {
   public static String trustedPem(PemFile authorities) {
     try {
       StringBuilder pem = new StringBuilder();
-      for (X509Certificate authority : withThoseOfTheSystem(authorities.read().certificates())) {
+      for (X509Certificate authority : withSystemAuthorities(authorities.read().certificates())) {
         pem.append("-----BEGIN CERTIFICATE-----\n")
             .append(Base64.getMimeEncoder().encodeToString(authority.getEncoded()))
             .append("\n-----END CERTIFICATE-----\n");
@@ -81,37 +81,37 @@ public final class OutgoingTls extends SSLContextSpi {
 
   private synchronized SSLContext current() {
     Optional<List<X509Certificate>> own = authorities.map(Supplier::get);
-    Optional<KeyAndChain> shown = identity.map(Supplier::get);
-    if (made == null || !made.own().equals(own) || !made.identity().equals(shown)) {
+    Optional<KeyAndChain> clientCertificate = identity.map(Supplier::get);
+    if (cached == null || !cached.own().equals(own) || !cached.identity().equals(clientCertificate)) {
       try {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
-            shown.isPresent() ? keyManagers(shown.get()) : null,
+            clientCertificate.isPresent() ? keyManagers(clientCertificate.get()) : null,
             own.isPresent() ? trustManagers(own.get()) : null,
             null);
-        made = new Made(own, shown, context);
+        cached = new CachedContext(own, clientCertificate, context);
       } catch (GeneralSecurityException | IOException e) {
         throw new IllegalStateException("cannot set up TLS for outgoing connections", e);
       }
     }
-    return made.context();
+    return cached.context();
   }
 
   private static KeyManager[] keyManagers(KeyAndChain identity)
       throws GeneralSecurityException, IOException {
     KeyStore store = emptyStore();
-    char[] none = {};
+    char[] emptyPassword = {};
     store.setKeyEntry(
-        "own", identity.key(), none, identity.chain().toArray(X509Certificate[]::new));
+        "own", identity.key(), emptyPassword, identity.chain().toArray(X509Certificate[]::new));
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, none);
+    keys.init(store, emptyPassword);
     return keys.getKeyManagers();
   }
 
   private static TrustManager[] trustManagers(List<X509Certificate> own)
       throws GeneralSecurityException, IOException {
     KeyStore store = emptyStore();
-    for (X509Certificate authority : withThoseOfTheSystem(own)) {
+    for (X509Certificate authority : withSystemAuthorities(own)) {
       store.setCertificateEntry("authority-" + store.size(), authority);
     }
     return trustManagers(store);
@@ -125,7 +125,7 @@ public final class OutgoingTls extends SSLContextSpi {
     return trust.getTrustManagers();
   }
 
-  private static List<X509Certificate> withThoseOfTheSystem(List<X509Certificate> own)
+  private static List<X509Certificate> withSystemAuthorities(List<X509Certificate> own)
       throws GeneralSecurityException {
     List<X509Certificate> all = new ArrayList<>(own);
     for (TrustManager manager : trustManagers((KeyStore) null)) {

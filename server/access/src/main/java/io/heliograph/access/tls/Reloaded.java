@@ -22,8 +22,8 @@ final class Reloaded<T> {
   private final List<PemFile> files;
   private final Function<List<Pem>, T> factory;
   private volatile T current;
-  private Reading seen;
-  private Reading tried;
+  private Reading lastRead;
+  private Reading lastAttempted;
 
   /**
    * @param factory receives the contents in the order of {@code files}
@@ -32,9 +32,9 @@ final class Reloaded<T> {
   Reloaded(List<PemFile> files, Function<List<Pem>, T> factory) {
     this.files = files;
     this.factory = factory;
-    seen = new Reading(files.stream().map(PemFile::read).toList(), null);
-    tried = seen;
-    current = factory.apply(seen.texts());
+    lastRead = new Reading(files.stream().map(PemFile::read).toList(), null);
+    lastAttempted = lastRead;
+    current = factory.apply(lastRead.texts());
   }
 
   T current() {
@@ -46,10 +46,10 @@ final class Reloaded<T> {
    * because files are written in pieces and one at a time. An unusable change logs one warning.
    */
   synchronized void poll() {
-    Reading before = seen;
-    seen = read();
-    if (seen.equals(before) && !seen.equals(tried)) {
-      String failure = take(seen);
+    Reading before = lastRead;
+    lastRead = read();
+    if (lastRead.equals(before) && !lastRead.equals(lastAttempted)) {
+      String failure = rebuild(lastRead);
       if (failure == null) {
         LOG.info("reloaded TLS files: {}", files.stream().map(PemFile::path).distinct().toList());
       } else {
@@ -69,7 +69,7 @@ final class Reloaded<T> {
 
   private synchronized T latest(boolean warns) {
     Reading now = read();
-    String failure = now.equals(tried) ? null : take(now);
+    String failure = now.equals(lastAttempted) ? null : rebuild(now);
     if (failure != null && warns) {
       LOG.warn("{}; the previously loaded TLS files stay in use", failure);
     }
@@ -85,8 +85,8 @@ final class Reloaded<T> {
   }
 
   /** Rebuilds the value. Returns null on success, or the error. */
-  private @Nullable String take(Reading reading) {
-    tried = reading;
+  private @Nullable String rebuild(Reading reading) {
+    lastAttempted = reading;
     if (reading.failure() != null) {
       return reading.failure();
     }

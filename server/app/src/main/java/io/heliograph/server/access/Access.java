@@ -98,20 +98,20 @@ public final class Access implements AutoCloseable {
    *
    * @throws ConfigException if the settings or their files are invalid
    */
-  public static Access open(Settings settings, ServerTls tls, Dependencies around) {
+  public static Access open(Settings settings, ServerTls tls, Dependencies dependencies) {
     Optional<LoginConfig> provider = LoginSettings.read(settings);
     List<String> warnings = PortWarnings.of(settings, tls);
     warnings.forEach(log::warn);
     GetIdentityResponse server = describe(settings, tls, provider.isPresent(), warnings);
-    InstantSource clock = around.clock();
+    InstantSource clock = dependencies.clock();
     TrustedProxies proxies = SiteSettings.proxies(settings);
     if (!settings.enabled(ConfigKey.AUTH_ENABLED)) {
-      AccessApi api = new AccessApi(credentials(around, Optional.empty()), server, clock);
+      AccessApi api = new AccessApi(credentials(dependencies, Optional.empty()), server, clock);
       return new Access(settings, tls, api, Optional.empty(), builder -> {}, Audit.NONE);
     }
     CredentialRegistry credentials =
-        credentials(around, Optional.of(adminToken(settings, !around.isShared())));
-    Audit audit = audit(settings, around);
+        credentials(dependencies, Optional.of(adminToken(settings, !dependencies.isShared())));
+    Audit audit = audit(settings, dependencies);
     CookieSessions sessions =
         new CookieSessions(
             credentials,
@@ -137,20 +137,20 @@ public final class Access implements AutoCloseable {
         audit);
   }
 
-  private static CredentialRegistry credentials(Dependencies around, Optional<AdminToken> admin) {
+  private static CredentialRegistry credentials(Dependencies dependencies, Optional<AdminToken> admin) {
     return new CredentialRegistry(
-        new CredentialDocuments(around.documents(), around.changes(), around.areDocumentsReady()),
+        new CredentialDocuments(dependencies.documents(), dependencies.changes(), dependencies.areDocumentsReady()),
         admin,
-        around.clock(),
+        dependencies.clock(),
         new SecureRandom());
   }
 
-  private static Audit audit(Settings settings, Dependencies around) {
+  private static Audit audit(Settings settings, Dependencies dependencies) {
     return settings.enabled(ConfigKey.AUTH_AUDIT)
         ? AuditLog.start(
-            request -> append(around, request),
+            request -> append(dependencies, request),
             settings.enabled(ConfigKey.AUTH_AUDIT_QUERIES),
-            around.clock())
+            dependencies.clock())
         : Audit.NONE;
   }
 
@@ -165,14 +165,14 @@ public final class Access implements AutoCloseable {
         .build();
   }
 
-  private static List<String> names(Predicate<Port> which) {
-    return Stream.of(Port.values()).filter(which).map(Port::toString).toList();
+  private static List<String> names(Predicate<Port> filter) {
+    return Stream.of(Port.values()).filter(filter).map(Port::toString).toList();
   }
 
-  private static boolean append(Dependencies around, byte[] request) throws InterruptedException {
-    long now = UnixNanos.of(around.clock().instant());
+  private static boolean append(Dependencies dependencies, byte[] request) throws InterruptedException {
+    long now = UnixNanos.of(dependencies.clock().instant());
     try {
-      return InternalRequests.append(around.log(), Signal.LOGS, Identity.AUDIT_TENANT, now, request)
+      return InternalRequests.append(dependencies.log(), Signal.LOGS, Identity.AUDIT_TENANT, now, request)
           .get()
           .isEmpty();
     } catch (ExecutionException e) {
@@ -232,9 +232,9 @@ public final class Access implements AutoCloseable {
             "%s: '%s' does not exist (expected: the same file on all servers, generated with openssl rand -hex 32)"
                 .formatted(key.key(), file));
       }
-      AdminToken made = AdminToken.make(file, new SecureRandom());
+      AdminToken created = AdminToken.make(file, new SecureRandom());
       log.info("the admin token is in {}", file);
-      return made;
+      return created;
     } catch (IOException e) {
       String reason =
           e instanceof FileSystemException ? e.getClass().getSimpleName() : e.getMessage();

@@ -92,13 +92,13 @@ final class CredentialDocuments implements CredentialStore {
 
   @Override
   public void add(Credential credential, String principal) throws InterruptedException {
-    ChangeResult verdict =
+    ChangeResult result =
         change(
             new DocumentChange(
                 key(credential.id()), 0, principal, CredentialJson.write(credential)));
-    if (!(verdict instanceof ChangeResult.Done)) {
+    if (!(result instanceof ChangeResult.Done)) {
       throw Status.UNAVAILABLE
-          .withDescription("failed to store the credential: " + verdict)
+          .withDescription("failed to store the credential: " + result)
           .asRuntimeException();
     }
   }

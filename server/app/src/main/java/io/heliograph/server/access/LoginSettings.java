@@ -25,7 +25,7 @@ final class LoginSettings {
 
   static LoginConfig config(Settings settings) {
     if (!settings.enabled(ConfigKey.AUTH_ENABLED)) {
-      throw bad(ConfigKey.OIDC_ISSUER, "set, but authentication is disabled", "auth.enabled=true");
+      throw invalidSetting(ConfigKey.OIDC_ISSUER, "set, but authentication is disabled", "auth.enabled=true");
     }
     return new LoginConfig(
         issuer(settings),
@@ -43,18 +43,18 @@ final class LoginSettings {
   private static URI issuer(Settings settings) {
     URI issuer = address(ConfigKey.OIDC_ISSUER, settings.text(ConfigKey.OIDC_ISSUER));
     if (!LoginConfig.isProtected(issuer)) {
-      throw bad(ConfigKey.OIDC_ISSUER, issuer.toString(), "https, or http on loopback");
+      throw invalidSetting(ConfigKey.OIDC_ISSUER, issuer.toString(), "https, or http on loopback");
     }
     if (issuer.getPath().contains("/.well-known/")) {
-      throw bad(ConfigKey.OIDC_ISSUER, issuer.toString(), "the part before /.well-known/");
+      throw invalidSetting(ConfigKey.OIDC_ISSUER, issuer.toString(), "the part before /.well-known/");
     }
     return issuer;
   }
 
   /** An address may contain a password, so the error message omits it. */
   private static URI address(ConfigKey key, String text) {
-    ConfigException wrong =
-        bad(key, "invalid URL", "a URL such as https://HOST/PATH, without user, query or fragment");
+    ConfigException invalidUrl =
+        invalidSetting(key, "invalid URL", "a URL such as https://HOST/PATH, without user, query or fragment");
     try {
       URI address = new URI(text.strip().replaceFirst("/+$", ""));
       if (!List.of("http", "https").contains(String.valueOf(address.getScheme()))
@@ -62,11 +62,11 @@ final class LoginSettings {
           || address.getRawUserInfo() != null
           || address.getRawQuery() != null
           || address.getRawFragment() != null) {
-        throw wrong;
+        throw invalidUrl;
       }
       return address;
     } catch (URISyntaxException e) {
-      throw wrong;
+      throw invalidUrl;
     }
   }
 
@@ -86,7 +86,7 @@ final class LoginSettings {
     }
   }
 
-  private static ConfigException bad(ConfigKey key, String detail, String expected) {
+  private static ConfigException invalidSetting(ConfigKey key, String detail, String expected) {
     return new ConfigException(key.key() + ": " + detail + " (expected: " + expected + ")");
   }
 }

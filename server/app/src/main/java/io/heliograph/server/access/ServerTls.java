@@ -42,28 +42,28 @@ public final class ServerTls implements AutoCloseable {
     Set<Port> encrypted = encryptedPorts(settings);
     Set<Port> certificatePorts = ports(settings, ConfigKey.TLS_CLIENT_CERTIFICATE_PORTS);
     certificatePorts.retainAll(encrypted);
-    Optional<PemFile> clients = file(settings, ConfigKey.TLS_CLIENT_CA_FILE);
-    Optional<OutgoingTls.ClientCertificate> own = own(settings);
-    if (clients.isPresent() && certificatePorts.isEmpty()) {
+    Optional<PemFile> clientCaFile = file(settings, ConfigKey.TLS_CLIENT_CA_FILE);
+    Optional<OutgoingTls.ClientCertificate> serverCertificate = serverCertificate(settings);
+    if (clientCaFile.isPresent() && certificatePorts.isEmpty()) {
       throw new ConfigException(
           "tls.client-ca-file: set, but no port would require a client certificate "
               + "(expected: tls.certificate-file, and one of tls.client-certificate-ports "
               + "that is not in tls.plain-ports)");
     }
     var _ = trustedPem(settings);
-    if (own.isEmpty()) {
+    if (serverCertificate.isEmpty()) {
       return new ServerTls(null, Set.of(), Set.of());
     }
     IncomingTls tls =
         checked(() ->
             IncomingTls.open(
-                own.get().certificate(), own.get().key(), clients, InstantSource.system()));
-    return new ServerTls(tls, encrypted, clients.isPresent() ? certificatePorts : Set.of());
+                serverCertificate.get().certificate(), serverCertificate.get().key(), clientCaFile, InstantSource.system()));
+    return new ServerTls(tls, encrypted, clientCaFile.isPresent() ? certificatePorts : Set.of());
   }
 
   /** The TLS context for outgoing connections. */
   public static SSLContext outgoing(Settings settings) {
-    return outgoingIfSet(settings).orElseGet(ServerTls::ofJava);
+    return outgoingIfSet(settings).orElseGet(ServerTls::jvmDefaultContext);
   }
 
   /**
@@ -71,13 +71,13 @@ public final class ServerTls implements AutoCloseable {
    */
   public static Optional<SSLContext> outgoingIfSet(Settings settings) {
     Optional<PemFile> authorities = file(settings, ConfigKey.TLS_CA_FILE);
-    Optional<OutgoingTls.ClientCertificate> own = own(settings);
-    return authorities.isPresent() || own.isPresent()
-        ? Optional.of(checked(() -> OutgoingTls.context(authorities, own)))
+    Optional<OutgoingTls.ClientCertificate> serverCertificate = serverCertificate(settings);
+    return authorities.isPresent() || serverCertificate.isPresent()
+        ? Optional.of(checked(() -> OutgoingTls.context(authorities, serverCertificate)))
         : Optional.empty();
   }
 
-  private static SSLContext ofJava() {
+  private static SSLContext jvmDefaultContext() {
     try {
       return SSLContext.getDefault();
     } catch (NoSuchAlgorithmException e) {
@@ -106,10 +106,10 @@ public final class ServerTls implements AutoCloseable {
 
   private static Set<Port> encryptedPorts(Settings settings) {
     EnumSet<Port> plain = ports(settings, ConfigKey.TLS_PLAIN_PORTS);
-    return own(settings).isPresent() ? EnumSet.complementOf(plain) : Set.of();
+    return serverCertificate(settings).isPresent() ? EnumSet.complementOf(plain) : Set.of();
   }
 
-  private static Optional<OutgoingTls.ClientCertificate> own(Settings settings) {
+  private static Optional<OutgoingTls.ClientCertificate> serverCertificate(Settings settings) {
     Optional<PemFile> certificate = file(settings, ConfigKey.TLS_CERTIFICATE_FILE);
     Optional<PemFile> key = file(settings, ConfigKey.TLS_KEY_FILE);
     if (certificate.isEmpty() && key.isPresent()) {

@@ -30,7 +30,7 @@ public final class ArchiveReport {
   private final Optional<Archive> archive;
   private final boolean hidesNames;
   private final InstantSource clock;
-  private volatile Count since;
+  private volatile Count baseline;
 
   /**
    * @param isSettled whether the count was taken after the one-time requests of startup
@@ -47,7 +47,7 @@ public final class ArchiveReport {
     this.archive = archive;
     this.hidesNames = hidesNames;
     this.clock = clock;
-    this.since = count(false);
+    this.baseline = count(false);
   }
 
   private Count count(boolean isSettled) {
@@ -56,8 +56,8 @@ public final class ArchiveReport {
 
   /** Rates are measured from the end of the first round, which uploads all existing data. */
   void roundEnded() {
-    if (!since.isSettled()) {
-      since = count(true);
+    if (!baseline.isSettled()) {
+      baseline = count(true);
     }
   }
 
@@ -83,9 +83,9 @@ public final class ArchiveReport {
     archive.flatMap(Archive::shipper).map(ArchiveReport::log).ifPresent(status::setLog);
     progress
         .errors()
-        .forEach((work, reason) ->
+        .forEach((task, reason) ->
             status.addTroubles(
-                work + ": " + (hidesNames ? "failing; see the server's log" : reason)));
+                task + ": " + (hidesNames ? "failing; see the server's log" : reason)));
     return status.build();
   }
 
@@ -111,7 +111,7 @@ public final class ArchiveReport {
   }
 
   private MonthlyRequests month() {
-    Count first = since;
+    Count first = baseline;
     Count last = count(true);
     long nanos = Math.max(1, last.nanoTime() - first.nanoTime());
     ToLongFunction<ToLongFunction<RequestCounts>> monthly =

@@ -34,7 +34,7 @@ public final class Archiving {
   private final List<ArchivedStore> stores;
   private final Optional<Archive> archive;
 
-  private record Served(
+  private record ServerAdapter(
       Storage storage,
       boolean isShared,
       List<ArchivedStore> stores,
@@ -144,18 +144,18 @@ public final class Archiving {
                   open.add(DataSnapshots.open(storage.root(), running.agents(), System::nanoTime)));
       open.add(archive.get())
           .start(
-              new Served(storage, isShared, stores, running, snapshots),
+              new ServerAdapter(storage, isShared, stores, running, snapshots),
               clock,
               () -> {
                 report.roundEnded();
-                forgetDeleted();
+                evictDeletedObjects();
               });
     }
     return report;
   }
 
   /** Objects removed by retention or a deletion leave the cache too. */
-  private void forgetDeleted() {
+  private void evictDeletedObjects() {
     source
         .cache()
         .retainOnly(

@@ -55,10 +55,10 @@ public final class ObjectStoreSettings {
     return Optional.of(settings.text(key)).filter(text -> !text.isEmpty());
   }
 
-  /** The error that ends a program that can't use its object store. */
-  static ConfigException rejection(Exception reason) {
+  /** The fatal error for an unusable object store. */
+  static ConfigException rejection(Exception cause) {
     return new ConfigException(
         "object-store: "
-            + (reason instanceof FileSystemException ? reason.toString() : reason.getMessage()));
+            + (cause instanceof FileSystemException ? cause.toString() : cause.getMessage()));
   }
 }

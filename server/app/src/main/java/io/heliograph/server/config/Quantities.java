@@ -14,24 +14,24 @@ import java.util.regex.Pattern;
 final class Quantities {
 
   /** Also {@code 1_000_000}, and {@code 1e+06} as Helm renders a million. */
-  private static final String WHOLE = "\\+?\\d[\\d_]{0,30}|\\d(?:\\.\\d{1,20})?[eE]\\+?\\d{1,2}";
+  private static final String INTEGER = "\\+?\\d[\\d_]{0,30}|\\d(?:\\.\\d{1,20})?[eE]\\+?\\d{1,2}";
 
-  private static final Pattern COUNT = Pattern.compile(WHOLE);
-  private static final Pattern BYTES = Pattern.compile("(?i)(" + WHOLE + ")\\h*B?");
+  private static final Pattern COUNT = Pattern.compile(INTEGER);
+  private static final Pattern BYTES = Pattern.compile("(?i)(" + INTEGER + ")\\h*B?");
   private static final Pattern SIZE =
       Pattern.compile("(?i)(\\d{1,15}(?:\\.\\d{1,9})?)\\h*([KMGTP])(i?)B?");
   private static final Pattern DURATION_PART =
       Pattern.compile("\\G(\\d{1,12}(?:\\.\\d{1,9})?)\\h*([a-zA-Z]+)\\h*");
 
   /** Small enough that its nanoseconds fit a long. */
-  private static final Duration LONGEST = Duration.ofDays(36_500);
+  private static final Duration DURATION_MAX = Duration.ofDays(36_500);
 
   private Quantities() {}
 
   static Optional<Integer> count(String text) {
     return Optional.of(text)
         .filter(COUNT.asMatchPredicate())
-        .flatMap(Quantities::whole)
+        .flatMap(Quantities::parsePositiveLong)
         .filter(count -> count <= Integer.MAX_VALUE)
         .map(Long::intValue);
   }
@@ -40,7 +40,7 @@ final class Quantities {
   static Optional<Long> sizeBytes(String text) {
     Matcher bytes = BYTES.matcher(text);
     if (bytes.matches()) {
-      return whole(bytes.group(1));
+      return parsePositiveLong(bytes.group(1));
     }
     Matcher size = SIZE.matcher(text);
     if (!size.matches()) {
@@ -49,10 +49,10 @@ final class Quantities {
     BigDecimal unit =
         BigDecimal.valueOf(size.group(3).isEmpty() ? 1000 : 1024)
             .pow("KMGTP".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1);
-    return whole(new BigDecimal(size.group(1)).multiply(unit).toBigInteger().toString());
+    return parsePositiveLong(new BigDecimal(size.group(1)).multiply(unit).toBigInteger().toString());
   }
 
-  private static Optional<Long> whole(String number) {
+  private static Optional<Long> parsePositiveLong(String number) {
     try {
       return Optional.of(new BigDecimal(number.replace("_", "")).longValueExact())
           .filter(value -> value > 0);
@@ -70,10 +70,10 @@ final class Quantities {
     }
     long nanos = end == text.length() ? GoDuration.nanos(compact.toString()).orElse(0) : 0;
     return Optional.of(Duration.ofMillis(Math.round(nanos / 1e6)))
-        .filter(duration -> duration.isPositive() && duration.compareTo(LONGEST) <= 0);
+        .filter(duration -> duration.isPositive() && duration.compareTo(DURATION_MAX) <= 0);
   }
 
-  /** A capital M stays, and is rejected: a retention of months must not become minutes. */
+  /** A capital M is not lowercased, so it is rejected: a retention of months must not become minutes. */
   private static String durationUnit(String written) {
     String unit = written.equals("M") ? written : written.toLowerCase(Locale.ROOT);
     return switch (unit) {

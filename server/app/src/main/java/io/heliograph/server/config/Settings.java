@@ -78,7 +78,7 @@ public final class Settings {
         .orElseThrow(() ->
             new ConfigException(
                 "unknown key '%s' in %s (expected: one of those in docs/configuration.md%s)"
-                    .formatted(name, origin, nearest(name))));
+                    .formatted(name, origin, suggestion(name))));
   }
 
   /**
@@ -128,10 +128,10 @@ public final class Settings {
           "HELIOGRAPH_TOKEN",
           "HELIOGRAPH_CA_FILE");
 
-  private static String nearest(String name) {
+  private static String suggestion(String name) {
     for (ConfigKey key : ConfigKey.values()) {
-      String normal = name.replace('_', '-').toLowerCase(java.util.Locale.ROOT);
-      if (key.key().equals(normal) || key.key().endsWith("." + normal)) {
+      String normalized = name.replace('_', '-').toLowerCase(java.util.Locale.ROOT);
+      if (key.key().equals(normalized) || key.key().endsWith("." + normalized)) {
         return "; did you mean " + key.key() + "?";
       }
     }
@@ -168,7 +168,7 @@ public final class Settings {
   public String text(ConfigKey key) {
     String text = value(key).text();
     if (text.isBlank() && !key.defaultValue().isEmpty()) {
-      throw bad(key);
+      throw invalidValue(key);
     }
     return text.isBlank() ? "" : text;
   }
@@ -177,7 +177,7 @@ public final class Settings {
   public InetSocketAddress address(ConfigKey key) {
     Matcher matcher = ADDRESS.matcher(TextFiles.strip(value(key).text()));
     if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > 65_535) {
-      throw bad(key);
+      throw invalidValue(key);
     }
     InetSocketAddress address =
         new InetSocketAddress(
@@ -200,7 +200,7 @@ public final class Settings {
   }
 
   private long sizeBytes(ConfigKey key, String text) {
-    return Quantities.sizeBytes(TextFiles.strip(text)).orElseThrow(() -> bad(key));
+    return Quantities.sizeBytes(TextFiles.strip(text)).orElseThrow(() -> invalidValue(key));
   }
 
   public Duration duration(ConfigKey key) {
@@ -211,7 +211,7 @@ public final class Settings {
   }
 
   private Duration duration(ConfigKey key, String text) {
-    return Quantities.duration(TextFiles.strip(text)).orElseThrow(() -> bad(key));
+    return Quantities.duration(TextFiles.strip(text)).orElseThrow(() -> invalidValue(key));
   }
 
   public int count(ConfigKey key) {
@@ -219,7 +219,7 @@ public final class Settings {
   }
 
   private int count(ConfigKey key, String text) {
-    return Quantities.count(TextFiles.strip(text)).orElseThrow(() -> bad(key));
+    return Quantities.count(TextFiles.strip(text)).orElseThrow(() -> invalidValue(key));
   }
 
   public List<String> list(ConfigKey key) {
@@ -246,7 +246,7 @@ public final class Settings {
     pairs(key)
         .forEach((tenant, text) -> {
           if (!TenantName.isValid(tenant)) {
-            throw bad(key);
+            throw invalidValue(key);
           }
           values.put(tenant, value.apply(text));
         });
@@ -259,14 +259,14 @@ public final class Settings {
     for (String entry : list(key)) {
       Matcher matcher = PAIR.matcher(entry);
       if (!matcher.matches() || pairs.putIfAbsent(matcher.group(1), matcher.group(2)) != null) {
-        throw bad(key);
+        throw invalidValue(key);
       }
     }
     return pairs;
   }
 
   public boolean enabled(ConfigKey key) {
-    return BooleanValues.parse(TextFiles.strip(value(key).text())).orElseThrow(() -> bad(key));
+    return BooleanValues.parse(TextFiles.strip(value(key).text())).orElseThrow(() -> invalidValue(key));
   }
 
   private SettingValue value(ConfigKey key) {
@@ -277,7 +277,7 @@ public final class Settings {
     return value;
   }
 
-  private ConfigException bad(ConfigKey key) {
+  private ConfigException invalidValue(ConfigKey key) {
     SettingValue value = value(key);
     return new ConfigException(
         key.key()

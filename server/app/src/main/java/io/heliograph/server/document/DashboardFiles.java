@@ -41,7 +41,7 @@ public final class DashboardFiles implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration UNREADY_INTERVAL = Duration.ofMillis(100);
   private static final String KIND = "dashboard";
-  private static final String PRINCIPAL = "file:";
+  private static final String PRINCIPAL_PREFIX = "file:";
   private static final int PRINCIPAL_LENGTH_MAX = 200;
 
   private final List<String> patterns;
@@ -52,9 +52,9 @@ public final class DashboardFiles implements AutoCloseable {
   private final Thread watcher;
 
   /** The files at the last check. Confined to the thread. */
-  private Map<Path, Seen> seen = Map.of();
+  private Map<Path, FileState> lastStates = Map.of();
 
-  private record Seen(FileTime time, long sizeBytes) {}
+  private record FileState(FileTime time, long sizeBytes) {}
 
   private DashboardFiles(
       List<String> patterns,
@@ -104,25 +104,25 @@ public final class DashboardFiles implements AutoCloseable {
   }
 
   private void poll() throws InterruptedException {
-    Map<Path, Seen> found = new HashMap<>();
+    Map<Path, FileState> found = new HashMap<>();
     Map<String, Path> names = new HashMap<>();
     for (String pattern : patterns) {
       try {
         for (Path file : files(pattern)) {
-          Seen now = new Seen(Files.getLastModifiedTime(file), Files.size(file));
+          FileState now = new FileState(Files.getLastModifiedTime(file), Files.size(file));
           Path other = names.putIfAbsent(name(file), file);
-          boolean isNew = found.putIfAbsent(file, now) == null && !now.equals(seen.get(file));
+          boolean isNew = found.putIfAbsent(file, now) == null && !now.equals(lastStates.get(file));
           if (isNew && other != null) {
-            problem(file, "has the same name as " + other);
-          } else if (isNew && !take(file)) {
+            logProblem(file, "has the same name as " + other);
+          } else if (isNew && !importFile(file)) {
             found.remove(file);
           }
         }
       } catch (IOException | UncheckedIOException e) {
-        problem(Path.of(pattern), "can't be read: " + e.getMessage());
+        logProblem(Path.of(pattern), "can't be read: " + e.getMessage());
       }
     }
-    seen = found;
+    lastStates = found;
   }
 
   private static List<Path> files(String pattern) {
@@ -137,19 +137,19 @@ public final class DashboardFiles implements AutoCloseable {
         .replaceFirst("^[-_.]+", "");
   }
 
-  private static void problem(Path file, String detail) {
+  private static void logProblem(Path file, String detail) {
     log.warn("dashboards.files: {} {}", file, detail);
   }
 
   /** Imports a file. Returns false if the import must be retried although the file is unchanged. */
-  private boolean take(Path file) throws IOException, InterruptedException {
+  private boolean importFile(Path file) throws IOException, InterruptedException {
     DocumentKey key = new DocumentKey(KIND, name(file), "");
     if (!DocumentKey.isName(key.name())) {
-      problem(file, "is not a valid document name (expected: " + DocumentKey.NAME_RULE + ")");
+      logProblem(file, "is not a valid document name (expected: " + DocumentKey.NAME_RULE + ")");
       return true;
     }
     if (Files.size(file) > DocumentChange.JSON_BYTES_MAX) {
-      problem(
+      logProblem(
           file,
           "is too large (expected: <= " + HumanUnits.size(DocumentChange.JSON_BYTES_MAX) + ")");
       return true;
@@ -158,12 +158,12 @@ public final class DashboardFiles implements AutoCloseable {
     try {
       json = TextFiles.decode(Files.readAllBytes(file));
     } catch (FileSyntaxException e) {
-      problem(file, "can't be read: " + e.getMessage());
+      logProblem(file, "can't be read: " + e.getMessage());
       return true;
     }
     var defect = JsonObject.defect(json);
     if (defect.isPresent()) {
-      problem(file, "is not a JSON object: " + defect.get());
+      logProblem(file, "is not a JSON object: " + defect.get());
       return true;
     }
     return put(key, json, principal(file));
@@ -171,8 +171,8 @@ public final class DashboardFiles implements AutoCloseable {
 
   private static String principal(Path file) {
     String path = file.toString();
-    int max = PRINCIPAL_LENGTH_MAX - PRINCIPAL.length();
-    return PRINCIPAL + path.substring(Math.max(0, path.length() - max));
+    int max = PRINCIPAL_LENGTH_MAX - PRINCIPAL_PREFIX.length();
+    return PRINCIPAL_PREFIX + path.substring(Math.max(0, path.length() - max));
   }
 
   private boolean put(DocumentKey key, String json, String principal) throws InterruptedException {
@@ -190,15 +190,15 @@ public final class DashboardFiles implements AutoCloseable {
     }
     long base = versions.isEmpty() ? 0 : versions.getFirst().version();
     try {
-      ChangeResult verdict =
+      ChangeResult result =
           changes.change(
               Tenants.DEFAULT, new DocumentChange(key, base, principal, json), UUID.randomUUID());
-      if (verdict instanceof ChangeResult.Done(DocumentVersion made)) {
+      if (result instanceof ChangeResult.Done(DocumentVersion stored)) {
         log.info(
-            "dashboards.files: stored version {} of {} from {}", made.version(), key, principal);
+            "dashboards.files: stored version {} of {} from {}", stored.version(), key, principal);
         return true;
       }
-      log.warn("dashboards.files: failed to store {}, will retry: {}", key, verdict);
+      log.warn("dashboards.files: failed to store {}, will retry: {}", key, result);
       return false;
     } catch (StatusRuntimeException e) {
       log.warn("dashboards.files: failed to store {}, will retry: {}", key, e.getMessage());

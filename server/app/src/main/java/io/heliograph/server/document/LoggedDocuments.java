@@ -45,20 +45,20 @@ public final class LoggedDocuments implements DocumentChanges {
   @Override
   public ChangeResult change(String tenant, DocumentChange change, UUID requestId)
       throws InterruptedException {
-    CompletableFuture<ChangeResult> verdict = documents.outcomes().await(requestId);
+    CompletableFuture<ChangeResult> result = documents.outcomes().await(requestId);
     try {
       long received = UnixNanos.of(clock.instant());
       if (log.append(change.toFrame(tenant, received, requestId)).get()
           instanceof AppendResult.Rejected rejected) {
         throw unavailable("the ingest log rejected the write: " + rejected.reason());
       }
-      return verdict.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return result.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       throw unavailable("the store did not apply it within " + timeout.toMillis() / 1000.0 + " s");
     } catch (CancellationException | ExecutionException e) {
       throw unavailable("the store has stopped");
     } finally {
-      verdict.cancel(false);
+      result.cancel(false);
     }
   }
 

@@ -19,14 +19,14 @@ public final class SecretKeyFile {
 
   private static final int KEY_BYTES = 32;
 
-  private final String detail;
+  private final String errorPrefix;
   private final Path path;
 
   /**
-   * @param detail the prefix of error messages
+   * @param errorPrefix the prefix of error messages
    */
-  public SecretKeyFile(String detail, Path path) {
-    this.detail = detail;
+  public SecretKeyFile(String errorPrefix, Path path) {
+    this.errorPrefix = errorPrefix;
     this.path = path;
   }
 
@@ -43,14 +43,14 @@ public final class SecretKeyFile {
       String text = TextFiles.strip(TextFiles.decodeOrLatin1(Files.readAllBytes(path)));
       if (!text.matches("[0-9a-fA-F]{64}")) {
         throw new IllegalStateException(
-            detail
+            errorPrefix
                 + ": "
                 + path
                 + " does not contain a valid key (expected: 64 hexadecimal digits)");
       }
       return Optional.of(HexFormat.of().parseHex(text));
     } catch (IOException e) {
-      throw new IllegalStateException(detail + ": can't read " + path + ": " + e, e);
+      throw new IllegalStateException(errorPrefix + ": can't read " + path + ": " + e, e);
     }
   }
 
@@ -60,9 +60,9 @@ public final class SecretKeyFile {
    * @throws IllegalStateException if it can't be written
    */
   public synchronized byte[] make() {
-    Optional<byte[]> known = read();
-    if (known.isPresent()) {
-      return known.get();
+    Optional<byte[]> existing = read();
+    if (existing.isPresent()) {
+      return existing.get();
     }
     byte[] bytes = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(bytes);
@@ -74,7 +74,7 @@ public final class SecretKeyFile {
       DurableFiles.createPrivate(path, US_ASCII.encode(HexFormat.of().formatHex(bytes) + "\n"));
       return bytes;
     } catch (IOException e) {
-      throw new IllegalStateException(detail + ": can't write " + path + ": " + e, e);
+      throw new IllegalStateException(errorPrefix + ": can't write " + path + ": " + e, e);
     }
   }
 

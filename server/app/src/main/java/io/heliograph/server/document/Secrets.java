@@ -79,18 +79,18 @@ public final class Secrets implements SecretCipher {
 
   /** A secret that only this server could read would fail when another one takes the lease. */
   private void requireClusterKey(SecretsKey key, String tenant, String name) {
-    Set<String> used = new TreeSet<>();
-    for (String each : documents.tenants()) {
+    Set<String> usedKeyIds = new TreeSet<>();
+    for (String owner : documents.tenants()) {
       documents
-          .all(each)
+          .all(owner)
           .filter(document -> document.key().isSecret())
-          .filter(secret -> !(each.equals(tenant) && secret.key().name().equals(name)))
-          .flatMap(secret -> documents.read(each, secret.key(), secret.version()).stream())
+          .filter(secret -> !(owner.equals(tenant) && secret.key().name().equals(name)))
+          .flatMap(secret -> documents.read(owner, secret.key(), secret.version()).stream())
           .map(secret -> STORED.matcher(secret.json()))
           .filter(Matcher::matches)
-          .forEach(stored -> used.add(stored.group(1)));
+          .forEach(stored -> usedKeyIds.add(stored.group(1)));
     }
-    if (!used.isEmpty() && !used.contains(key.id())) {
+    if (!usedKeyIds.isEmpty() && !usedKeyIds.contains(key.id())) {
       throw new IllegalStateException(
           "secrets.key-file: "
               + file
@@ -155,7 +155,7 @@ public final class Secrets implements SecretCipher {
     if (!stored.matches()) {
       throw problem(name, "unsupported encryption format");
     }
-    SecretsKey known =
+    SecretsKey currentKey =
         file.read()
             .map(SecretsKey::of)
             .orElseThrow(() ->
@@ -164,7 +164,7 @@ public final class Secrets implements SecretCipher {
                     isShared
                         ? "missing secrets.key-file " + file + SAME_KEY
                         : "its key file is missing: " + file));
-    if (!known.id().equals(stored.group(1))) {
+    if (!currentKey.id().equals(stored.group(1))) {
       throw problem(
           name,
           "encrypted with a different key from the one in secrets.key-file "
@@ -174,7 +174,7 @@ public final class Secrets implements SecretCipher {
     byte[] bytes = Base64.getDecoder().decode(stored.group(2));
     try {
       return new String(
-          cipher(Cipher.DECRYPT_MODE, known, bytes, 0, tenant, name)
+          cipher(Cipher.DECRYPT_MODE, currentKey, bytes, 0, tenant, name)
               .doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES),
           UTF_8);
     } catch (AEADBadTagException e) {

@@ -80,26 +80,26 @@ public final class IngestFeedRing implements IngestListener, IngestFeed {
 
     @Override
     public List<IngestEvent> next(Duration timeout) throws InterruptedException {
-      List<Entry> taken = take(timeout.toNanos());
-      return taken.stream().map(entry -> message(entry.event())).toList();
+      List<Entry> entries = take(timeout.toNanos());
+      return entries.stream().map(entry -> message(entry.event())).toList();
     }
 
     private List<Entry> take(long timeoutNanos) throws InterruptedException {
-      long left = timeoutNanos;
+      long remainingNanos = timeoutNanos;
       lock.lock();
       waiting++;
       try {
         while (true) {
-          List<Entry> taken = new ArrayList<>();
+          List<Entry> entries = new ArrayList<>();
           for (next = Math.max(next, oldest()); next < written; next++) {
             if (at(next).tenant().equals(tenant)) {
-              taken.add(at(next));
+              entries.add(at(next));
             }
           }
-          if (!taken.isEmpty() || left <= 0) {
-            return taken;
+          if (!entries.isEmpty() || remainingNanos <= 0) {
+            return entries;
           }
-          left = added.awaitNanos(left);
+          remainingNanos = added.awaitNanos(remainingNanos);
         }
       } finally {
         waiting--;

@@ -87,10 +87,10 @@ public final class IngestPolicySettings {
       return RateLimit.NONE;
     }
     Duration burst = settings.duration(ConfigKey.LIMITS_BURST);
-    TenantBuckets ofBytes = new TenantBuckets(bytes, burst, System::nanoTime);
-    TenantBuckets ofItems = new TenantBuckets(items, burst, System::nanoTime);
-    shared.accept(ConfigKey.LIMITS_BYTES, ofBytes);
-    shared.accept(ConfigKey.LIMITS_ITEMS, ofItems);
-    return new TenantRates(ofBytes, ofItems);
+    TenantBuckets byteBuckets = new TenantBuckets(bytes, burst, System::nanoTime);
+    TenantBuckets itemBuckets = new TenantBuckets(items, burst, System::nanoTime);
+    shared.accept(ConfigKey.LIMITS_BYTES, byteBuckets);
+    shared.accept(ConfigKey.LIMITS_ITEMS, itemBuckets);
+    return new TenantRates(byteBuckets, itemBuckets);
   }
 }

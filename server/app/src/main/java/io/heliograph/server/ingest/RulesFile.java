@@ -67,7 +67,7 @@ final class RulesFile {
       throw new FileSyntaxException(root.position(), "empty (expected: rules:)");
     }
     if (!rules.isNull() && !rules.isList()) {
-      throw bad(rules, "rules", "a list");
+      throw invalidValue(rules, "rules", "a list");
     }
     return rules.items().stream().filter(rule -> !rule.isNull()).map(this::rule).toList();
   }
@@ -78,7 +78,7 @@ final class RulesFile {
         name(required(fields, "name", node)),
         tenants(fields.get("tenants")),
         Set.copyOf(
-            each(
+            parseList(
                 fields.get("signals"),
                 "signals",
                 signal -> oneOf(signal, "signals", Signal.values(), Signal::label))),
@@ -93,26 +93,26 @@ final class RulesFile {
   private String name(YamlValue node) {
     String name = text(node, "name");
     if (!name.matches("[\\p{L}\\p{N} ._-]{1,64}")) {
-      throw bad(node, "name: " + name, "up to 64 letters, digits, spaces or characters of ._-");
+      throw invalidValue(node, "name: " + name, "up to 64 letters, digits, spaces or characters of ._-");
     }
     if (!names.add(name)) {
-      throw bad(node, "name: " + name, "a unique name");
+      throw invalidValue(node, "name: " + name, "a unique name");
     }
     return name;
   }
 
   private Set<String> tenants(@Nullable YamlValue node) {
-    List<String> tenants = each(node, "tenants", this::tenant);
+    List<String> tenants = parseList(node, "tenants", this::tenant);
     return tenants.contains("*") ? Set.of() : Set.copyOf(tenants);
   }
 
   private String tenant(YamlValue node) {
     String tenant = text(node, "tenants");
     if (!TenantName.isValid(tenant) || tenant.startsWith("_")) {
-      throw bad(node, "tenants: " + tenant, TenantName.RULE + "; no _ at the start");
+      throw invalidValue(node, "tenants: " + tenant, TenantName.RULE + "; no _ at the start");
     }
     if (tenant.contains("*") && !tenant.equals("*")) {
-      throw bad(node, "tenants: " + tenant, "a full tenant name, or * for all");
+      throw invalidValue(node, "tenants: " + tenant, "a full tenant name, or * for all");
     }
     return tenant;
   }
@@ -121,18 +121,18 @@ final class RulesFile {
     YamlValue keys = fields.get("keys");
     YamlValue pattern = fields.get("pattern");
     if ((keys == null) == (pattern == null)) {
-      throw bad(
+      throw invalidValue(
           rule, keys == null ? "neither keys nor pattern" : "keys and pattern", "one of them");
     }
     if (pattern == null) {
       if (keys != null && !keys.isList() && text(keys, "keys").contains(",")) {
         return new RedactionRule.Keys(COMMAS.splitToList(keys.text()));
       }
-      return new RedactionRule.Keys(each(keys, "keys", this::key));
+      return new RedactionRule.Keys(parseList(keys, "keys", this::key));
     }
     String expression = text(pattern, "pattern");
     if (expression.contains("\b") || expression.endsWith("\n")) {
-      throw bad(pattern, "pattern: has a backspace or ends with a line break", "'single quotes'");
+      throw invalidValue(pattern, "pattern: has a backspace or ends with a line break", "'single quotes'");
     }
     try {
       return RedactionRule.Words.matching(expression);
@@ -144,7 +144,7 @@ final class RulesFile {
   private String key(YamlValue node) {
     String key = text(node, "keys");
     if (key.contains(", ")) {
-      throw bad(node, "keys: " + key, "a list, such as [a, b]");
+      throw invalidValue(node, "keys: " + key, "a list, such as [a, b]");
     }
     return key;
   }
@@ -166,22 +166,22 @@ final class RulesFile {
   private YamlValue required(Map<String, YamlValue> fields, String name, YamlValue parent) {
     YamlValue node = fields.get(name);
     if (node == null) {
-      throw bad(parent, "no " + name, "the field " + name);
+      throw invalidValue(parent, "no " + name, "the field " + name);
     }
     return node;
   }
 
   /** The elements of a list. A scalar counts as one element, and an absent field as none. */
-  private <T> List<T> each(@Nullable YamlValue node, String field, Function<YamlValue, T> element) {
+  private <T> List<T> parseList(@Nullable YamlValue node, String field, Function<YamlValue, T> element) {
     if (node == null) {
       return List.of();
     }
     List<YamlValue> nodes = node.items();
     if (nodes.isEmpty()) {
-      throw bad(node, field + ": empty list", "at least one");
+      throw invalidValue(node, field + ": empty list", "at least one");
     }
     List<T> elements = new ArrayList<>();
-    nodes.forEach(each -> elements.add(element.apply(each)));
+    nodes.forEach(item -> elements.add(element.apply(item)));
     return elements;
   }
 
@@ -192,7 +192,7 @@ final class RulesFile {
         return value;
       }
     }
-    throw bad(
+    throw invalidValue(
         node,
         field + ": " + text,
         Arrays.stream(values).map(label).collect(Collectors.joining(", ", "one of ", "")));
@@ -200,7 +200,7 @@ final class RulesFile {
 
   private String text(YamlValue node, String field) {
     if (node.isList() || node.isMapping() || node.text().isEmpty()) {
-      throw bad(
+      throw invalidValue(
           node,
           field + ": not a string",
           "a string, in 'single quotes' if it begins with a special character");
@@ -208,7 +208,7 @@ final class RulesFile {
     return node.literal();
   }
 
-  private FileSyntaxException bad(YamlValue node, String detail, String expected) {
+  private FileSyntaxException invalidValue(YamlValue node, String detail, String expected) {
     return node.error(detail + " (expected: " + expected + ")");
   }
 }

@@ -62,18 +62,18 @@ public final class TenantIngestUsage implements TenantAccounts, IngestListener {
   @Override
   public void onRequest(IngestEvent event) {
     if (event.outcome() instanceof IngestOutcome.Accepted accepted) {
-      counts.count(event.tenant(), own -> add(own, event.sizeBytes(), accepted.accepted()));
+      counts.count(event.tenant(), usage -> add(usage, event.sizeBytes(), accepted.accepted()));
     } else if (event.outcome() instanceof IngestOutcome.Limited) {
-      counts.count(event.tenant(), own -> own.limited++);
+      counts.count(event.tenant(), usage -> usage.limited++);
     }
   }
 
-  private void add(Counts own, long bytes, long items) {
+  private void add(Counts usage, long bytes, long items) {
     long now = nanoTime.getAsLong();
-    own.bytes += bytes;
-    own.items += items;
-    own.byteRate.add(bytes, now);
-    own.itemRate.add(items, now);
+    usage.bytes += bytes;
+    usage.items += items;
+    usage.byteRate.add(bytes, now);
+    usage.itemRate.add(items, now);
   }
 
   @Override
@@ -90,14 +90,14 @@ public final class TenantIngestUsage implements TenantAccounts, IngestListener {
   public Received received(String tenant) {
     return counts.read(
         tenant,
-        own -> {
+        usage -> {
           long now = nanoTime.getAsLong();
           return new Received(
-              own.bytes,
-              own.items,
-              own.limited,
-              own.byteRate.perSecond(now),
-              own.itemRate.perSecond(now));
+              usage.bytes,
+              usage.items,
+              usage.limited,
+              usage.byteRate.perSecond(now),
+              usage.itemRate.perSecond(now));
         });
   }
 
@@ -118,18 +118,17 @@ public final class TenantIngestUsage implements TenantAccounts, IngestListener {
   }
 
   private static long sizeBytes(Retention retention, String tenant) {
-    long own = retention.sizeBytesOf(tenant);
-    return own == Long.MAX_VALUE ? 0 : own;
+    long limitBytes = retention.sizeBytesOf(tenant); return limitBytes == Long.MAX_VALUE ? 0 : limitBytes;
   }
 
   @Override
   public List<RedactionCount> redactions(String tenant) {
     return policy.redactions(tenant).stream()
-        .map(done ->
+        .map(redaction ->
             RedactionCount.newBuilder()
-                .setRule(done.rule())
-                .setAction(done.action())
-                .setCount(done.count())
+                .setRule(redaction.rule())
+                .setAction(redaction.action())
+                .setCount(redaction.count())
                 .build())
         .toList();
   }

@@ -23,20 +23,20 @@ final class TenantRates implements RateLimit {
 
   @Override
   public Optional<Limited> tryTake(String tenant, Amount amount) {
-    Optional<TokenBucket> ofBytes = bytes.of(tenant);
-    Optional<TokenBucket> ofItems = items.of(tenant);
-    Optional<Limited> byBytes = ofBytes.flatMap(b -> take(b, amount.bytes(), Unit.BYTES));
-    Optional<Limited> byItems = ofItems.flatMap(b -> take(b, amount.items(), Unit.ITEMS));
-    if (byBytes.isEmpty() && byItems.isEmpty()) {
+    Optional<TokenBucket> byteBucket = bytes.of(tenant);
+    Optional<TokenBucket> itemBucket = items.of(tenant);
+    Optional<Limited> bytesLimited = byteBucket.flatMap(b -> take(b, amount.bytes(), Unit.BYTES));
+    Optional<Limited> itemsLimited = itemBucket.flatMap(b -> take(b, amount.items(), Unit.ITEMS));
+    if (bytesLimited.isEmpty() && itemsLimited.isEmpty()) {
       return Optional.empty();
     }
-    if (byBytes.isEmpty()) {
-      ofBytes.ifPresent(bucket -> bucket.release(amount.bytes()));
+    if (bytesLimited.isEmpty()) {
+      byteBucket.ifPresent(bucket -> bucket.release(amount.bytes()));
     }
-    if (byItems.isEmpty()) {
-      ofItems.ifPresent(bucket -> bucket.release(amount.items()));
+    if (itemsLimited.isEmpty()) {
+      itemBucket.ifPresent(bucket -> bucket.release(amount.items()));
     }
-    return Stream.concat(byBytes.stream(), byItems.stream())
+    return Stream.concat(bytesLimited.stream(), itemsLimited.stream())
         .max(Comparator.comparing(Limited::retryAfter));
   }
 

@@ -52,15 +52,15 @@ final class ClusterMode implements Mode {
    * @throws ConfigException if the topic can't be this directory's log
    */
   static ClusterMode open(
-      Settings all,
+      Settings serverSettings,
       DataDirectory directory,
       Storage.Environment environment,
       Optional<? extends SnapshotSource> archive,
       Closeables open) {
-    ClusterSettings settings = ClusterSettings.of(all);
-    TopicJoiner entry =
-        new TopicJoiner(settings, StoreConfigs.storage(all), directory, environment, archive);
-    return new ClusterMode(settings, directory, environment, open.add(entry.openStorage()));
+    ClusterSettings settings = ClusterSettings.of(serverSettings);
+    TopicJoiner joiner =
+        new TopicJoiner(settings, StoreConfigs.storage(serverSettings), directory, environment, archive);
+    return new ClusterMode(settings, directory, environment, open.add(joiner.openStorage()));
   }
 
   @Override

@@ -39,7 +39,7 @@ final class TopicJoiner {
   private static final long SHORT_LOG_FRAMES = 1_000;
 
   /** The rounds, of a few seconds each, for which an empty server listens for a peer it needs. */
-  private static final int ROUNDS = 10;
+  private static final int DISCOVERY_ROUNDS_MAX = 10;
 
   private static final Duration DRAIN_STEP = Duration.ofSeconds(10);
 
@@ -122,24 +122,24 @@ final class TopicJoiner {
   private void fill() throws IOException, InterruptedException {
     directory.delete(directory.cluster());
     List<URI> peers = List.of();
-    boolean isTopicWhole;
+    boolean hasFullHistory;
     try (KafkaIngestLog log = openLog(Progress.NONE)) {
       if (archive.isPresent() && archive.get().fill(directory.root(), log)) {
         return;
       }
-      isTopicWhole = log.hasAllHistory();
-      if (settings.mustFetch() && (!isTopicWhole || log.endOffset(0) > SHORT_LOG_FRAMES)) {
-        peers = peers(log, isTopicWhole ? 1 : ROUNDS);
+      hasFullHistory = log.hasAllHistory();
+      if (settings.mustFetch() && (!hasFullHistory || log.endOffset(0) > SHORT_LOG_FRAMES)) {
+        peers = peers(log, hasFullHistory ? 1 : DISCOVERY_ROUNDS_MAX);
       }
     }
     try {
       if (!peers.isEmpty()) {
         fetch(peers);
-      } else if (!isTopicWhole) {
+      } else if (!hasFullHistory) {
         beginWithoutHistory("no other server is sending heartbeats");
       }
     } catch (FetchException e) {
-      if (!isTopicWhole) {
+      if (!hasFullHistory) {
         beginWithoutHistory(String.valueOf(e.getMessage()));
       }
       LOG.atWarn()

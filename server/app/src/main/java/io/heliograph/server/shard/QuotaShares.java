@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class QuotaShares {
 
   /** The shards' blocks of one window end within this time, and should be dropped together. */
-  private static final Duration BLOCK_ENDS = Duration.ofMinutes(10);
+  private static final Duration BLOCK_END_SLACK = Duration.ofMinutes(10);
 
   private QuotaShares() {}
 
@@ -61,7 +61,7 @@ final class QuotaShares {
       List<QuotaUse> uses,
       Function<QuotaUse, Map<String, List<UnitSize>>> sizes,
       Map<String, Long> limits) {
-    long slackNanos = signal == Signal.METRICS ? BLOCK_ENDS.toNanos() : 0;
+    long slackNanos = signal == Signal.METRICS ? BLOCK_END_SLACK.toNanos() : 0;
     List<SizeCutoff> cutoffs = new ArrayList<>();
     for (String tenant : tenants(uses, sizes)) {
       List<UnitSize> units =

@@ -44,17 +44,17 @@ final class ShardAdministration {
   private static final int ADDRESS_LENGTH_MAX = 300;
 
   /** Each shard that is being checked has a Kafka consumer. */
-  private static final int CHECKS_AT_ONCE = 32;
+  private static final int CONCURRENT_CHECKS_MAX = 32;
 
   private final Settings settings;
   private final Sharding sharding;
-  private final Sharding.Dependencies around;
+  private final Sharding.Dependencies dependencies;
   private final DocumentChanges changes;
 
   ShardAdministration(Settings settings, Sharding sharding, DocumentChanges changes) {
     this.settings = settings;
     this.sharding = sharding;
-    this.around = sharding.dependencies();
+    this.dependencies = sharding.dependencies();
     this.changes = changes;
   }
 
@@ -71,7 +71,7 @@ final class ShardAdministration {
     requireNoOlderServer();
     ShardMap map = currentMap();
     boolean isNow = request.getNow() && map.version() == 0;
-    if (isNow && !around.agents().awaitApplied(settings.duration(ConfigKey.STRONG_READ_TIMEOUT))) {
+    if (isNow && !dependencies.agents().awaitApplied(settings.duration(ConfigKey.STRONG_READ_TIMEOUT))) {
       throw failure(
           Status.UNAVAILABLE,
           "the stores lag, so it is unknown whether the cluster has data; retry later");
@@ -101,7 +101,7 @@ final class ShardAdministration {
           "invalid topic of shard %s (expected: %s for shard 0, and for no other)",
           number,
           frontTopic());
-      var _ = around.log().topic().config().withTopic(topic);
+      var _ = dependencies.log().topic().config().withTopic(topic);
       List<String> addresses = List.copyOf(spec.getAddressesList());
       shards.add(
           new Shard(number, topic, addresses.stream().map(ShardAdministration::address).toList()));
@@ -128,7 +128,7 @@ final class ShardAdministration {
   private List<Shard> withReadyServers(List<Shard> shards) throws InterruptedException {
     try (ExecutorService threads =
         Executors.newFixedThreadPool(
-            CHECKS_AT_ONCE, Thread.ofVirtual().name("shard-check-", 0).factory())) {
+            CONCURRENT_CHECKS_MAX, Thread.ofVirtual().name("shard-check-", 0).factory())) {
       List<Future<Shard>> checks =
           threads.invokeAll(
               shards.stream().<Callable<Shard>>map(shard -> () -> withReadyServer(shard)).toList());
@@ -161,11 +161,11 @@ final class ShardAdministration {
       throw new IOException(advice + " (" + e.getMessage() + ")", e);
     }
     if (servers.isEmpty() || !servers.getFirst().isReady()) {
-      String why =
+      String reason =
           servers.isEmpty()
               ? "no heartbeat in topic " + shard.topic()
               : servers.getFirst().failure();
-      throw new IOException(advice + " (" + why + ")");
+      throw new IOException(advice + " (" + reason + ")");
     }
     return shard.addresses().isEmpty()
         ? new Shard(shard.number(), shard.topic(), addresses(servers.stream()))
@@ -182,7 +182,7 @@ final class ShardAdministration {
 
   private void requireNoOlderServer() {
     List<String> older =
-        around.log().membership().others().stream()
+        dependencies.log().membership().others().stream()
             .filter(member -> member.isRunning() && member.sharding().isEmpty())
             .map(Member::name)
             .toList();
@@ -197,8 +197,8 @@ final class ShardAdministration {
   private ShardMap currentMap() {
     sharding
         .failure()
-        .ifPresent(why -> {
-          throw failure(Status.FAILED_PRECONDITION, why);
+        .ifPresent(reason -> {
+          throw failure(Status.FAILED_PRECONDITION, reason);
         });
     return sharding.map();
   }
@@ -207,7 +207,7 @@ final class ShardAdministration {
    * @param isNow whether a signal without data gets one period for all time
    */
   private ShardMapChange.Starts starts(boolean isNow) {
-    Storage storage = around.storage();
+    Storage storage = dependencies.storage();
     return new ShardMapChange.Starts(
         start(
             isNow && isEmpty(storage.traces().consumer().store().tenants()),
@@ -225,7 +225,7 @@ final class ShardAdministration {
   private long start(boolean isAllTime, ConfigKey delay) {
     return isAllTime
         ? ShardMapChange.Starts.ALL_TIME
-        : UnixNanos.of(around.clock().instant().plus(settings.duration(delay)));
+        : UnixNanos.of(dependencies.clock().instant().plus(settings.duration(delay)));
   }
 
   private ShardMap withFrontServers(ShardMap map) {
@@ -235,18 +235,18 @@ final class ShardAdministration {
 
   private Shard front() {
     Stream<Member> servers =
-        around.log().membership().members().stream()
+        dependencies.log().membership().members().stream()
             .filter(member -> member.isRunning() && !member.isReceiver());
     return new Shard(0, frontTopic(), addresses(servers.map(Member::report)));
   }
 
   private String frontTopic() {
-    return around.log().topic().config().topic();
+    return dependencies.log().topic().config().topic();
   }
 
-  /** The mark comes first, so that no server of an older version gets past the map. */
+  /** Marks the topic as sharded first, so that older servers stop before they reach the map. */
   private void write(ShardMap next, String principal) throws InterruptedException {
-    if (!around.log().topic().markSharded().join()) {
+    if (!dependencies.log().topic().markSharded().join()) {
       throw failure(Status.UNAVAILABLE, "Kafka rejected the write; the shard map is unchanged");
     }
     switch (StoredShardMap.write(next, principal, changes)) {

@@ -38,7 +38,7 @@ public final class ShardMaintenance implements AutoCloseable {
 
   private static final int INTERVAL_SECONDS = 10;
 
-  /** Retention drops whole partitions and days, so data outlives its retention period by less. */
+  /** Bounds how long data outlives its retention period: whole partitions and days are dropped. */
   private static final Duration RETENTION_MARGIN = Duration.ofDays(2);
 
   private final Sharding sharding;

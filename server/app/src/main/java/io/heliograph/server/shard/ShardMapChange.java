@@ -62,7 +62,7 @@ record ShardMapChange(List<Shard> added, Set<Integer> removed) {
   }
 
   /**
-   * A key's home is a position in the list. The last shard takes the position of a removed one, so
+   * Each key maps to an index in the list. The last shard takes the index of a removed one, so
    * that all others keep their keys.
    */
   private List<Integer> receiving(Period last) {

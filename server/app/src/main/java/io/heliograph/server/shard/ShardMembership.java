@@ -40,7 +40,7 @@ public record ShardMembership(
     int shard = Role.shardOf(settings);
     ShardDirectory directory = ShardDirectory.NONE;
     if (running.sharedLog().isPresent()) {
-      ShardMembership own =
+      ShardMembership self =
           new ShardMembership(
               shard,
               settings.text(ConfigKey.CLUSTER_ZONE),
@@ -48,7 +48,7 @@ public record ShardMembership(
               readiness,
               sharding);
       RosterDirectory rosters =
-          open.add(new RosterDirectory(own, new ShardChannels(settings), System::nanoTime));
+          open.add(new RosterDirectory(self, new ShardChannels(settings), System::nanoTime));
       rosters.start();
       directory = rosters;
     }

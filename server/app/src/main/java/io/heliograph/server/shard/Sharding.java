@@ -43,13 +43,13 @@ public final class Sharding implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sharding.class);
 
   /**
-   * A period of points starts 75 minutes after it is written, and points may lie an hour ahead. A
+   * A period of points starts 75 minutes after it is written, and points may be an hour in the future. A
    * server that lags less than this therefore knows the period of every point that it accepts.
    */
   private static final Duration MAP_LAG_MAX = Duration.ofMinutes(10);
 
   /** Above this lag, the map may lack a shard that already receives spans and log records. */
-  private static final Duration MAP_LAG_WARNED = Duration.ofMinutes(1);
+  private static final Duration MAP_LAG_WARNING_THRESHOLD = Duration.ofMinutes(1);
 
   /** An older server that starts behind the last sharded mark stops at the next one. */
   private static final int STEPS_PER_MARK = 10;
@@ -61,7 +61,7 @@ public final class Sharding implements AutoCloseable {
 
   private static final AttributeKey<Long> SHARD = AttributeKey.longKey("shard");
 
-  private final Dependencies around;
+  private final Dependencies dependencies;
   private final StoredShardMap map;
   private final ScheduledThreadPoolExecutor joinTimers;
   private final ShardRouter router;
@@ -84,16 +84,16 @@ public final class Sharding implements AutoCloseable {
       LongUnaryOperator receivedTime,
       InstantSource clock) {}
 
-  private Sharding(Dependencies around) {
-    this.around = around;
-    this.map = new StoredShardMap(around.storage().documents());
+  private Sharding(Dependencies dependencies) {
+    this.dependencies = dependencies;
+    this.map = new StoredShardMap(dependencies.storage().documents());
     this.joinTimers =
         new ScheduledThreadPoolExecutor(
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
             Thread.ofPlatform().name("shard-join-", 0).daemon().factory());
     this.router =
         new ShardRouter(
-            around.storage().ingestLog(),
+            dependencies.storage().ingestLog(),
             map,
             this::writer,
             this::isMapStale,
@@ -101,15 +101,15 @@ public final class Sharding implements AutoCloseable {
   }
 
   /** Starts to follow the map, and to connect to the topics that it lists. */
-  public static Sharding start(Dependencies around) {
-    awaitDocuments(around.agents());
-    Sharding sharding = new Sharding(around);
+  public static Sharding start(Dependencies dependencies) {
+    awaitDocuments(dependencies.agents());
+    Sharding sharding = new Sharding(dependencies);
     sharding.step(0);
     sharding.thread.start();
     return sharding;
   }
 
-  /** Usually takes milliseconds, and saves the first requests from an outdated map. */
+  /** Usually takes milliseconds, and keeps the first requests from using an outdated map. */
   private static void awaitDocuments(ConsumerAgents agents) {
     try {
       var _ = agents.awaitApplied(DocumentStore.NAME, agents.acknowledged(), START_WAIT);
@@ -143,7 +143,7 @@ public final class Sharding implements AutoCloseable {
     Duration lag = mapLag;
     return failure()
         .or(() ->
-            lag.compareTo(MAP_LAG_WARNED) > 0 && !map().isSingle()
+            lag.compareTo(MAP_LAG_WARNING_THRESHOLD) > 0 && !map().isSingle()
                 ? Optional.of(
                     "this server's shard map is %d s old, so a new shard may be missing"
                         .formatted(lag.toSeconds()))
@@ -167,11 +167,11 @@ public final class Sharding implements AutoCloseable {
 
   /** Why this server cannot write to a shard; empty if it can. */
   Optional<String> writeFailure(Shard shard) {
-    return shard.number() == 0 ? around.log().topic().failure() : topics().failure(shard.topic());
+    return shard.number() == 0 ? dependencies.log().topic().failure() : topics().failure(shard.topic());
   }
 
   Dependencies dependencies() {
-    return around;
+    return dependencies;
   }
 
   /** The other shards' topics. The first call creates the Kafka clients. */
@@ -181,7 +181,7 @@ public final class Sharding implements AutoCloseable {
       return open;
     }
     synchronized (topicsLock) {
-      topics = topics == null ? ShardTopics.open(around.log().topic().config()) : topics;
+      topics = topics == null ? ShardTopics.open(dependencies.log().topic().config()) : topics;
       return topics;
     }
   }
@@ -189,7 +189,7 @@ public final class Sharding implements AutoCloseable {
   /** Appends a frame that concerns a whole shard. */
   CompletableFuture<AppendResult> append(Shard shard, IngestFrame frame) {
     CompletableFuture<AppendResult> result = new CompletableFuture<>();
-    (shard.number() == 0 ? around.storage().ingestLog() : writer(shard))
+    (shard.number() == 0 ? dependencies.storage().ingestLog() : writer(shard))
         .append(frame, result::complete);
     return result;
   }
@@ -200,7 +200,7 @@ public final class Sharding implements AutoCloseable {
       @Override
       public void append(IngestFrame frame, AppendListener listener) {
         topic.append(
-            frame.receivedAt(around.receivedTime().applyAsLong(frame.receivedUnixNanos())),
+            frame.receivedAt(dependencies.receivedTime().applyAsLong(frame.receivedUnixNanos())),
             listener);
       }
 
@@ -221,7 +221,7 @@ public final class Sharding implements AutoCloseable {
   }
 
   /**
-   * A high lag is measured again, because a store that catches up leaves it within milliseconds.
+   * A high lag is measured again, because a store can catch up within milliseconds.
    */
   private boolean isMapStale() {
     return (mapLag.compareTo(MAP_LAG_MAX) > 0 && measureMapLag().compareTo(MAP_LAG_MAX) > 0)
@@ -234,16 +234,16 @@ public final class Sharding implements AutoCloseable {
    */
   private Duration measureMapLag() {
     long applied =
-        around.agents().stores().stream()
+        dependencies.agents().stores().stream()
             .filter(store -> store.signal().equals(DocumentStore.NAME))
             .mapToLong(store -> store.applied().end(0))
             .sum();
-    Duration lag = around.log().membership().lagOf(DocumentStore.NAME, applied);
-    if (!around.agents().behind().containsKey(DocumentStore.NAME)) {
+    Duration lag = dependencies.log().membership().lagOf(DocumentStore.NAME, applied);
+    if (!dependencies.agents().behind().containsKey(DocumentStore.NAME)) {
       return lag;
     }
-    Instant lastFrame = Instant.EPOCH.plusNanos(around.storage().documents().logUnixNanos());
-    return Comparators.max(lag, Duration.between(lastFrame, around.clock().instant()));
+    Instant lastFrame = Instant.EPOCH.plusNanos(dependencies.storage().documents().logUnixNanos());
+    return Comparators.max(lag, Duration.between(lastFrame, dependencies.clock().instant()));
   }
 
   private void run() {
@@ -266,10 +266,10 @@ public final class Sharding implements AutoCloseable {
           .retain(current.shards().stream().skip(1).map(Shard::topic).collect(Collectors.toSet()));
     }
     if (current.version() > 0 && steps % STEPS_PER_MARK == 0) {
-      var _ = around.log().topic().markSharded();
+      var _ = dependencies.log().topic().markSharded();
     }
     if (current.version() > 0 && steps % STEPS_PER_DEMAND == 0) {
-      rates.step(around.log().membership().others());
+      rates.step(dependencies.log().membership().others());
     }
   }
 

@@ -38,10 +38,10 @@ public final class SharedRates {
             .toList();
     Map<String, Map<String, Long>> measured = new HashMap<>();
     limits.forEach((limit, buckets) -> {
-      Map<String, Long> own = buckets.takeDemand();
-      measured.put(limit, own);
+      Map<String, Long> localDemand = buckets.takeDemand();
+      measured.put(limit, localDemand);
       buckets.share(
-          own,
+          localDemand,
           reports.stream()
               .flatMap(report -> Stream.ofNullable(report.demand().get(limit)))
               .toList());

@@ -49,12 +49,12 @@ final class StoredShardMap implements Supplier<ShardMap> {
 
   private Parsed newest() {
     long version = documents.newest(ShardMap.TENANT, KEY).map(DocumentVersion::version).orElse(0L);
-    Parsed known = parsed.get();
-    if (version <= known.version()) {
-      return known;
+    Parsed cached = parsed.get();
+    if (version <= cached.version()) {
+      return cached;
     }
     return parsed.accumulateAndGet(
-        parse(version, known.map()), (old, next) -> next.version() > old.version() ? next : old);
+        parse(version, cached.map()), (old, next) -> next.version() > old.version() ? next : old);
   }
 
   private Parsed parse(long version, ShardMap previous) {

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class SpanMetricsBackfill implements AutoCloseable {
 
   /** The time range that is read and appended as one batch. */
-  private static final long PART_NANOS = 60 * SpanSteps.STEP_NANOS;
+  private static final long BATCH_NANOS = 60 * SpanSteps.STEP_NANOS;
 
   /**
    * After this delay, the metric store has closed the steps that it counted only in part. The later
@@ -43,7 +43,7 @@ public final class SpanMetricsBackfill implements AutoCloseable {
    * For this long after the first start, the metric store may not count spans yet: it begins at the
    * log's first time frame.
    */
-  private static final Duration BEGIN = Duration.ofSeconds(20);
+  private static final Duration STARTUP_MARGIN = Duration.ofSeconds(20);
 
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
   private static final Logger LOG = LoggerFactory.getLogger(SpanMetricsBackfill.class);
@@ -75,13 +75,13 @@ public final class SpanMetricsBackfill implements AutoCloseable {
    */
   public static SpanMetricsBackfill open(
       TraceStore traces, IngestLog log, Path directory, InstantSource clock) {
-    SpanMetricsBackfill history = new SpanMetricsBackfill(traces, log, directory, clock);
-    if (history.begin()) {
-      history.isComplete = true;
+    SpanMetricsBackfill backfill = new SpanMetricsBackfill(traces, log, directory, clock);
+    if (backfill.begin()) {
+      backfill.isComplete = true;
     } else {
-      history.schedule(DELAY);
+      backfill.schedule(DELAY);
     }
-    return history;
+    return backfill;
   }
 
   /**
@@ -104,7 +104,7 @@ public final class SpanMetricsBackfill implements AutoCloseable {
             .orElseGet(() -> {
               BackfillProgress first =
                   new BackfillProgress(
-                      tenants().isEmpty() ? now() : now() + BEGIN.toNanos(), Map.of());
+                      tenants().isEmpty() ? now() : now() + STARTUP_MARGIN.toNanos(), Map.of());
               first.write(directory);
               return first;
             });
@@ -169,7 +169,7 @@ public final class SpanMetricsBackfill implements AutoCloseable {
       for (long from = next(progress, tenant);
           from < end && !thread.isShutdown();
           from = progress.reached(tenant)) {
-        long to = Math.min(end, from + PART_NANOS);
+        long to = Math.min(end, from + BATCH_NANOS);
         append(tenant, steps.metrics(tenant, new TimeRange(from, to)));
         progress = progress.with(tenant, to);
         progress.write(directory);

@@ -43,11 +43,11 @@ final class StepsOfSpans {
     for (String environment : environments(tenant, range)) {
       for (OperationSeries operation : read(tenant, environment, grid)) {
         for (OperationSeries.Step step : operation.steps()) {
-          StoredSpans.Operation into =
+          StoredSpans.Operation target =
               steps
                   .computeIfAbsent(step.startUnixNanos(), StoredSpans::new)
                   .operation(environment, operation.service(), operation.name(), operation.kind());
-          add(step.red(), into);
+          add(step.red(), target);
         }
       }
     }
@@ -79,7 +79,7 @@ final class StepsOfSpans {
     }
   }
 
-  private static void add(Red red, StoredSpans.Operation into) {
+  private static void add(Red red, StoredSpans.Operation target) {
     DurationHistogram durations = red.durations();
     long[] counts = durations.counts();
     long spans = 0;
@@ -90,8 +90,8 @@ final class StepsOfSpans {
       spans += count;
       long failedHere = Math.round((double) red.errorCount() * spans / red.spanCount()) - failed;
       failed += failedHere;
-      into.add(true, failedHere, nanos);
-      into.add(false, count - failedHere, nanos);
+      target.add(true, failedHere, nanos);
+      target.add(false, count - failedHere, nanos);
     }
   }
 }

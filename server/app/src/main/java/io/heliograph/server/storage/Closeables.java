@@ -16,13 +16,13 @@ public final class Closeables implements AutoCloseable {
   /** Returns the result of {@code opening}; if that throws, its resources are closed again. */
   public static <T> T opening(Function<Closeables, T> opening) {
     Closeables open = new Closeables();
-    boolean all = false;
+    boolean succeeded = false;
     try {
       T opened = opening.apply(open);
-      all = true;
+      succeeded = true;
       return opened;
     } finally {
-      if (!all) {
+      if (!succeeded) {
         open.close();
       }
     }

@@ -89,7 +89,7 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
     Checkpoints checkpoints = new Checkpoints(log, setAside);
     consumers.forEach(checkpoints::register);
     beforeFirstFrame.run();
-    boolean all = false;
+    boolean succeeded = false;
     try {
       for (LogConsumer consumer : consumers) {
         for (int partition = 0; partition < log.partitions(); partition++) {
@@ -98,10 +98,10 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
                   log, partition, consumer, checkpoints, ConsumerAgent.Options.DEFAULT, nanoTime));
         }
       }
-      all = true;
+      succeeded = true;
       return started;
     } finally {
-      if (!all) {
+      if (!succeeded) {
         started.close();
       }
     }
@@ -151,14 +151,14 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
   public boolean awaitApplied(Duration timeout) throws InterruptedException {
     long deadline = nanoTime.getAsLong() + timeout.toNanos();
     Optional<LogEnds> targets = acknowledgedByAny(deadline);
-    return targets.isPresent() && awaitApplied(targets.get(), left(deadline));
+    return targets.isPresent() && awaitApplied(targets.get(), remaining(deadline));
   }
 
   /** The end of the frames that any server has acknowledged; empty on timeout. */
   private Optional<LogEnds> acknowledgedByAny(long deadlineNanos) throws InterruptedException {
     List<LogPosition> ends = new ArrayList<>();
     for (int partition = 0; partition < log.partitions(); partition++) {
-      OptionalLong end = log.acknowledgedOffset(partition, left(deadlineNanos));
+      OptionalLong end = log.acknowledgedOffset(partition, remaining(deadlineNanos));
       if (end.isEmpty()) {
         return Optional.empty();
       }
@@ -171,7 +171,7 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
   public boolean awaitApplied(LogEnds targets, Duration timeout) throws InterruptedException {
     long deadline = nanoTime.getAsLong() + timeout.toNanos();
     for (ConsumerAgent agent : agents) {
-      if (!agent.awaitApplied(targets.end(agent.partition()), left(deadline))) {
+      if (!agent.awaitApplied(targets.end(agent.partition()), remaining(deadline))) {
         return false;
       }
     }
@@ -188,14 +188,14 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
     long deadline = nanoTime.getAsLong() + timeout.toNanos();
     for (ConsumerAgent agent : agents) {
       if (agent.name().equals(store)
-          && !agent.awaitApplied(targets.end(agent.partition()), left(deadline))) {
+          && !agent.awaitApplied(targets.end(agent.partition()), remaining(deadline))) {
         return false;
       }
     }
     return true;
   }
 
-  private Duration left(long deadlineNanos) {
+  private Duration remaining(long deadlineNanos) {
     return Duration.ofNanos(Math.max(0, deadlineNanos - nanoTime.getAsLong()));
   }
 
@@ -203,7 +203,7 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
   public boolean flush(Duration timeout) throws InterruptedException {
     long deadline = nanoTime.getAsLong() + timeout.toNanos();
     LogEnds targets = acknowledgedByAny(deadline).orElse(null);
-    if (targets == null || !awaitApplied(targets, left(deadline))) {
+    if (targets == null || !awaitApplied(targets, remaining(deadline))) {
       return false;
     }
     return checkpoint(agent -> targets.end(agent.partition()), deadline);
@@ -212,18 +212,18 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
   private boolean checkpoint(ToLongFunction<ConsumerAgent> target, long deadline)
       throws InterruptedException {
     while (true) {
-      List<ConsumerAgent> waited =
+      List<ConsumerAgent> pending =
           agents.stream()
               .filter(agent -> agent.checkpointedOffset() < target.applyAsLong(agent))
               .toList();
-      if (waited.isEmpty()) {
+      if (pending.isEmpty()) {
         return true;
       }
       if (nanoTime.getAsLong() - deadline >= 0) {
         return false;
       }
       // Request again each time: a checkpoint in progress may have started too early.
-      waited.forEach(ConsumerAgent::wantCheckpoint);
+      pending.forEach(ConsumerAgent::wantCheckpoint);
       Thread.sleep(FLUSH_POLL);
     }
   }

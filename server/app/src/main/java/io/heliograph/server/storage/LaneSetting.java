@@ -35,11 +35,11 @@ public final class LaneSetting {
   private static final long HEAP_BYTES_PER_LANE = 120L << 20;
 
   private final int count;
-  private final boolean isSet;
+  private final boolean isExplicit;
 
-  private LaneSetting(int count, boolean isSet) {
+  private LaneSetting(int count, boolean isExplicit) {
     this.count = count;
-    this.isSet = isSet;
+    this.isExplicit = isExplicit;
   }
 
   /**
@@ -66,15 +66,15 @@ public final class LaneSetting {
   /**
    * The lane count to write to the log, if any.
    *
-   * @param ofStores the current lane count of each store
+   * @param storeLaneCounts the current lane count of each store
    * @param areBehind whether the log has frames that the stores have not seen
    */
-  OptionalInt toAnnounce(List<Integer> ofStores, boolean areBehind) {
+  OptionalInt toAnnounce(List<Integer> storeLaneCounts, boolean areBehind) {
     boolean needsUpdate =
-        isSet
-            ? areBehind || ofStores.stream().anyMatch(lanes -> lanes != count)
-            : ofStores.stream().allMatch(lanes -> lanes <= count)
-                && ofStores.stream().anyMatch(lanes -> lanes < count);
+        isExplicit
+            ? areBehind || storeLaneCounts.stream().anyMatch(lanes -> lanes != count)
+            : storeLaneCounts.stream().allMatch(lanes -> lanes <= count)
+                && storeLaneCounts.stream().anyMatch(lanes -> lanes < count);
     return needsUpdate ? OptionalInt.of(count) : OptionalInt.empty();
   }
 

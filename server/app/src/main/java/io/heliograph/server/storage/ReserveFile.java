@@ -60,9 +60,9 @@ final class ReserveFile {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       // In parts: the JDK keeps a direct buffer as large as the largest write.
-      for (int at = 0; at < sizeBytes; at += 1 << 16) {
+      for (int offset = 0; offset < sizeBytes; offset += 1 << 16) {
         DurableFiles.writeFully(
-            channel, ByteBuffer.wrap(content, at, Math.min(1 << 16, sizeBytes - at)));
+            channel, ByteBuffer.wrap(content, offset, Math.min(1 << 16, sizeBytes - offset)));
       }
     }
   }

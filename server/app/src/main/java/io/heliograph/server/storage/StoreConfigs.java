@@ -34,52 +34,52 @@ public final class StoreConfigs {
   }
 
   private static FileIngestLogConfig ingestLog(Settings settings) {
-    FileIngestLogConfig preset = FileIngestLogConfig.DEFAULT;
+    FileIngestLogConfig defaults = FileIngestLogConfig.DEFAULT;
     return checked(() ->
         new FileIngestLogConfig(
             settings.sizeBytes(ConfigKey.INGEST_LOG_SEGMENT_SIZE),
             settings.sizeBytes(ConfigKey.INGEST_LOG_MAX_SIZE),
             settings.sizeBytes(ConfigKey.INGEST_LOG_MIN_FREE_SPACE),
-            preset.groupBytesMax(),
+            defaults.groupBytesMax(),
             settings.enabled(ConfigKey.INGEST_LOG_COMPRESSION)
                 ? PayloadCompression.ZSTD
                 : PayloadCompression.NONE,
-            preset.retryAfter(),
-            preset.retryIntervalMax()));
+            defaults.retryAfter(),
+            defaults.retryIntervalMax()));
   }
 
   private static TraceStoreConfig traces(Settings settings) {
-    TraceStoreConfig preset = TraceStoreConfig.DEFAULT;
+    TraceStoreConfig defaults = TraceStoreConfig.DEFAULT;
     return checked(() ->
         new TraceStoreConfig(
-            preset.quietTime(),
-            preset.pageSpans(),
-            preset
+            defaults.quietTime(),
+            defaults.pageSpans(),
+            defaults
                 .pages()
                 .keeping(tracesRetention(settings), settings.count(ConfigKey.MAX_TENANTS))));
   }
 
   private static LogIndexConfig logs(Settings settings) {
-    LogIndexConfig preset = LogIndexConfig.DEFAULT;
+    LogIndexConfig defaults = LogIndexConfig.DEFAULT;
     return checked(() ->
         new LogIndexConfig(
-            preset.pageRows(),
-            preset
+            defaults.pageRows(),
+            defaults
                 .pages()
                 .keeping(logsRetention(settings), settings.count(ConfigKey.MAX_TENANTS))));
   }
 
   public static MetricStoreConfig metrics(Settings settings) {
-    MetricStoreConfig preset = MetricStoreConfig.DEFAULT;
+    MetricStoreConfig defaults = MetricStoreConfig.DEFAULT;
     return checked(() ->
         new MetricStoreConfig(
             metricsRetention(settings),
-            preset.checkpointInterval(),
+            defaults.checkpointInterval(),
             HEAP.metricHeadBytes(),
             settings.count(ConfigKey.METRICS_MAX_SERIES),
             settings.count(ConfigKey.METRICS_MAX_SERIES_PER_METRIC),
             settings.count(ConfigKey.MAX_TENANTS),
-            preset.futureTolerance(),
+            defaults.futureTolerance(),
             HEAP.metricIndexCacheBytes(),
             settings.enabled(ConfigKey.METRICS_SPAN_METRICS),
             settings.tenantCounts(ConfigKey.LIMITS_SERIES),

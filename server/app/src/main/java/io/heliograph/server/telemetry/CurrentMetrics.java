@@ -14,8 +14,8 @@ final class CurrentMetrics implements MetricReader {
   private volatile CollectionRegistration registration = CollectionRegistration.noop();
 
   @Override
-  public void register(CollectionRegistration given) {
-    registration = given;
+  public void register(CollectionRegistration newRegistration) {
+    registration = newRegistration;
   }
 
   Collection<MetricData> collect() {

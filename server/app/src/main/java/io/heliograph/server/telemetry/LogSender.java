@@ -51,8 +51,8 @@ final class LogSender implements HttpSender {
             .thenAccept(rejection ->
                 onResponse.accept(
                     rejection
-                        .map(rejected -> new Answer(503, rejected.reason().name()))
-                        .orElse(new Answer(200, "OK"))));
+                        .map(rejected -> new Response(503, rejected.reason().name()))
+                        .orElse(new Response(200, "OK"))));
   }
 
   @Override
@@ -60,7 +60,7 @@ final class LogSender implements HttpSender {
     return CompletableResultCode.ofSuccess();
   }
 
-  private record Answer(int status, String message) implements HttpResponse {
+  private record Response(int status, String message) implements HttpResponse {
 
     @Override
     public int getStatusCode() {

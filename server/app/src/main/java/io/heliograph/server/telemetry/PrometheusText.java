@@ -57,36 +57,36 @@ final class PrometheusText {
   }
 
   private void longs(MetricData metric, String type, Collection<LongPointData> points) {
-    String name = head(metric, type);
+    String name = writeHeader(metric, type);
     for (LongPointData point : points) {
       sample(name, point.getAttributes(), "", Long.toString(point.getValue()));
     }
   }
 
   private void doubles(MetricData metric, String type, Collection<DoublePointData> points) {
-    String name = head(metric, type);
+    String name = writeHeader(metric, type);
     for (DoublePointData point : points) {
       sample(name, point.getAttributes(), "", number(point.getValue()));
     }
   }
 
   private void histograms(MetricData metric, Collection<HistogramPointData> points) {
-    String name = head(metric, "histogram");
+    String name = writeHeader(metric, "histogram");
     for (HistogramPointData point : points) {
-      long below = 0;
+      long cumulativeCount = 0;
       List<Double> boundaries = point.getBoundaries();
       for (int i = 0; i < point.getCounts().size(); i++) {
-        below += point.getCounts().get(i);
+        cumulativeCount += point.getCounts().get(i);
         String bound = i < boundaries.size() ? number(boundaries.get(i)) : "+Inf";
         sample(
-            name + "_bucket", point.getAttributes(), "le=\"" + bound + "\"", Long.toString(below));
+            name + "_bucket", point.getAttributes(), "le=\"" + bound + "\"", Long.toString(cumulativeCount));
       }
       sample(name + "_sum", point.getAttributes(), "", number(point.getSum()));
       sample(name + "_count", point.getAttributes(), "", Long.toString(point.getCount()));
     }
   }
 
-  private String head(MetricData metric, String type) {
+  private String writeHeader(MetricData metric, String type) {
     String name = name(metric, type);
     out.append("# HELP ").append(name).append(' ');
     out.append(metric.getDescription().replace("\\", "\\\\").replace("\n", "\\n")).append('\n');

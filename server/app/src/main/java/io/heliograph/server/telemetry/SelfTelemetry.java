@@ -71,20 +71,20 @@ public final class SelfTelemetry implements AutoCloseable {
       meters.registerMetricReader(
           PeriodicMetricReader.builder(
                   OtlpHttpMetricExporter.builder()
-                      .setComponentLoader(into(log, Signal.METRICS, clock))
+                      .setComponentLoader(senderLoader(log, Signal.METRICS, clock))
                       .build())
               .setInterval(METRIC_INTERVAL)
               .build());
       tracers.addSpanProcessor(
           BatchSpanProcessor.builder(
                   OtlpHttpSpanExporter.builder()
-                      .setComponentLoader(into(log, Signal.TRACES, clock))
+                      .setComponentLoader(senderLoader(log, Signal.TRACES, clock))
                       .build())
               .build());
       loggers.addLogRecordProcessor(
           BatchLogRecordProcessor.builder(
                   OtlpHttpLogRecordExporter.builder()
-                      .setComponentLoader(into(log, Signal.LOGS, clock))
+                      .setComponentLoader(senderLoader(log, Signal.LOGS, clock))
                       .build())
               .build());
     }
@@ -99,7 +99,7 @@ public final class SelfTelemetry implements AutoCloseable {
   }
 
   /** Supplies an exporter with the sender that writes to the log. */
-  private static ComponentLoader into(IngestLog log, Signal signal, InstantSource clock) {
+  private static ComponentLoader senderLoader(IngestLog log, Signal signal, InstantSource clock) {
     HttpSenderProvider provider = config -> new LogSender(log, signal, clock);
     return new ComponentLoader() {
       @Override

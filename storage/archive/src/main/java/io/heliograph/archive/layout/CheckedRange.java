@@ -38,14 +38,14 @@ public final class CheckedRange implements AutoCloseable {
 
   /** Copies the next bytes. */
   public void copy(long length, OutputStream target) throws IOException {
-    for (long left = length; left > 0; ) {
-      int read = in.read(buffer, 0, (int) Math.min(left, buffer.length));
+    for (long remaining = length; remaining > 0; ) {
+      int read = in.read(buffer, 0, (int) Math.min(remaining, buffer.length));
       if (read < 0) {
-        throw new EOFException("object " + key + " is truncated: " + left + " bytes are missing");
+        throw new EOFException("object " + key + " is truncated: " + remaining + " bytes are missing");
       }
       crc.update(buffer, 0, read);
       target.write(buffer, 0, read);
-      left -= read;
+      remaining -= read;
     }
   }
 

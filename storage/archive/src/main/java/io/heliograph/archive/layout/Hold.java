@@ -10,7 +10,7 @@ import java.util.Set;
 /** A server's list of its units, which protects them from garbage collection. */
 public final class Hold {
 
-  private static final CheckedFile FORM = new CheckedFile("HGHO", 1);
+  private static final CheckedFile FORMAT = new CheckedFile("HGHO", 1);
 
   private Hold() {}
 
@@ -18,7 +18,7 @@ public final class Hold {
   public static byte[] encode(Set<String> keys) {
     ByteOutput out = new ByteOutput(4_096);
     encode(keys, out);
-    return FORM.encode(out);
+    return FORMAT.encode(out);
   }
 
   static void encode(Set<String> keys, ByteOutput out) {
@@ -27,12 +27,12 @@ public final class Hold {
   }
 
   public static Set<String> decode(String key, byte[] bytes) {
-    return FORM.decode(Path.of(key), bytes, Hold::decode);
+    return FORMAT.decode(Path.of(key), bytes, Hold::decode);
   }
 
   static Set<String> decode(ByteInput in) {
     Set<String> keys = new LinkedHashSet<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       keys.add(CommitFields.text(in));
     }
     return keys;

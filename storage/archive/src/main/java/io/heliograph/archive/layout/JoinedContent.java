@@ -52,12 +52,12 @@ public final class JoinedContent implements Content {
   private final long sizeBytes;
 
   public JoinedContent(List<Part> inOrder) {
-    long at = 0;
+    long startOffset = 0;
     for (Part part : inOrder) {
-      parts.put(at, part);
-      at += part.sizeBytes();
+      parts.put(startOffset, part);
+      startOffset += part.sizeBytes();
     }
-    this.sizeBytes = at;
+    this.sizeBytes = startOffset;
   }
 
   @Override
@@ -109,8 +109,8 @@ public final class JoinedContent implements Content {
       if (!chunk.hasRemaining() && next < end) {
         Map.Entry<Long, Part> found = requireNonNull(parts.floorEntry(next));
         long position = next - found.getKey();
-        long left = Math.min(end - next, found.getValue().sizeBytes() - position);
-        int length = (int) Math.min(left, CHUNK_BYTES);
+        long remaining = Math.min(end - next, found.getValue().sizeBytes() - position);
+        int length = (int) Math.min(remaining, CHUNK_BYTES);
         chunk = ByteBuffer.wrap(found.getValue().reader().read(position, length));
         next += length;
       }

@@ -40,7 +40,7 @@ public record SnapshotCommit(
     int dataCrc,
     Set<String> held) {
 
-  private static final CheckedFile FORM = new CheckedFile("HGSC", 1);
+  private static final CheckedFile FORMAT = new CheckedFile("HGSC", 1);
 
   public SnapshotCommit {
     units = ImmutableMap.copyOf(units);
@@ -74,11 +74,11 @@ public record SnapshotCommit(
     CommitFields.object(out, data);
     out.u32(dataCrc);
     Hold.encode(held, out);
-    return FORM.encode(out);
+    return FORMAT.encode(out);
   }
 
   public static SnapshotCommit decode(String key, byte[] bytes) {
-    return FORM.decode(
+    return FORMAT.decode(
         Path.of(key),
         bytes,
         in ->
@@ -108,7 +108,7 @@ public record SnapshotCommit(
 
   private static Map<String, RemoteObject> units(ByteInput in) {
     Map<String, RemoteObject> units = new LinkedHashMap<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       units.put(CommitFields.text(in), CommitFields.object(in));
     }
     return units;

@@ -23,7 +23,7 @@ import java.util.UUID;
  */
 public record Timeline(int number, UUID incarnation, UUID writer, long restoredBelowOffset) {
 
-  private static final CheckedFile FORM = new CheckedFile("HGTL", 1);
+  private static final CheckedFile FORMAT = new CheckedFile("HGTL", 1);
 
   /** Returns this timeline for a directory that was restored from it and continues at an offset. */
   public Timeline restoredBelow(long offset) {
@@ -33,7 +33,7 @@ public record Timeline(int number, UUID incarnation, UUID writer, long restoredB
   public byte[] encode() {
     ByteOutput out = new ByteOutput(64);
     encode(out);
-    return FORM.encode(out);
+    return FORMAT.encode(out);
   }
 
   void encode(ByteOutput out) {
@@ -44,7 +44,7 @@ public record Timeline(int number, UUID incarnation, UUID writer, long restoredB
   }
 
   public static Timeline decode(String key, byte[] bytes) {
-    return FORM.decode(Path.of(key), bytes, Timeline::decode);
+    return FORMAT.decode(Path.of(key), bytes, Timeline::decode);
   }
 
   static Timeline decode(ByteInput in) {

@@ -17,18 +17,18 @@ import java.util.UUID;
  */
 public record UnitCommit(UUID writer, long revision, RemoteObject object) {
 
-  private static final CheckedFile FORM = new CheckedFile("HGUC", 1);
+  private static final CheckedFile FORMAT = new CheckedFile("HGUC", 1);
 
   public byte[] encode() {
     ByteOutput out = new ByteOutput(256);
     out.uuid(writer);
     out.varint(revision);
     CommitFields.object(out, object);
-    return FORM.encode(out);
+    return FORMAT.encode(out);
   }
 
   public static UnitCommit decode(String key, byte[] bytes) {
-    return FORM.decode(
+    return FORMAT.decode(
         Path.of(key), bytes, in -> new UnitCommit(in.uuid(), in.varint(), CommitFields.object(in)));
   }
 

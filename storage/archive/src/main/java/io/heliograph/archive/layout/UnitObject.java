@@ -21,7 +21,7 @@ import java.util.List;
  */
 public final class UnitObject {
 
-  private static final CheckedFile FORM = new CheckedFile("HGUO", 1);
+  private static final CheckedFile FORMAT = new CheckedFile("HGUO", 1);
   private static final int MIDDLE_BYTES = new Middle(0, 0, 0).encode().length;
 
   private record Middle(int dataCrc, long summaryBytes, int summaryCrc) {
@@ -31,7 +31,7 @@ public final class UnitObject {
       out.u32(dataCrc);
       out.u64(summaryBytes);
       out.u32(summaryCrc);
-      return FORM.encode(out);
+      return FORMAT.encode(out);
     }
   }
 
@@ -64,8 +64,8 @@ public final class UnitObject {
   public static void readSummary(ObjectStore store, RemoteObject object, OutputStream target)
       throws IOException {
     Middle middle = middle(store, object);
-    long at = object.sizeBytes() + MIDDLE_BYTES;
-    copy(store, object.key(), at, middle.summaryBytes(), middle.summaryCrc(), target);
+    long summaryOffset = object.sizeBytes() + MIDDLE_BYTES;
+    copy(store, object.key(), summaryOffset, middle.summaryBytes(), middle.summaryCrc(), target);
   }
 
   /** Reads the data and compares it with its checksum; fails as {@link #readSummary} does. */
@@ -76,7 +76,7 @@ public final class UnitObject {
 
   private static Middle middle(ObjectStore store, RemoteObject object) throws IOException {
     try (InputStream in = store.read(object.key(), object.sizeBytes(), MIDDLE_BYTES)) {
-      return FORM.decode(
+      return FORMAT.decode(
           Path.of(object.key()),
           in.readNBytes(MIDDLE_BYTES),
           content -> new Middle(content.u32(), content.u64(), content.u32()));

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class LogDownloads implements AutoCloseable {
 
   /**
-   * Each object counts as at least this fraction of the budget, which limits the number of files.
+   * Limits the number of files: each object counts as at least the budget divided by this.
    */
   private static final int FILES_MAX = 1024;
 
@@ -87,7 +87,7 @@ final class LogDownloads implements AutoCloseable {
       throws IOException {
     synchronized (lock) {
       do {
-        if (begin(object, claimedOffsets.getOrDefault(claim, 0L) <= leastClaimed())) {
+        if (begin(object, claimedOffsets.getOrDefault(claim, 0L) <= minClaimedOffset())) {
           for (int i = 0; i < following.size() && begin(following.get(i), false); i++) {}
         }
         FutureTask<Path> download = files.get(object);
@@ -106,7 +106,7 @@ final class LogDownloads implements AutoCloseable {
   /**
    * Starts a download if there is room. Returns whether the object is downloaded or in progress.
    */
-  private boolean begin(ShippedObject object, boolean requiresSpace) throws IOException {
+  private boolean begin(ShippedObject object, boolean mayExceedBudget) throws IOException {
     if (threads.isShutdown()) {
       throw new IOException("shipped log is closed");
     }
@@ -116,7 +116,7 @@ final class LogDownloads implements AutoCloseable {
     if (usedBytes + weight(object) > budgetBytes) {
       deletePassed();
     }
-    if (usedBytes + weight(object) > budgetBytes && !requiresSpace) {
+    if (usedBytes + weight(object) > budgetBytes && !mayExceedBudget) {
       return false;
     }
     Path file = directory.resolve(nextFile++ + ShippedObject.SUFFIX);
@@ -136,16 +136,16 @@ final class LogDownloads implements AutoCloseable {
     return Math.max(object.sizeBytes(), budgetBytes / FILES_MAX);
   }
 
-  private long leastClaimed() {
+  private long minClaimedOffset() {
     return claimedOffsets.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
   }
 
   private void deletePassed() throws IOException {
-    long least = leastClaimed();
+    long minOffset = minClaimedOffset();
     Iterator<Map.Entry<ShippedObject, FutureTask<Path>>> entries = files.entrySet().iterator();
     while (entries.hasNext()) {
       Map.Entry<ShippedObject, FutureTask<Path>> entry = entries.next();
-      if (entry.getKey().toOffset() <= least && entry.getValue().isDone()) {
+      if (entry.getKey().toOffset() <= minOffset && entry.getValue().isDone()) {
         if (entry.getValue().state() == FutureTask.State.SUCCESS) {
           Files.deleteIfExists(entry.getValue().resultNow());
         }
@@ -174,13 +174,13 @@ final class LogDownloads implements AutoCloseable {
 
   /** Waits for a change; returns false if the reader should stop waiting. */
   private boolean await(Claim claim, long deadlineNanos) {
-    long leftNanos = deadlineNanos - System.nanoTime();
-    if (claim.isWokenUp || leftNanos <= 0) {
+    long remainingNanos = deadlineNanos - System.nanoTime();
+    if (claim.isWokenUp || remainingNanos <= 0) {
       claim.isWokenUp = false;
       return false;
     }
     try {
-      TimeUnit.NANOSECONDS.timedWait(lock, leftNanos);
+      TimeUnit.NANOSECONDS.timedWait(lock, remainingNanos);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

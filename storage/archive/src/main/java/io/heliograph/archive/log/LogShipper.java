@@ -87,15 +87,15 @@ public final class LogShipper {
       findResumeOffset();
     }
     long endOffset = log.endOffset(0);
-    boolean isFirstWave = true;
+    boolean isFirstBatch = true;
     while (shippedOffset() < endOffset) {
-      List<Excerpt> wave = nextWave(endOffset);
-      if (wave.isEmpty() || (isFirstWave && canWait(wave, endOffset))) {
+      List<Excerpt> batch = nextBatch(endOffset);
+      if (batch.isEmpty() || (isFirstBatch && canWait(batch, endOffset))) {
         break;
       }
-      UploadBatch.upload(store, prefix, log.incarnation(), wave, done -> shipped = done.end());
+      UploadBatch.upload(store, prefix, log.incarnation(), batch, done -> shipped = done.end());
       idleUntilNanos = nanoTime.getAsLong() + IDLE_INTERVAL.toNanos();
-      isFirstWave = false;
+      isFirstBatch = false;
     }
   }
 
@@ -124,30 +124,30 @@ public final class LogShipper {
               + ", where the log ends; the data directory may be an older copy)");
     }
     long settled = objects.settledOffset();
-    Range<Long> whole = objects.offsets().rangeContaining(settled);
-    Range<Long> before = whole == null ? objects.offsets().rangeContaining(settled - 1) : whole;
+    Range<Long> contiguous = objects.offsets().rangeContaining(settled);
+    Range<Long> before = contiguous == null ? objects.offsets().rangeContaining(settled - 1) : contiguous;
     wholeFromOffset = Math.max(wholeFromOffset, before == null ? settled : before.lowerEndpoint());
-    shipped = Bookmark.at(whole == null ? settled : whole.upperEndpoint());
+    shipped = Bookmark.at(contiguous == null ? settled : contiguous.upperEndpoint());
     hasResumeOffset = true;
   }
 
   /** Returns contiguous excerpts, starting at the first frame that can be shipped. */
-  private List<Excerpt> nextWave(long endOffset) throws IOException {
-    List<Excerpt> wave = new ArrayList<>();
+  private List<Excerpt> nextBatch(long endOffset) throws IOException {
+    List<Excerpt> batch = new ArrayList<>();
     Bookmark at = shipped;
-    while (wave.size() < STREAMS && at.offset() < endOffset) {
+    while (batch.size() < STREAMS && at.offset() < endOffset) {
       Cut cut = cut(at);
       at = cut.end();
       if (cut instanceof Excerpt excerpt) {
-        wave.add(excerpt);
-      } else if (cut instanceof Cut.Lost && wave.isEmpty()) {
+        batch.add(excerpt);
+      } else if (cut instanceof Cut.Lost && batch.isEmpty()) {
         wholeFromOffset = at.offset();
         shipped = at;
       } else {
         break;
       }
     }
-    return wave;
+    return batch;
   }
 
   private Cut cut(Bookmark from) throws IOException {
@@ -158,10 +158,10 @@ public final class LogShipper {
     }
   }
 
-  private boolean canWait(List<Excerpt> wave, long endOffset) {
+  private boolean canWait(List<Excerpt> batch, long endOffset) {
     return nanoTime.getAsLong() - idleUntilNanos < 0
-        && wave.getLast().end().offset() >= endOffset
-        && wave.stream().allMatch(Excerpt::isOnlyTime);
+        && batch.getLast().end().offset() >= endOffset
+        && batch.stream().allMatch(Excerpt::isOnlyTime);
   }
 
   /** Every frame below this offset is shipped or lost; 0 until the store has been listed. */

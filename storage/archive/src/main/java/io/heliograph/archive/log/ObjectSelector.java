@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class ObjectSelector {
 
   /** The number of objects to prefetch for a reader. */
-  private static final int AHEAD = 8;
+  private static final int PREFETCH_COUNT = 8;
 
   /** Sorted by first offset. */
   private final List<ShippedObject> objects;
@@ -19,7 +19,7 @@ final class ObjectSelector {
   /** Objects that should have the frame at the offset, but lack it. */
   private final List<ShippedObject> incomplete = new ArrayList<>();
 
-  /** The lowest offset at which one of the lacking objects has an intact frame again, or ends. */
+  /** The lowest offset at which one of the incomplete objects has an intact frame again, or ends. */
   private long intactOffset = Long.MAX_VALUE;
 
   /** All objects before this index end at or before the offset. */
@@ -76,7 +76,7 @@ final class ObjectSelector {
   List<ShippedObject> following(ShippedObject chosen) {
     return objects.subList(firstLater(), objects.size()).stream()
         .filter(object -> object.toOffset() > chosen.toOffset())
-        .limit(AHEAD)
+        .limit(PREFETCH_COUNT)
         .toList();
   }
 

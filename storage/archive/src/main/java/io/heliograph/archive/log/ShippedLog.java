@@ -108,7 +108,7 @@ public final class ShippedLog implements IngestLog {
     ShippedObjects all =
         UploadRetries.of(limits.firstPause(), () -> ShippedObjects.list(store, prefix));
     List<ShippedObject> objects =
-        all.of(incarnation).all().stream().filter(each -> each.toOffset() > fromOffset).toList();
+        all.of(incarnation).all().stream().filter(object -> object.toOffset() > fromOffset).toList();
     Path directory = Files.createTempDirectory(Files.createDirectories(scratch), "shipped-");
     LogDownloads downloads =
         new LogDownloads(store, directory, limits.scratchBytes(), limits.firstPause());
@@ -118,7 +118,7 @@ public final class ShippedLog implements IngestLog {
       return new ShippedLog(
           incarnation,
           downloads,
-          objects.stream().filter(each -> each.fromOffset() < endOffset).toList(),
+          objects.stream().filter(object -> object.fromOffset() < endOffset).toList(),
           fromOffset,
           endOffset,
           all.endOffset(),

@@ -27,7 +27,7 @@ final class ShippedLogReader implements LogReader {
 
   private final LogDownloads downloads;
   private final LogDownloads.Claim claim = new LogDownloads.Claim();
-  private final ObjectSelector route;
+  private final ObjectSelector selector;
   private final long endOffset;
   private final Set<FrameKind> kinds;
   private @Nullable Open open;
@@ -44,28 +44,28 @@ final class ShippedLogReader implements LogReader {
    */
   ShippedLogReader(
       LogDownloads downloads,
-      ObjectSelector route,
+      ObjectSelector selector,
       long startOffset,
       long endOffset,
       Set<FrameKind> kinds) {
     this.downloads = downloads;
-    this.route = route;
+    this.selector = selector;
     this.endOffset = endOffset;
     this.kinds = Set.copyOf(kinds);
-    if (route.offset() < startOffset) {
+    if (selector.offset() < startOffset) {
       missing =
           new Missing(
-              route.offset(),
+              selector.offset(),
               GapReason.TRUNCATED,
               "the object store has the log only from offset " + startOffset);
-      route.moveTo(startOffset);
+      selector.moveTo(startOffset);
     }
-    downloads.claim(claim, route.offset());
+    downloads.claim(claim, selector.offset());
   }
 
   @Override
   public long nextOffset() {
-    return missing == null ? route.offset() : missing.fromOffset();
+    return missing == null ? selector.offset() : missing.fromOffset();
   }
 
   @Override
@@ -73,7 +73,7 @@ final class ShippedLogReader implements LogReader {
     long deadlineNanos = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
     long before = nextOffset();
     while (!Thread.currentThread().isInterrupted()) {
-      if (route.offset() >= endOffset) {
+      if (selector.offset() >= endOffset) {
         return atEnd(nextOffset() > before, deadlineNanos);
       }
       if (open != null) {
@@ -104,14 +104,14 @@ final class ShippedLogReader implements LogReader {
    * pending.
    */
   private boolean openNext(long deadlineNanos) {
-    ShippedObject object = route.choose();
+    ShippedObject object = selector.choose();
     if (object == null) {
-      giveUp();
+      skipGap();
       return true;
     }
     try {
-      downloads.claim(claim, route.offset());
-      Path file = downloads.file(claim, object, route.following(object), deadlineNanos);
+      downloads.claim(claim, selector.offset());
+      Path file = downloads.file(claim, object, selector.following(object), deadlineNanos);
       open = file == null ? null : new Open(object, object.read(file));
       return file != null;
     } catch (IOException e) {
@@ -119,10 +119,10 @@ final class ShippedLogReader implements LogReader {
     }
   }
 
-  private void giveUp() {
-    long fromOffset = route.offset();
-    ShippedObject corrupt = route.corrupt();
-    route.moveTo(Math.min(route.nextChance(), endOffset));
+  private void skipGap() {
+    long fromOffset = selector.offset();
+    ShippedObject corrupt = selector.corrupt();
+    selector.moveTo(Math.min(selector.nextChance(), endOffset));
     if (missing == null) {
       missing =
           corrupt == null
@@ -143,7 +143,7 @@ final class ShippedLogReader implements LogReader {
       return gap(missing, excerpt.receivedUnixNanos());
     }
     receivedUnixNanos = Math.max(receivedUnixNanos, excerpt.receivedUnixNanos());
-    route.moveTo(excerpt.offset() + 1);
+    selector.moveTo(excerpt.offset() + 1);
     LogPosition position = new LogPosition(ShippedLog.PARTITION, excerpt.offset());
     return excerpt.frame().map(frame -> new LogEntry.Delivered(position, frame)).orElse(null);
   }
@@ -151,11 +151,11 @@ final class ShippedLogReader implements LogReader {
   /** Whether the excerpt has the very next frame of the log. */
   private boolean findFrame(Open from) {
     ExcerptReader excerpt = from.excerpt();
-    route.moveTo(Math.min(excerpt.firstOffset(), endOffset));
-    boolean isFound = excerpt.next(route.offset(), kinds);
+    selector.moveTo(Math.min(excerpt.firstOffset(), endOffset));
+    boolean isFound = excerpt.next(selector.offset(), kinds);
     long reached = isFound ? excerpt.offset() : from.object().toOffset();
-    if (reached > route.offset()) {
-      route.recordGap(from.object(), reached);
+    if (reached > selector.offset()) {
+      selector.recordGap(from.object(), reached);
       return false;
     }
     return isFound && reached < endOffset;
@@ -166,7 +166,7 @@ final class ShippedLogReader implements LogReader {
     return new LogEntry.Gap(
         ShippedLog.PARTITION,
         range.fromOffset(),
-        route.offset(),
+        selector.offset(),
         range.reason(),
         range.detail(),
         receivedUnixNanos,

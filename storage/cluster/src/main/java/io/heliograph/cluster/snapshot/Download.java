@@ -22,7 +22,7 @@ final class Download {
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
   /** A much larger fsync could stall the download until the snapshot expires. */
-  private static final long UNFORCED_BYTES_MAX = 256L << 20;
+  private static final long UNSYNCED_BYTES_MAX = 256L << 20;
 
   private final Peer peer;
   private final SnapshotList list;
@@ -59,13 +59,13 @@ final class Download {
 
   private void copy(int file, FileChannel channel) throws IOException, InterruptedException {
     long lengthBytes = list.files().get(file).lengthBytes();
-    long forced = 0;
+    long syncedOffset = 0;
     for (long offset = 0; offset < lengthBytes; offset += chunkBytes) {
       int length = (int) Math.min(chunkBytes, lengthBytes - offset);
       DurableFiles.writeFully(channel, ByteBuffer.wrap(peer.read(list, file, offset, length)));
-      if (offset - forced >= UNFORCED_BYTES_MAX) {
+      if (offset - syncedOffset >= UNSYNCED_BYTES_MAX) {
         channel.force(false);
-        forced = offset;
+        syncedOffset = offset;
       }
       doneBytes += length;
       logProgress(file);

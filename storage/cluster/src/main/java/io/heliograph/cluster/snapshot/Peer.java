@@ -146,7 +146,7 @@ final class Peer {
 
   /** Sanitizes a string from another server for logging. */
   static String printable(String text) {
-    String begin = Ascii.truncate(text.strip(), MESSAGE_CHARACTERS_MAX, "...");
-    return CharMatcher.inRange(' ', '~').negate().replaceFrom(begin, '?');
+    String truncated = Ascii.truncate(text.strip(), MESSAGE_CHARACTERS_MAX, "...");
+    return CharMatcher.inRange(' ', '~').negate().replaceFrom(truncated, '?');
   }
 }

@@ -184,9 +184,9 @@ public final class SnapshotFetcher {
           throw new InterruptedException("interrupted while fetching a snapshot from " + address);
         }
         // The message of a file system's error may be no more than a path.
-        String result = e instanceof FileSystemException ? e.toString() : e.getMessage();
-        LOG.warn("cannot fetch a snapshot, skipping peer {}: {}", address, result);
-        peerErrors.add(address + ": " + result);
+        String reason = e instanceof FileSystemException ? e.toString() : e.getMessage();
+        LOG.warn("cannot fetch a snapshot, skipping peer {}: {}", address, reason);
+        peerErrors.add(address + ": " + reason);
         staging.discard();
       }
     }

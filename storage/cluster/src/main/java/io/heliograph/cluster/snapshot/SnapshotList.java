@@ -170,15 +170,15 @@ public record SnapshotList(
   private static SnapshotList decode(ByteInput in) {
     UUID id = in.uuid();
     Map<String, Long> offsets = new LinkedHashMap<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       offsets.put(name(in), in.u64());
     }
     List<String> directories = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       directories.add(name(in));
     }
     List<Entry> files = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       files.add(new Entry(name(in), in.u64()));
     }
     if (in.remaining() > 0) {
