@@ -44,10 +44,10 @@ final class GroupReader implements AutoCloseable {
   GroupReader(SeriesScan.Reader reader, SeriesMatcher onParts, Optional<Summaries> summaries) {
     this.reader = reader;
     this.onParts = onParts;
-    this.summaries = summaries.map(GroupReader::need);
+    this.summaries = summaries.map(GroupReader::summaryRequest);
   }
 
-  private static SummaryRequest need(Summaries wanted) {
+  private static SummaryRequest summaryRequest(Summaries wanted) {
     long[] cuts = Arrays.stream(wanted.cuts()).map(cut -> (cut + 1) * NANOS_PER_MILLI).toArray();
     return new SummaryRequest(cuts, wanted.withFalls());
   }
@@ -113,9 +113,9 @@ final class GroupReader implements AutoCloseable {
   }
 
   /** The summaries of a float series; empty if its samples must be read. */
-  private List<SampleSummary> summaries(Member member, SummaryRequest need) {
+  private List<SampleSummary> summaries(Member member, SummaryRequest summaryRequest) {
     List<SampleSummary> found = new ArrayList<>();
-    for (PointSummary summary : reader.summaries(member.series(), need)) {
+    for (PointSummary summary : reader.summaries(member.series(), summaryRequest)) {
       // The sum overflowed, but the raw samples may still have a finite mean.
       if (!Double.isFinite(summary.sum())) {
         return List.of();

@@ -76,9 +76,9 @@ final class ExemplarSampler {
     int[] slotOfGroup = new int[groups.count()];
     long[] bounds = new long[groups.count()];
     for (int group = 0; group < bounds.length; group++) {
-      boolean counts = steps[group] != MetricSteps.NONE;
-      slotOfGroup[group] = counts ? slot(series[group], interval(steps[group])) : NONE;
-      bounds[group] = counts ? bound(slotOfGroup[group]) : NONE;
+      boolean isCounted = steps[group] != MetricSteps.NONE;
+      slotOfGroup[group] = isCounted ? slot(series[group], interval(steps[group])) : NONE;
+      bounds[group] = isCounted ? bound(slotOfGroup[group]) : NONE;
     }
     new TableSpans(spans, groups, slotOfGroup, starts, values).offerBest(bounds);
   }
@@ -109,7 +109,7 @@ final class ExemplarSampler {
     return known == null ? Long.MAX_VALUE : hash(known.startUnixNanos());
   }
 
-  private void keepLeast(int slot, Exemplar exemplar) {
+  private void keepSmallest(int slot, Exemplar exemplar) {
     Exemplar known = chosen[slot];
     if (known == null) {
       memory.take(EXEMPLAR_BYTES);
@@ -128,7 +128,7 @@ final class ExemplarSampler {
     for (int slot = 0; slot < own.length; slot++) {
       Exemplar theirs = other.chosen[slot];
       if (theirs != null) {
-        keepLeast(own[slot], theirs);
+        keepSmallest(own[slot], theirs);
       }
     }
   }
@@ -151,9 +151,9 @@ final class ExemplarSampler {
    * @param series reads the number of a series, and maps it to this instance's
    */
   void merge(ByteInput in, IntSupplier series) {
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       int slot = slot(series.getAsInt(), in.size("exemplar interval", intervalCount - 1));
-      keepLeast(
+      keepSmallest(
           slot,
           new Exemplar(
               Bytes.copyOf(in.byteString()), in.u64(), PartialCodec.readDouble(in), in.u64()));
@@ -234,7 +234,7 @@ final class ExemplarSampler {
     private void offer(int span) {
       if (span != NONE) {
         int row = rows[span];
-        keepLeast(
+        keepSmallest(
             slotOfGroup[groups[span]],
             new Exemplar(
                 spans.traceId(spans.traceOf(row)), spans.spanId(row), value(span), starts[span]));

@@ -157,7 +157,7 @@ final class FieldTally {
     mask = Math.max(mask, in.u32());
     values.keySet().removeIf(value -> !isCounted(value));
     totals.merge(in);
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       FieldValue value = PartialCodec.readValue(in);
       (isCounted(value) ? sides(value) : newSides()).merge(in);
     }

@@ -13,13 +13,13 @@ import java.util.function.IntToDoubleFunction;
  */
 final class MemoryTracker {
 
-  private static final long PIECE_BYTES = 1 << 20;
+  private static final long CHUNK_BYTES = 1 << 20;
   private static final long SERIES_BYTES = 128;
   private static final long LABEL_BYTES = 96;
   private static final long EXEMPLAR_BYTES = 48;
 
   private final SearchBudget budget;
-  private long left;
+  private long unusedBytes;
 
   MemoryTracker(SearchBudget budget) {
     this.budget = budget;
@@ -31,12 +31,12 @@ final class MemoryTracker {
    * @throws io.heliograph.storage.file.CapacityExceededException if the memory limit is exceeded
    */
   void take(long bytes) {
-    if (bytes > left) {
-      long piece = Math.max(PIECE_BYTES, bytes);
-      budget.reserve(piece);
-      left += piece;
+    if (bytes > unusedBytes) {
+      long chunk = Math.max(CHUNK_BYTES, bytes);
+      budget.reserve(chunk);
+      unusedBytes += chunk;
     }
-    left -= bytes;
+    unusedBytes -= bytes;
   }
 
   /**
@@ -69,10 +69,10 @@ final class MemoryTracker {
    *
    * @throws io.heliograph.storage.file.CapacityExceededException if the memory limit is exceeded
    */
-  double[] values(int stepCount, IntToDoubleFunction ofStep) {
+  double[] values(int stepCount, IntToDoubleFunction valueAtStep) {
     take((long) Double.BYTES * stepCount);
     double[] values = new double[stepCount];
-    Arrays.setAll(values, ofStep);
+    Arrays.setAll(values, valueAtStep);
     return values;
   }
 }

@@ -113,11 +113,11 @@ final class OverTimeCollector implements Collector {
     cursor.split(groups, stepCodes);
     int[] series = keys.numbers(groups, labels);
     int[] windows = byGroup(groups, cursor::first);
-    int[] lasts = byGroup(groups, cursor::last);
+    int[] lastWindows = byGroup(groups, cursor::last);
     int[] steps = new int[windows.length];
     while (true) {
       Arrays.setAll(
-          steps, group -> windows[group] <= lasts[group] ? windows[group]++ : MetricSteps.NONE);
+          steps, group -> windows[group] <= lastWindows[group] ? windows[group]++ : MetricSteps.NONE);
       if (Arrays.stream(steps).allMatch(step -> step == MetricSteps.NONE)) {
         return;
       }
@@ -185,7 +185,7 @@ final class OverTimeCollector implements Collector {
   public void merge(ByteInput in) {
     int[] own = keys.addAll(in);
     IntSupplier series = () -> own[in.size("series", own.length - 1)];
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       int cell = cells.number(series.getAsInt(), in.size("step", function.steps().count() - 1));
       aggregates.grow(cells.count());
       aggregates.merge(cell, in);

@@ -80,21 +80,21 @@ final class OverTimeSeries {
    *
    * @param absent the value of steps without a cell
    */
-  private double[] values(int series, double absent, IntToDoubleFunction ofCell) {
+  private double[] values(int series, double absent, IntToDoubleFunction cellValue) {
     double[] values = new double[function.steps().count()];
     Arrays.fill(values, absent);
-    cellsOfSeries.forEach(series, cell -> values[cells.second(cell)] = ofCell.applyAsDouble(cell));
+    cellsOfSeries.forEach(series, cell -> values[cells.second(cell)] = cellValue.applyAsDouble(cell));
     return values;
   }
 
   /** Returns counts by step. With windows, a group has a value only where it has spans. */
-  private double[] counts(int series, List<Label> labels, IntToDoubleFunction ofCell) {
+  private double[] counts(int series, List<Label> labels, IntToDoubleFunction cellValue) {
     double zero = !labels.isEmpty() && function.steps().areWindows() ? Double.NaN : 0;
     return values(
         series,
         zero,
         cell -> {
-          double count = ofCell.applyAsDouble(cell);
+          double count = cellValue.applyAsDouble(cell);
           return count == 0 ? zero : count;
         });
   }
@@ -137,7 +137,7 @@ final class OverTimeSeries {
       CellValues.Histograms histograms,
       List<Exemplar> exemplars,
       Consumer<SpanMetricSeries> sink) {
-    List<Exemplar> left = exemplars;
+    List<Exemplar> unassigned = exemplars;
     for (double quantile : quantiles) {
       double[] values =
           values(
@@ -145,8 +145,8 @@ final class OverTimeSeries {
       boolean isLast = quantile == quantiles.getLast();
       List<Exemplar> own = new ArrayList<>();
       List<Exemplar> above = new ArrayList<>();
-      left.forEach(one -> (isLast || one.value() <= values[step(one)] ? own : above).add(one));
-      left = above;
+      unassigned.forEach(one -> (isLast || one.value() <= values[step(one)] ? own : above).add(one));
+      unassigned = above;
       sink.accept(inUnits(with(labels, QUANTILE, quantile), values, own));
     }
   }
@@ -164,12 +164,12 @@ final class OverTimeSeries {
         exemplars.stream()
             .collect(Collectors.groupingBy(one -> Buckets.doubling(Buckets.of(one.value()))));
     for (int doubling : doublings) {
-      List<Label> ofBucket = with(labels, BUCKET, Buckets.bound(doubling) / unit);
+      List<Label> bucketLabels = with(labels, BUCKET, Buckets.bound(doubling) / unit);
       double[] values =
-          counts(series, ofBucket, cell -> count(histograms.histogram(cell), doubling));
+          counts(series, bucketLabels, cell -> count(histograms.histogram(cell), doubling));
       sink.accept(
           new SpanMetricSeries(
-              ofBucket, values, inUnits(byDoubling.getOrDefault(doubling, List.of()))));
+              bucketLabels, values, inUnits(byDoubling.getOrDefault(doubling, List.of()))));
     }
   }
 

@@ -74,9 +74,9 @@ final class PartialCodec {
       case KIND -> new FieldValue.Kind(readConstant(SpanKind.class, in));
       case ARRAY -> {
         List<FieldValue> elements = new ArrayList<>();
-        for (int left = in.size("array size", depth < DEPTH_MAX ? in.remaining() : 0);
-            left > 0;
-            left--) {
+        for (int remaining = in.size("array size", depth < DEPTH_MAX ? in.remaining() : 0);
+            remaining > 0;
+            remaining--) {
           elements.add(readValue(in, depth + 1));
         }
         yield new FieldValue.Array(elements);

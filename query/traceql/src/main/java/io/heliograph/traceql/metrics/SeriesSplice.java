@@ -107,22 +107,22 @@ public final class SeriesSplice {
   public List<SpanMetricSeries> withExemplars(List<SpanMetricSeries> series, int exemplarsMax) {
     int intervals = Math.min(exemplarsMax, steps.count());
     // The quantiles or buckets of a group share its exemplars.
-    Map<List<Label>, long[]> leastHashes = new HashMap<>();
+    Map<List<Label>, long[]> minHashesByGroup = new HashMap<>();
     for (SpanMetricSeries one : series) {
-      long[] least = leastHashes.computeIfAbsent(group(one), _ -> noHashes(intervals));
+      long[] minHashes = minHashesByGroup.computeIfAbsent(group(one), _ -> noHashes(intervals));
       for (Exemplar exemplar : one.exemplars()) {
         int position = interval(exemplar, intervals);
-        least[position] =
-            Math.min(least[position], ExemplarSampler.hash(exemplar.startUnixNanos()));
+        minHashes[position] =
+            Math.min(minHashes[position], ExemplarSampler.hash(exemplar.startUnixNanos()));
       }
     }
     List<SpanMetricSeries> chosen = new ArrayList<>();
     for (SpanMetricSeries one : series) {
-      long[] least = leastHashes.getOrDefault(group(one), new long[0]);
+      long[] minHashes = minHashesByGroup.getOrDefault(group(one), new long[0]);
       List<Exemplar> kept =
           one.exemplars().stream()
               .filter(each ->
-                  ExemplarSampler.hash(each.startUnixNanos()) == least[interval(each, intervals)])
+                  ExemplarSampler.hash(each.startUnixNanos()) == minHashes[interval(each, intervals)])
               .toList();
       chosen.add(new SpanMetricSeries(one.labels(), one.values(), kept));
     }

@@ -8,7 +8,7 @@ package io.heliograph.traceql.syntax;
 public final class Arithmetic {
 
   /** A result whose floating-point estimate is below this fits in a long despite rounding. */
-  private static final double WHOLE_MAX = 0x1p62;
+  private static final double INTEGER_MAX = 0x1p62;
 
   /** Doubles represent integers below this exactly. */
   private static final double EXACT_MAX = 0x1p53;
@@ -35,9 +35,9 @@ public final class Arithmetic {
     FieldType type = type(operator, FieldType.of(left), FieldType.of(right));
     double real = calculate(operator, left.toDouble(), right.toDouble());
     boolean isRatio = operator == FieldOperator.DIVIDE && right instanceof FieldValue.Duration;
-    if (isWhole(left) && isWhole(right) && !isRatio && fits(operator, real, right)) {
-      long whole = calculate(operator, whole(left), whole(right), real);
-      return type == FieldType.DURATION ? duration(whole) : new FieldValue.Int(whole);
+    if (isInteger(left) && isInteger(right) && !isRatio && fits(operator, real, right)) {
+      long integer = calculate(operator, integer(left), integer(right), real);
+      return type == FieldType.DURATION ? duration(integer) : new FieldValue.Int(integer);
     }
     return type == FieldType.DURATION ? duration(Math.round(real)) : new FieldValue.Real(real);
   }
@@ -55,11 +55,11 @@ public final class Arithmetic {
     return operator == FieldOperator.DIVIDE || operator == FieldOperator.REMAINDER;
   }
 
-  private static boolean isWhole(FieldValue value) {
+  private static boolean isInteger(FieldValue value) {
     return value instanceof FieldValue.Int || value instanceof FieldValue.Duration;
   }
 
-  private static long whole(FieldValue value) {
+  private static long integer(FieldValue value) {
     return value instanceof FieldValue.Duration(long nanos)
         ? nanos
         : ((FieldValue.Int) value).number();
@@ -67,8 +67,8 @@ public final class Arithmetic {
 
   private static boolean fits(FieldOperator operator, double result, FieldValue right) {
     return operator == FieldOperator.POWER
-        ? whole(right) >= 0 && Math.abs(result) < EXACT_MAX
-        : Math.abs(result) < WHOLE_MAX;
+        ? integer(right) >= 0 && Math.abs(result) < EXACT_MAX
+        : Math.abs(result) < INTEGER_MAX;
   }
 
   /**

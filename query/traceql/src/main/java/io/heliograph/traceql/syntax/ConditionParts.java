@@ -65,8 +65,8 @@ public final class ConditionParts {
   }
 
   /** Whether only pipeline stages follow the condition. */
-  private boolean isLastCondition(int behind) {
-    return behind >= tokens.size() - 1 || tokens.get(behind).is("|");
+  private boolean isLastCondition(int afterCondition) {
+    return afterCondition >= tokens.size() - 1 || tokens.get(afterCondition).is("|");
   }
 
   private void add(FieldOperator operator, int start, int end) {
@@ -76,12 +76,12 @@ public final class ConditionParts {
   /** Parses tokens as a condition. Empty if they are invalid or further input could change them. */
   private Optional<FieldExpr> condition(int start, int end) {
     Token next = tokens.get(end);
-    boolean mayGoOn =
+    boolean mayContinue =
         next.kind() == Token.Kind.END
             && start < end
             && tokens.get(end - 1).kind() != Token.Kind.STRING
             && tokens.get(end - 1).location().end() == query.length();
-    if (start == end || mayGoOn) {
+    if (start == end || mayContinue) {
       return Optional.empty();
     }
     List<Token> own = new ArrayList<>(tokens.subList(start, end));

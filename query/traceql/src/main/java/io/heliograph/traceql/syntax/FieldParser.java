@@ -99,10 +99,10 @@ final class FieldParser {
         tokens.begin();
         levels++;
       }
-      Token written = tokens.operator();
+      Token operatorToken = tokens.operator();
       int binding = operator.precedence();
       FieldExpr right = expression(operator.isRightAssociative() ? binding : binding + 1);
-      types.check(operator, written, left, right);
+      types.check(operator, operatorToken, left, right);
       left = binary(operator, left, right);
     }
     tokens.end(levels);
@@ -183,7 +183,7 @@ final class FieldParser {
       return new FieldValue.Duration(GoDuration.nanos(text).orElseThrow());
     }
     try {
-      return text.chars().allMatch(letter -> letter >= '0' && letter <= '9')
+      return text.chars().allMatch(character -> character >= '0' && character <= '9')
           ? new FieldValue.Int(Long.parseLong(text))
           : real(token, Double.parseDouble(text));
     } catch (NumberFormatException e) {

@@ -86,15 +86,15 @@ final class FieldPrinter {
     String parent = attribute.ofParent() ? "parent." : isUnscoped ? "." : "";
     String name = attribute.name();
     boolean isPlain =
-        name.chars().allMatch(letter -> Lexer.isPlain((char) letter))
-            && !(isUnscoped && beginsLikeElse(attribute));
+        name.chars().allMatch(character -> Lexer.isPlain((char) character))
+            && !(isUnscoped && hasAmbiguousPrefix(attribute));
     return parent
         + attribute.scope().prefix()
         + (isPlain ? name : "\"" + name.replace("\\", "\\\\").replace("\"", "\\\"") + "\"");
   }
 
   /** Whether an unquoted name would be parsed as a number or as having a scope. */
-  private static boolean beginsLikeElse(FieldExpr.Attribute attribute) {
+  private static boolean hasAmbiguousPrefix(FieldExpr.Attribute attribute) {
     return attribute.ofParent()
         ? Scope.of(attribute.name(), 0) != Scope.NONE
         : Character.isDigit(attribute.name().charAt(0));

@@ -16,8 +16,8 @@ record FieldTypes(Tokens tokens) {
     require(expression.type().mayBeNumber(), expression, subject, "a number");
   }
 
-  private void require(boolean isRight, FieldExpr expression, String subject, String expected) {
-    if (!isRight) {
+  private void require(boolean isValid, FieldExpr expression, String subject, String expected) {
+    if (!isValid) {
       throw tokens.error(
           expression.location(),
           subject + ": " + expression.type() + " (expected: " + expected + ")");
@@ -27,9 +27,9 @@ record FieldTypes(Tokens tokens) {
   /**
    * Checks the operand types of an operator.
    *
-   * @param written the operator's token, for error messages
+   * @param operatorToken the operator's token, for error messages
    */
-  void check(FieldOperator operator, Token written, FieldExpr left, FieldExpr right) {
+  void check(FieldOperator operator, Token operatorToken, FieldExpr left, FieldExpr right) {
     String side = "operand of " + operator.text();
     switch (operator.sort()) {
       case LOGIC -> {
@@ -41,16 +41,16 @@ record FieldTypes(Tokens tokens) {
         requireNumber(right, side);
       }
       case REGEX -> regex(left, right, side);
-      case COMPARISON -> comparison(operator, written, left.type(), right.type());
+      case COMPARISON -> comparison(operator, operatorToken, left.type(), right.type());
     }
   }
 
-  private void comparison(FieldOperator operator, Token written, FieldType left, FieldType right) {
+  private void comparison(FieldOperator operator, Token operatorToken, FieldType left, FieldType right) {
     boolean isEquality = operator == FieldOperator.EQUAL || operator == FieldOperator.NOT_EQUAL;
     if (!left.mayEqual(right) || (!isEquality && !(left.hasOrder() && right.hasOrder()))) {
       String problem = left + " " + operator.text() + " " + right;
       String expected = isEquality ? "values of one type" : "two numbers or two strings";
-      throw tokens.error(written.location(), problem + " (expected: " + expected + ")");
+      throw tokens.error(operatorToken.location(), problem + " (expected: " + expected + ")");
     }
   }
 

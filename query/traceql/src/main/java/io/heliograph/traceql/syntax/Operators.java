@@ -22,12 +22,12 @@ record Operators(Tokens tokens) {
       return numbers(operator, first, second, location);
     }
     if (left instanceof SpansetExpr || right instanceof SpansetExpr) {
-      throw wrong(operator, "two numbers, or spans on both sides");
+      throw invalidOperands(operator, "two numbers, or spans on both sides");
     }
     return series(operator, left, right, location);
   }
 
-  private SyntaxException wrong(Token operator, String expected) {
+  private SyntaxException invalidOperands(Token operator, String expected) {
     return tokens.error(
         operator.location(),
         "invalid operands of " + operator.text() + " (expected: " + expected + ")");
@@ -46,11 +46,11 @@ record Operators(Tokens tokens) {
         }
       }
     }
-    throw wrong(operator, "numbers");
+    throw invalidOperands(operator, "numbers");
   }
 
-  private Expr numbers(Token written, ScalarExpr left, ScalarExpr right, SourceRange location) {
-    FieldOperator operator = fieldOperator(written, "spans");
+  private Expr numbers(Token operatorToken, ScalarExpr left, ScalarExpr right, SourceRange location) {
+    FieldOperator operator = fieldOperator(operatorToken, "spans");
     if (operator.sort() == Sort.COMPARISON) {
       return new SpansetExpr.ScalarFilter(operator, left, right, location);
     }
@@ -58,7 +58,7 @@ record Operators(Tokens tokens) {
         && right instanceof ScalarExpr.Constant(FieldValue second, SourceRange alsoIgnored)) {
       FieldValue result = Arithmetic.calculate(operator, first, second);
       if (!Double.isFinite(result.toDouble())) {
-        throw wrong(written, "a finite result");
+        throw invalidOperands(operatorToken, "a finite result");
       }
       return new ScalarExpr.Constant(result, location);
     }
@@ -66,38 +66,38 @@ record Operators(Tokens tokens) {
   }
 
   /** Returns the arithmetic or comparison operator for a token, and fails for any other. */
-  private FieldOperator fieldOperator(Token written, String otherwise) {
+  private FieldOperator fieldOperator(Token operatorToken, String expectedOperands) {
     Optional<FieldOperator> operator =
-        FieldOperator.of(written.text())
+        FieldOperator.of(operatorToken.text())
             .filter(known -> known.sort() == Sort.ARITHMETIC || known.sort() == Sort.COMPARISON);
-    return operator.orElseThrow(() -> wrong(written, otherwise));
+    return operator.orElseThrow(() -> invalidOperands(operatorToken, expectedOperands));
   }
 
-  private Expr series(Token written, Expr left, Expr right, SourceRange location) {
-    FieldOperator operator = fieldOperator(written, "spans");
-    MetricExpr first = series(written, left);
-    MetricExpr second = series(written, right);
+  private Expr series(Token operatorToken, Expr left, Expr right, SourceRange location) {
+    FieldOperator operator = fieldOperator(operatorToken, "spans");
+    MetricExpr first = series(operatorToken, left);
+    MetricExpr second = series(operatorToken, right);
     if (operator.sort() == Sort.COMPARISON) {
       if (first instanceof MetricExpr.Constant
           || !(right instanceof ScalarExpr.Constant(FieldValue number, SourceRange ignored))) {
-        throw wrong(written, "series and then a number");
+        throw invalidOperands(operatorToken, "series and then a number");
       }
       return new MetricExpr.Threshold(first, operator, number, location);
     }
     if (isDuration(left) || isDuration(right)) {
-      throw wrong(written, "series, or a number without a unit");
+      throw invalidOperands(operatorToken, "series, or a number without a unit");
     }
     return new MetricExpr.Calculation(operator, first, second, location);
   }
 
-  private MetricExpr series(Token written, Expr side) {
+  private MetricExpr series(Token operatorToken, Expr side) {
     return switch (side) {
       case MetricExpr.Comparison comparison ->
-          throw wrong(written, "series that are not from compare()");
+          throw invalidOperands(operatorToken, "series that are not from compare()");
       case MetricExpr series -> series;
       case ScalarExpr.Constant(FieldValue value, SourceRange location) ->
           new MetricExpr.Constant(value, location);
-      default -> throw wrong(written, "series, or a number");
+      default -> throw invalidOperands(operatorToken, "series, or a number");
     };
   }
 

@@ -44,14 +44,14 @@ public final class FieldSource {
   /** Returns the span attribute's values, falling back to the resource for spans without it. */
   private static List<Values> ownOrResource(String name, TableView table) {
     List<Values> own = stored(Field.attribute(Level.ITEM, name), table);
-    List<Values> ofResource = stored(Field.attribute(Level.RESOURCE, name), table);
-    if (own.isEmpty() || ofResource.isEmpty()) {
-      return own.isEmpty() ? ofResource : own;
+    List<Values> resourceValues = stored(Field.attribute(Level.RESOURCE, name), table);
+    if (own.isEmpty() || resourceValues.isEmpty()) {
+      return own.isEmpty() ? resourceValues : own;
     }
-    RowSet having = rows(own, table.rowCount());
+    RowSet rowsWithOwnValue = rows(own, table.rowCount());
     List<Values> all = new ArrayList<>(own);
-    for (Values values : ofResource) {
-      all.add(values.within(ValueRows.identity(row -> !having.contains(row))));
+    for (Values values : resourceValues) {
+      all.add(values.within(ValueRows.identity(row -> !rowsWithOwnValue.contains(row))));
     }
     return all;
   }

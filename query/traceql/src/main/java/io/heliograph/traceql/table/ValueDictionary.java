@@ -75,13 +75,13 @@ public final class ValueDictionary {
 
   /** Adds all values of another dictionary; the result maps its numbers to those of this one. */
   public IntUnaryOperator addAll(ValueDictionary other) {
-    BytesDictionary more = other.texts;
-    int[] ofTexts = new int[more.size()];
-    for (int entry = 0; entry < ofTexts.length; entry++) {
-      ofTexts[entry] = addText(more.data(), more.start(entry), more.length(entry));
+    BytesDictionary otherTexts = other.texts;
+    int[] textNumbers = new int[otherTexts.size()];
+    for (int entry = 0; entry < textNumbers.length; entry++) {
+      textNumbers[entry] = addText(otherTexts.data(), otherTexts.start(entry), otherTexts.length(entry));
     }
-    int[] ofOthers = other.others.stream().mapToInt(this::add).toArray();
-    return number -> (number % 2 == 0 ? ofTexts : ofOthers)[number / 2];
+    int[] nonTextNumbers = other.others.stream().mapToInt(this::add).toArray();
+    return number -> (number % 2 == 0 ? textNumbers : nonTextNumbers)[number / 2];
   }
 
   public FieldValue value(int number) {

@@ -48,9 +48,9 @@ public final class AuditLog implements Audit, AutoCloseable {
       new Entry(LogRecord.getDefaultInstance(), new CompletableFuture<>());
 
   private final Sink sink;
-  private final boolean keepsQueries;
+  private final boolean auditsQueries;
   private final InstantSource clock;
-  private final BlockingQueue<Entry> waiting = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Entry> queue = new LinkedBlockingQueue<>();
   private final AtomicLong omitted = new AtomicLong();
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread writer = Thread.ofVirtual().name("audit-log").unstarted(this::write);
@@ -58,21 +58,21 @@ public final class AuditLog implements Audit, AutoCloseable {
   private long rejectionSecond;
   private int rejections;
 
-  private AuditLog(Sink sink, boolean keepsQueries, InstantSource clock) {
+  private AuditLog(Sink sink, boolean auditsQueries, InstantSource clock) {
     this.sink = sink;
-    this.keepsQueries = keepsQueries;
+    this.auditsQueries = auditsQueries;
     this.clock = clock;
   }
 
-  public static AuditLog start(Sink sink, boolean keepsQueries, InstantSource clock) {
-    AuditLog audit = new AuditLog(sink, keepsQueries, clock);
+  public static AuditLog start(Sink sink, boolean auditsQueries, InstantSource clock) {
+    AuditLog audit = new AuditLog(sink, auditsQueries, clock);
     audit.writer.start();
     return audit;
   }
 
   @Override
   public CompletableFuture<Boolean> record(AuditEvent event) {
-    if (event.kind() == AuditEvent.Kind.QUERY && !keepsQueries) {
+    if (event.kind() == AuditEvent.Kind.QUERY && !auditsQueries) {
       return CompletableFuture.completedFuture(true);
     }
     Instant now = clock.instant();
@@ -81,15 +81,15 @@ public final class AuditLog implements Audit, AutoCloseable {
       return CompletableFuture.completedFuture(false);
     }
     Entry entry = new Entry(AuditRecords.of(event, now), new CompletableFuture<>());
-    waiting.add(entry);
+    queue.add(entry);
     return entry.isKept;
   }
 
   private boolean hasRoom(AuditEvent.Kind kind, Instant now) {
     return switch (kind) {
-      case CHANGE -> waiting.size() < WAITING_MAX;
-      case QUERY -> waiting.size() < WAITING_MAX / 2;
-      case REFUSAL -> waiting.size() < WAITING_MAX / 2 && countRejection(now);
+      case CHANGE -> queue.size() < WAITING_MAX;
+      case QUERY -> queue.size() < WAITING_MAX / 2;
+      case REFUSAL -> queue.size() < WAITING_MAX / 2 && countRejection(now);
     };
   }
 
@@ -107,14 +107,14 @@ public final class AuditLog implements Audit, AutoCloseable {
       boolean isLast = false;
       while (!isLast) {
         batch.clear();
-        batch.add(waiting.take());
-        waiting.drainTo(batch, BATCH_MAX);
+        batch.add(queue.take());
+        queue.drainTo(batch, BATCH_MAX);
         isLast = batch.remove(END);
         boolean isKept = write(batch);
         batch.forEach(entry -> entry.isKept.complete(isKept));
       }
     } catch (InterruptedException e) {
-      log.warn("audit log: {} events were dropped at shutdown", batch.size() + waiting.size());
+      log.warn("audit log: {} events were dropped at shutdown", batch.size() + queue.size());
     }
   }
 
@@ -138,7 +138,7 @@ public final class AuditLog implements Audit, AutoCloseable {
   @Override
   public void close() {
     closing.countDown();
-    waiting.add(END);
+    queue.add(END);
     Uninterruptibles.joinUninterruptibly(writer, CLOSE_TIMEOUT);
     writer.interrupt();
   }

@@ -89,10 +89,10 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
                   + " administers)")
           .asRuntimeException();
     }
-    CredentialRegistry.Issued made = credentials.makeToken(name, grant, end, caller.principal());
+    CredentialRegistry.Issued issued = credentials.makeToken(name, grant, end, caller.principal());
     return CreateTokenResponse.newBuilder()
-        .setToken(TokenMessages.of(made.credential()))
-        .setSecret(made.secret())
+        .setToken(TokenMessages.of(issued.credential()))
+        .setSecret(issued.secret())
         .build();
   }
 

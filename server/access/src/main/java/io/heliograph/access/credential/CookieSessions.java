@@ -97,7 +97,7 @@ public final class CookieSessions implements Sessions {
 
   /** Accepts only a token: if a session could create another, it would never expire. */
   private ResponseHeaders withToken(ServiceRequestContext context) throws InterruptedException {
-    Optional<Identity> found = shown(context, Credential.Kind.TOKEN);
+    Optional<Identity> found = verifyPresented(context, Credential.Kind.TOKEN);
     if (found.isEmpty()) {
       return ResponseHeaders.of(
           HttpStatus.UNAUTHORIZED, HttpHeaderNames.WWW_AUTHENTICATE, "Bearer");
@@ -105,29 +105,29 @@ public final class CookieSessions implements Sessions {
     Identity token = found.get();
     Instant latest = clock.instant().plus(duration);
     Instant end = token.end().filter(latest::isAfter).orElse(latest);
-    return setting(begin(token.principal(), token.grants(), end, token.credentialId(), context));
+    return withCookie(begin(token.principal(), token.grants(), end, token.credentialId(), context));
   }
 
   private ResponseHeaders logOut(ServiceRequestContext context) throws InterruptedException {
-    Optional<Identity> session = shown(context, Credential.Kind.SESSION);
+    Optional<Identity> session = verifyPresented(context, Credential.Kind.SESSION);
     if (session.isEmpty()) {
       return ResponseHeaders.of(HttpStatus.NO_CONTENT);
     }
     credentials.revoke(session.get().credentialId(), session.get().principal());
     note("logout", session.get(), "", context);
-    return setting(cookie("", context).maxAge(0).build());
+    return withCookie(cookie("", context).maxAge(0).build());
   }
 
-  private Optional<Identity> shown(ServiceRequestContext context, Credential.Kind kind) {
+  private Optional<Identity> verifyPresented(ServiceRequestContext context, Credential.Kind kind) {
     RequestHeaders headers = context.request().headers();
     Optional<PresentedCredential> presented =
         kind == Credential.Kind.TOKEN
             ? PresentedCredential.loginToken(headers)
             : PresentedCredential.session(headers.get(HttpHeaderNames.COOKIE));
-    return presented.flatMap(shown -> credentials.verify(kind, shown.secret()));
+    return presented.flatMap(credential -> credentials.verify(kind, credential.secret()));
   }
 
-  private static ResponseHeaders setting(Cookie cookie) {
+  private static ResponseHeaders withCookie(Cookie cookie) {
     return ResponseHeaders.builder(HttpStatus.NO_CONTENT)
         .cookie(cookie)
         .set(HttpHeaderNames.CACHE_CONTROL, "no-store")

@@ -26,7 +26,7 @@ public final class CredentialRegistry {
   static final int SESSIONS_PER_PRINCIPAL_MAX = 20;
 
   /** Expired sessions removed per login: enough to keep up, and few enough to keep logins fast. */
-  private static final int REMOVED_AT_ONCE = 3;
+  private static final int EXPIRED_REMOVED_PER_LOGIN = 3;
 
   private final CredentialStore store;
   private final @Nullable Credential admin;
@@ -130,23 +130,23 @@ public final class CredentialRegistry {
             .filter(credential -> credential.kind() == Credential.Kind.SESSION)
             .sorted(Comparator.comparing(Credential::created))
             .collect(Collectors.partitioningBy(this::isValid));
-    List<Credential> running = byValidity.getOrDefault(true, List.of());
+    List<Credential> validSessions = byValidity.getOrDefault(true, List.of());
     List<Credential> own =
-        running.stream().filter(each -> each.identity().principal().equals(principal)).toList();
+        validSessions.stream().filter(each -> each.identity().principal().equals(principal)).toList();
     return Stream.of(
-            byValidity.getOrDefault(false, List.of()).stream().limit(REMOVED_AT_ONCE),
+            byValidity.getOrDefault(false, List.of()).stream().limit(EXPIRED_REMOVED_PER_LOGIN),
             own.stream().limit(Math.max(0, own.size() + 1 - SESSIONS_PER_PRINCIPAL_MAX)),
-            running.stream().limit(Math.max(0, running.size() + 1 - SESSIONS_MAX)))
+            validSessions.stream().limit(Math.max(0, validSessions.size() + 1 - SESSIONS_MAX)))
         .flatMap(Function.identity())
         .collect(Collectors.toSet());
   }
 
-  private Issued issue(Credential.Kind kind, Identity identity, String origin, String by)
+  private Issued issue(Credential.Kind kind, Identity identity, String origin, String author)
       throws InterruptedException {
     String secret = TokenFormat.make(identity.credentialId(), random);
     Credential credential =
         new Credential(kind, identity, TokenFormat.hash(secret), clock.instant(), origin);
-    store.add(credential, by);
+    store.add(credential, author);
     return new Issued(credential, secret);
   }
 

@@ -167,7 +167,7 @@ public final class AccessRequirements {
           "/cluster/", AccessRequirement.ADMINISTER_ALL);
 
   /** Caches the requirements of called methods. Bounded by the number of registered methods. */
-  private static final Map<String, AccessRequirement> CALLED = new ConcurrentHashMap<>();
+  private static final Map<String, AccessRequirement> METHOD_CACHE = new ConcurrentHashMap<>();
 
   private AccessRequirements() {}
 
@@ -181,8 +181,8 @@ public final class AccessRequirements {
    *     heliograph.v1.TraceService/GetTrace}
    */
   static AccessRequirement ofMethod(String name) {
-    return CALLED.computeIfAbsent(
-        name, first -> findMethod(first).orElse(AccessRequirement.ADMINISTER_ALL));
+    return METHOD_CACHE.computeIfAbsent(
+        name, methodName -> findMethod(methodName).orElse(AccessRequirement.ADMINISTER_ALL));
   }
 
   /** Whether the route is one of the HTTP health checks. */
@@ -213,8 +213,8 @@ public final class AccessRequirements {
   }
 
   private static Optional<AccessRequirement> byPrefix(
-      Map<String, AccessRequirement> needs, String name) {
-    for (Map.Entry<String, AccessRequirement> entry : needs.entrySet()) {
+      Map<String, AccessRequirement> requirements, String name) {
+    for (Map.Entry<String, AccessRequirement> entry : requirements.entrySet()) {
       if (name.startsWith(entry.getKey())) {
         return Optional.of(entry.getValue());
       }
@@ -224,17 +224,17 @@ public final class AccessRequirements {
 
   private static final class Table {
 
-    private final ImmutableMap.Builder<String, AccessRequirement> needs = ImmutableMap.builder();
+    private final ImmutableMap.Builder<String, AccessRequirement> requirements = ImmutableMap.builder();
 
-    Table add(AccessRequirement need, String service, String methods) {
+    Table add(AccessRequirement requirement, String service, String methods) {
       Splitter.on(' ')
           .split(methods)
-          .forEach(method -> needs.put(API + service + "/" + method, need));
+          .forEach(method -> requirements.put(API + service + "/" + method, requirement));
       return this;
     }
 
     Map<String, AccessRequirement> build() {
-      return needs.buildOrThrow();
+      return requirements.buildOrThrow();
     }
   }
 }

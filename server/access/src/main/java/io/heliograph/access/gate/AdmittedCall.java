@@ -50,7 +50,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
 
   AdmittedCall(
       ServerCall<ReqT, RespT> call,
-      AccessRequirement need,
+      AccessRequirement requirement,
       AccessDecision.Admitted admitted,
       String peer,
       Gate gate,
@@ -58,7 +58,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
     super(call);
     this.name = String.valueOf(call.getMethodDescriptor().getBareMethodName());
     this.kind =
-        need.permission() == Permission.READ || name.startsWith("List")
+        requirement.permission() == Permission.READ || name.startsWith("List")
             ? AuditEvent.Kind.QUERY
             : AuditEvent.Kind.CHANGE;
     this.admitted = admitted;
@@ -83,7 +83,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
 
       @Override
       public void onMessage(ReqT message) {
-        isRejected = isRejected || !take(message);
+        isRejected = isRejected || !authorizeMessage(message);
         if (!isRejected) {
           super.onMessage(message);
         }
@@ -107,7 +107,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
   }
 
   /** Authorizes the request message. Returns false if it is denied and the call is closed. */
-  private boolean take(ReqT message) {
+  private boolean authorizeMessage(ReqT message) {
     if (MessageRules.decide(message, admitted) instanceof AccessDecision.Rejected rejected) {
       hasEnded.set(true);
       gate.noteRejection(rejected, action(), peer);
@@ -138,14 +138,14 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
       super.close(status, trailers);
       return;
     }
-    CompletableFuture<Boolean> noted =
+    CompletableFuture<Boolean> audited =
         audit.record(event(status.isOk() ? AuditEvent.OK : status.getCode().name()));
     if (kind == AuditEvent.Kind.QUERY) {
       super.close(status, trailers);
       return;
     }
     var _ =
-        noted
+        audited
             .copy()
             .completeOnTimeout(false, AUDIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
             .thenRun(() -> super.close(status, trailers));

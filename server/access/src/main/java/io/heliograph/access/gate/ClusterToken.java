@@ -14,8 +14,7 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * The credential with which servers query each other's shards. It opens only the internal service,
- * and no other credential opens that service. Immutable.
+ * The credential with which servers query each other's shards. It grants access only to the internal service, which accepts no other credential. Immutable.
  */
 public final class ClusterToken {
 
@@ -45,10 +44,10 @@ public final class ClusterToken {
 
   boolean isAmong(List<PresentedCredential> presented) {
     return presented.stream()
-        .filter(shown -> shown.kind() == Credential.Kind.TOKEN)
-        .anyMatch(shown ->
+        .filter(credential -> credential.kind() == Credential.Kind.TOKEN)
+        .anyMatch(credential ->
             MessageDigest.isEqual(
-                ("Bearer " + shown.secret()).getBytes(UTF_8), authorization.getBytes(UTF_8)));
+                ("Bearer " + credential.secret()).getBytes(UTF_8), authorization.getBytes(UTF_8)));
   }
 
   /** Guards the internal service of a server that has no {@link Gate}. */

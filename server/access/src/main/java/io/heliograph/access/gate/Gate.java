@@ -44,7 +44,7 @@ public final class Gate {
   private static final Status WRONG_TOKEN =
       Status.UNAUTHENTICATED.withDescription(
           "authorization: the token is invalid, expired or revoked");
-  private static final Status ENDED_SESSION =
+  private static final Status EXPIRED_SESSION =
       Status.UNAUTHENTICATED.withDescription(
           "the session has expired or was revoked; log in again");
   private static final Status STARTING =
@@ -85,40 +85,40 @@ public final class Gate {
    * @param chosenTenant the value of the request's tenant header
    */
   AccessDecision decide(
-      AccessRequirement need, List<PresentedCredential> presented, @Nullable String chosenTenant) {
-    if (need.scope() == AccessRequirement.Scope.OPEN) {
+      AccessRequirement requirement, List<PresentedCredential> presented, @Nullable String chosenTenant) {
+    if (requirement.scope() == AccessRequirement.Scope.OPEN) {
       return new AccessDecision.Open();
     }
-    if (need.scope() == AccessRequirement.Scope.CLUSTER) {
+    if (requirement.scope() == AccessRequirement.Scope.CLUSTER) {
       return cluster.isPresent() && cluster.get().isAmong(presented)
           ? new AccessDecision.Open()
           : new AccessDecision.Rejected(ClusterToken.REJECTED, Optional.empty(), "");
     }
-    for (PresentedCredential shown : presented) {
-      Optional<Identity> identity = credentials.verify(shown.kind(), shown.secret());
+    for (PresentedCredential credential : presented) {
+      Optional<Identity> identity = credentials.verify(credential.kind(), credential.secret());
       // During startup, accept known ingest tokens: an exporter that waits too long drops data.
-      boolean isKnownSender = identity.isPresent() && need.permission() == Permission.INGEST;
+      boolean isKnownSender = identity.isPresent() && requirement.permission() == Permission.INGEST;
       if (!isKnownSender && !credentials.isAuthoritative(identity)) {
         return new AccessDecision.Rejected(STARTING, Optional.empty(), "");
       }
       if (identity.isPresent()) {
-        return authorize(need, identity.get(), chosenTenant);
+        return authorize(requirement, identity.get(), chosenTenant);
       }
     }
     Status status = presented.isEmpty() ? MISSING : notValid(presented.getFirst());
-    return need.scope() == AccessRequirement.Scope.OPTIONAL
+    return requirement.scope() == AccessRequirement.Scope.OPTIONAL
         ? new AccessDecision.Open()
         : new AccessDecision.Rejected(status, Optional.empty(), "");
   }
 
   private static Status notValid(PresentedCredential presented) {
-    return presented.kind() == Credential.Kind.TOKEN ? WRONG_TOKEN : ENDED_SESSION;
+    return presented.kind() == Credential.Kind.TOKEN ? WRONG_TOKEN : EXPIRED_SESSION;
   }
 
   static AccessDecision authorize(
-      AccessRequirement need, Identity identity, @Nullable String chosenTenant) {
-    Permission permission = need.permission();
-    return switch (need.scope()) {
+      AccessRequirement requirement, Identity identity, @Nullable String chosenTenant) {
+    Permission permission = requirement.permission();
+    return switch (requirement.scope()) {
       case OPEN, OPTIONAL, KNOWN -> new AccessDecision.Admitted(identity, "");
       case TENANT ->
           inTenant(

@@ -40,10 +40,10 @@ final class GrpcGate implements ServerInterceptor {
   public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
       ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
     String method = call.getMethodDescriptor().getFullMethodName();
-    AccessRequirement need = AccessRequirements.ofMethod(method);
+    AccessRequirement requirement = AccessRequirements.ofMethod(method);
     List<PresentedCredential> presented =
         PresentedCredential.of(headers.get(AUTHORIZATION), headers.get(COOKIE));
-    return switch (gate.decide(need, presented, headers.get(TENANT))) {
+    return switch (gate.decide(requirement, presented, headers.get(TENANT))) {
       case AccessDecision.Open _ -> next.startCall(call, headers);
       case AccessDecision.Rejected rejected -> {
         gate.noteRejection(rejected, AdmittedCall.action(method), gate.peer(call, headers));
@@ -54,14 +54,14 @@ final class GrpcGate implements ServerInterceptor {
         if (!admitted.tenant().isEmpty()) {
           replace(headers, TENANT, admitted.tenant());
         }
-        if (need.equals(AccessRequirement.INGEST)) {
+        if (requirement.equals(AccessRequirement.INGEST)) {
           yield next.startCall(call, headers);
         }
         replace(headers, PRINCIPAL, ASCII.escape(admitted.identity().principal()));
-        AdmittedCall<ReqT, RespT> watched =
-            new AdmittedCall<>(call, need, admitted, gate.peer(call, headers), gate, audit);
-        Context known = Context.current().withValue(Identity.OF_CALL, admitted.identity());
-        yield watched.listener(Contexts.interceptCall(known, watched, headers, next));
+        AdmittedCall<ReqT, RespT> admittedCall =
+            new AdmittedCall<>(call, requirement, admitted, gate.peer(call, headers), gate, audit);
+        Context authenticated = Context.current().withValue(Identity.OF_CALL, admitted.identity());
+        yield admittedCall.listener(Contexts.interceptCall(authenticated, admittedCall, headers, next));
       }
     };
   }

@@ -30,21 +30,21 @@ final class HttpGate implements DecoratingHttpServiceFunction {
       throws Exception {
     RequestHeaders headers = request.headers();
     String pattern = context.config().route().patternString();
-    AccessRequirement need = AccessRequirements.ofRoute(headers.method(), pattern);
+    AccessRequirement requirement = AccessRequirements.ofRoute(headers.method(), pattern);
     // A CORS preflight has no credentials, and ingests nothing.
-    if (need.equals(AccessRequirement.INGEST) && headers.method() == HttpMethod.OPTIONS) {
+    if (requirement.equals(AccessRequirement.INGEST) && headers.method() == HttpMethod.OPTIONS) {
       return route.serve(context, request);
     }
     AccessDecision decision =
         gate.decide(
-            need, PresentedCredential.of(headers, pattern), headers.get(Gate.TENANT_HEADER));
+            requirement, PresentedCredential.of(headers, pattern), headers.get(Gate.TENANT_HEADER));
     return switch (decision) {
       case AccessDecision.Open _ -> route.serve(context, request);
       case AccessDecision.Admitted admitted -> {
-        if (need.equals(AccessRequirement.ADMINISTER_ALL) && !HttpRejections.isGrpc(headers)) {
-          noteChange(admitted.identity(), context);
+        if (requirement.equals(AccessRequirement.ADMINISTER_ALL) && !HttpRejections.isGrpc(headers)) {
+          auditChange(admitted.identity(), context);
         }
-        yield route.serve(context, admit(admitted, need, context, request));
+        yield route.serve(context, admit(admitted, requirement, context, request));
       }
       case AccessDecision.Rejected rejected -> {
         gate.noteRejection(rejected, headers.method() + " " + pattern, gate.peer(context));
@@ -56,14 +56,14 @@ final class HttpGate implements DecoratingHttpServiceFunction {
 
   private HttpRequest admit(
       AccessDecision.Admitted admitted,
-      AccessRequirement need,
+      AccessRequirement requirement,
       ServiceRequestContext context,
       HttpRequest request) {
     RequestHeadersBuilder headers = request.headers().toBuilder();
     if (!admitted.tenant().isEmpty()) {
       headers.set(Gate.TENANT_HEADER, admitted.tenant());
     }
-    if (!need.equals(AccessRequirement.INGEST)) {
+    if (!requirement.equals(AccessRequirement.INGEST)) {
       headers.set(Gate.PEER_HEADER, gate.peer(context));
       context.setAdditionalResponseHeader(HttpHeaderNames.CACHE_CONTROL, "no-store");
     }
@@ -73,7 +73,7 @@ final class HttpGate implements DecoratingHttpServiceFunction {
   }
 
   /** Audits changes on routes outside the API. API routes are audited as gRPC calls. */
-  private void noteChange(Identity identity, ServiceRequestContext context) {
+  private void auditChange(Identity identity, ServiceRequestContext context) {
     if (context.method() == HttpMethod.GET) {
       return;
     }

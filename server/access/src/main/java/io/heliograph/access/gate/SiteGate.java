@@ -44,21 +44,21 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
       throws Exception {
     RequestHeaders headers = request.headers();
     String pattern = context.config().route().patternString();
-    AccessRequirement need = AccessRequirements.ofRoute(headers.method(), pattern);
+    AccessRequirement requirement = AccessRequirements.ofRoute(headers.method(), pattern);
     String origin = headers.get(HttpHeaderNames.ORIGIN);
-    if (needsKnownHost(headers, need, pattern)
+    if (needsKnownHost(headers, requirement, pattern)
         && !hosts.accepts(String.valueOf(headers.authority()))) {
       return reject(unknownHost(headers), pattern, context, request);
     }
-    if (need.equals(AccessRequirement.NOTHING) || !origins.isCrossOrigin(headers)) {
+    if (requirement.equals(AccessRequirement.NOTHING) || !origins.isCrossOrigin(headers)) {
       return route.serve(context, request);
     }
     // A page cannot give a WebSocket a header: a token there was added by a proxy.
     boolean hasOwnToken =
         hasBearerToken(headers.get(HttpHeaderNames.AUTHORIZATION))
             && !headers.contains(HttpHeaderNames.SEC_WEBSOCKET_VERSION);
-    if (!hasOwnToken && !(need.equals(AccessRequirement.INGEST) && origins.isSender(origin))) {
-      return reject(otherOrigin(origin, need), pattern, context, request);
+    if (!hasOwnToken && !(requirement.equals(AccessRequirement.INGEST) && origins.isSender(origin))) {
+      return reject(otherOrigin(origin, requirement), pattern, context, request);
     }
     // The session belongs to the server's own pages.
     HttpRequest anonymous = request.withHeaders(headers.toBuilder().removeAndThen("cookie"));
@@ -70,9 +70,9 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
    * Probes, exporters and gRPC clients may use any host name. A browser cannot pass for the last
    * two: it adds an Origin to each POST, and a rebound name has no valid certificate.
    */
-  private boolean needsKnownHost(RequestHeaders headers, AccessRequirement need, String pattern) {
+  private boolean needsKnownHost(RequestHeaders headers, AccessRequirement requirement, String pattern) {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
-    if (need.equals(AccessRequirement.INGEST)) {
+    if (requirement.equals(AccessRequirement.INGEST)) {
       return origin != null && !origin.startsWith("https:") && !origins.isSender(origin);
     }
     return !AccessRequirements.isProbe(pattern)
@@ -125,12 +125,12 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
             + " external-url, or a name in the setting query.allowed-hosts)");
   }
 
-  private static Status otherOrigin(@Nullable String origin, AccessRequirement need) {
+  private static Status otherOrigin(@Nullable String origin, AccessRequirement requirement) {
     return Status.PERMISSION_DENIED.withDescription(
         "origin: %s (expected: %s)"
             .formatted(
                 origin == null ? "another site" : shown(origin),
-                need.equals(AccessRequirement.INGEST)
+                requirement.equals(AccessRequirement.INGEST)
                     ? "an origin in the setting otlp.allowed-origins"
                     : "a page of this server; behind a proxy, set external-url"));
   }
