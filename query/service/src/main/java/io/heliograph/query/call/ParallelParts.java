@@ -55,10 +55,10 @@ public final class ParallelParts implements AutoCloseable {
    * Starts computing a part.
    *
    * @param name shown in warnings, such as "log records"
-   * @param otherwise the fallback value if the part runs out of time or memory
+   * @param fallback the fallback value if the part runs out of time or memory
    */
-  public <T> Part<T> begin(String name, T otherwise, Supplier<Found<T>> search) {
-    Part<T> part = new Part<>(name, otherwise, new FutureTask<>(search::get));
+  public <T> Part<T> begin(String name, T fallback, Supplier<Found<T>> search) {
+    Part<T> part = new Part<>(name, fallback, new FutureTask<>(search::get));
     parts.add(part);
     threads.execute(part.search);
     return part;
@@ -103,12 +103,12 @@ public final class ParallelParts implements AutoCloseable {
   public static final class Part<T> {
 
     private final String name;
-    private final T otherwise;
+    private final T fallback;
     private final FutureTask<Found<T>> search;
 
-    private Part(String name, T otherwise, FutureTask<Found<T>> search) {
+    private Part(String name, T fallback, FutureTask<Found<T>> search) {
       this.name = name;
-      this.otherwise = otherwise;
+      this.fallback = fallback;
       this.search = search;
     }
 
@@ -125,7 +125,7 @@ public final class ParallelParts implements AutoCloseable {
         Throwable cause = requireNonNull(e.getCause(), "cause");
         if (cause instanceof SearchBudgetExceededException
             || cause instanceof CapacityExceededException) {
-          return new Found<>(otherwise, false, List.of(String.valueOf(cause.getMessage())));
+          return new Found<>(fallback, false, List.of(String.valueOf(cause.getMessage())));
         }
         Throwables.throwIfUnchecked(cause);
         throw new IllegalStateException(cause);

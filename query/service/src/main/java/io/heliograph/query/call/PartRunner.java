@@ -47,10 +47,10 @@ public final class PartRunner {
   }
 
   /** Starts a budget with the caller's limits, and this server's limit on memory. */
-  public SearchBudget begin(SearchBudget.Limits ofCaller, BooleanSupplier isAbandoned) {
+  public SearchBudget begin(SearchBudget.Limits callerLimits, BooleanSupplier isAbandoned) {
     SearchBudget.Limits limits =
         new SearchBudget.Limits(
-            ofCaller.time(), ofCaller.bytes(), ofCaller.rows(), budgets.limits().memoryBytes());
+            callerLimits.time(), callerLimits.bytes(), callerLimits.rows(), budgets.limits().memoryBytes());
     return new SearchBudget(
         limits, budgets.memory(), budgets.nanoTime(), isAbandoned, budgets.threads());
   }

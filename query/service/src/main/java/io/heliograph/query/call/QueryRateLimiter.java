@@ -65,12 +65,12 @@ public final class QueryRateLimiter {
    */
   void admit(String tenant) {
     Optional<TokenBucket> bucket = buckets.of(tenant);
-    Duration delay = bucket.map(own -> own.tryTake(1)).orElse(Duration.ZERO);
+    Duration delay = bucket.map(state -> state.tryTake(1)).orElse(Duration.ZERO);
     counts.count(
         tenant,
-        own -> {
-          own.queries++;
-          own.admitted.add(delay.isZero() ? 1 : 0, nanoTime.getAsLong());
+        state -> {
+          state.queries++;
+          state.admitted.add(delay.isZero() ? 1 : 0, nanoTime.getAsLong());
         });
     if (!delay.isZero()) {
       throw RetryableRejection.of(
@@ -87,15 +87,15 @@ public final class QueryRateLimiter {
 
   /** Counts a query that was rejected with a retryable error. */
   void rejected(String tenant) {
-    counts.count(tenant, own -> own.rejected++);
+    counts.count(tenant, state -> state.rejected++);
   }
 
   public QueryCounts of(String tenant) {
     long limit = buckets.of(tenant).map(TokenBucket::tokensPerSecond).orElse(0L);
     return counts.read(
         tenant,
-        own ->
+        state ->
             new QueryCounts(
-                own.queries, own.rejected, own.admitted.perSecond(nanoTime.getAsLong()), limit));
+                state.queries, state.rejected, state.admitted.perSecond(nanoTime.getAsLong()), limit));
   }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class QuerySlots {
 
-  private static final int SHARE = 3;
+  private static final int MAX_HELD_PER_FREE = 3;
 
   /** Memory of a parsed request per serialized byte. Small messages expand the most. */
   private static final int MEMORY_PER_BYTE = 20;
@@ -38,7 +38,7 @@ final class QuerySlots {
 
     final String name;
     final MemoryBudget memory;
-    final Deque<Waiter> line = new ArrayDeque<>();
+    final Deque<Waiter> queue = new ArrayDeque<>();
     int running;
 
     Tenant(String name, MemoryBudget memory) {
@@ -51,21 +51,21 @@ final class QuerySlots {
   private static final class Waiter {
 
     final Condition changed;
-    boolean isReached;
+    boolean isGranted;
 
     Waiter(Condition changed) {
       this.changed = changed;
     }
   }
 
-  private final String detail;
+  private final String callKind;
   private final int count;
   private final int waitingMax;
   private final MemoryBudget memory;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition idle = lock.newCondition();
 
-  /** The tenants, in the order in which tenants get slots. */
+  /** The tenants, in the order in which they get slots. */
   private final Map<String, Tenant> tenants = new LinkedHashMap<>();
 
   private int running;
@@ -73,13 +73,13 @@ final class QuerySlots {
   private long rejected;
 
   /**
-   * @param detail the kind of call, for error messages
+   * @param callKind the kind of call, for error messages
    * @param count the number of slots
    * @param waitingMax the queue capacity
    * @param memory shared by all calls
    */
-  QuerySlots(String detail, int count, int waitingMax, MemoryBudget memory) {
-    this.detail = detail;
+  QuerySlots(String callKind, int count, int waitingMax, MemoryBudget memory) {
+    this.callKind = callKind;
     this.count = count;
     this.waitingMax = waitingMax;
     this.memory = memory;
@@ -129,13 +129,13 @@ final class QuerySlots {
     Tenant tenant =
         tenants.computeIfAbsent(
             tenantName,
-            name -> new Tenant(name, memory.part(memory.limitBytes() / (SHARE + 1) * SHARE)));
+            name -> new Tenant(name, memory.part(memory.limitBytes() / (MAX_HELD_PER_FREE + 1) * MAX_HELD_PER_FREE)));
     long requestBytes = MEMORY_PER_BYTE * sizeBytes;
     boolean isTaken = false;
     try {
       tenant.memory.reserve(REQUESTS, requestBytes);
       try {
-        if (!tenant.line.isEmpty() || !mayRun(tenant)) {
+        if (!tenant.queue.isEmpty() || !mayRun(tenant)) {
           await(tenant, client, timeout);
         } else {
           begin(tenant);
@@ -154,7 +154,7 @@ final class QuerySlots {
   }
 
   private boolean mayRun(Tenant tenant) {
-    return tenant.running < SHARE * (count - running);
+    return tenant.running < MAX_HELD_PER_FREE * (count - running);
   }
 
   private void begin(Tenant tenant) {
@@ -175,9 +175,9 @@ final class QuerySlots {
   void awaitIdle(Duration timeout) throws InterruptedException {
     lock.lock();
     try {
-      long leftNanos = timeout.toNanos();
-      while (running > 0 && leftNanos > 0) {
-        leftNanos = idle.awaitNanos(leftNanos);
+      long remainingNanos = timeout.toNanos();
+      while (running > 0 && remainingNanos > 0) {
+        remainingNanos = idle.awaitNanos(remainingNanos);
       }
     } finally {
       lock.unlock();
@@ -186,31 +186,31 @@ final class QuerySlots {
 
   /** Queues a call and blocks until it is granted a slot. */
   private void await(Tenant tenant, Client client, Duration timeout) throws InterruptedException {
-    if (tenant.line.size() >= SHARE * (waitingMax - waiting)) {
+    if (tenant.queue.size() >= MAX_HELD_PER_FREE * (waitingMax - waiting)) {
       throw exhausted("concurrency limit reached");
     }
     Waiter waiter = new Waiter(lock.newCondition());
-    tenant.line.add(waiter);
+    tenant.queue.add(waiter);
     waiting++;
     try {
       client.onCancel(() -> wake(waiter));
-      long leftNanos = timeout.toNanos();
-      while (!waiter.isReached && !client.isCancelled() && leftNanos > 0) {
-        leftNanos = waiter.changed.awaitNanos(leftNanos);
+      long remainingNanos = timeout.toNanos();
+      while (!waiter.isGranted && !client.isCancelled() && remainingNanos > 0) {
+        remainingNanos = waiter.changed.awaitNanos(remainingNanos);
       }
     } catch (InterruptedException e) {
-      if (waiter.isReached) {
+      if (waiter.isGranted) {
         end(tenant);
       }
       throw e;
     } finally {
       // A call that was granted a slot has already been dequeued.
-      if (!waiter.isReached) {
-        tenant.line.remove(waiter);
+      if (!waiter.isGranted) {
+        tenant.queue.remove(waiter);
         waiting--;
       }
     }
-    if (!waiter.isReached) {
+    if (!waiter.isGranted) {
       throw client.isCancelled()
           ? Status.CANCELLED.withDescription("client disconnected").asRuntimeException()
           : exhausted("no free slot within " + GoDuration.text(timeout.toNanos()));
@@ -221,7 +221,7 @@ final class QuerySlots {
     rejected++;
     return RetryableRejection.of(
         "server busy with %s: %s (%d running, %d queued); retry later"
-            .formatted(detail, problem, running, waiting),
+            .formatted(callKind, problem, running, waiting),
         RETRY_AFTER);
   }
 
@@ -249,8 +249,8 @@ final class QuerySlots {
       Tenant tenant = next.get();
       begin(tenant);
       waiting--;
-      Waiter first = tenant.line.remove();
-      first.isReached = true;
+      Waiter first = tenant.queue.remove();
+      first.isGranted = true;
       first.changed.signal();
       tenants.remove(tenant.name);
       tenants.put(tenant.name, tenant);
@@ -259,12 +259,12 @@ final class QuerySlots {
 
   private Optional<Tenant> next() {
     return tenants.values().stream()
-        .filter(tenant -> !tenant.line.isEmpty() && mayRun(tenant))
+        .filter(tenant -> !tenant.queue.isEmpty() && mayRun(tenant))
         .findFirst();
   }
 
   private void forgetIfIdle(Tenant tenant) {
-    if (tenant.running == 0 && tenant.line.isEmpty()) {
+    if (tenant.running == 0 && tenant.queue.isEmpty()) {
       tenants.remove(tenant.name, tenant);
     }
   }

@@ -55,7 +55,7 @@ public final class QueryThreads implements AutoCloseable {
    * @param count the number of threads before tasks are offered to the queue
    */
   private static ThreadPoolExecutor threads(
-      int count, BlockingQueue<Runnable> queue, String name, RejectedExecutionHandler whenClosed) {
+      int count, BlockingQueue<Runnable> queue, String name, RejectedExecutionHandler rejectionHandler) {
     ThreadPoolExecutor threads =
         new ThreadPoolExecutor(
             count,
@@ -64,7 +64,7 @@ public final class QueryThreads implements AutoCloseable {
             TimeUnit.SECONDS,
             queue,
             new LowPriorityThreads(name),
-            whenClosed) {
+            rejectionHandler) {
           @Override
           protected void afterExecute(Runnable task, @Nullable Throwable failure) {
             LowPriorityThreads.endIfYieldingToAll();

@@ -77,11 +77,11 @@ public final class Rpcs {
 
   /** Adds a unary query that first waits for a precondition, with the timeout of a strong read. */
   public <Q, A> Rpcs unary(
-      MethodDescriptor<Q, A> method, Function<Q, Precondition> first, Unary<Call, Q, A> body) {
+      MethodDescriptor<Q, A> method, Function<Q, Precondition> precondition, Unary<Call, Q, A> body) {
     return add(
         method,
         (request, observer) ->
-            calls.unary(observer, first.apply(request), call -> body.handle(call, request)));
+            calls.unary(observer, precondition.apply(request), call -> body.handle(call, request)));
   }
 
   /** Adds a streaming query, which waits for a query slot. */
@@ -91,13 +91,13 @@ public final class Rpcs {
 
   /** Adds a streaming query that first waits for a precondition. */
   public <Q, A> Rpcs stream(
-      MethodDescriptor<Q, A> method, Function<Q, Precondition> first, Streaming<Call, Q, A> body) {
+      MethodDescriptor<Q, A> method, Function<Q, Precondition> precondition, Streaming<Call, Q, A> body) {
     return add(
         method,
         (request, observer) ->
             calls.stream(
                 observer,
-                first.apply(request),
+                precondition.apply(request),
                 (call, responses) -> body.handle(call, request, responses)));
   }
 
@@ -112,14 +112,14 @@ public final class Rpcs {
   /** Adds a subscription that first waits for a precondition. */
   public <Q, A> Rpcs subscription(
       MethodDescriptor<Q, A> method,
-      Function<Q, Precondition> first,
+      Function<Q, Precondition> precondition,
       Streaming<String, Q, A> body) {
     return add(
         method,
         (request, observer) ->
             calls.subscription(
                 observer,
-                first.apply(request),
+                precondition.apply(request),
                 (tenant, responses) -> body.handle(tenant, request, responses)));
   }
 

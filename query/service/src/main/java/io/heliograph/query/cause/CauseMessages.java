@@ -53,13 +53,13 @@ final class CauseMessages {
         .clues()
         .forEach(clue ->
             suspect.addDetails(clue.evidence().toBuilder().setStrength(rounded(clue.strength()))));
-    int located = ranked.ofSpans().map(ranked.clues()::indexOf).orElse(0);
-    concentration.ifPresent(place -> suspect.addDetails(located + 1, place));
+    int spanClueIndex = ranked.ofSpans().map(ranked.clues()::indexOf).orElse(0);
+    concentration.ifPresent(evidence -> suspect.addDetails(spanClueIndex + 1, evidence));
     String sentence =
         suspect.getDetails(0).getText()
             + concentration
-                .filter(_ -> located == 0)
-                .map(place -> "; " + place.getText())
+                .filter(_ -> spanClueIndex == 0)
+                .map(evidence -> "; " + evidence.getText())
                 .orElse("");
     return suspect.setEvidence(sentence + ".").build();
   }

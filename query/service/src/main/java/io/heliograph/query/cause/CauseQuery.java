@@ -21,15 +21,15 @@ record CauseQuery(GetChangesRequest request, GetChangesResponse changes) {
 
   /** The requested range, without a healthy start that would dilute the evidence. */
   TimeRange range() {
-    TimeRange whole = range(changes.getRange());
+    TimeRange requested = range(changes.getRange());
     long onset =
         changes.getOperationsList().stream()
             .mapToLong(OperationChange::getWorseSinceUnixNano)
             .filter(time -> time != 0)
             .min()
             .orElse(0);
-    long start = Math.min(onset, whole.endUnixNanos() - RANGE_NANOS_MIN);
-    return new TimeRange(Math.max(whole.startUnixNanos(), start), whole.endUnixNanos());
+    long start = Math.min(onset, requested.endUnixNanos() - RANGE_NANOS_MIN);
+    return new TimeRange(Math.max(requested.startUnixNanos(), start), requested.endUnixNanos());
   }
 
   TimeRange baseline() {

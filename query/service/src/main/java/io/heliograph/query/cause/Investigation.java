@@ -88,7 +88,7 @@ final class Investigation {
     List<Clue> clues = new ArrayList<>(main.ofSamples());
     rareChange(samples)
         .map(rare -> sample(query.focusedOn(rare.getService(), rare.getName()), samples.baseline()))
-        .ifPresent(own -> clues.addAll(own.with(logs, earlierLogs.value()).ofSamples()));
+        .ifPresent(focused -> clues.addAll(focused.with(logs, earlierLogs.value()).ofSamples()));
     clues.addAll(main.ofSeries(series.value()));
     clues.addAll(notes());
     if (query.isScoped()) {
@@ -118,10 +118,10 @@ final class Investigation {
     return new Samples(spans(selection.spans(), query.range()).value(), before.value());
   }
 
-  /** Extends a default baseline that lies in a gap of the traffic. */
+  /** Extends a default baseline that lies in a traffic gap. */
   private Samples withBaseline(Samples samples) {
-    int wanted = Math.min(BASELINE_TRACES_MIN, samples.now.traces().size() / 2);
-    if (query.request().hasBaseline() || samples.before.traces().size() >= wanted) {
+    int minTraces = Math.min(BASELINE_TRACES_MIN, samples.now.traces().size() / 2);
+    if (query.request().hasBaseline() || samples.before.traces().size() >= minTraces) {
       return samples;
     }
     TimeRange baseline = query.baseline();
@@ -192,8 +192,8 @@ final class Investigation {
   }
 
   /** The samplers add their warnings to the call. */
-  private <T> Part<T> begin(T otherwise, Supplier<T> read) {
-    return parts.begin(PART, otherwise, () -> Found.of(read.get(), List.of()));
+  private <T> Part<T> begin(T fallback, Supplier<T> read) {
+    return parts.begin(PART, fallback, () -> Found.of(read.get(), List.of()));
   }
 
   private List<Clue> notes() {

@@ -24,7 +24,7 @@ import java.util.List;
 /** Runs root-cause analyses. Thread-safe. */
 public final class RootCauses {
 
-  private static final int SUSPECTS = 3;
+  private static final int DEFAULT_SUSPECTS = 3;
   private static final int SUSPECTS_MAX = 20;
 
   /** The readers of an analysis. */
@@ -45,7 +45,7 @@ public final class RootCauses {
 
   /** Handles a FindRootCause request. */
   public FindRootCauseResponse find(Call call, FindRootCauseRequest request) {
-    int limit = ApiErrors.limit("limit", request.getLimit(), SUSPECTS, SUSPECTS_MAX);
+    int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_SUSPECTS, SUSPECTS_MAX);
     GetChangesResponse changes = analyse(call, query(call, request), limit);
     return FindRootCauseResponse.newBuilder()
         .setRootCause(changes.getRootCause())
@@ -55,7 +55,7 @@ public final class RootCauses {
 
   /** The comparison of all operations supplies the default baseline and the onset. */
   private CauseQuery query(Call call, FindRootCauseRequest request) {
-    GetChangesRequest.Builder wanted =
+    GetChangesRequest.Builder changesRequest =
         GetChangesRequest.newBuilder()
             .setService(request.getService())
             .setOperation(request.getOperation())
@@ -63,17 +63,17 @@ public final class RootCauses {
             .setRange(request.getRange())
             .setHealthyBaseline(true);
     if (request.hasBaseline()) {
-      wanted.setBaseline(request.getBaseline());
+      changesRequest.setBaseline(request.getBaseline());
     }
     GetChangesRequest operations =
-        wanted.clone().setWithoutTraces(true).setWithoutLogs(true).setWithoutMetrics(true).build();
-    return new CauseQuery(wanted.build(), sources.changes.find(call, operations));
+        changesRequest.clone().setWithoutTraces(true).setWithoutLogs(true).setWithoutMetrics(true).build();
+    return new CauseQuery(changesRequest.build(), sources.changes.find(call, operations));
   }
 
   /** Adds the root cause to the response of a GetChanges request. */
   public GetChangesResponse addTo(
       Call call, GetChangesRequest request, GetChangesResponse changes) {
-    return analyse(call, new CauseQuery(request, changes), SUSPECTS);
+    return analyse(call, new CauseQuery(request, changes), DEFAULT_SUSPECTS);
   }
 
   private GetChangesResponse analyse(Call call, CauseQuery query, int limit) {

@@ -211,10 +211,10 @@ final class Correlation {
           List.of(found.exemplarsOmitted() + " of the trace's exemplars were omitted"));
     }
     if (!request.getWithoutExemplars()) {
-      for (List<ExemplarList.Entry> some :
+      for (List<ExemplarList.Entry> batch :
           Lists.partition(found.exemplars(), EXEMPLARS_PER_MESSAGE)) {
         CorrelatedExemplars.Builder message = CorrelatedExemplars.newBuilder();
-        some.forEach(exemplar -> message.addExemplars(MetricMessages.exemplar(exemplar)));
+        batch.forEach(exemplar -> message.addExemplars(MetricMessages.exemplar(exemplar)));
         send(CorrelateResponse.newBuilder().setExemplars(message));
       }
     }

@@ -74,15 +74,15 @@ public final class CorrelationApi implements BindableService {
 
   private GetChangesResponse changes(Call call, GetChangesRequest request) {
     GetChangesResponse changes = new Changes(traces, logs, metrics).find(call, request);
-    ListNotesRequest.Builder wanted =
+    ListNotesRequest.Builder notesRequest =
         ListNotesRequest.newBuilder().setRange(changes.getRange()).setLimit(NOTES_MAX);
     if (!request.getService().isEmpty()) {
-      wanted.addServices(request.getService());
+      notesRequest.addServices(request.getService());
     }
     return (request.getWithoutRootCause() || request.getOnlyTraces()
             ? changes
             : causes.addTo(call, request, changes))
-        .toBuilder().addAllNotes(notes.list(call.tenant(), wanted.build()).getNotesList()).build();
+        .toBuilder().addAllNotes(notes.list(call.tenant(), notesRequest.build()).getNotesList()).build();
   }
 
   private void correlation(

@@ -28,7 +28,7 @@ final class ParticipantMetrics implements ResourceSeriesVisitor {
 
   private final List<Participant> participants;
   private final ResponseStream<ByteString> responses;
-  private OtlpSeriesWriter ofParticipant = new OtlpSeriesWriter(RESOURCE_METRICS);
+  private OtlpSeriesWriter participantWriter = new OtlpSeriesWriter(RESOURCE_METRICS);
   private long seriesCount;
 
   ParticipantMetrics(List<Participant> participants, ResponseStream<ByteString> responses) {
@@ -48,13 +48,13 @@ final class ParticipantMetrics implements ResourceSeriesVisitor {
   @Override
   public boolean series(Series series, SeriesPoints points) {
     seriesCount++;
-    ofParticipant.add(series, points);
+    participantWriter.add(series, points);
     return true;
   }
 
   @Override
   public void end(int resource, long seriesOmitted) {
-    byte[] metrics = ofParticipant.toByteArray();
+    byte[] metrics = participantWriter.toByteArray();
     if (metrics.length > 0) {
       WireWriter message = new WireWriter(metrics.length + 64);
       message.begin(METRICS);
@@ -64,7 +64,7 @@ final class ParticipantMetrics implements ResourceSeriesVisitor {
       message.end();
       responses.sendWhileReading(
           UnsafeByteOperations.unsafeWrap(message.array(), 0, message.size()));
-      ofParticipant = new OtlpSeriesWriter(RESOURCE_METRICS);
+      participantWriter = new OtlpSeriesWriter(RESOURCE_METRICS);
     }
   }
 }

@@ -79,16 +79,16 @@ final class SeriesCorrelation {
   private CorrelateSeriesResponse execute(
       Call call, Selected selected, TimeRange range, int limit, ParallelParts parts) {
     List<Participant> resources = selected.resources();
-    Filter ofResources = new Filter.Or(resources.stream().map(Participant::filter).toList());
+    Filter resourceFilter = new Filter.Or(resources.stream().map(Participant::filter).toList());
     Part<Exemplars> exemplars =
         parts.begin("exemplars", Exemplars.NONE, () -> exemplars(call, selected, range, limit));
     Part<List<TraceSummary>> slowest =
-        parts.begin("traces", List.of(), () -> slowest(call, range, ofResources, limit));
+        parts.begin("traces", List.of(), () -> slowest(call, range, resourceFilter, limit));
     Part<LogBatch> records =
         parts.begin(
             "log records",
             LogBatch.getDefaultInstance(),
-            () -> records(call, LogSearch.newest(range, ofResources, limit)));
+            () -> records(call, LogSearch.newest(range, resourceFilter, limit)));
     return CorrelateSeriesResponse.newBuilder()
         .addAllExemplars(exemplars.value().exemplars())
         .addAllExemplarTraces(exemplars.value().traces())
@@ -131,8 +131,8 @@ final class SeriesCorrelation {
   }
 
   private Found<List<TraceSummary>> slowest(
-      Call call, TimeRange range, Filter ofResources, int limit) {
-    return TraceMessages.found(traces.slowest(call, range, ofResources, limit));
+      Call call, TimeRange range, Filter resourceFilter, int limit) {
+    return TraceMessages.found(traces.slowest(call, range, resourceFilter, limit));
   }
 
   private Found<Exemplars> exemplars(Call call, Selected selected, TimeRange range, int limit) {
@@ -151,10 +151,10 @@ final class SeriesCorrelation {
                 limit));
     List<SeriesExemplar> exemplars =
         found.exemplars().stream().map(MetricMessages::exemplar).toList();
-    Found<List<TraceSummary>> ofExemplars = FoundTraces.byId(traces, call, traceIds(exemplars));
+    Found<List<TraceSummary>> exemplarTraces = FoundTraces.byId(traces, call, traceIds(exemplars));
     List<String> warnings = new ArrayList<>(found.statistics().warnings());
-    warnings.addAll(ofExemplars.warnings());
-    return Found.of(new Exemplars(exemplars, ofExemplars.value()), warnings);
+    warnings.addAll(exemplarTraces.warnings());
+    return Found.of(new Exemplars(exemplars, exemplarTraces.value()), warnings);
   }
 
   private static List<TraceId> traceIds(List<SeriesExemplar> exemplars) {

@@ -35,17 +35,17 @@ final class CallClues {
     CallClues found = new CallClues();
     calls
         .groupBy(call -> new Route(call.operation(), targets.of(call)))
-        .forEach((route, ofRoute) -> found.addMissingServerSpans(route, ofRoute));
+        .forEach((route, routeCalls) -> found.addMissingServerSpans(route, routeCalls));
     // A producer waits for its broker, not for the consumer.
     calls
         .groupBy(call ->
             new Route(
                 call.operation(), call.isProducer() ? CallTargets.peer(call) : targets.of(call)))
-        .forEach((route, ofRoute) -> {
-          found.addFailures(route, ofRoute);
-          ofRoute
+        .forEach((route, routeCalls) -> {
+          found.addFailures(route, routeCalls);
+          routeCalls
               .groupBy(CallClues::hasServerSpan)
-              .forEach((hasServerSpan, alike) -> found.addTimes(route, hasServerSpan, alike));
+              .forEach((hasServerSpan, group) -> found.addTimes(route, hasServerSpan, group));
         });
     found.clues.addAll(found.times.blamed());
     found.clues.addAll(found.failures.blamed());

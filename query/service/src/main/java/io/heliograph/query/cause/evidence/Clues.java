@@ -86,7 +86,7 @@ public final class Clues {
     return starts.getMax() - Math.min(EXPORT_DELAY_NANOS, (starts.getMax() - starts.getMin()) / 4);
   }
 
-  private Compared<Execution> logged(Compared<ServiceRequest> chosen) {
+  private Compared<Execution> logged(Compared<ServiceRequest> selected) {
     Map<String, LogStatements> statements =
         Map.copyOf(
             Maps.transformValues(
@@ -94,8 +94,8 @@ public final class Clues {
                     .groupBy(SampledRecord::service),
                 LogStatements::new));
     return new Compared<>(
-        new RequestRecords(requests.now(), now).executions(chosen.now(), statements),
-        new RequestRecords(requests.before(), before).executions(chosen.before(), statements));
+        new RequestRecords(requests.now(), now).executions(selected.now(), statements),
+        new RequestRecords(requests.before(), before).executions(selected.before(), statements));
   }
 
   /** The clues from changed series of {@linkplain ResourceClues#filter resource metrics}. */

@@ -24,8 +24,7 @@ public final class Concentration {
   private static final double SHARE_DIFFERENCE_MIN = 0.4;
 
   /**
-   * Many attributes of an instance split the spans in the same way. These are the ones that users
-   * know.
+   * Many attributes of an instance split the spans in the same way. Users know these best.
    */
   private static final List<String> PREFERRED =
       List.of("service.version", "host.name", "k8s.pod.name");

@@ -17,10 +17,10 @@ import java.util.function.Supplier;
 final class EdgeBlame {
 
   /** An edge with fewer calls may be unchanged by chance. */
-  private static final double CALLS_ENOUGH = 5;
+  private static final double CALLS_FOR_CERTAINTY = 5;
 
   /** The factor for the end that explains an edge less well. */
-  private static final double OTHER_END = 0.4;
+  private static final double OTHER_END_WEIGHT = 0.4;
 
   private record Ends(GraphNode caller, GraphNode target) {}
 
@@ -45,7 +45,7 @@ final class EdgeBlame {
       GraphNode caller, GraphNode target, Compared<?> calls, double strength, Supplier<Clue> clue) {
     Ends ends = new Ends(caller, target);
     double certainty =
-        Math.min(1, Math.min(calls.now().size(), calls.before().size()) / CALLS_ENOUGH);
+        Math.min(1, Math.min(calls.now().size(), calls.before().size()) / CALLS_FOR_CERTAINTY);
     edges.merge(ends, new Edge(ends, certainty, strength, clue), Edge::merge);
   }
 
@@ -58,8 +58,8 @@ final class EdgeBlame {
       }
     }
     List<Clue> clues = new ArrayList<>();
-    byNode.forEach((node, own) ->
-        own.stream()
+    byNode.forEach((node, nodeEdges) ->
+        nodeEdges.stream()
             .filter(edge -> edge.strength > 0)
             .map(edge -> Map.entry(edge, strength(node, edge, byNode)))
             .max(Map.Entry.comparingByValue())
@@ -71,10 +71,10 @@ final class EdgeBlame {
   private static double strength(GraphNode node, Edge edge, Map<GraphNode, List<Edge>> byNode) {
     Fit caller = Fit.of(edge, byNode.getOrDefault(edge.ends.caller, List.of()));
     Fit target = Fit.of(edge, byNode.getOrDefault(edge.ends.target, List.of()));
-    boolean isCallers = caller.balance() > target.balance();
-    GraphNode blamed = isCallers ? edge.ends.caller : edge.ends.target;
+    boolean blamesCaller = caller.balance() > target.balance();
+    GraphNode blamed = blamesCaller ? edge.ends.caller : edge.ends.target;
     Fit fit = node.equals(edge.ends.caller) ? caller : target;
-    return edge.strength * Math.sqrt(fit.share()) * (node.equals(blamed) ? 1 : OTHER_END);
+    return edge.strength * Math.sqrt(fit.share()) * (node.equals(blamed) ? 1 : OTHER_END_WEIGHT);
   }
 
   /** The weights of a node's edges that changed like a given edge, and of those that did not. */
@@ -84,9 +84,9 @@ final class EdgeBlame {
       double changed = 0;
       double unchanged = 0;
       for (Edge edge : edges) {
-        double likeness = Math.min(1, 2 * edge.strength / reference.strength);
-        changed += likeness;
-        unchanged += (1 - likeness) * edge.certainty;
+        double similarity = Math.min(1, 2 * edge.strength / reference.strength);
+        changed += similarity;
+        unchanged += (1 - similarity) * edge.certainty;
       }
       return new Fit(changed, unchanged);
     }

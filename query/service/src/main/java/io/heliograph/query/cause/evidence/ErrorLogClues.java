@@ -27,7 +27,7 @@ final class ErrorLogClues {
   /** Records come in bursts, so only those of different intervals count as independent. */
   private static final long BURST_NANOS = 100_000_000;
 
-  /** Per service. Only the most frequent templates get a pattern. */
+  /** The limit per service. Only the most frequent templates get a pattern. */
   private static final int TEMPLATES_MAX = 1_000;
 
   private record Key(String service, String pattern) {}
@@ -68,21 +68,21 @@ final class ErrorLogClues {
                 patterns
                     .getOrDefault(record.service(), Map.of())
                     .getOrDefault(record.template(), "")))
-        .forEach((key, own) -> {
+        .forEach((key, patternRecords) -> {
           ShareShift shift =
               new ShareShift(
-                  intervals(own.now(), now.slices().seconds()),
-                  intervals(own.before(), before.slices().seconds() / growth));
+                  intervals(patternRecords.now(), now.slices().seconds()),
+                  intervals(patternRecords.before(), before.slices().seconds() / growth));
           double strength = WEIGHT * Clue.strength(shift.deviations());
           if (strength > 0 && !key.service.isEmpty() && !key.pattern.isEmpty()) {
             String text =
                 "The error %s is logged %s times per minute, %s"
                     .formatted(
                         Wording.quoted(key.pattern),
-                        perMinute(own.now(), now),
-                        own.before().isEmpty()
+                        perMinute(patternRecords.now(), now),
+                        patternRecords.before().isEmpty()
                             ? "and is new"
-                            : "up from " + perMinute(own.before(), before));
+                            : "up from " + perMinute(patternRecords.before(), before));
             Evidence.Builder evidence =
                 Clue.evidence(Evidence.Kind.KIND_ERROR_LOG, text).setLogPattern(key.pattern);
             clues.add(Clue.ofService(key.service, strength, evidence));

@@ -15,7 +15,7 @@ final class FailureClues {
   /** The service may have handled an exception that failed no span. */
   private static final double EXCEPTION_WEIGHT = 0.8;
 
-  /** Per operation. */
+  /** The maximum number of exception types per operation. */
   private static final int EXCEPTIONS_MAX = 10;
 
   private FailureClues() {}
@@ -24,12 +24,12 @@ final class FailureClues {
     List<Clue> clues = new ArrayList<>();
     requests
         .groupBy(request -> request.entry().operation())
-        .forEach((operation, ofOperation) -> {
+        .forEach((operation, operationRequests) -> {
           String name = Wording.quoted(operation.name());
-          addFailures(operation, name, ofOperation, clues);
+          addFailures(operation, name, operationRequests, clues);
           for (String exception :
-              exceptions(spans(ofOperation.now().stream())).limit(EXCEPTIONS_MAX).toList()) {
-            addExceptions(operation, name, exception, ofOperation, clues);
+              exceptions(spans(operationRequests.now().stream())).limit(EXCEPTIONS_MAX).toList()) {
+            addExceptions(operation, name, exception, operationRequests, clues);
           }
         });
     return clues;

@@ -16,16 +16,16 @@ import java.util.stream.Collectors;
 final class Inheritance {
 
   /** The factor for a clue that a callee's fault explains. */
-  private static final double INHERITED = 0.4;
+  private static final double INHERITED_WEIGHT = 0.4;
 
   /** The share of one caller's early end that counts against the callee. */
   private static final double CALLEE_SHARE = 0.5;
 
   /** A weaker clue does not confirm an early end. */
-  private static final double CONFIRMING = 0.3;
+  private static final double CONFIRMING_STRENGTH_MIN = 0.3;
 
   /** The kinds that a caller can inherit. */
-  private static final Set<Kind> BEHAVIOUR =
+  private static final Set<Kind> INHERITABLE_KINDS =
       Set.of(Kind.KIND_CHILD_SPAN, Kind.KIND_LOG_PATTERN, Kind.KIND_ERROR_LOG);
 
   private Inheritance() {}
@@ -33,7 +33,7 @@ final class Inheritance {
   /** Returns the clues with their final strengths, and with one early end per callee. */
   static List<Clue> resolve(List<Clue> clues) {
     List<Clue> resolved = new ArrayList<>();
-    Set<GraphNode> misled = new HashSet<>();
+    Set<GraphNode> affectedCallers = new HashSet<>();
     clues.stream()
         .filter(clue -> clue.kind() == Kind.KIND_EARLY_END)
         .collect(Collectors.groupingBy(Clue::suspect))
@@ -43,14 +43,14 @@ final class Inheritance {
           resolved.add(ends.getFirst().withStrength(CALLEE_SHARE * sum));
           if (isConfirmed(callee, ends, clues)) {
             ends.stream()
-                .filter(end -> end.strength() >= CONFIRMING)
-                .forEach(end -> misled.add(caller(end)));
+                .filter(end -> end.strength() >= CONFIRMING_STRENGTH_MIN)
+                .forEach(end -> affectedCallers.add(caller(end)));
           }
         });
     for (Clue clue : clues) {
       if (clue.kind() != Kind.KIND_EARLY_END) {
-        boolean isInherited = BEHAVIOUR.contains(clue.kind()) && misled.contains(clue.suspect());
-        resolved.add(isInherited ? clue.withStrength(INHERITED * clue.strength()) : clue);
+        boolean isInherited = INHERITABLE_KINDS.contains(clue.kind()) && affectedCallers.contains(clue.suspect());
+        resolved.add(isInherited ? clue.withStrength(INHERITED_WEIGHT * clue.strength()) : clue);
       }
     }
     return resolved;
@@ -70,11 +70,11 @@ final class Inheritance {
    * One caller's early end may be its own fault. A second caller or the callee's behaviour decides.
    */
   private static boolean isConfirmed(GraphNode callee, List<Clue> ends, List<Clue> clues) {
-    return (ends.size() > 1 && ends.get(1).strength() >= CONFIRMING)
+    return (ends.size() > 1 && ends.get(1).strength() >= CONFIRMING_STRENGTH_MIN)
         || clues.stream()
             .anyMatch(clue ->
                 clue.suspect().equals(callee)
-                    && BEHAVIOUR.contains(clue.kind())
-                    && clue.strength() >= CONFIRMING);
+                    && INHERITABLE_KINDS.contains(clue.kind())
+                    && clue.strength() >= CONFIRMING_STRENGTH_MIN);
   }
 }

@@ -20,7 +20,7 @@ record Invariant(int step, int reference, double ratio, int referenceMax) {
   static final int EXECUTION = -1;
 
   /** The share of the baseline that may break the rule. */
-  private static final double EXCEPTIONS = 0.1;
+  private static final double VIOLATION_SHARE_MAX = 0.1;
 
   /** A count must fall below this fraction of its minimum to break the rule. */
   private static final double TOLERANCE = 0.75;
@@ -39,12 +39,12 @@ record Invariant(int step, int reference, double ratio, int referenceMax) {
         referenceMax = Math.max(referenceMax, count);
       }
     }
-    int exceptions = (int) (EXCEPTIONS * size);
-    if (size == 0 || lacking > exceptions) {
+    int allowedViolations = (int) (VIOLATION_SHARE_MAX * size);
+    if (size == 0 || lacking > allowedViolations) {
       return Optional.empty();
     }
     Arrays.sort(ratios, 0, size);
-    return Optional.of(new Invariant(step, reference, ratios[exceptions], referenceMax));
+    return Optional.of(new Invariant(step, reference, ratios[allowedViolations], referenceMax));
   }
 
   private static int count(Row row, int reference) {

@@ -16,17 +16,17 @@ import java.util.stream.IntStream;
 public final class Ranking {
 
   /** Healthy ranges rarely reach this score. */
-  private static final double STRONG = 1.6;
+  private static final double STRONG_SCORE = 1.6;
 
   /**
    * Most high scores in healthy ranges come from a few outliers, so a widespread change needs less.
    */
-  private static final double STRONG_IF_WIDESPREAD = 1;
+  private static final double STRONG_SCORE_IF_WIDESPREAD = 1;
 
   private static final int WIDESPREAD_TRACES = 20;
 
   /** The weight of each kind of clue after a suspect's strongest. They are seldom independent. */
-  private static final double FURTHER = 0.5;
+  private static final double SECONDARY_WEIGHT = 0.5;
 
   /** A deploy, a note or a resource metric shows no harm by itself. */
   private static final Set<Kind> CIRCUMSTANTIAL =
@@ -81,7 +81,7 @@ public final class Ranking {
             clue.strength()));
     double first = clues.getFirst().strength();
     double sum = events.values().stream().mapToDouble(Double::doubleValue).sum();
-    return first + FURTHER * (sum - first);
+    return first + SECONDARY_WEIGHT * (sum - first);
   }
 
   /** The side effects of a fault are widespread too, so only the first suspect gains from that. */
@@ -90,7 +90,7 @@ public final class Ranking {
     boolean isWidespread =
         isFirst && clues.getFirst().affected().traces().count() >= WIDESPREAD_TRACES;
     boolean isWeak =
-        score < (isWidespread ? STRONG_IF_WIDESPREAD : STRONG)
+        score < (isWidespread ? STRONG_SCORE_IF_WIDESPREAD : STRONG_SCORE)
             || clues.stream().map(Clue::kind).allMatch(CIRCUMSTANTIAL::contains);
     return new Ranked(clues.getFirst().suspect(), score, clues, isWeak);
   }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Assigns log records to the requests that wrote them, by span ID. If a service's records have no
- * span IDs, a request that ran alone in the service gets the records of its time.
+ * span IDs, a request that ran alone in the service gets the records logged while it ran.
  */
 final class RequestRecords {
 
@@ -36,7 +36,7 @@ final class RequestRecords {
             .collect(Collectors.groupingBy(SampledRecord::service));
     requests.stream()
         .collect(Collectors.groupingBy(request -> request.entry().service()))
-        .forEach((service, own) -> assign(own, byService.getOrDefault(service, List.of())));
+        .forEach((service, matching) -> assign(matching, byService.getOrDefault(service, List.of())));
   }
 
   /** The requests whose records are all known, each with its log statements as steps. */
@@ -60,9 +60,9 @@ final class RequestRecords {
     Map<Long, List<SampledRecord>> bySpan =
         records.stream().collect(Collectors.groupingBy(SampledRecord::spanId));
     for (ServiceRequest request : requests) {
-      List<SampledRecord> own = new ArrayList<>();
-      request.spans().forEach(node -> own.addAll(bySpan.getOrDefault(node.span.id(), List.of())));
-      assigned.put(request, own);
+      List<SampledRecord> matching = new ArrayList<>();
+      request.spans().forEach(node -> matching.addAll(bySpan.getOrDefault(node.span.id(), List.of())));
+      assigned.put(request, matching);
     }
   }
 
@@ -102,9 +102,9 @@ final class RequestRecords {
   }
 
   private List<SpanStep> steps(ServiceRequest request, Map<String, LogStatements> statements) {
-    LogStatements ofService = requireNonNull(statements.get(request.entry().service()));
+    LogStatements serviceStatements = requireNonNull(statements.get(request.entry().service()));
     List<SpanStep> steps = new ArrayList<>();
-    requireNonNull(assigned.get(request)).forEach(record -> steps.addAll(ofService.of(record)));
+    requireNonNull(assigned.get(request)).forEach(record -> steps.addAll(serviceStatements.of(record)));
     return steps;
   }
 }

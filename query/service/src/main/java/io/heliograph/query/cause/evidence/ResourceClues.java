@@ -94,8 +94,7 @@ public final class ResourceClues {
   }
 
   /**
-   * Assumes a percentage, or else a ratio, cores or seconds per second. Counts and bytes are far
-   * above it.
+   * The noise floor. Assumes that the unit is a percentage, or else a ratio, cores or seconds per second. Counts and bytes are far above the floor.
    */
   private static double floor(SeriesChange change) {
     boolean isPercentage = change.getUnit().equals("%") || change.getMetric().contains("percent");

@@ -33,12 +33,12 @@ final class SelfTimeClues {
   private static void addInstances(
       OperationName operation, Compared<Timing> all, List<Clue> clues) {
     Map<Instance, Compared<Timing>> instances = all.groupBy(time -> time.node().type().instance());
-    instances.forEach((instance, own) -> {
-      if (!own.now().isEmpty()
-          && own.now().size() < all.now().size()
+    instances.forEach((instance, instanceTimes) -> {
+      if (!instanceTimes.now().isEmpty()
+          && instanceTimes.now().size() < all.now().size()
           && !instance.name().isEmpty()) {
         TimingShift shift =
-            TimingShift.of(own.hasBoth() ? own : new Compared<>(own.now(), all.before()));
+            TimingShift.of(instanceTimes.hasBoth() ? instanceTimes : new Compared<>(instanceTimes.now(), all.before()));
         if (Clue.strength(shift.deviations()) > 0) {
           Affected affected =
               Affected.of(all.now(), Timing::node, time -> time.nanos() > shift.slowNanos());

@@ -27,11 +27,11 @@ final class ServiceClues {
     List<Clue> clues = new ArrayList<>();
     requests
         .groupBy(request -> request.entry().service())
-        .forEach((service, own) -> {
-          for (String version : own.now().stream().map(ServiceClues::version).distinct().toList()) {
+        .forEach((service, serviceRequests) -> {
+          for (String version : serviceRequests.now().stream().map(ServiceClues::version).distinct().toList()) {
             ShareShift shift =
                 ShareShift.of(
-                    own, ServiceRequest::entry, request -> version(request).equals(version));
+                    serviceRequests, ServiceRequest::entry, request -> version(request).equals(version));
             if (!version.isEmpty()
                 && shift.now().value() > 2 * shift.before().value()
                 && Clue.strength(shift.deviations()) > 0) {
@@ -73,11 +73,11 @@ final class ServiceClues {
     List<Clue> clues = new ArrayList<>();
     requests
         .groupBy(request -> request.entry().service())
-        .forEach((service, own) -> {
-          long roots = own.before().stream().filter(ServiceRequest::isRoot).count();
+        .forEach((service, serviceRequests) -> {
+          long roots = serviceRequests.before().stream().filter(ServiceRequest::isRoot).count();
           double expected = roots * exposure;
-          if (own.now().isEmpty()
-              && 2 * roots > own.before().size()
+          if (serviceRequests.now().isEmpty()
+              && 2 * roots > serviceRequests.before().size()
               && Math.min((double) roots, expected) >= SILENCE_TRACES_MIN) {
             double perSecond = roots / before.seconds();
             String text =

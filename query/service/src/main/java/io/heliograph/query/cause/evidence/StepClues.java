@@ -18,11 +18,11 @@ final class StepClues {
   /** The share of an optional step also changes with the mix of requests. */
   private static final double OPTIONAL_WEIGHT = 0.6;
 
-  /** A new step is also the sign of a recovery or of other input. */
+  /** A new step can also indicate a recovery or different input. */
   private static final double APPEARED_WEIGHT = 0.4;
 
   /** Candidates with more than this fraction of the highest strength count as equally strong. */
-  private static final double NEARLY = 0.9;
+  private static final double TIE_FRACTION = 0.9;
 
   private record Candidate(
       double strength,
@@ -48,9 +48,9 @@ final class StepClues {
     List<Clue> clues = new ArrayList<>();
     executions
         .groupBy(execution -> execution.span().operation())
-        .forEach((operation, own) -> {
-          if (own.hasBoth() && own.stream().anyMatch(execution -> !execution.steps().isEmpty())) {
-            StepClues found = new StepClues(StepCounts.of(own), comparability(own, all));
+        .forEach((operation, group) -> {
+          if (group.hasBoth() && group.stream().anyMatch(execution -> !execution.steps().isEmpty())) {
+            StepClues found = new StepClues(StepCounts.of(group), comparability(group, all));
             found.compareSteps();
             found.strongest(operation).ifPresent(clues::add);
           }
@@ -62,10 +62,10 @@ final class StepClues {
    * From 0 to 1. If an operation occurs in a different share of the traces, its callers have
    * changed, and with them its mix of requests.
    */
-  private static double comparability(Compared<Execution> own, ShareShift all) {
-    double now = ShareShift.traceCount(own.now(), Execution::span) / all.now().independent();
+  private static double comparability(Compared<Execution> group, ShareShift all) {
+    double now = ShareShift.traceCount(group.now(), Execution::span) / all.now().independent();
     double before =
-        ShareShift.traceCount(own.before(), Execution::span) / all.before().independent();
+        ShareShift.traceCount(group.before(), Execution::span) / all.before().independent();
     return Math.min(now, before) / Math.max(now, before);
   }
 
@@ -87,17 +87,17 @@ final class StepClues {
       return;
     }
     Compared<Row> applicable = rows.filter(rule::appliesTo);
-    ShareShift whole = ShareShift.of(applicable, Row::span, rule::isBrokenBy);
+    ShareShift overall = ShareShift.of(applicable, Row::span, rule::isBrokenBy);
     List<Row> now = applicable.now();
-    double independence = whole.now().independent() / whole.now().count();
+    double independence = overall.now().independent() / overall.now().count();
     double references = rule.reference() == Invariant.EXECUTION ? 1 : steps.size();
-    ShareShift best = whole;
-    double bestStrength = strength(whole, references);
+    ShareShift best = overall;
+    double bestStrength = strength(overall, references);
     int broken = 0;
     for (int count = 1; count < now.size(); count++) {
       if (rule.isBrokenBy(now.get(now.size() - count))) {
         ShareShift since =
-            new ShareShift(new Share(++broken, count, independence * count), whole.before());
+            new ShareShift(new Share(++broken, count, independence * count), overall.before());
         double strength = strength(since, references * Math.sqrt(now.size()));
         if (strength > bestStrength) {
           best = since;
@@ -163,16 +163,16 @@ final class StepClues {
   }
 
   private void compareRepetitions(int step) {
-    Compared<Row> having = rows.filter(row -> row.has(step));
-    int limit = 2 * having.before().stream().mapToInt(row -> row.counts()[step]).max().orElse(0);
+    Compared<Row> rowsWithStep = rows.filter(row -> row.has(step));
+    int limit = 2 * rowsWithStep.before().stream().mapToInt(row -> row.counts()[step]).max().orElse(0);
     Predicate<Row> repeats = row -> row.counts()[step] > limit;
-    ShareShift shift = ShareShift.of(having, Row::span, repeats);
+    ShareShift shift = ShareShift.of(rowsWithStep, Row::span, repeats);
     double strength = OPTIONAL_WEIGHT * shift.now().value() * Clue.strength(shift.deviations());
     Supplier<String> text =
         () ->
             "%s more than %d times in %s"
                 .formatted(steps.get(step).text(), limit, Wording.shares(shift, "span"));
-    candidates.add(new Candidate(strength, steps.get(step), text, having.now(), repeats));
+    candidates.add(new Candidate(strength, steps.get(step), text, rowsWithStep.now(), repeats));
   }
 
   /**
@@ -181,7 +181,7 @@ final class StepClues {
   private Optional<Clue> strongest(OperationName operation) {
     double strength = candidates.stream().mapToDouble(Candidate::strength).max().orElse(0);
     return candidates.stream()
-        .filter(candidate -> candidate.strength > NEARLY * strength)
+        .filter(candidate -> candidate.strength > TIE_FRACTION * strength)
         .max(
             Comparator.comparingInt((Candidate one) -> one.step.object().length())
                 .thenComparingDouble(Candidate::strength))

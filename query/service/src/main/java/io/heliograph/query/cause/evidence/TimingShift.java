@@ -29,7 +29,7 @@ record TimingShift(Compared<Timing> times, double deviations, boolean isTail, lo
   private static final int BLOCKS = 12;
   private static final int BLOCK_ITEMS_MIN = 10;
 
-  /** The weight of {@link #DRIFT} beside the drift that the baseline shows. */
+  /** The weight of {@link #DRIFT} relative to the drift that the baseline shows. */
   private static final int PRIOR_BLOCKS = 2;
 
   /** Differences below this fraction of the span's duration do not matter to its caller. */

@@ -25,7 +25,7 @@ final class AttributeReads {
   /** A longer value is not a category. */
   private static final int VALUE_BYTES_MAX = 100;
 
-  /** Per span, including those of its resource. */
+  /** The maximum number of attributes per span, including those of its resource. */
   private static final int ATTRIBUTES_MAX = 100;
 
   record AttributesRequest(Set<SpanKey> spans, TimeRange range) {}

@@ -35,7 +35,7 @@ final class FirstTimes {
     this.bySlice = Stream.generate(() -> new Smallest(request.limit)).limit(Slices.STRATA).toList();
   }
 
-  /** Leaves each slice as soon as its first times are known. */
+  /** Returns a scan that stops reading each slice as soon as its first times are known. */
   SliceScan scan() {
     return new SliceScan(slices.all(), slice -> bySlice.get(slice).bound());
   }

@@ -100,20 +100,20 @@ final class RecordReads {
     }
   }
 
-  private SampledRecord record(RecordPage page, Columns ofPage, int row) {
-    int entry = ofPage.bodyEntries[row];
+  private SampledRecord record(RecordPage page, Columns columns, int row) {
+    int entry = columns.bodyEntries[row];
     Bytes template =
         entry == BodiesOfType.NONE
             ? Bytes.EMPTY
             : templates.of(
-                ofPage.bodies.dataOf(entry),
-                ofPage.bodies.start(entry),
-                ofPage.bodies.length(entry));
+                columns.bodies.dataOf(entry),
+                columns.bodies.start(entry),
+                columns.bodies.length(entry));
     Bytes spanId = page.spanId(row);
     return new SampledRecord(
         page.orderTimes().at(row),
         spanId.length() == Long.BYTES ? SpanId.valueAt(spanId.unsafeArray(), 0) : 0,
-        ofPage.services[page.resourceRow(row)],
+        columns.services[page.resourceRow(row)],
         shared.computeIfAbsent(template, _ -> template));
   }
 }

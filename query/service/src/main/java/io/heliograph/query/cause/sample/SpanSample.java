@@ -15,7 +15,7 @@ public record SpanSample(Slices slices, List<SampledTrace> traces, double share)
     return new SpanSample(Slices.whole(range), List.of(), 1);
   }
 
-  /** The length of a range whose traces are as many as the sample's. */
+  /** The effective duration: the length of a range that has as many traces as the sample. */
   public double seconds() {
     return share * slices.seconds();
   }

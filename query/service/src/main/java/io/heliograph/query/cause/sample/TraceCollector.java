@@ -25,7 +25,7 @@ final class TraceCollector {
           .thenComparingInt(span -> span.type().kind())
           .thenComparingLong(SampledSpan::durationNanos);
 
-  /** Of a larger trace, only the earliest spans are kept. */
+  /** For a larger trace, only the earliest spans are kept. */
   private static final int TRACE_SPANS_MAX = 5_000;
 
   /**

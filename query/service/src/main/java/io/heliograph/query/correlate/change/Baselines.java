@@ -45,8 +45,8 @@ final class Baselines {
   }
 
   private final SearchBudget budget;
-  private final Map<SeriesId, MetricLevel> ofSeries = new HashMap<>();
-  private final Map<SeriesKind, Siblings> ofKinds = new HashMap<>();
+  private final Map<SeriesId, MetricLevel> levelsBySeries = new HashMap<>();
+  private final Map<SeriesKind, Siblings> siblingsByKind = new HashMap<>();
 
   Baselines(SearchBudget budget) {
     this.budget = budget;
@@ -54,23 +54,23 @@ final class Baselines {
 
   void add(SeriesId series, SeriesKind kind, MetricLevel level) {
     budget.reserve(SERIES_BYTES);
-    ofSeries.put(series, level);
-    if (isOfUse(level)) {
-      ofKinds.merge(kind, Siblings.of(level), Siblings::plus);
+    levelsBySeries.put(series, level);
+    if (isUsable(level)) {
+      siblingsByKind.merge(kind, Siblings.of(level), Siblings::plus);
     }
   }
 
-  private static boolean isOfUse(MetricLevel level) {
+  private static boolean isUsable(MetricLevel level) {
     return level.isSettled() && !Double.isNaN(level.deviation());
   }
 
   /** The level of the series itself; empty if it has none that can be compared. */
   Optional<MetricLevel> of(SeriesId series) {
-    return Optional.ofNullable(ofSeries.get(series)).filter(Baselines::isOfUse);
+    return Optional.ofNullable(levelsBySeries.get(series)).filter(Baselines::isUsable);
   }
 
   /** The sums that stand in for a series without a level of its own. */
   Map<SeriesKind, Siblings> siblings() {
-    return ofKinds;
+    return siblingsByKind;
   }
 }

@@ -48,14 +48,14 @@ public record ChangeScope(
               condition, FilteredItem.SPAN, "resource[" + conditions.size() + "]"));
     }
     return new ChangeScope(
-        given(request.getEnvironment()),
-        given(request.getService()).map(Set::of),
-        given(request.getOperation()),
+        nonEmpty(request.getEnvironment()),
+        nonEmpty(request.getService()).map(Set::of),
+        nonEmpty(request.getOperation()),
         conditions.isEmpty() ? Filter.ALL : new Filter.And(conditions));
   }
 
-  private static Optional<String> given(String text) {
-    return Optional.of(text).filter(some -> !some.isEmpty());
+  private static Optional<String> nonEmpty(String text) {
+    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 
   /** Whether the request names an operation but no service. */

@@ -21,10 +21,10 @@ import java.util.stream.IntStream;
  */
 final class DegradedOperations {
 
-  private static final double LEAST_FACTOR_OF_FAILURES = 1.2;
+  private static final double MIN_FAILURE_FACTOR = 1.2;
 
   /** A smaller factor is normal variation between day and night. */
-  private static final double LEAST_FACTOR_OF_DURATIONS = 2;
+  private static final double MIN_DURATION_FACTOR = 2;
 
   /** The uncertainty of an onset time. */
   private static final long MARGIN_NANOS = Duration.ofMinutes(1).toNanos();
@@ -33,7 +33,7 @@ final class DegradedOperations {
   private final List<EarlierRange> times;
 
   /** For each degraded operation, the index of the latest time at which it was healthy. */
-  private final Map<Operation, Integer> wellAt = new HashMap<>();
+  private final Map<Operation, Integer> healthyAt = new HashMap<>();
 
   private final int healthiest;
 
@@ -43,25 +43,25 @@ final class DegradedOperations {
   DegradedOperations(Map<Operation, Red> now, List<EarlierRange> times) {
     this.now = now;
     this.times = times;
-    int[] well = new int[times.size()];
+    int[] healthy = new int[times.size()];
     now.forEach((operation, red) -> {
       for (int i = times.size() - 1; i >= 0; i--) {
         EarlierRange time = times.get(i);
-        Red then = time.operations().get(operation);
-        if (then != null && isWorse(red, then, time.baselineFailures())) {
-          wellAt.put(operation, i);
-          well[i]++;
+        Red earlier = time.operations().get(operation);
+        if (earlier != null && isWorse(red, earlier, time.baselineFailures())) {
+          healthyAt.put(operation, i);
+          healthy[i]++;
         }
       }
     });
     this.healthiest =
-        IntStream.range(0, well.length)
-            .reduce(0, (best, next) -> well[next] > well[best] ? next : best);
+        IntStream.range(0, healthy.length)
+            .reduce(0, (best, next) -> healthy[next] > healthy[best] ? next : best);
   }
 
-  private static boolean isWorse(Red now, Red then, double baselineFailures) {
-    return OperationShift.moreFailures(now, then, baselineFailures) >= LEAST_FACTOR_OF_FAILURES
-        || OperationShift.slower(now, then) >= LEAST_FACTOR_OF_DURATIONS;
+  private static boolean isWorse(Red now, Red earlier, double baselineFailures) {
+    return OperationShift.moreFailures(now, earlier, baselineFailures) >= MIN_FAILURE_FACTOR
+        || OperationShift.slower(now, earlier) >= MIN_DURATION_FACTOR;
   }
 
   /**
@@ -71,17 +71,17 @@ final class DegradedOperations {
    * @param since the onset times
    */
   TimeRange baseline(Map<Operation, Long> since) {
-    TimeRange well = times.get(healthiest).range();
+    TimeRange healthy = times.get(healthiest).range();
     OptionalLong onset =
         since.values().stream()
             .mapToLong(time -> time - MARGIN_NANOS)
-            .filter(time -> time > well.startUnixNanos())
+            .filter(time -> time > healthy.startUnixNanos())
             .min();
     if (onset.isEmpty()) {
-      return well;
+      return healthy;
     }
     long end = Math.min(times.getFirst().range().endUnixNanos(), onset.getAsLong());
-    return new TimeRange(Math.max(0, end - ComparedRanges.lengthNanos(well)), end);
+    return new TimeRange(Math.max(0, end - ComparedRanges.lengthNanos(healthy)), end);
   }
 
   /**
@@ -91,21 +91,21 @@ final class DegradedOperations {
    */
   Map<Operation, Long> since(int limit, OnsetSearch search) {
     Map<Operation, Long> since = new HashMap<>();
-    wellAt.entrySet().stream()
+    healthyAt.entrySet().stream()
         .sorted(Comparator.comparingLong(entry -> -red(entry.getKey()).spanCount()))
         .limit(limit)
         .forEach(entry -> {
-          int place = entry.getValue();
-          EarlierRange well = times.get(place);
+          int index = entry.getValue();
+          EarlierRange healthy = times.get(index);
           TimeRange between =
               new TimeRange(
-                  well.range().startUnixNanos(),
-                  place == 0 ? search.endUnixNanos() : times.get(place - 1).range().endUnixNanos());
+                  healthy.range().startUnixNanos(),
+                  index == 0 ? search.endUnixNanos() : times.get(index - 1).range().endUnixNanos());
           search
               .find(
                   entry.getKey(),
                   red(entry.getKey()),
-                  requireNonNull(well.operations().get(entry.getKey())),
+                  requireNonNull(healthy.operations().get(entry.getKey())),
                   between)
               .ifPresent(time -> since.put(entry.getKey(), time));
         });

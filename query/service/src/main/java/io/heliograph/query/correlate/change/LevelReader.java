@@ -39,7 +39,7 @@ final class LevelReader implements AutoCloseable {
       case GAUGE -> values(series);
       case SUM -> {
         if (isDelta) {
-          yield counted(series);
+          yield deltaRate(series);
         }
         yield metric.monotonic() ? increase(series, metric) : values(series);
       }
@@ -60,7 +60,7 @@ final class LevelReader implements AutoCloseable {
     return sums.level();
   }
 
-  private Optional<MetricLevel> counted(SelectedSeries series) {
+  private Optional<MetricLevel> deltaRate(SelectedSeries series) {
     LevelSums sums = new LevelSums(parts, true);
     for (PointSummary summary : summaries(series, false)) {
       sums.addCounted(summary.firstTimeUnixNanos(), summary.sum());
@@ -118,13 +118,13 @@ final class LevelReader implements AutoCloseable {
       if ((points.flags(i) & NO_RECORDED_VALUE) == 0 && points.hasSum(i)) {
         long time = points.timeUnixNanos(i);
         long begin = last == 0 ? begin(points.startUnixNanos(i), time) : last;
-        boolean isWhole =
+        boolean startsFromZero =
             isDelta
                 || points.count(i) < count
                 || points.startUnixNanos(i) > begin
                 || (last == 0 && begin < time);
         sums.seen(time, time);
-        if (isWhole) {
+        if (startsFromZero) {
           sums.add(time, points.sum(i), (double) points.count(i));
         } else if (last > 0) {
           sums.add(time, points.sum(i) - sum, points.count(i) - count);

@@ -14,7 +14,7 @@ import java.util.List;
 record LogThinning(SpanMetrics now, SpanMetrics before) {
 
   /** A smaller difference between the sampling rates is ignored. */
-  private static final double LEAST_LOG_RATIO = Math.log(1.2);
+  private static final double MIN_LOG_RATIO = Math.log(1.2);
 
   /**
    * The factor that makes baseline counts comparable. It is 1 unless the typical pattern follows
@@ -34,7 +34,7 @@ record LogThinning(SpanMetrics now, SpanMetrics before) {
     double traffic = (double) now.getSpanCount() / before.getSpanCount();
     double stored = (double) now.getStoredSpanCount() / before.getStoredSpanCount();
     boolean isThinned =
-        distance(stored, traffic) >= LEAST_LOG_RATIO
+        distance(stored, traffic) >= MIN_LOG_RATIO
             && distance(typical, stored) < distance(typical, traffic);
     return isThinned ? stored / traffic : 1;
   }

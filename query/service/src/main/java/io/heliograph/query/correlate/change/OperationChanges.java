@@ -86,27 +86,27 @@ final class OperationChanges {
   /**
    * Returns the operations that changed most.
    *
-   * @param beforeTimes the baseline's length divided by the range's length
+   * @param baselineLengthRatio the baseline's length divided by the range's length
    * @param since the onset times of degraded operations, where known. Only operations with spans in
    *     the baseline report them
    */
   List<OperationChange> changes(
-      double beforeTimes, BaselineCoverage coverage, int limit, Map<Operation, Long> since) {
-    Map<Operation, Red> either = new HashMap<>(before);
-    either.putAll(now);
+      double baselineLengthRatio, BaselineCoverage coverage, int limit, Map<Operation, Long> since) {
+    Map<Operation, Red> union = new HashMap<>(before);
+    union.putAll(now);
     double baselineFailures = (double) allBefore.errorCount() / Math.max(1, allBefore.spanCount());
     Red none = new Red(budget::reserve);
-    return either.keySet().stream()
+    return union.keySet().stream()
         .map(operation -> {
-          Red here = now.getOrDefault(operation, none);
-          Red there = before.getOrDefault(operation, none);
+          Red current = now.getOrDefault(operation, none);
+          Red baseline = before.getOrDefault(operation, none);
           return new Compared(
               operation,
-              here,
-              there,
+              current,
+              baseline,
               coverage.covers(operation.service())
-                  ? OperationShift.between(here, there, baselineFailures, beforeTimes)
-                  : OperationShift.withIncompleteBaseline(here, there, baselineFailures));
+                  ? OperationShift.between(current, baseline, baselineFailures, baselineLengthRatio)
+                  : OperationShift.withIncompleteBaseline(current, baseline, baselineFailures));
         })
         .sorted(Compared.ORDER)
         .limit(limit)

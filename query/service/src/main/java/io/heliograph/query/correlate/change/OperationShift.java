@@ -19,19 +19,19 @@ record OperationShift(double worse, double other) {
   static final double NONE = 1;
 
   /** A duration bucket is 9% wide, so a smaller factor may be rounding. */
-  private static final double LEAST_FACTOR = 1.1;
+  private static final double MIN_FACTOR = 1.1;
 
   /** Traffic fluctuates, so it needs a higher threshold. */
-  private static final double LEAST_TRAFFIC_FACTOR = 1.5;
+  private static final double MIN_TRAFFIC_FACTOR = 1.5;
 
   /** Error ratios far below this count as equal, whatever the factor between them. */
-  private static final double FEW_FAILURES = 0.001;
+  private static final double ERROR_RATIO_FLOOR = 0.001;
 
   /**
    * The prior for a new operation: it is assumed to have had this many calls, with the average
    * error ratio.
    */
-  private static final double ASSUMED_CALLS_OF_NEW = 100;
+  private static final double ASSUMED_CALLS_IF_NEW = 100;
 
   /**
    * The prior for an operation that had calls. It is weaker, so that even a few real calls count.
@@ -47,46 +47,45 @@ record OperationShift(double worse, double other) {
    * Compares an operation with its baseline.
    *
    * @param baselineFailures the error ratio over all calls
-   * @param beforeTimes the baseline's length divided by the range's length
+   * @param baselineLengthRatio the baseline's length divided by the range's length
    */
-  static OperationShift between(Red now, Red before, double baselineFailures, double beforeTimes) {
+  static OperationShift between(Red now, Red before, double baselineFailures, double baselineLengthRatio) {
     OperationShift shift = ofErrorsAndLatency(now, before, baselineFailures);
     double traffic =
-        Math.max(moreCalls(now, before, beforeTimes), moreCalls(before, now, 1 / beforeTimes));
+        Math.max(moreCalls(now, before, baselineLengthRatio), moreCalls(before, now, 1 / baselineLengthRatio));
     return new OperationShift(
-        shift.worse, Math.max(shift.other, from(LEAST_TRAFFIC_FACTOR, traffic)));
+        shift.worse, Math.max(shift.other, factorIfAtLeast(MIN_TRAFFIC_FACTOR, traffic)));
   }
 
   /**
    * Compares an operation with a baseline that has gaps. Traffic is not comparable, and the
-   * baseline may be too small to prove a rise in errors, so a high error ratio ranks in the place
-   * of traffic.
+   * baseline may be too small to prove a rise in errors, so a high error ratio is used for ranking instead of traffic.
    */
   static OperationShift withIncompleteBaseline(Red now, Red before, double baselineFailures) {
     OperationShift shift = ofErrorsAndLatency(now, before, baselineFailures);
     return new OperationShift(
-        shift.worse, Math.max(shift.other, leastFailures(now) / FEW_FAILURES));
+        shift.worse, Math.max(shift.other, errorRatioLowerBound(now) / ERROR_RATIO_FLOOR));
   }
 
   private static OperationShift ofErrorsAndLatency(Red now, Red before, double baselineFailures) {
     return new OperationShift(
         Math.max(
-            from(LEAST_FACTOR, moreFailures(now, before, baselineFailures)),
-            from(LEAST_FACTOR, slower(now, before))),
+            factorIfAtLeast(MIN_FACTOR, moreFailures(now, before, baselineFailures)),
+            factorIfAtLeast(MIN_FACTOR, slower(now, before))),
         Math.max(
-            from(LEAST_FACTOR, moreFailures(before, now, baselineFailures)),
-            from(LEAST_FACTOR, slower(before, now))));
+            factorIfAtLeast(MIN_FACTOR, moreFailures(before, now, baselineFailures)),
+            factorIfAtLeast(MIN_FACTOR, slower(before, now))));
   }
 
-  private static double from(double least, double factor) {
-    return factor >= least ? factor : NONE;
+  private static double factorIfAtLeast(double threshold, double factor) {
+    return factor >= threshold ? factor : NONE;
   }
 
-  private static double moreCalls(Red one, Red other, double otherTimes) {
+  private static double moreCalls(Red one, Red other, double durationRatio) {
     return Confidence.leastFactor(
         (double) one.storedSpanCount(),
         (double) other.storedSpanCount(),
-        otherTimes * weight(one) / weight(other));
+        durationRatio * weight(one) / weight(other));
   }
 
   /** The number of calls that a stored span represents. Only stored spans are evidence. */
@@ -96,16 +95,16 @@ record OperationShift(double worse, double other) {
 
   /** The lower bound of the factor by which the error ratio of one exceeds the other's. */
   static double moreFailures(Red one, Red other, double baselineFailures) {
-    double assumed = other.spanCount() == 0 ? ASSUMED_CALLS_OF_NEW : ASSUMED_CALLS;
+    double assumed = other.spanCount() == 0 ? ASSUMED_CALLS_IF_NEW : ASSUMED_CALLS;
     double greatest =
         Confidence.greatestShare(
             other.errorCount() / weight(other) + baselineFailures * assumed,
             other.storedSpanCount() + assumed);
-    return (leastFailures(one) + FEW_FAILURES) / (greatest + FEW_FAILURES);
+    return (errorRatioLowerBound(one) + ERROR_RATIO_FLOOR) / (greatest + ERROR_RATIO_FLOOR);
   }
 
   /** The lower bound of the error ratio. */
-  private static double leastFailures(Red red) {
+  private static double errorRatioLowerBound(Red red) {
     return Confidence.leastShare(red.errorCount() / weight(red), (double) red.storedSpanCount());
   }
 
@@ -114,8 +113,8 @@ record OperationShift(double worse, double other) {
     double greatest = 0;
     for (double share : QUANTILES) {
       double factor =
-          (leastQuantile(one, share) + SHORT_NANOS)
-              / (greatestQuantile(other, share) + SHORT_NANOS);
+          (quantileLowerBound(one, share) + SHORT_NANOS)
+              / (quantileUpperBound(other, share) + SHORT_NANOS);
       greatest = Math.max(greatest, factor);
     }
     return greatest;
@@ -126,13 +125,13 @@ record OperationShift(double worse, double other) {
    * H. N. Nagaraja, "Order Statistics", 2003, section 7.1. Nothing is assumed about the durations.
    */
 
-  private static double leastQuantile(Red red, double share) {
+  private static double quantileLowerBound(Red red, double share) {
     double count = red.storedSpanCount();
     double rank = Math.floor(count * Confidence.leastShare(share * count, count));
     return rank < 1 ? 0 : atRank(red, rank);
   }
 
-  private static double greatestQuantile(Red red, double share) {
+  private static double quantileUpperBound(Red red, double share) {
     double count = red.storedSpanCount();
     double rank = Math.ceil(count * Confidence.greatestShare(share * count, count)) + 1;
     return rank > count ? Double.POSITIVE_INFINITY : atRank(red, rank);

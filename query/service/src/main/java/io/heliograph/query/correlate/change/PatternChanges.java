@@ -29,10 +29,10 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
       new PatternChanges(List.of(), LogBatch.getDefaultInstance(), false);
 
   /** Logs are bursty, so a smaller factor is normal variation. */
-  private static final double LEAST_FACTOR = 1.5;
+  private static final double MIN_FACTOR = 1.5;
 
   /** A pattern is new only if a sampled baseline would otherwise have had this many records. */
-  private static final double LEAST_MISSED = 3;
+  private static final double MIN_EXPECTED_RECORDS = 3;
 
   /**
    * @param isCoveredBySpans whether the selected services sent spans throughout the baseline
@@ -67,15 +67,15 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
       List<MessagePattern> patterns, ChangeQuery query, double weight) {
     double exposure = query.ranges().baselineLengths() / weight;
     Comparator<MessagePattern> order =
-        Comparator.comparing((MessagePattern pattern) -> !isOfErrors(pattern))
+        Comparator.comparing((MessagePattern pattern) -> !isMostlyErrors(pattern))
             .thenComparingDouble(pattern -> -factor(pattern, exposure))
             .thenComparingLong(pattern -> -pattern.count())
             .thenComparing(MessagePattern::template);
     return patterns.stream()
         .filter(pattern ->
             pattern.compared().count() == 0
-                ? weight <= 1 || pattern.count() * exposure >= LEAST_MISSED
-                : factor(pattern, exposure) >= LEAST_FACTOR)
+                ? weight <= 1 || pattern.count() * exposure >= MIN_EXPECTED_RECORDS
+                : factor(pattern, exposure) >= MIN_FACTOR)
         .sorted(order)
         .limit(query.limit())
         .toList();
@@ -97,7 +97,7 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
     return !logs.search(query.call(), search).batch().entries().isEmpty();
   }
 
-  private static boolean isOfErrors(MessagePattern pattern) {
+  private static boolean isMostlyErrors(MessagePattern pattern) {
     List<Long> counts = pattern.bySeverity();
     long errors =
         counts.get(SeverityRange.ERROR.number()) + counts.get(SeverityRange.FATAL.number());

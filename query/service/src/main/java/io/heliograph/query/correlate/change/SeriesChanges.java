@@ -38,23 +38,22 @@ import java.util.Optional;
 public final class SeriesChanges {
 
   private static final int BASELINE_PARTS = 12;
-  private static final double LEAST_SCORE = 4;
+  private static final double MIN_SCORE = 4;
 
   /** As a fraction of the level: a change below 10% is never reported. */
-  private static final double LEAST_DEVIATION = 0.1 / LEAST_SCORE;
+  private static final double MIN_DEVIATION = 0.1 / MIN_SCORE;
 
-  private record Moved(Measured now, SeriesKind kind, MetricLevel before, double score) {}
+  private record ChangedSeries(Measured now, SeriesKind kind, MetricLevel before, double score) {}
 
   private record Request(
       SeriesOwners owners, Filter filter, TimeRange baseline, TimeRange range, int limit) {}
 
   /**
-   * @param moved the best of the series with a baseline of their own, among which are the best of
-   *     all shards
+   * @param moved the highest-ranked series that have a baseline of their own
    * @param newcomers the series without one
    */
   private record Scores(
-      List<Moved> moved,
+      List<ChangedSeries> moved,
       List<Measured> newcomers,
       Map<SeriesKind, Siblings> siblings,
       List<String> warnings) {}
@@ -78,7 +77,7 @@ public final class SeriesChanges {
     Request request =
         new Request(owners, query.scope().ofResources(), baseline, range, query.limit());
     Scores all = metrics.shards().all(query.call(), SCORE, request).merge(SeriesChanges::merge);
-    List<Moved> moved = new ArrayList<>(all.moved);
+    List<ChangedSeries> moved = new ArrayList<>(all.moved);
     SeriesKind.Finder kinds = new SeriesKind.Finder();
     for (Measured now : all.newcomers) {
       Siblings siblings = all.siblings.get(kinds.of(now.parts()));
@@ -98,7 +97,7 @@ public final class SeriesChanges {
     levels.read(
         TimeParts.of(request.baseline, BASELINE_PARTS),
         before -> baselines.add(before.id(), kinds.of(before.parts()), before.level()));
-    List<Moved> moved = new ArrayList<>();
+    List<ChangedSeries> moved = new ArrayList<>();
     List<Measured> newcomers = new ArrayList<>();
     levels.read(
         TimeParts.of(request.range, 1),
@@ -126,40 +125,40 @@ public final class SeriesChanges {
         shards.stream().flatMap(shard -> shard.warnings.stream()).distinct().toList());
   }
 
-  private static Optional<Moved> compare(
+  private static Optional<ChangedSeries> compare(
       Measured now, SeriesKind.Finder kinds, MetricLevel before) {
     double score = score(now.level(), before);
-    return score >= LEAST_SCORE
-        ? Optional.of(new Moved(now, kinds.of(now.parts()), before, score))
+    return score >= MIN_SCORE
+        ? Optional.of(new ChangedSeries(now, kinds.of(now.parts()), before, score))
         : Optional.empty();
   }
 
   private static double score(MetricLevel now, MetricLevel before) {
-    double steady = LEAST_DEVIATION * Math.max(Math.abs(now.mean()), Math.abs(before.mean()));
-    double deviation = Math.max(steady, Math.max(before.deviation(), before.chance()));
+    double minDeviation = MIN_DEVIATION * Math.max(Math.abs(now.mean()), Math.abs(before.mean()));
+    double deviation = Math.max(minDeviation, Math.max(before.deviation(), before.chance()));
     return deviation == 0 ? 0 : Math.abs(now.mean() - before.mean()) / deviation;
   }
 
-  private static List<Moved> best(List<Moved> moved, int limit) {
-    record Place(int place, Moved moved) {}
+  private static List<ChangedSeries> best(List<ChangedSeries> moved, int limit) {
+    record Ranked(int rank, ChangedSeries moved) {}
     Map<List<String>, Integer> counts = new HashMap<>();
     return moved.stream()
         .sorted(
-            Comparator.comparingDouble((Moved one) -> -one.score)
+            Comparator.comparingDouble((ChangedSeries one) -> -one.score)
                 .thenComparing(one -> one.now.id()))
         .map(one -> {
           List<String> metric = List.of(one.now.parts().metricMessage().name(), one.kind.service());
-          return new Place(counts.merge(metric, 1, Integer::sum), one);
+          return new Ranked(counts.merge(metric, 1, Integer::sum), one);
         })
         .toList()
         .stream()
-        .sorted(Comparator.comparingInt(Place::place))
+        .sorted(Comparator.comparingInt(Ranked::rank))
         .limit(limit)
-        .map(Place::moved)
+        .map(Ranked::moved)
         .toList();
   }
 
-  private static SeriesChange message(Moved moved) {
+  private static SeriesChange message(ChangedSeries moved) {
     SeriesParts parts = moved.now.parts();
     Metric metric = parts.metricMessage();
     return SeriesChange.newBuilder()
