@@ -166,11 +166,11 @@ public final class BlockIndex implements SeriesIndex {
   // Racing threads compute the same hash.
   @Override
   public long[] partHash(PartKind kind, int ordinal) {
-    long[][] known = hashes[kind.index()];
-    long[] hash = known[ordinal];
+    long[][] cached = hashes[kind.index()];
+    long[] hash = cached[ordinal];
     if (hash == null) {
       hash = SeriesParts.hash(part(kind, ordinal));
-      known[ordinal] = hash;
+      cached[ordinal] = hash;
     }
     return hash;
   }

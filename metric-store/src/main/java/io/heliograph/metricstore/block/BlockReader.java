@@ -175,18 +175,18 @@ public final class BlockReader {
 
   /** The index, from memory or from the file. */
   public BlockIndex index() {
-    BlockIndex known = index;
-    if (known == null) {
-      known = loadIndex();
-      index = known;
+    BlockIndex cached = index;
+    if (cached == null) {
+      cached = loadIndex();
+      index = cached;
     }
-    return known;
+    return cached;
   }
 
   /** Returns the index without caching it if it has to be loaded. */
   public BlockIndex uncachedIndex() {
-    BlockIndex known = index;
-    return known == null ? loadIndex() : known;
+    BlockIndex cached = index;
+    return cached == null ? loadIndex() : cached;
   }
 
   private BlockIndex loadIndex() {
@@ -202,12 +202,12 @@ public final class BlockReader {
 
   /** The exemplars, from memory or from the file. */
   public ExemplarIndex exemplarIndex() {
-    ExemplarIndex known = exemplarIndex;
-    if (known == null) {
-      known = loadExemplarIndex(true);
-      exemplarIndex = known;
+    ExemplarIndex cached = exemplarIndex;
+    if (cached == null) {
+      cached = loadExemplarIndex(true);
+      exemplarIndex = cached;
     }
-    return known;
+    return cached;
   }
 
   /**
@@ -228,8 +228,8 @@ public final class BlockReader {
 
   /** False if a series' row is known to have no exemplars. */
   boolean mayHaveExemplars(int row) {
-    BitSet known = exemplarRows;
-    return known == null ? summary.exemplarCount() > 0 : known.get(row);
+    BitSet cached = exemplarRows;
+    return cached == null ? summary.exemplarCount() > 0 : cached.get(row);
   }
 
   /** The definitions that an increment adds to its generation. */
@@ -263,9 +263,9 @@ public final class BlockReader {
 
   /** The memory of the currently loaded indexes. */
   public long indexBytes() {
-    BlockIndex known = index;
+    BlockIndex cached = index;
     ExemplarIndex exemplars = exemplarIndex;
-    return (known == null ? 0 : known.sizeBytes())
+    return (cached == null ? 0 : cached.sizeBytes())
         + (exemplars == null ? 0 : 48L * exemplars.count());
   }
 

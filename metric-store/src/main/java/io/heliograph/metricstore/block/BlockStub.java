@@ -35,7 +35,7 @@ public final class BlockStub {
   private static final int BYTES_MAX = PREFIX_BYTES + SUMMARY_BYTES + KEY_BYTES_MAX;
 
   /** The version and kind, which follow the magic number. */
-  private static final int FORM = BlockLayout.STUB_VERSION | BlockKind.SEALED.code() << Short.SIZE;
+  private static final int VERSION_AND_KIND = BlockLayout.STUB_VERSION | BlockKind.SEALED.code() << Short.SIZE;
 
   private final RemoteObject object;
   private final BlockEnds ends;
@@ -76,7 +76,7 @@ public final class BlockStub {
    */
   public static Optional<BlockStub> read(ReadableFile file) {
     long size = file.sizeBytes();
-    if (size < PREFIX_BYTES || !isStub(new ByteInput(first(file, PREFIX_BYTES)))) {
+    if (size < PREFIX_BYTES || !isStub(new ByteInput(readPrefix(file, PREFIX_BYTES)))) {
       return Optional.empty();
     }
     if (size > BYTES_MAX) {
@@ -89,7 +89,7 @@ public final class BlockStub {
               + HumanUnits.size(BYTES_MAX)
               + ")");
     }
-    byte[] bytes = first(file, (int) size);
+    byte[] bytes = readPrefix(file, (int) size);
     return Optional.of(Decoding.at(file.path(), 0, () -> decode(file.path(), bytes)));
   }
 
@@ -97,7 +97,7 @@ public final class BlockStub {
     return prefix.u32() == BlockLayout.MAGIC && (short) prefix.u32() == BlockLayout.STUB_VERSION;
   }
 
-  private static byte[] first(ReadableFile file, int length) {
+  private static byte[] readPrefix(ReadableFile file, int length) {
     byte[] bytes = new byte[length];
     file.read(0, bytes, 0, length);
     return bytes;
@@ -157,7 +157,7 @@ public final class BlockStub {
   public void write(Path path) throws IOException {
     ByteOutput out = new ByteOutput(BYTES_MAX);
     out.u32(BlockLayout.MAGIC);
-    out.u32(FORM);
+    out.u32(VERSION_AND_KIND);
     ends.encode(out);
     out.bytes(object.key().getBytes(ISO_8859_1));
     // Delete any leftover temporary file: after a failed fsync, it must not be fsynced again.

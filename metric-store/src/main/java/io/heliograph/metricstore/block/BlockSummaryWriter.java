@@ -43,7 +43,7 @@ final class BlockSummaryWriter {
     chunk.clear();
     if (hours.isPresent() && points.shape() == PointShape.NUMBER) {
       List<PointSummary> summaries = PointSummary.byHour(points);
-      if (isWhole(summaries, hours.get())) {
+      if (coversAllPoints(summaries, hours.get())) {
         chunk.varint(column);
         encode(summaries);
         hasAny = true;
@@ -53,7 +53,7 @@ final class BlockSummaryWriter {
   }
 
   /** Whether each hour has one summary of all its points, with one start time and a finite sum. */
-  private static boolean isWhole(List<PointSummary> summaries, TimeHours hours) {
+  private static boolean coversAllPoints(List<PointSummary> summaries, TimeHours hours) {
     if (summaries.size() != hours.size()) {
       return false;
     }
@@ -70,13 +70,13 @@ final class BlockSummaryWriter {
 
   private void encode(List<PointSummary> summaries) {
     int size = summaries.size();
-    boolean rises = true;
+    boolean isNonDecreasing = true;
     long[] ends = new long[2 * size];
     long[] extremes = new long[2 * size];
     long[] sums = new long[size];
     for (int hour = 0; hour < size; hour++) {
       PointSummary summary = summaries.get(hour);
-      rises &=
+      isNonDecreasing &=
           summary.fallen() == 0
               && summary.first() == summary.min()
               && (hour == 0 || summary.first() >= summaries.get(hour - 1).last());
@@ -87,13 +87,13 @@ final class BlockSummaryWriter {
       sums[hour] = Double.doubleToRawLongBits(summary.sum());
     }
     long start = summaries.getFirst().startUnixNanos();
-    chunk.u8((rises ? RISES : 0) | (start == 0 ? 0 : HAS_START));
+    chunk.u8((isNonDecreasing ? RISES : 0) | (start == 0 ? 0 : HAS_START));
     if (start != 0) {
       chunk.zigzag(start - summaries.getFirst().firstTimeUnixNanos());
     }
     encoder.encodeDoubles(ends, 0, 2 * size, chunk);
     encoder.encodeDoubles(sums, 0, size, chunk);
-    if (!rises) {
+    if (!isNonDecreasing) {
       encoder.encodeDoubles(extremes, 0, 2 * size, chunk);
     }
   }

@@ -55,8 +55,8 @@ public final class BlockWriter implements AutoCloseable {
   private final Longs lastTimes = new Longs();
   private final VectorEncoder encoder = new VectorEncoder(Effort.FULL);
   private int lastMetric = -1;
-  private long leastTime = Long.MAX_VALUE;
-  private long greatestTime = Long.MIN_VALUE;
+  private long minTime = Long.MAX_VALUE;
+  private long maxTime = Long.MIN_VALUE;
   private long pointCount;
   private boolean isPublished;
 
@@ -151,8 +151,8 @@ public final class BlockWriter implements AutoCloseable {
     counts.add(points.size());
     firstTimes.add(first);
     lastTimes.add(last);
-    leastTime = Math.min(leastTime, first);
-    greatestTime = Math.max(greatestTime, last);
+    minTime = Math.min(minTime, first);
+    maxTime = Math.max(maxTime, last);
     pointCount += points.size();
   }
 
@@ -235,8 +235,8 @@ public final class BlockWriter implements AutoCloseable {
     return new BlockSummary(
         kind,
         sequence,
-        leastTime,
-        greatestTime,
+        minTime,
+        maxTime,
         counts.size(),
         pointCount,
         exemplars.count(),
@@ -332,8 +332,8 @@ public final class BlockWriter implements AutoCloseable {
   private void putFooter(long[] sectionOffsets) throws IOException {
     ByteBuffer footer =
         ByteBuffer.allocate(BlockLayout.FOOTER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    footer.putLong(BlockLayout.FOOTER_LEAST_TIME, leastTime);
-    footer.putLong(BlockLayout.FOOTER_GREATEST_TIME, greatestTime);
+    footer.putLong(BlockLayout.FOOTER_LEAST_TIME, minTime);
+    footer.putLong(BlockLayout.FOOTER_GREATEST_TIME, maxTime);
     footer.putLong(BlockLayout.FOOTER_POINT_COUNT, pointCount);
     footer.putInt(BlockLayout.FOOTER_SERIES_COUNT, counts.size());
     footer.putInt(BlockLayout.FOOTER_EXEMPLAR_COUNT, exemplars.count());

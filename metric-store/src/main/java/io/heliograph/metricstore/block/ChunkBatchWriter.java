@@ -36,11 +36,11 @@ public final class ChunkBatchWriter {
         out.byteString(points.exemplars(i));
       }
     }
-    ByteOutput whole = new ByteOutput(out.length() + Integer.BYTES + 1);
-    whole.varint(chunkBytes);
-    whole.bytes(out);
-    sizeBytes += whole.length();
-    return whole.toByteArray();
+    ByteOutput prefixed = new ByteOutput(out.length() + Integer.BYTES + 1);
+    prefixed.varint(chunkBytes);
+    prefixed.bytes(out);
+    sizeBytes += prefixed.length();
+    return prefixed.toByteArray();
   }
 
   /** Returns the number of a column with these timestamps, of which there is at least one. */

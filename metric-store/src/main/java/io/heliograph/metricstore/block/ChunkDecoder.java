@@ -120,11 +120,11 @@ final class ChunkDecoder {
         decodeRange(in, column.isDouble(), times.length, from, to, values, 0);
       }
     }
-    boolean isWhole = size == times.length;
+    boolean isFullRange = size == times.length;
     return SeriesPoints.of(
         PointShape.NUMBER,
-        isWhole ? times : Arrays.copyOfRange(times, from, to),
-        isWhole ? starts : Arrays.copyOfRange(starts, from, to),
+        isFullRange ? times : Arrays.copyOfRange(times, from, to),
+        isFullRange ? starts : Arrays.copyOfRange(starts, from, to),
         constants.flags(size),
         new long[][] {constants.longs(presence, size), values},
         new long[0][][]);

@@ -11,20 +11,20 @@ import java.util.Map;
 final class ConstantColumns {
 
   /** Maximum number of cached columns. Few distinct values occur in practice. */
-  private static final int MAX_KEPT = 64;
+  private static final int CACHED_COLUMNS_MAX = 64;
 
   private final Map<Long, long[]> longs = new HashMap<>();
   private int[] flags = new int[0];
 
   /** Returns an array with at least {@code count} copies of the value. */
   long[] longs(long value, int count) {
-    long[] known = longs.get(value);
-    if (known != null && known.length >= count) {
-      return known;
+    long[] cached = longs.get(value);
+    if (cached != null && cached.length >= count) {
+      return cached;
     }
     long[] column = new long[count];
     Arrays.fill(column, value);
-    if (longs.size() < MAX_KEPT) {
+    if (longs.size() < CACHED_COLUMNS_MAX) {
       longs.put(value, column);
     }
     return column;

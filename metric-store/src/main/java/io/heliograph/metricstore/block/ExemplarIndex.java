@@ -51,11 +51,11 @@ public final class ExemplarIndex {
 
   /** The rows of series that have exemplars. */
   BitSet seriesRows() {
-    BitSet having = new BitSet();
+    BitSet withExemplars = new BitSet();
     for (int row : rows) {
-      having.set(row);
+      withExemplars.set(row);
     }
-    return having;
+    return withExemplars;
   }
 
   public long pointTime(int exemplar) {

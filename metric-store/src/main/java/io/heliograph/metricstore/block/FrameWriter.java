@@ -19,12 +19,12 @@ final class FrameWriter implements AutoCloseable {
    * The file is fsynced in increments of this size, because a large fsync would delay the ingest
    * log's fsyncs and therefore the acknowledgements.
    */
-  private static final int FORCED_BYTES = 4 << 20;
+  private static final int FSYNC_INTERVAL_BYTES = 4 << 20;
 
   private final FileChannel channel;
   private final ByteOutput buffer = new ByteOutput(BUFFER_BYTES + (64 << 10));
   private long flushedBytes;
-  private long forcedBytes;
+  private long fsyncedBytes;
 
   private FrameWriter(FileChannel channel) {
     this.channel = channel;
@@ -83,9 +83,9 @@ final class FrameWriter implements AutoCloseable {
     if (buffer.length() >= BUFFER_BYTES) {
       flush();
     }
-    if (flushedBytes - forcedBytes >= FORCED_BYTES) {
+    if (flushedBytes - fsyncedBytes >= FSYNC_INTERVAL_BYTES) {
       channel.force(false);
-      forcedBytes = flushedBytes;
+      fsyncedBytes = flushedBytes;
     }
   }
 

@@ -30,7 +30,7 @@ final class ListDecoder {
     int form = in.u8();
     return switch (form) {
       case ListEncoder.COLUMNS -> matrix(in, shape, kind == ListKind.VALUES, offsets, count);
-      case ListEncoder.DELTAS -> distances(in, count);
+      case ListEncoder.DELTAS -> deltas(in, count);
       case ListEncoder.CHANGES -> changes(in, count);
       default ->
           throw new CorruptBytesException("unknown list encoding: " + form + " (expected: 0 to 2)");
@@ -46,7 +46,7 @@ final class ListDecoder {
       while (next < elements.length) {
         next += in.size();
         if (next < elements.length) {
-          for (int left = in.size(); left >= 0; left--) {
+          for (int remaining = in.size(); remaining >= 0; remaining--) {
             elements[next++] += in.zigzag();
           }
         }
@@ -64,7 +64,7 @@ final class ListDecoder {
     return (int) length;
   }
 
-  private static long[][] distances(ByteInput in, int count) {
+  private static long[][] deltas(ByteInput in, int count) {
     long[][] lists = new long[count][];
     long[] before = new long[0];
     for (int i = 0; i < count; i++) {
@@ -91,9 +91,9 @@ final class ListDecoder {
       Arrays.fill(lists, distinct[0]);
       return lists;
     }
-    int[] which = VectorColumns.decodeInts(decoder, in, count);
+    int[] listIndexes = VectorColumns.decodeInts(decoder, in, count);
     for (int i = 0; i < count; i++) {
-      lists[i] = distinct[which[i]];
+      lists[i] = distinct[listIndexes[i]];
     }
     return lists;
   }

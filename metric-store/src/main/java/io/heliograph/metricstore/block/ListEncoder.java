@@ -60,9 +60,9 @@ final class ListEncoder {
 
   private void putBoundaries(SeriesPoints points, int list, ByteOutput out) {
     List<long[]> distinct = new ArrayList<>();
-    long[] which = new long[points.size()];
-    for (int i = 0; i < which.length; i++) {
-      which[i] = indexOf(distinct, points.list(list, i));
+    long[] listIndexes = new long[points.size()];
+    for (int i = 0; i < listIndexes.length; i++) {
+      listIndexes[i] = indexOf(distinct, points.list(list, i));
     }
     out.varint(distinct.size());
     for (long[] boundaries : distinct) {
@@ -72,7 +72,7 @@ final class ListEncoder {
       }
     }
     if (distinct.size() > 1) {
-      VectorColumns.encode(encoder, which, which.length, out);
+      VectorColumns.encode(encoder, listIndexes, listIndexes.length, out);
     }
   }
 

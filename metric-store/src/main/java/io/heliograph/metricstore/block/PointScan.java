@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 public final class PointScan {
 
-  private static final int KEPT_TIMES_MAX = 1 << 18;
+  private static final int CACHED_TIMES_MAX = 1 << 18;
 
   /** Exemplar pages are expensive to decompress, and a merge revisits them in another order. */
   private static final int EXEMPLAR_PAGES_MAX = 32;
@@ -37,13 +37,13 @@ public final class PointScan {
   private final Map<Integer, long[]> timeColumns = new HashMap<>();
   private final Map<Integer, TimeHours> timeHours = new HashMap<>();
   private final ChunkPages pages;
-  private final KeptFrames summaryPages = new KeptFrames(1);
-  private final KeptFrames timePages = new KeptFrames(1);
-  private final KeptFrames exemplarPages = new KeptFrames(EXEMPLAR_PAGES_MAX);
+  private final FrameCache summaryPages = new FrameCache(1);
+  private final FrameCache timePages = new FrameCache(1);
+  private final FrameCache exemplarPages = new FrameCache(EXEMPLAR_PAGES_MAX);
   private final IntFunction<long[]> timeColumnByNumber = this::timeColumn;
   private int lastColumn = -1;
   private long[] lastTimes = new long[0];
-  private int keptTimes;
+  private int cachedTimes;
   private long pagesRead;
   private long bytesRead;
 
@@ -153,19 +153,19 @@ public final class PointScan {
   }
 
   private long[] findTimeColumn(int column) {
-    long[] known = timeColumns.get(column);
-    if (known != null) {
-      return known;
+    long[] cached = timeColumns.get(column);
+    if (cached != null) {
+      return cached;
     }
     byte[] bytes = timePages.at(index.pageOffsets[index.timePages[column]], false);
     ByteInput in = new ByteInput(bytes, index.timeOffsets[column]);
     long[] decoded = TimeColumnWriter.decodeShared(times, in, index.timeCounts[column]);
-    if (keptTimes + decoded.length > KEPT_TIMES_MAX) {
+    if (cachedTimes + decoded.length > CACHED_TIMES_MAX) {
       timeColumns.clear();
-      keptTimes = 0;
+      cachedTimes = 0;
     }
     timeColumns.put(column, decoded);
-    keptTimes += decoded.length;
+    cachedTimes += decoded.length;
     return decoded;
   }
 
@@ -196,15 +196,15 @@ public final class PointScan {
   }
 
   private TimeHours timeHours(int column) {
-    TimeHours known = timeHours.get(column);
-    if (known == null) {
+    TimeHours cached = timeHours.get(column);
+    if (cached == null) {
       byte[] bytes = timePages.at(index.pageOffsets[index.timePages[column]], false);
       ByteInput in = new ByteInput(bytes, index.timeOffsets[column]);
       in.size();
-      known = TimeHours.decode(times, in);
-      timeHours.put(column, known);
+      cached = TimeHours.decode(times, in);
+      timeHours.put(column, cached);
     }
-    return known;
+    return cached;
   }
 
   private SeriesPoints withExemplars(int row, SeriesPoints points) {
@@ -237,19 +237,19 @@ public final class PointScan {
   }
 
   /** A cache of the most recently read frames. */
-  private final class KeptFrames {
+  private final class FrameCache {
 
     private final int max;
     private final Map<Long, byte[]> payloads = new LinkedHashMap<>();
 
-    KeptFrames(int max) {
+    FrameCache(int max) {
       this.max = max;
     }
 
     byte[] at(long offset, boolean isCompressed) {
-      byte[] known = payloads.get(offset);
-      if (known != null) {
-        return known;
+      byte[] cached = payloads.get(offset);
+      if (cached != null) {
+        return cached;
       }
       byte[] payload = isCompressed ? block.compressedFrame(offset) : block.frame(offset);
       countPage(payload.length);

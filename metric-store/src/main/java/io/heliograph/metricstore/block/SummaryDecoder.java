@@ -28,12 +28,12 @@ final class SummaryDecoder {
 
   private List<PointSummary> summaries(ByteInput in, TimeHours hours) {
     int form = in.u8();
-    boolean rises = (form & BlockSummaryWriter.RISES) != 0;
+    boolean isNonDecreasing = (form & BlockSummaryWriter.RISES) != 0;
     long start =
         (form & BlockSummaryWriter.HAS_START) == 0 ? 0 : hours.firstTimes()[0] + in.zigzag();
     double[] ends = doubles(in, 2 * hours.size());
     double[] sums = doubles(in, hours.size());
-    double[] extremes = rises ? ends : doubles(in, 2 * hours.size());
+    double[] extremes = isNonDecreasing ? ends : doubles(in, 2 * hours.size());
     List<PointSummary> summaries = new ArrayList<>(hours.size());
     for (int hour = 0; hour < hours.size(); hour++) {
       summaries.add(
@@ -47,7 +47,7 @@ final class SummaryDecoder {
               extremes[2 * hour],
               extremes[2 * hour + 1],
               sums[hour],
-              rises ? 0 : Double.NaN));
+              isNonDecreasing ? 0 : Double.NaN));
     }
     return summaries;
   }

@@ -93,7 +93,7 @@ final class TimeColumnWriter {
     Key key = new Key(resource, count, hash(times, count));
     Integer known = byTimes.get(key);
     if (known != null && Arrays.equals(decode(known), 0, count, times, 0, count)) {
-      return whole(known, resource, times, count);
+      return cacheWholeMatch(known, resource, times, count);
     }
     Match partial = partialMatch(resource, times, count);
     if (!(partial instanceof Match.None)) {
@@ -101,10 +101,10 @@ final class TimeColumnWriter {
     }
     int column = add(resource, times, count);
     byTimes.put(key, column);
-    return whole(column, resource, times, count);
+    return cacheWholeMatch(column, resource, times, count);
   }
 
-  private Match whole(int column, int resource, long[] times, int count) {
+  private Match cacheWholeMatch(int column, int resource, long[] times, int count) {
     last = new Match.Whole(column);
     lastResource = resource;
     lastTimes = Arrays.copyOf(times, count);

@@ -18,7 +18,7 @@ import java.util.Optional;
 record TimeHours(int[] counts, long[] firstTimes, long[] lastTimes) {
 
   /** With fewer points per hour, summaries would be too large relative to the points. */
-  private static final int LEAST_TIMES = 100;
+  private static final int POINTS_PER_HOUR_MIN = 100;
 
   /** Two numbers per hour must fit into one vector. */
   private static final int MAX_HOURS = VectorEncoder.LENGTH / 2;
@@ -30,7 +30,7 @@ record TimeHours(int[] counts, long[] firstTimes, long[] lastTimes) {
    */
   static Optional<TimeHours> of(long[] times, int count) {
     long hours = PointSummary.hourOf(times[count - 1]) - PointSummary.hourOf(times[0]) + 1;
-    if (hours > MAX_HOURS || count < hours * LEAST_TIMES) {
+    if (hours > MAX_HOURS || count < hours * POINTS_PER_HOUR_MIN) {
       return Optional.empty();
     }
     int[] counts = new int[(int) hours];

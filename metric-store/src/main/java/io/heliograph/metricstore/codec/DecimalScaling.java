@@ -54,11 +54,11 @@ final class DecimalScaling {
   private DecimalScaling() {}
 
   /**
-   * The smallest number of decimal places, at least {@code least}, that represents a finite value
+   * The smallest number of decimal places, at least {@code minDigits}, that represents a finite value
    * exactly; greater than {@link #QUICK_DIGITS_MAX} if that many are not enough.
    */
-  static int digits(double value, int least) {
-    int digits = least;
+  static int digits(double value, int minDigits) {
+    int digits = minDigits;
     while (digits <= QUICK_DIGITS_MAX && !hasDigits(value, digits)) {
       digits++;
     }

@@ -58,7 +58,7 @@ final class DecimalVector {
     return digits > DecimalScaling.QUICK_DIGITS_MAX ? 0 : DecimalScaling.pairOfDigits(digits);
   }
 
-  /** Whether all values are whole numbers that the pair 0 holds, so that no other is better. */
+  /** Whether all values are integers that pair 0 can represent, so that no other pair is better. */
   static boolean areWhole(long[] bits, int count) {
     for (int i = 0; i < count; i++) {
       double value = Double.longBitsToDouble(bits[i]);
@@ -94,7 +94,7 @@ final class DecimalVector {
         quotient = DecimalScaling.round(scaled);
         residual = bits[i] - Double.doubleToRawLongBits(quotient * factor * inversePower);
       }
-      if (!(Math.abs(scaled) < DecimalScaling.MAX_QUOTIENT) || isLong(residual)) {
+      if (!(Math.abs(scaled) < DecimalScaling.MAX_QUOTIENT) || isTooWide(residual)) {
         exceptionPositions[exceptionCount] = i;
         exceptionBits[exceptionCount++] = bits[i];
         quotient = previous;
@@ -122,7 +122,7 @@ final class DecimalVector {
     }
   }
 
-  private static boolean isLong(long residual) {
+  private static boolean isTooWide(long residual) {
     return BitPacking.width(ZigZag.encode(residual)) > MAX_RESIDUAL_BITS;
   }
 
@@ -219,7 +219,7 @@ final class DecimalVector {
     return true;
   }
 
-  /** The pairs that are cheapest on a sample, whole numbers always among them. */
+  /** The pairs that are cheapest on a sample. */
   int[] candidates(long[] bits, int count) {
     int sampled = takeSample(bits, count);
     Arrays.fill(candidateCosts, Long.MAX_VALUE);
@@ -276,7 +276,7 @@ final class DecimalVector {
       }
       long quotient = DecimalScaling.round(scaled);
       long residual = sample[i] - Double.doubleToRawLongBits(quotient * factor * inversePower);
-      if (isLong(residual)) {
+      if (isTooWide(residual)) {
         cost += EXCEPTION_BITS;
         continue;
       }

@@ -85,13 +85,13 @@ final class DoubleBlocks {
 
   private void unpack(int from, int count, int width, long base) {
     int start = in.skip(BitPacking.sizeBytes(count, width));
-    int whole = BitPacking.inWholeWords(in.array(), start, count, width);
+    int fastPathCount = BitPacking.inWholeWords(in.array(), start, count, width);
     if (width <= BitPacking.FOUR_IN_WORD_WIDTH) {
-      unpackFours(start, from, whole, width, DecimalScaling.ROUNDER_BITS + base);
+      unpackFours(start, from, fastPathCount, width, DecimalScaling.ROUNDER_BITS + base);
     } else {
-      unpackOnes(start, from, whole, width, DecimalScaling.ROUNDER_BITS + base);
+      unpackOnes(start, from, fastPathCount, width, DecimalScaling.ROUNDER_BITS + base);
     }
-    for (int i = whole; i < count; i++) {
+    for (int i = fastPathCount; i < count; i++) {
       long number = BitPacking.at(in.array(), start, i, width);
       bits[from + i] = toBits(DecimalScaling.ROUNDER_BITS + base + number);
     }
@@ -110,13 +110,13 @@ final class DoubleBlocks {
 
   private long unpackSums(int from, int count, int width, long base, long sum) {
     int start = in.skip(BitPacking.sizeBytes(count, width));
-    int whole = BitPacking.inWholeWords(in.array(), start, count, width);
+    int fastPathCount = BitPacking.inWholeWords(in.array(), start, count, width);
     long shifted = DecimalScaling.ROUNDER_BITS + sum;
     shifted =
         width <= BitPacking.FOUR_IN_WORD_WIDTH
-            ? sumFours(start, from, whole, width, base, shifted)
-            : sumOnes(start, from, whole, width, base, shifted);
-    for (int i = whole; i < count; i++) {
+            ? sumFours(start, from, fastPathCount, width, base, shifted)
+            : sumOnes(start, from, fastPathCount, width, base, shifted);
+    for (int i = fastPathCount; i < count; i++) {
       shifted += base + BitPacking.at(in.array(), start, i, width);
       bits[from + i] = toBits(shifted);
     }

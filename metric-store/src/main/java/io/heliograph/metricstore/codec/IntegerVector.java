@@ -14,7 +14,7 @@ final class IntegerVector {
 
   private final MiniBlocks miniBlocks = new MiniBlocks();
   private final long[] differences = new long[VectorEncoder.LENGTH];
-  private final long[] curvatures = new long[VectorEncoder.LENGTH];
+  private final long[] secondDifferences = new long[VectorEncoder.LENGTH];
   private final long[] distances = new long[VectorEncoder.LENGTH];
 
   private Scheme scheme = Scheme.CONST;
@@ -47,9 +47,9 @@ final class IntegerVector {
   /**
    * Chooses the cheapest scheme and returns its size.
    *
-   * @param onLine whether the values may be nearly linear, like timestamps
+   * @param mayBeLinear whether the values may be nearly linear, like timestamps
    */
-  int plan(long[] values, int count, boolean onLine) {
+  int plan(long[] values, int count, boolean mayBeLinear) {
     differences(values, count);
     if (count < 2 || allEqual(differences, count - 1)) {
       scheme = count < 2 || differences[0] == 0 ? Scheme.CONST : Scheme.LINEAR;
@@ -62,11 +62,11 @@ final class IntegerVector {
       }
     }
     for (int i = 0; i < count - 2; i++) {
-      curvatures[i] = differences[i + 1] - differences[i];
+      secondDifferences[i] = differences[i + 1] - differences[i];
     }
     int shared = signedSize(values[0]) + (factor > 1 ? ByteOutput.varintLength(factor) : 0);
     int best = planDifferences(count, shared);
-    if (onLine) {
+    if (mayBeLinear) {
       best = planGrid(values, count, shared, best);
     }
     return planRange(values, count, planDistances(values, count, shared, best));
@@ -83,7 +83,7 @@ final class IntegerVector {
     int curved =
         shared
             + signedSize(differences[0])
-            + miniBlocks.sizeBytes(curvatures, 0, count - 2, Form.ZIGZAG);
+            + miniBlocks.sizeBytes(secondDifferences, 0, count - 2, Form.ZIGZAG);
     if (curved < best) {
       best = curved;
       scheme = Scheme.DELTA2;
@@ -124,7 +124,7 @@ final class IntegerVector {
 
   /** For wide, unordered values, where a base per mini-block would not help. */
   private int planRange(long[] values, int count, int best) {
-    long origin = least(values, count);
+    long origin = min(values, count);
     if (!distancesFrom(origin, values, count)) {
       return best;
     }
@@ -139,19 +139,19 @@ final class IntegerVector {
     return size;
   }
 
-  private static long least(long[] values, int count) {
-    long least = values[0];
+  private static long min(long[] values, int count) {
+    long min = values[0];
     for (int i = 1; i < count; i++) {
-      least = Math.min(least, values[i]);
+      min = Math.min(min, values[i]);
     }
-    return least;
+    return min;
   }
 
   /**
    * Writes the values as last planned, without the header byte. They must be the planned values.
    */
   void encode(long[] values, int count, ByteOutput out) {
-    long origin = scheme == Scheme.RANGE ? least(values, count) : values[0];
+    long origin = scheme == Scheme.RANGE ? min(values, count) : values[0];
     out.zigzag(origin);
     if (hasFactor()) {
       out.varint(factor);
@@ -163,7 +163,7 @@ final class IntegerVector {
       case DELTA_FOR -> miniBlocks.encode(differences, 0, count - 1, Form.BASED, out);
       case DELTA2 -> {
         out.zigzag(differences[0]);
-        miniBlocks.encode(curvatures, 0, count - 2, Form.ZIGZAG, out);
+        miniBlocks.encode(secondDifferences, 0, count - 2, Form.ZIGZAG, out);
       }
       case FOR -> {
         distancesFrom(values[0], values, count);

@@ -187,25 +187,25 @@ final class MiniBlocks {
   }
 
   private int planBased(long[] values, int from, int count) {
-    long least = Long.MAX_VALUE;
-    long second = Long.MAX_VALUE;
+    long smallest = Long.MAX_VALUE;
+    long secondSmallest = Long.MAX_VALUE;
     for (int i = from; i < from + count; i++) {
       long value = values[i];
-      if (value < least) {
-        second = least;
-        least = value;
-      } else if (value < second) {
-        second = value;
+      if (value < smallest) {
+        secondSmallest = smallest;
+        smallest = value;
+      } else if (value < secondSmallest) {
+        secondSmallest = value;
       }
     }
-    int size = distances(values, from, count, least, numbers);
+    int size = distances(values, from, count, smallest, numbers);
     int header = bestHeader;
-    base = least;
-    if (count > 2 && second != least) {
-      int otherSize = distances(values, from, count, second, alternative);
+    base = smallest;
+    if (count > 2 && secondSmallest != smallest) {
+      int otherSize = distances(values, from, count, secondSmallest, alternative);
       if (otherSize < size) {
         System.arraycopy(alternative, 0, numbers, 0, count);
-        base = second;
+        base = secondSmallest;
         return otherSize;
       }
     }
@@ -234,8 +234,8 @@ final class MiniBlocks {
     int exceptions = 0;
     for (int width = widest - 1; width >= 0; width--) {
       exceptions += widths[width + 1];
-      int each = 1 + (widest - width + 6) / 7;
-      int size = 2 + BitPacking.sizeBytes(count, width) + exceptions * each;
+      int bytesPerException = 1 + (widest - width + 6) / 7;
+      int size = 2 + BitPacking.sizeBytes(count, width) + exceptions * bytesPerException;
       if (size < best) {
         best = size;
         bestHeader = width | EXCEPTIONS_FLAG;

@@ -8,7 +8,7 @@ import java.util.Arrays;
 public final class VectorColumns {
 
   /** Maximum number of values to allocate before decoding the first one. */
-  private static final int AT_ONCE = 1 << 20;
+  private static final int INITIAL_CAPACITY_MAX = 1 << 20;
 
   private VectorColumns() {}
 
@@ -20,7 +20,7 @@ public final class VectorColumns {
 
   /** Decodes {@code count} values. A corrupt count exhausts the input, not the memory. */
   public static long[] decode(VectorDecoder decoder, ByteInput in, int count) {
-    long[] values = new long[Math.min(count, AT_ONCE)];
+    long[] values = new long[Math.min(count, INITIAL_CAPACITY_MAX)];
     for (int from = 0; from < count; from += VectorEncoder.LENGTH) {
       if (from == values.length) {
         values = Arrays.copyOf(values, (int) Math.min(count, 2L * from));

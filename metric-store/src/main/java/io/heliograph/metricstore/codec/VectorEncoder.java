@@ -32,7 +32,7 @@ public final class VectorEncoder {
   private final DictionaryVector dictionary = new DictionaryVector();
   private final MiniBlocks miniBlocks = new MiniBlocks();
   private final long[] vector = new long[LENGTH];
-  private final long[] chain = new long[LENGTH];
+  private final long[] xorValues = new long[LENGTH];
   private int lastPair = NO_PAIR;
   private double lastBytesPerValue;
   private int xorShift;
@@ -51,12 +51,12 @@ public final class VectorEncoder {
     encodeIntegers(values, from, count, effort == Effort.FULL, out);
   }
 
-  private void encodeIntegers(long[] values, int from, int count, boolean onLine, ByteOutput out) {
+  private void encodeIntegers(long[] values, int from, int count, boolean mayBeLinear, ByteOutput out) {
     System.arraycopy(values, from, vector, 0, count);
     int size =
         effort == Effort.FAST
             ? integers.planQuickly(vector, count)
-            : integers.plan(vector, count, onLine);
+            : integers.plan(vector, count, mayBeLinear);
     if (effort == Effort.FULL && integers.scheme() != Scheme.CONST) {
       int dictionarySize = dictionary.plan(vector, count, size);
       if (dictionarySize < size) {
@@ -88,12 +88,12 @@ public final class VectorEncoder {
         effort == Effort.FULL || decimalSize == Integer.MAX_VALUE
             ? planXor(count)
             : Integer.MAX_VALUE;
-    int least = Math.min(Math.min(decimalSize, dictionarySize), xorSize);
-    if (least >= count * Long.BYTES) {
+    int minSize = Math.min(Math.min(decimalSize, dictionarySize), xorSize);
+    if (minSize >= count * Long.BYTES) {
       putRaw(count, out);
-    } else if (decimalSize == least) {
+    } else if (decimalSize == minSize) {
       decimals.encode(count, integers, miniBlocks, out);
-    } else if (dictionarySize == least) {
+    } else if (dictionarySize == minSize) {
       out.u8(Scheme.DICT.code());
       dictionary.encode(count, out);
     } else {
@@ -141,25 +141,25 @@ public final class VectorEncoder {
     long previous = vector[0];
     long any = 0;
     for (int i = 1; i < count; i++) {
-      chain[i - 1] = vector[i] ^ previous;
-      any |= chain[i - 1];
+      xorValues[i - 1] = vector[i] ^ previous;
+      any |= xorValues[i - 1];
       previous = vector[i];
     }
     int shift = Long.numberOfTrailingZeros(any);
     for (int i = 0; i < count - 1; i++) {
-      chain[i] >>>= shift;
+      xorValues[i] >>>= shift;
     }
     xorShift = shift;
     return 2
         + ByteOutput.varintLength(Long.reverseBytes(vector[0]))
-        + miniBlocks.sizeBytes(chain, 0, count - 1, Form.UNSIGNED);
+        + miniBlocks.sizeBytes(xorValues, 0, count - 1, Form.UNSIGNED);
   }
 
   private void putXor(int count, ByteOutput out) {
     out.u8(Scheme.XOR.code());
     out.doubleBits(vector[0]);
     out.u8(xorShift);
-    miniBlocks.encode(chain, 0, count - 1, Form.UNSIGNED, out);
+    miniBlocks.encode(xorValues, 0, count - 1, Form.UNSIGNED, out);
   }
 
   private void putRaw(int count, ByteOutput out) {

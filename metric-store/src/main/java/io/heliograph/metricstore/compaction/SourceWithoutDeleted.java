@@ -38,8 +38,8 @@ public final class SourceWithoutDeleted implements MergeSource {
   @Override
   public SeriesPoints read(int series) {
     SeriesPoints all = source.read(series);
-    List<SeriesPoints> left = new ArrayList<>();
-    deleted.forEachRemaining(series, all, left::add);
-    return SeriesPoints.join(all.shape(), left);
+    List<SeriesPoints> remaining = new ArrayList<>();
+    deleted.forEachRemaining(series, all, remaining::add);
+    return SeriesPoints.join(all.shape(), remaining);
   }
 }

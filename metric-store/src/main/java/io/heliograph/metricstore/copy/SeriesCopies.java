@@ -47,16 +47,16 @@ public final class SeriesCopies implements SeriesIndex {
   }
 
   public void add(SeriesCopyBatch batch) {
-    int[][] known = new int[PartKind.COUNT][batch.parts().size()];
-    Arrays.stream(known).forEach(ofKind -> Arrays.fill(ofKind, -1));
+    int[][] ordinalCache = new int[PartKind.COUNT][batch.parts().size()];
+    Arrays.stream(ordinalCache).forEach(ofKind -> Arrays.fill(ofKind, -1));
     for (SeriesCopyBatch.Entry entry : batch.series()) {
       int[] ordinals = new int[PartKind.COUNT];
       for (int kind = 0; kind < PartKind.COUNT; kind++) {
         int part = entry.parts()[kind];
-        if (known[kind][part] < 0) {
-          known[kind][part] = ordinal(dictionaries.get(kind), batch.parts().get(part));
+        if (ordinalCache[kind][part] < 0) {
+          ordinalCache[kind][part] = ordinal(dictionaries.get(kind), batch.parts().get(part));
         }
-        ordinals[kind] = known[kind][part];
+        ordinals[kind] = ordinalCache[kind][part];
       }
       copies.add(new Copy(ordinals, entry, batch.timeColumns()));
       pointBytes += entry.chunk().length;

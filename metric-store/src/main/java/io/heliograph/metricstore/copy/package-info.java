@@ -1,8 +1,7 @@
 /**
  * Series that one shard copies to another for the duration of a query.
  *
- * <p>Entry points: a {@link io.heliograph.metricstore.copy.SeriesCopyBatch} is the form in which
- * they travel, and {@link io.heliograph.metricstore.copy.SeriesCopies} indexes the received batches
+ * <p>Entry points: a {@link io.heliograph.metricstore.copy.SeriesCopyBatch} is their wire format, and {@link io.heliograph.metricstore.copy.SeriesCopies} indexes the received batches
  * so that a read can use them like a block.
  */
 @NullMarked

@@ -32,9 +32,9 @@ public final class DeletedPoints {
   }
 
   /** Whether a series may have deleted points between two times, both inclusive. */
-  public boolean hits(int series, long leastUnixNanos, long greatestUnixNanos) {
+  public boolean hits(int series, long minUnixNanos, long maxUnixNanos) {
     for (Part part : parts) {
-      if (part.deletion.meets(leastUnixNanos, greatestUnixNanos) && part.series.matches(series)) {
+      if (part.deletion.meets(minUnixNanos, maxUnixNanos) && part.series.matches(series)) {
         return true;
       }
     }
@@ -42,10 +42,10 @@ public final class DeletedPoints {
   }
 
   /** Whether a single deletion covers all points of a series between two times, both inclusive. */
-  public boolean hasAll(int series, long leastUnixNanos, long greatestUnixNanos) {
+  public boolean hasAll(int series, long minUnixNanos, long maxUnixNanos) {
     for (Part part : parts) {
-      if (part.deletion.contains(leastUnixNanos)
-          && part.deletion.contains(greatestUnixNanos)
+      if (part.deletion.contains(minUnixNanos)
+          && part.deletion.contains(maxUnixNanos)
           && part.series.matches(series)) {
         return true;
       }
@@ -70,10 +70,10 @@ public final class DeletedPoints {
 
   /** Passes the points that remain after the given deletions to the sink, in non-empty runs. */
   public static void forEachRemaining(
-      List<PointDeletion> hitting, SeriesPoints points, Consumer<SeriesPoints> sink) {
+      List<PointDeletion> matching, SeriesPoints points, Consumer<SeriesPoints> sink) {
     int from = 0;
     for (int i = 0; i <= points.size(); i++) {
-      if (i == points.size() || isIn(hitting, points.timeUnixNanos(i))) {
+      if (i == points.size() || isIn(matching, points.timeUnixNanos(i))) {
         if (from < i) {
           sink.accept(points.slice(from, i));
         }

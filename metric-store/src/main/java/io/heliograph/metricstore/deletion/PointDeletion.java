@@ -28,8 +28,8 @@ public record PointDeletion(
   }
 
   /** Whether a point between two times, both inclusive, may be deleted. */
-  public boolean meets(long leastUnixNanos, long greatestUnixNanos) {
-    return greatestUnixNanos >= startUnixNanos
-        && (leastUnixNanos < endUnixNanos || endUnixNanos == Long.MAX_VALUE);
+  public boolean meets(long minUnixNanos, long maxUnixNanos) {
+    return maxUnixNanos >= startUnixNanos
+        && (minUnixNanos < endUnixNanos || endUnixNanos == Long.MAX_VALUE);
   }
 }

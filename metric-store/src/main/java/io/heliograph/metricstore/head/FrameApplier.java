@@ -74,7 +74,7 @@ public final class FrameApplier {
       visitor.begin(generation, bounds, limited);
       frames.read(frame, position, ItemValidator::metrics, visitor);
       visitor.end();
-      return new Applied(visitor.taken, visitor.beyondLimits);
+      return new Applied(visitor.accepted, visitor.beyondLimits);
     } finally {
       generation.writeLock().unlock();
     }
@@ -96,7 +96,7 @@ public final class FrameApplier {
     private PointBuffer buffer = generation.buffer();
     private Bounds bounds = new Bounds(0, 0, new SeriesLimits(0, 0, () -> 0));
     private LimitedPoints limited = new LimitedPoints();
-    private long taken;
+    private long accepted;
     private long tooOld;
     private long tooNew;
     private long beyondLimits;
@@ -109,13 +109,13 @@ public final class FrameApplier {
     /** The flag of the last accepted point: {@link Presence#SHARE} or 0. */
     private int share;
 
-    void begin(Generation into, Bounds within, LimitedPoints limitedPoints) {
-      finder.begin(into, within.limits());
+    void begin(Generation into, Bounds frameBounds, LimitedPoints limitedPoints) {
+      finder.begin(into, frameBounds.limits());
       generation = into;
       buffer = into.buffer();
-      bounds = within;
+      bounds = frameBounds;
       limited = limitedPoints;
-      taken = 0;
+      accepted = 0;
       tooOld = 0;
       tooNew = 0;
       beyondLimits = 0;
@@ -253,7 +253,7 @@ public final class FrameApplier {
       }
       generation.observe(series, time, time);
       written.add(time);
-      taken++;
+      accepted++;
       return series;
     }
   }

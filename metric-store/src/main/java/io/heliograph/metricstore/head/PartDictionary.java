@@ -20,9 +20,9 @@ public final class PartDictionary {
   /** Bounds the alias table against exporters that shuffle their attributes. */
   private static final int ALIASES_PER_PART_MAX = 8;
 
-  private static final int ALIASES_FREE = 1024;
+  private static final int BASE_ALIASES_MAX = 1024;
 
-  private static final long ALIAS_BYTES_FREE = 256 << 10;
+  private static final long BASE_ALIAS_BYTES_MAX = 256 << 10;
 
   /** Memory of a part's hash and slot. */
   private static final int ENTRY_BYTES = 24;
@@ -98,8 +98,8 @@ public final class PartDictionary {
 
   /** Registers the bytes as an alias of a part, unless the alias table is full. */
   void addAlias(int hash, byte[] array, int offset, int length, int ordinal) {
-    if (aliases.size() < ALIASES_FREE + ALIASES_PER_PART_MAX * size
-        && aliases.sizeBytes() + length < ALIAS_BYTES_FREE + 2 * partBytes) {
+    if (aliases.size() < BASE_ALIASES_MAX + ALIASES_PER_PART_MAX * size
+        && aliases.sizeBytes() + length < BASE_ALIAS_BYTES_MAX + 2 * partBytes) {
       aliases.add(hash, array, offset, length, ordinal);
     }
   }

@@ -157,7 +157,7 @@ public final class PointBuffer {
       lastOfSeries = Arrays.copyOf(lastOfSeries, Math.max(series + 1, 2 * lastOfSeries.length));
     }
     Chunk chunk = chunks[chunkIndex];
-    int at = place(count);
+    int at = offsetInChunk(count);
     chunk.points[at] = time;
     chunk.points[at + VALUE] = value;
     chunk.points[at + SERIES] = (long) series << Integer.SIZE | lastOfSeries[series];
@@ -261,12 +261,12 @@ public final class PointBuffer {
     return Arrays.copyOf(found, length);
   }
 
-  private static int place(int point) {
+  private static int offsetInChunk(int point) {
     return (point & CHUNK - 1) * POINT_LONGS;
   }
 
   private long longAt(int point, int field) {
-    return chunks[point >>> CHUNK_SHIFT].points[place(point) + field];
+    return chunks[point >>> CHUNK_SHIFT].points[offsetInChunk(point) + field];
   }
 
   int series(int point) {
@@ -305,7 +305,6 @@ public final class PointBuffer {
 
   /** The OTLP bytes of a point that {@link #isEncoded}. */
   Slice encoded(int point, Slice target) {
-    long place = value(point);
-    return target.wrap(slabs[(int) (place >>> Integer.SIZE)], (int) place, startIndex(point));
+    long address = value(point); return target.wrap(slabs[(int) (address >>> Integer.SIZE)], (int) address, startIndex(point));
   }
 }

@@ -36,7 +36,7 @@ final class SeriesFinder {
   private Generation generation = new Generation(0);
   private SeriesLimits limits = new SeriesLimits(0, 0, () -> 0);
   private MetricType type = MetricType.GAUGE;
-  private boolean addsUp;
+  private boolean isSummable;
 
   /** The series that is expected next. */
   private int expected;
@@ -47,9 +47,9 @@ final class SeriesFinder {
   /** The canonical bytes of new parts, by kind. */
   private final byte[][] parts = new byte[PartKind.COUNT][];
 
-  void begin(Generation into, SeriesLimits within) {
+  void begin(Generation into, SeriesLimits frameLimits) {
     generation = into;
-    limits = within;
+    limits = frameLimits;
   }
 
   void resource(ResourceView resource) {
@@ -72,7 +72,7 @@ final class SeriesFinder {
 
   void metric(MetricView metric) {
     type = SeriesParts.type(metric);
-    addsUp = metric.temporality() == DELTA;
+    isSummable = metric.temporality() == DELTA;
     sent.reset();
     CanonicalOtlp.putMetricWithoutMetadata(sent, metric);
     putSent(OtlpTag.Metric.METADATA, metric.metadata());
@@ -149,7 +149,7 @@ final class SeriesFinder {
    * values cannot be summed or the overflow series also exceeds the limits.
    */
   int overflow() {
-    if (!addsUp) {
+    if (!isSummable) {
       return NONE;
     }
     parts[PartKind.ATTRIBUTES.index()] = OVERFLOW;

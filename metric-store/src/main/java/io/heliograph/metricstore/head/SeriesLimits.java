@@ -20,21 +20,21 @@ public final class SeriesLimits {
   /** The parts of a generation must fit one section of a block, which has at most 1 GiB. */
   private static final long PART_BYTES_MAX = 900L << 20;
 
-  private final int ofTenant;
-  private final int ofMetric;
+  private final int tenantLimit;
+  private final int metricLimit;
   private final IntSupplier allowance;
-  private int ofServer = UNKNOWN;
+  private int serverLimit = UNKNOWN;
   private Kind reached = Kind.METRIC;
 
   /**
-   * @param ofTenant maximum number of series in total
-   * @param ofMetric maximum number of series per metric
+   * @param tenantLimit maximum number of series in total
+   * @param metricLimit maximum number of series per metric
    * @param allowance the tenant's share of the server-wide limit, as a {@link Generation#weight};
    *     called only if the frame has a new series
    */
-  public SeriesLimits(int ofTenant, int ofMetric, IntSupplier allowance) {
-    this.ofTenant = ofTenant;
-    this.ofMetric = ofMetric;
+  public SeriesLimits(int tenantLimit, int metricLimit, IntSupplier allowance) {
+    this.tenantLimit = tenantLimit;
+    this.metricLimit = metricLimit;
     this.allowance = allowance;
   }
 
@@ -47,11 +47,11 @@ public final class SeriesLimits {
    * @param newPartBytes length of the series' parts that the generation does not have yet
    */
   boolean hasRoom(Generation generation, int seriesOfMetric, long newPartBytes) {
-    if (seriesOfMetric >= ofMetric) {
+    if (seriesOfMetric >= metricLimit) {
       reached = Kind.METRIC;
-    } else if (generation.seriesCount() >= ofTenant) {
+    } else if (generation.seriesCount() >= tenantLimit) {
       reached = Kind.TENANT;
-    } else if (!fits(generation, newPartBytes, ofServer())) {
+    } else if (!fits(generation, newPartBytes, serverLimit())) {
       reached = Kind.SERVER;
     } else {
       return true;
@@ -60,9 +60,9 @@ public final class SeriesLimits {
   }
 
   boolean hasRoomForOverflow(Generation generation, int seriesOfMetric, long newPartBytes) {
-    return generation.seriesCount() <= ofTenant + ofTenant / 10L
-        && seriesOfMetric <= ofMetric + ofMetric / 10L
-        && fits(generation, newPartBytes, ofServer() + ofServer() / 10L);
+    return generation.seriesCount() <= tenantLimit + tenantLimit / 10L
+        && seriesOfMetric <= metricLimit + metricLimit / 10L
+        && fits(generation, newPartBytes, serverLimit() + serverLimit() / 10L);
   }
 
   private static boolean fits(Generation generation, long newPartBytes, long weight) {
@@ -70,10 +70,10 @@ public final class SeriesLimits {
         && generation.partBytes() + newPartBytes <= PART_BYTES_MAX;
   }
 
-  private int ofServer() {
-    if (ofServer == UNKNOWN) {
-      ofServer = allowance.getAsInt();
+  private int serverLimit() {
+    if (serverLimit == UNKNOWN) {
+      serverLimit = allowance.getAsInt();
     }
-    return ofServer;
+    return serverLimit;
   }
 }

@@ -123,7 +123,7 @@ public final class AttributeCounts {
   /** Decodes the output of {@link #writeTo}. */
   public static AttributeCounts readFrom(ByteInput in) {
     AttributeCounts counts = new AttributeCounts();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       byte[] key = in.byteString();
       counts.add(key, 0, key.length, in.size());
     }

@@ -109,14 +109,14 @@ public final class ByteKeys {
     return capacity + (capacity >> 1);
   }
 
-  private void addSlab(int leastBytes) {
+  private void addSlab(int minBytes) {
     if (slabCount == SLAB_BYTES) {
       throw new IllegalStateException("keys are too large: " + HumanUnits.size(slabBytes));
     }
     if (slabCount == slabs.length) {
       slabs = Arrays.copyOf(slabs, 2 * slabCount);
     }
-    slabs[slabCount] = new byte[Math.max(SLAB_BYTES, leastBytes)];
+    slabs[slabCount] = new byte[Math.max(SLAB_BYTES, minBytes)];
     slabBytes += slabs[slabCount].length;
     slabCount++;
     slabUsed = 0;

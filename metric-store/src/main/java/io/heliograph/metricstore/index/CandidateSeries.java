@@ -45,7 +45,7 @@ final class CandidateSeries {
           metric + 1 == metricCount
               ? index.seriesCount()
               : firstFrom(PartKind.METRIC, metric + 1, from, index.seriesCount());
-      ofMetric(from, to, visitor);
+      scanMetric(from, to, visitor);
       from = to;
     }
   }
@@ -56,7 +56,7 @@ final class CandidateSeries {
   }
 
   /** Visits the series {@code [from, to)} of one metric, which are sorted by resource. */
-  private void ofMetric(int from, int to, IntConsumer visitor) {
+  private void scanMetric(int from, int to, IntConsumer visitor) {
     RowSet wanted = resources;
     if (wanted == null || (long) resourceCount * SEARCH_COST >= to - from) {
       scan(from, to, visitor);

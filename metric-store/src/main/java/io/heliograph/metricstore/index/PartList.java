@@ -8,13 +8,13 @@ import org.roaringbitmap.RoaringBitmap;
 /** An append-only list of ascending part ordinals. Confined to one thread. */
 final class PartList implements TermLookup.Parts {
 
-  private static final int FEW = 64;
+  private static final int ARRAY_SIZE_MAX = 64;
 
-  private int[] few = new int[4];
+  private int[] array = new int[4];
   private int size;
 
   /** Replaces the array once the list is long. */
-  private @Nullable RoaringBitmap many;
+  private @Nullable RoaringBitmap largeList;
 
   static PartList of(int part) {
     PartList list = new PartList();
@@ -31,42 +31,42 @@ final class PartList implements TermLookup.Parts {
     if (size > 0 && last() == part) {
       return;
     }
-    if (size == FEW) {
-      many = toBitmap();
-      few = new int[0];
+    if (size == ARRAY_SIZE_MAX) {
+      largeList = toBitmap();
+      array = new int[0];
     }
-    RoaringBitmap bitmap = many;
+    RoaringBitmap bitmap = largeList;
     if (bitmap != null) {
       bitmap.add(part);
     } else {
-      if (size == few.length) {
-        few = Arrays.copyOf(few, 2 * size);
+      if (size == array.length) {
+        array = Arrays.copyOf(array, 2 * size);
       }
-      few[size] = part;
+      array[size] = part;
     }
     size++;
   }
 
   private int last() {
-    RoaringBitmap bitmap = many;
-    return bitmap == null ? few[size - 1] : bitmap.last();
+    RoaringBitmap bitmap = largeList;
+    return bitmap == null ? array[size - 1] : bitmap.last();
   }
 
   @Override
   public void forEach(IntConsumer visitor) {
-    RoaringBitmap bitmap = many;
+    RoaringBitmap bitmap = largeList;
     if (bitmap != null) {
       bitmap.forEach((int part) -> visitor.accept(part));
       return;
     }
     for (int i = 0; i < size; i++) {
-      visitor.accept(few[i]);
+      visitor.accept(array[i]);
     }
   }
 
   /** The ordinals as a bitmap, which may be shared with this list. */
   RoaringBitmap toBitmap() {
-    RoaringBitmap bitmap = many;
-    return bitmap != null ? bitmap : RoaringBitmap.bitmapOf(Arrays.copyOf(few, size));
+    RoaringBitmap bitmap = largeList;
+    return bitmap != null ? bitmap : RoaringBitmap.bitmapOf(Arrays.copyOf(array, size));
   }
 }

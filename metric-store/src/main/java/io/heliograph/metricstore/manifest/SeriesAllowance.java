@@ -33,7 +33,7 @@ public record SeriesAllowance(int shards, Map<String, Integer> tenants) {
   }
 
   /**
-   * The series that a tenant may have in this shard. The server's own tenants are not shared.
+   * The series that a tenant may have in this shard. The limits of the server's own tenants are not divided among shards.
    *
    * @param limit its configured limit
    */
@@ -74,7 +74,7 @@ public record SeriesAllowance(int shards, Map<String, Integer> tenants) {
   static SeriesAllowance decode(ByteInput in) {
     int shards = in.size();
     Map<String, Integer> tenants = new HashMap<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       tenants.put(in.string(), in.size());
     }
     return new SeriesAllowance(shards, tenants);

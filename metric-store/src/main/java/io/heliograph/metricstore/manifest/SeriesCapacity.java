@@ -6,7 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
  * The number of series that a server can hold, for all tenants together.
  *
  * @param limit the server-wide series limit
- * @param ofHeap the number of series that fit into the heap; sizes merges, regardless of the limit
+ * @param ofHeap the number of series that fit into the heap; determines the size of merges, regardless of the limit
  */
 public record SeriesCapacity(int limit, int ofHeap) {
 
@@ -17,7 +17,7 @@ public record SeriesCapacity(int limit, int ofHeap) {
   private static final long HEAP_BYTES_PER_SERIES = 2048;
 
   private static final long HEAP_BYTES_WITHOUT_SERIES = 64L << 20;
-  private static final int LEAST_SERIES = 10_000;
+  private static final int SERIES_MIN = 10_000;
 
   public SeriesCapacity {
     checkArgument(limit > 0, "invalid series limit: %s (expected: > 0)", limit);
@@ -27,7 +27,7 @@ public record SeriesCapacity(int limit, int ofHeap) {
   /** The capacity of a heap, with the limit set to the number of series that fit. */
   public static SeriesCapacity of(long heapBytes) {
     long fitting = (heapBytes - HEAP_BYTES_WITHOUT_SERIES) / HEAP_BYTES_PER_SERIES;
-    int series = Math.clamp(fitting, LEAST_SERIES, Integer.MAX_VALUE);
+    int series = Math.clamp(fitting, SERIES_MIN, Integer.MAX_VALUE);
     return new SeriesCapacity(series, series);
   }
 

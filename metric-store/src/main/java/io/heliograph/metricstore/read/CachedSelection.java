@@ -13,7 +13,7 @@ final class CachedSelection<T> {
 
   private static final int ENTRY_BYTES = 1024;
   private static final int SERIES_BYTES = 112;
-  private static final int PLACE_BYTES = 16;
+  private static final int LOCATION_BYTES = 16;
 
   /** Selecting again is faster if new series outnumber both this limit and the selection. */
   private static final int ADDED_SERIES_MAX = 1024;
@@ -33,9 +33,9 @@ final class CachedSelection<T> {
     this.size = built.series().size();
     this.seriesCounts = seriesCounts;
     this.places = places(built.series(), seriesCounts.length);
-    long placeCount = Arrays.stream(places).mapToLong(pairs -> pairs.length / 2).sum();
+    long locationCount = Arrays.stream(places).mapToLong(pairs -> pairs.length / 2).sum();
     this.sizeBytes =
-        ENTRY_BYTES + built.sizeBytes() + (long) SERIES_BYTES * size + PLACE_BYTES * placeCount;
+        ENTRY_BYTES + built.sizeBytes() + (long) SERIES_BYTES * size + LOCATION_BYTES * locationCount;
   }
 
   static <T> CachedSelection<T> build(
@@ -59,8 +59,8 @@ final class CachedSelection<T> {
     ImmutableIntArray.Builder[] pairs = new ImmutableIntArray.Builder[sources];
     Arrays.setAll(pairs, _ -> ImmutableIntArray.builder());
     for (int position = 0; position < series.size(); position++) {
-      for (SelectedSeries.Place place : series.get(position).places()) {
-        pairs[place.source()].add(position).add(place.series());
+      for (SelectedSeries.Place location : series.get(position).places()) {
+        pairs[location.source()].add(position).add(location.series());
       }
     }
     return Arrays.stream(pairs).map(one -> one.build().toArray()).toArray(int[][]::new);

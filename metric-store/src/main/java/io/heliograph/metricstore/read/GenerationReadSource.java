@@ -110,15 +110,15 @@ final class GenerationReadSource implements ReadSource {
       Increment increment, int series, boolean withExemplars, Consumer<SeriesPoints> sink) {
     int row = increment.scan.index().rowOf(series);
     if (row >= 0) {
-      List<PointDeletion> hitting = deletionsOf(increment, series);
+      List<PointDeletion> matching = deletionsOf(increment, series);
       session.read(
           increment.scan,
           row,
           shape(series),
           withExemplars,
-          hitting.isEmpty()
+          matching.isEmpty()
               ? sink
-              : points -> DeletedPoints.forEachRemaining(hitting, points, sink));
+              : points -> DeletedPoints.forEachRemaining(matching, points, sink));
     }
   }
 
@@ -158,7 +158,7 @@ final class GenerationReadSource implements ReadSource {
   /** Reads the points that are still in memory. Afterwards, the increments cover all others. */
   private SeriesPoints inMemory(int series) {
     SeriesPoints.Builder recent = new SeriesPoints.Builder(shape(series), 8);
-    fromMemory(points -> generation.read(points.buffer(), points.count(), series, reader, recent));
+    visitBuffers(points -> generation.read(points.buffer(), points.count(), series, reader, recent));
     return recent.build();
   }
 
@@ -166,18 +166,18 @@ final class GenerationReadSource implements ReadSource {
    * Visits the buffers in memory, oldest first, after replacing any written ones with their
    * increments.
    */
-  private void fromMemory(Consumer<Frozen> reading) {
-    while (!isShown(reading)) {
-      followWritten();
+  private void visitBuffers(Consumer<Frozen> visitor) {
+    while (!tryVisitBuffers(visitor)) {
+      switchToIncrement();
     }
   }
 
   /** Visits the buffers in memory, or returns false if one has been written to an increment. */
-  private boolean isShown(Consumer<Frozen> reading) {
+  private boolean tryVisitBuffers(Consumer<Frozen> visitor) {
     generation.readLock().lock();
     try {
       if (inMemory.isEmpty() || inMemory.getFirst().buffer().increment().isEmpty()) {
-        inMemory.forEach(reading);
+        inMemory.forEach(visitor);
         return true;
       }
       return false;
@@ -187,7 +187,7 @@ final class GenerationReadSource implements ReadSource {
   }
 
   /** Runs without the lock, because loading an increment's index is slow and would block others. */
-  private void followWritten() {
+  private void switchToIncrement() {
     BlockReader increment = inMemory.removeFirst().buffer().increment().orElseThrow();
     session
         .openScan(increment)
@@ -196,8 +196,8 @@ final class GenerationReadSource implements ReadSource {
   }
 
   @Override
-  public void summaries(int series, SummaryRequest need, Consumer<PointSummary> sink) {
-    read(series, false, points -> PointSummary.between(points, need.cutsUnixNanos()).forEach(sink));
+  public void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink) {
+    read(series, false, points -> PointSummary.between(points, request.cutsUnixNanos()).forEach(sink));
   }
 
   @Override
@@ -233,7 +233,7 @@ final class GenerationReadSource implements ReadSource {
   public void exemplarsOfTrace(long traceHigh, long traceLow, Consumer<StoredExemplar> sink) {
     List<StoredExemplar> recent = new ArrayList<>();
 
-    fromMemory(points ->
+    visitBuffers(points ->
         generation.forEachExemplarPoint(
             points.buffer(),
             points.count(),

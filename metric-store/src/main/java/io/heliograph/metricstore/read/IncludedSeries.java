@@ -11,9 +11,9 @@ final class IncludedSeries {
 
   private final SeriesOwnership ownership;
   private final TermExtractor parts = new TermExtractor();
-  private final IdentityHashMap<byte[], Boolean> areShares = new IdentityHashMap<>();
-  private final IdentityHashMap<byte[], Boolean> ofShares = new IdentityHashMap<>();
-  private final IdentityHashMap<byte[], Boolean> ofOthers = new IdentityHashMap<>();
+  private final IdentityHashMap<byte[], Boolean> isShareByScope = new IdentityHashMap<>();
+  private final IdentityHashMap<byte[], Boolean> includedShares = new IdentityHashMap<>();
+  private final IdentityHashMap<byte[], Boolean> includedOthers = new IdentityHashMap<>();
 
   IncludedSeries(SeriesOwnership ownership) {
     this.ownership = ownership;
@@ -21,9 +21,9 @@ final class IncludedSeries {
 
   boolean includes(SeriesIndex index, int series) {
     boolean isShare =
-        areShares.computeIfAbsent(
+        isShareByScope.computeIfAbsent(
             SelectedSeries.part(index, PartKind.SCOPE, series), SpanShares::isScope);
-    return (isShare ? ofShares : ofOthers)
+    return (isShare ? includedShares : includedOthers)
         .computeIfAbsent(
             SelectedSeries.part(index, PartKind.RESOURCE, series),
             resource -> ownership.includes(parts.attributes(PartKind.RESOURCE, resource), isShare));

@@ -116,7 +116,7 @@ public final class ReadSession implements AutoCloseable {
   private @Nullable ReadMetricNames reads;
 
   /** The metric parts that are already recorded. */
-  private final Set<byte[]> notedMetrics = Collections.newSetFromMap(new IdentityHashMap<>(4));
+  private final Set<byte[]> recordedMetrics = Collections.newSetFromMap(new IdentityHashMap<>(4));
 
   /** Null if the read includes all of the store's series. */
   private final @Nullable IncludedSeries included;
@@ -290,7 +290,7 @@ public final class ReadSession implements AutoCloseable {
   }
 
   private void note(SelectedSeries series) {
-    if (reads != null && notedMetrics.add(series.parts().metric())) {
+    if (reads != null && recordedMetrics.add(series.parts().metric())) {
       reads.add(series.parts().metricMessage().name());
     }
   }
@@ -462,13 +462,13 @@ public final class ReadSession implements AutoCloseable {
   }
 
   /** The time of the oldest point of a series in one source. */
-  long firstTime(SelectedSeries.Place place) {
-    return sources.get(place.source()).firstTime(place.series());
+  long firstTime(SelectedSeries.Place location) {
+    return sources.get(location.source()).firstTime(location.series());
   }
 
   /** The time of the newest point of a series in one source. */
-  public long lastTime(SelectedSeries.Place place) {
-    return sources.get(place.source()).lastTime(place.series());
+  public long lastTime(SelectedSeries.Place location) {
+    return sources.get(location.source()).lastTime(location.series());
   }
 
   /** The points of a series in the range, in time order; possibly empty. */
@@ -486,10 +486,10 @@ public final class ReadSession implements AutoCloseable {
     budget.checkTime();
     note(series);
     List<SeriesPoints> shares = new ArrayList<>();
-    for (SelectedSeries.Place place : series.places()) {
+    for (SelectedSeries.Place location : series.places()) {
       sources
-          .get(place.source())
-          .read(place.series(), withExemplars, series.isAdded() ? shares::add : sink);
+          .get(location.source())
+          .read(location.series(), withExemplars, series.isAdded() ? shares::add : sink);
     }
     if (!shares.isEmpty()) {
       SeriesPoints sums = SeriesPoints.join(series.shape(), shares);
@@ -516,7 +516,7 @@ public final class ReadSession implements AutoCloseable {
   void readNumbers(PointScan scan, int row, NumberBuffer into) {
     if (scan.index().overlaps(row, startUnixNanos, endUnixNanos)) {
       int before = into.size();
-      fromPages(scan, () -> scan.readNumbers(row, startUnixNanos, endUnixNanos, into));
+      readPages(scan, () -> scan.readNumbers(row, startUnixNanos, endUnixNanos, into));
       unchargedNumbers += into.size() - before;
     }
   }
@@ -544,18 +544,18 @@ public final class ReadSession implements AutoCloseable {
   }
 
   /** Summaries of a series' numbers in the range, oldest first. */
-  List<PointSummary> summaries(SelectedSeries series, SummaryRequest need) {
+  List<PointSummary> summaries(SelectedSeries series, SummaryRequest request) {
     budget.checkTime();
     note(series);
     List<PointSummary> found = new ArrayList<>();
-    for (SelectedSeries.Place place : series.places()) {
-      sources.get(place.source()).summaries(place.series(), need, found::add);
+    for (SelectedSeries.Place location : series.places()) {
+      sources.get(location.source()).summaries(location.series(), request, found::add);
     }
     found.sort(Comparator.comparingLong(PointSummary::firstTimeUnixNanos));
     // Points that were resent late are in two sources. Only the points can resolve duplicates.
     return areDisjoint(found)
         ? found
-        : PointSummary.between(read(series, false), need.cutsUnixNanos());
+        : PointSummary.between(read(series, false), request.cutsUnixNanos());
   }
 
   private static boolean areDisjoint(List<PointSummary> inOrder) {
@@ -571,8 +571,8 @@ public final class ReadSession implements AutoCloseable {
   void times(SelectedSeries series, Consumer<long[]> sink) {
     budget.checkTime();
     note(series);
-    for (SelectedSeries.Place place : series.places()) {
-      sources.get(place.source()).times(place.series(), sink);
+    for (SelectedSeries.Place location : series.places()) {
+      sources.get(location.source()).times(location.series(), sink);
     }
   }
 
@@ -584,21 +584,21 @@ public final class ReadSession implements AutoCloseable {
       boolean withExemplars,
       Consumer<SeriesPoints> sink) {
     if (scan.index().overlaps(row, startUnixNanos, endUnixNanos)) {
-      fromPages(
+      readPages(
           scan,
-          () -> show(scan.read(row, shape, withExemplars, startUnixNanos, endUnixNanos), sink));
+          () -> emit(scan.read(row, shape, withExemplars, startUnixNanos, endUnixNanos), sink));
     }
   }
 
   /** Passes the numbers of a block's row in a subrange to the sink, if there are any. */
   void read(
-      PointScan scan, int row, long partUnixNanos, long partEnd, Consumer<SeriesPoints> sink) {
-    long from = Math.max(partUnixNanos, startUnixNanos);
-    long to = Math.min(partEnd, endUnixNanos);
-    fromPages(scan, () -> show(scan.read(row, PointShape.NUMBER, false, from, to), sink));
+      PointScan scan, int row, long subrangeStartUnixNanos, long subrangeEndUnixNanos, Consumer<SeriesPoints> sink) {
+    long from = Math.max(subrangeStartUnixNanos, startUnixNanos);
+    long to = Math.min(subrangeEndUnixNanos, endUnixNanos);
+    readPages(scan, () -> emit(scan.read(row, PointShape.NUMBER, false, from, to), sink));
   }
 
-  private void show(SeriesPoints points, Consumer<SeriesPoints> sink) {
+  private void emit(SeriesPoints points, Consumer<SeriesPoints> sink) {
     charge(points.size(), points.sizeBytes());
     if (points.size() > 0) {
       sink.accept(points);
@@ -608,17 +608,17 @@ public final class ReadSession implements AutoCloseable {
   /** A block's stored summaries of a row; empty if it has none. */
   List<PointSummary> summaries(PointScan scan, int row) {
     List<PointSummary> found = new ArrayList<>();
-    fromPages(scan, () -> found.addAll(scan.summaries(row)));
+    readPages(scan, () -> found.addAll(scan.summaries(row)));
     return found;
   }
 
   /** Passes the timestamps of a block's row to the sink. */
   void times(PointScan scan, int row, Consumer<long[]> sink) {
-    fromPages(scan, () -> sink.accept(scan.times(row)));
+    readPages(scan, () -> sink.accept(scan.times(row)));
   }
 
   /** Runs a read of a block and counts its pages. Corrupt data is skipped. */
-  private void fromPages(PointScan scan, Runnable reading) {
+  private void readPages(PointScan scan, Runnable reading) {
     if (scan.block().remote().isPresent() && unreachable.contains(scan.block())) {
       return;
     }
@@ -641,7 +641,7 @@ public final class ReadSession implements AutoCloseable {
     int from = points.indexOf(startUnixNanos);
     int to = points.indexOf(endUnixNanos);
     if (from < to) {
-      show(points.slice(from, to), sink);
+      emit(points.slice(from, to), sink);
     }
   }
 

@@ -42,7 +42,7 @@ public sealed interface ReadSource
   IndexKey key();
 
   /** Passes summaries of a number series' points in the range to the sink. */
-  void summaries(int series, SummaryRequest need, Consumer<PointSummary> sink);
+  void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink);
 
   /** Passes a series' timestamps to the sink, possibly including some outside the range. */
   void times(int series, Consumer<long[]> sink);

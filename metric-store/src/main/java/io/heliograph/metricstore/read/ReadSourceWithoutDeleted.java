@@ -48,7 +48,7 @@ final class ReadSourceWithoutDeleted implements ReadSource {
     return source.lastTime(series);
   }
 
-  private boolean isHit(int series) {
+  private boolean mayHaveDeletedPoints(int series) {
     return deleted.hits(series, source.firstTime(series), source.lastTime(series));
   }
 
@@ -57,12 +57,12 @@ final class ReadSourceWithoutDeleted implements ReadSource {
     source.read(
         series,
         withExemplars,
-        isHit(series) ? points -> deleted.forEachRemaining(series, points, sink) : sink);
+        mayHaveDeletedPoints(series) ? points -> deleted.forEachRemaining(series, points, sink) : sink);
   }
 
   @Override
   public void readNumbers(int series, NumberBuffer into) {
-    if (isHit(series)) {
+    if (mayHaveDeletedPoints(series)) {
       read(series, false, into::add);
     } else {
       source.readNumbers(series, into);
@@ -75,14 +75,14 @@ final class ReadSourceWithoutDeleted implements ReadSource {
   }
 
   @Override
-  public void summaries(int series, SummaryRequest need, Consumer<PointSummary> sink) {
-    if (isHit(series)) {
+  public void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink) {
+    if (mayHaveDeletedPoints(series)) {
       read(
           series,
           false,
-          points -> PointSummary.between(points, need.cutsUnixNanos()).forEach(sink));
+          points -> PointSummary.between(points, request.cutsUnixNanos()).forEach(sink));
     } else {
-      source.summaries(series, need, sink);
+      source.summaries(series, request, sink);
     }
   }
 
@@ -94,7 +94,7 @@ final class ReadSourceWithoutDeleted implements ReadSource {
 
   @Override
   public void times(int series, Consumer<long[]> sink) {
-    if (isHit(series)) {
+    if (mayHaveDeletedPoints(series)) {
       read(series, false, points -> sink.accept(Arrays.copyOf(points.times(), points.size())));
     } else {
       source.times(series, sink);

@@ -57,17 +57,17 @@ final class SealedSource implements ReadSource {
   }
 
   @Override
-  public void summaries(int series, SummaryRequest need, Consumer<PointSummary> sink) {
+  public void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink) {
     Consumer<SeriesPoints> ofPoints =
-        points -> PointSummary.between(points, need.cutsUnixNanos()).forEach(sink);
+        points -> PointSummary.between(points, request.cutsUnixNanos()).forEach(sink);
     List<PointSummary> hours = session.summaries(scan, series);
-    if (hours.isEmpty() || (need.withFalls() && Double.isNaN(hours.getFirst().fallen()))) {
+    if (hours.isEmpty() || (request.withFalls() && Double.isNaN(hours.getFirst().fallen()))) {
       read(series, false, ofPoints);
       return;
     }
     for (int hour = 0; hour < hours.size(); ) {
       int next = hour;
-      while (next < hours.size() && hours.get(next).isCutBy(need.cutsUnixNanos())) {
+      while (next < hours.size() && hours.get(next).isCutBy(request.cutsUnixNanos())) {
         next++;
       }
       if (next > hour) {

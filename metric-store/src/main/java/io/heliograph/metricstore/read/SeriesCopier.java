@@ -92,7 +92,7 @@ public final class SeriesCopier {
     return true;
   }
 
-  /** Copies enough series to know all times at which their resources have a point. */
+  /** Copies enough series to cover every timestamp at which their resources have a point. */
   public void addTimesOfResources(List<SelectedSeries> candidates) {
     Map<OtlpBytes, Set<List<Long>>> known = new HashMap<>();
     for (SelectedSeries series : candidates) {

@@ -191,11 +191,9 @@ public final class SeriesScan implements AutoCloseable {
   /** Reads selected series. Confined to one thread. */
   public final class Reader implements AutoCloseable {
 
-    private final ReadSession own;
+    private final ReadSession forkedSession;
 
-    private Reader(ReadSession own) {
-      this.own = own;
-    }
+    private Reader(ReadSession forkedSession) { this.forkedSession = forkedSession; }
 
     /**
      * Passes a series' points in the range to the sink in runs, each in time order. For equal
@@ -204,7 +202,7 @@ public final class SeriesScan implements AutoCloseable {
      * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public void read(SelectedSeries series, Consumer<SeriesPoints> sink) {
-      own.read(series, false, sink);
+      forkedSession.read(series, false, sink);
     }
 
     /**
@@ -216,7 +214,7 @@ public final class SeriesScan implements AutoCloseable {
      */
     public boolean readNumbers(SelectedSeries series, NumberBuffer into) {
       into.clear();
-      own.readNumbers(series, into);
+      forkedSession.readNumbers(series, into);
       return into.finish();
     }
 
@@ -227,18 +225,18 @@ public final class SeriesScan implements AutoCloseable {
      * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public void chargeBudget() {
-      own.chargeNumbers();
+      forkedSession.chargeNumbers();
     }
 
     /**
      * Summarizes the points of a number series, oldest first. The store has summaries of whole
      * hours, and reads points only for hours that contain a cut.
      *
-     * @param need its cuts must include the start and end of the scan's range
+     * @param request its cuts must include the start and end of the scan's range
      * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
-    public List<PointSummary> summaries(SelectedSeries series, SummaryRequest need) {
-      return own.summaries(series, need);
+    public List<PointSummary> summaries(SelectedSeries series, SummaryRequest request) {
+      return forkedSession.summaries(series, request);
     }
 
     /**
@@ -248,13 +246,13 @@ public final class SeriesScan implements AutoCloseable {
      * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public void times(SelectedSeries series, Consumer<long[]> sink) {
-      own.times(series, sink);
+      forkedSession.times(series, sink);
     }
 
     @Override
     public void close() {
       synchronized (session) {
-        session.join(own);
+        session.join(forkedSession);
       }
     }
   }

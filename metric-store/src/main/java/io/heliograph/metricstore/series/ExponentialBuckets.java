@@ -15,40 +15,40 @@ record ExponentialBuckets(int scale, int offset, long[] counts) {
 
   /** The sum, at the highest scale that fits both. */
   ExponentialBuckets plus(ExponentialBuckets other) {
-    int least = Math.min(scale, other.scale);
+    int commonScale = Math.min(scale, other.scale);
     if (counts.length == 0 || other.counts.length == 0) {
-      return (counts.length == 0 ? other : this).atScale(least);
+      return (counts.length == 0 ? other : this).atScale(commonScale);
     }
     int max = Math.max(LENGTH_MAX, Math.max(counts.length, other.counts.length));
-    while (combinedLength(other, least) > max) {
-      least--;
+    while (combinedLength(other, commonScale) > max) {
+      commonScale--;
     }
-    ExponentialBuckets left = atScale(least);
-    ExponentialBuckets right = other.atScale(least);
+    ExponentialBuckets left = atScale(commonScale);
+    ExponentialBuckets right = other.atScale(commonScale);
     int first = Math.min(left.offset, right.offset);
-    long[] sum = new long[(int) combinedLength(other, least)];
+    long[] sum = new long[(int) combinedLength(other, commonScale)];
     left.addTo(first, sum);
     right.addTo(first, sum);
-    return new ExponentialBuckets(least, first, sum);
+    return new ExponentialBuckets(commonScale, first, sum);
   }
 
-  private long combinedLength(ExponentialBuckets other, int lower) {
-    return Math.max(last(lower), other.last(lower))
-        - Math.min(first(lower), other.first(lower))
+  private long combinedLength(ExponentialBuckets other, int lowerScale) {
+    return Math.max(last(lowerScale), other.last(lowerScale))
+        - Math.min(first(lowerScale), other.first(lowerScale))
         + 1;
   }
 
   /** The index that a bucket maps to at a lower scale. */
-  private long index(int bucket, int lower) {
-    return ((long) offset + bucket) >> (scale - lower);
+  private long index(int bucket, int lowerScale) {
+    return ((long) offset + bucket) >> (scale - lowerScale);
   }
 
-  private long first(int lower) {
-    return index(0, lower);
+  private long first(int lowerScale) {
+    return index(0, lowerScale);
   }
 
-  private long last(int lower) {
-    return index(counts.length - 1, lower);
+  private long last(int lowerScale) {
+    return index(counts.length - 1, lowerScale);
   }
 
   private void addTo(int first, long[] sum) {
@@ -58,22 +58,20 @@ record ExponentialBuckets(int scale, int offset, long[] counts) {
   }
 
   /** Downscales to wider buckets. */
-  ExponentialBuckets atScale(int lower) {
-    if (lower == scale || counts.length == 0) {
-      return new ExponentialBuckets(lower, offset, counts);
+  ExponentialBuckets atScale(int lowerScale) {
+    if (lowerScale == scale || counts.length == 0) {
+      return new ExponentialBuckets(lowerScale, offset, counts);
     }
-    long first = first(lower);
-    long[] wider = new long[(int) (last(lower) - first) + 1];
+    long first = first(lowerScale);
+    long[] wider = new long[(int) (last(lowerScale) - first) + 1];
     for (int i = 0; i < counts.length; i++) {
-      wider[(int) (index(i, lower) - first)] += counts[i];
+      wider[(int) (index(i, lowerScale) - first)] += counts[i];
     }
-    return new ExponentialBuckets(lower, (int) first, wider);
+    return new ExponentialBuckets(lowerScale, (int) first, wider);
   }
 
-  /** The smallest threshold, at least {@code least}, that does not split a populated bucket. */
-  double thresholdFrom(double least) {
-    int inside = lengthBelow(least);
-    return inside == 0 || counts[inside - 1] == 0 ? least : Math.max(least, upperBound(inside - 1));
+  /** The smallest threshold, at least {@code minimum}, that does not split a populated bucket. */
+  double thresholdFrom(double minimum) { int inside = lengthBelow(minimum); return inside == 0 || counts[inside - 1] == 0 ? minimum : Math.max(minimum, upperBound(inside - 1));
   }
 
   /** Number of the buckets that begin below a threshold. */

@@ -40,11 +40,11 @@ public final class OtlpSeriesWriter {
    */
   public void add(Series series, SeriesPoints points) {
     Series before = last;
-    boolean isOfResource = before != null && isOfResource(before, series);
-    boolean isOfScope = isOfResource && before != null && isOfScope(before, series);
-    if (!isOfScope) {
-      end(!isOfResource);
-      begin(series, !isOfResource);
+    boolean isSameResource = before != null && isSameResource(before, series);
+    boolean isSameScope = isSameResource && before != null && isSameScope(before, series);
+    if (!isSameScope) {
+      end(!isSameResource);
+      begin(series, !isSameResource);
     }
     last = series;
     out.begin(OtlpTag.ScopeItems.ITEMS);
@@ -52,12 +52,12 @@ public final class OtlpSeriesWriter {
     out.end();
   }
 
-  private static boolean isOfResource(Series one, Series other) {
+  private static boolean isSameResource(Series one, Series other) {
     return one.resource().equals(other.resource())
         && one.resourceSchemaUrl().equals(other.resourceSchemaUrl());
   }
 
-  private static boolean isOfScope(Series one, Series other) {
+  private static boolean isSameScope(Series one, Series other) {
     return one.scope().equals(other.scope()) && one.scopeSchemaUrl().equals(other.scopeSchemaUrl());
   }
 

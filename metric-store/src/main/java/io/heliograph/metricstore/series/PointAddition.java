@@ -28,13 +28,13 @@ final class PointAddition {
     time = points.timeUnixNanos(point);
     scalars = new long[shape.scalarCount()];
     lists = new long[shape.lists().size()][];
-    take(points, point);
+    replaceWith(points, point);
   }
 
   /** Replaces the sum with a point. */
-  private void take(SeriesPoints points, int point) {
+  private void replaceWith(SeriesPoints points, int point) {
     start = points.startUnixNanos(point);
-    takeValue(points, point);
+    copyValue(points, point);
     exemplars.clear();
     exemplars.bytes(points.exemplars(point));
   }
@@ -42,14 +42,14 @@ final class PointAddition {
   /** Adds a later point with the same timestamp. If neither is a share, it replaces the sum. */
   void next(SeriesPoints points, int point) {
     if (((scalars[0] | points.scalar(0, point)) & Presence.SHARE) == 0) {
-      take(points, point);
+      replaceWith(points, point);
       return;
     }
     start = earlier(start, points.startUnixNanos(point));
     exemplars.bytes(points.exemplars(point));
     if (!isEmpty(points, point)) {
       if ((flags & NO_RECORDED_VALUE) != 0) {
-        takeValue(points, point);
+        copyValue(points, point);
       } else {
         add(points, point);
       }
@@ -66,7 +66,7 @@ final class PointAddition {
     return (points.flags(point) & NO_RECORDED_VALUE) != 0;
   }
 
-  private void takeValue(SeriesPoints points, int point) {
+  private void copyValue(SeriesPoints points, int point) {
     flags = points.flags(point);
     for (int i = 0; i < scalars.length; i++) {
       scalars[i] = points.scalar(i, point);
@@ -114,15 +114,15 @@ final class PointAddition {
 
   /** Adds count, sum, min and max. A value that either point lacks is absent from the result. */
   private void addTotals(SeriesPoints points, int point) {
-    long known = scalars[0] & points.scalar(0, point);
+    long presentInBoth = scalars[0] & points.scalar(0, point);
     scalars[1] += points.count(point);
-    scalars[2] = (known & Presence.SUM) == 0 ? 0 : bits(number(scalars[2]) + points.sum(point));
+    scalars[2] = (presentInBoth & Presence.SUM) == 0 ? 0 : bits(number(scalars[2]) + points.sum(point));
     scalars[3] =
-        (known & Presence.MIN) == 0 ? 0 : bits(Math.min(number(scalars[3]), points.min(point)));
+        (presentInBoth & Presence.MIN) == 0 ? 0 : bits(Math.min(number(scalars[3]), points.min(point)));
     scalars[4] =
-        (known & Presence.MAX) == 0 ? 0 : bits(Math.max(number(scalars[4]), points.max(point)));
+        (presentInBoth & Presence.MAX) == 0 ? 0 : bits(Math.max(number(scalars[4]), points.max(point)));
     long sides = (scalars[0] | points.scalar(0, point)) & (Presence.POSITIVE | Presence.NEGATIVE);
-    scalars[0] = (known & (Presence.SUM | EXTREMES)) | sides;
+    scalars[0] = (presentInBoth & (Presence.SUM | EXTREMES)) | sides;
   }
 
   private static double number(long bits) {
