@@ -107,24 +107,24 @@ final class DocumentConsumer implements LogConsumer {
     }
     log.followed().given(position.partition(), frame.receivedUnixNanos());
     if (frame.kind() == FrameKind.DOCUMENT) {
-      ChangeResult verdict = documents.apply(frame);
+      ChangeResult result = documents.apply(frame);
       log.advance(position.partition(), position.offset() + 1);
-      report(frame, position, verdict);
+      report(frame, position, result);
     } else {
       timeFrames++;
       log.advance(position.partition(), position.offset() + 1);
     }
   }
 
-  private void report(IngestFrame frame, LogPosition position, ChangeResult verdict) {
-    if (verdict instanceof ChangeResult.Done(DocumentVersion made)) {
-      feed.publish(frame.tenant(), made);
+  private void report(IngestFrame frame, LogPosition position, ChangeResult result) {
+    if (result instanceof ChangeResult.Done(DocumentVersion version)) {
+      feed.publish(frame.tenant(), version);
     }
-    if (verdict instanceof ChangeResult.Malformed(String reason)) {
+    if (result instanceof ChangeResult.Malformed(String reason)) {
       malformed.incrementAndGet();
       log.warn("skipping a malformed document change at {}: {}", position, reason);
     }
-    outcomes.complete(frame.requestId(), verdict);
+    outcomes.complete(frame.requestId(), result);
   }
 
   @Override

@@ -163,7 +163,7 @@ final class DocumentFiles {
   void commit(Commit added) {
     int from = files.size();
     long bytes = added.versions().stream().mapToLong(version -> version.json().length()).sum();
-    while (from > 0 && shouldMerge(files.get(from - 1), bytes) && isNext(from)) {
+    while (from > 0 && shouldMerge(files.get(from - 1), bytes) && isContiguous(from)) {
       from--;
       bytes += files.get(from).liveBytes();
     }
@@ -178,12 +178,12 @@ final class DocumentFiles {
   }
 
   private static boolean shouldMerge(DocumentFile file, long bytes) {
-    long more = file.liveBytes();
-    return more <= Math.max(SMALL_BYTES, 2 * bytes) && more + bytes <= LARGE_BYTES;
+    long fileBytes = file.liveBytes();
+    return fileBytes <= Math.max(SMALL_BYTES, 2 * bytes) && fileBytes + bytes <= LARGE_BYTES;
   }
 
   /** Whether no corrupt or missing file follows the file before {@code index}. */
-  private boolean isNext(int index) {
+  private boolean isContiguous(int index) {
     long next = index == files.size() ? nextCommit : files.get(index).span().first();
     return files.get(index - 1).span().last() + 1 == next;
   }
@@ -193,7 +193,7 @@ final class DocumentFiles {
     for (int i = 0; i + 1 < files.size(); i++) {
       DocumentFile file = files.get(i);
       long live = file.liveBytes();
-      if (isNext(i + 1)
+      if (isContiguous(i + 1)
           && file.contentBytes() > SMALL_BYTES
           && live < file.contentBytes() / 2
           && live + files.get(i + 1).liveBytes() <= LARGE_BYTES) {

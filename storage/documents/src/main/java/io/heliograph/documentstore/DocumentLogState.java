@@ -46,9 +46,9 @@ final class DocumentLogState {
   /** Records that the frames below {@code offset} were applied or are irrelevant to this store. */
   void advance(int partition, long offset) {
     if (offset > end(partition)) {
-      Map<Integer, Long> later = new TreeMap<>(ends);
-      later.put(partition, offset);
-      ends = Map.copyOf(later);
+      Map<Integer, Long> advanced = new TreeMap<>(ends);
+      advanced.put(partition, offset);
+      ends = Map.copyOf(advanced);
     }
   }
 

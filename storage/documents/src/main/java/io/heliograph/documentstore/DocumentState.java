@@ -34,7 +34,7 @@ final class DocumentState {
 
   /** Loads a file's content. Files must be loaded in commit order. */
   void load(FileCatalogue file, List<StoredVersion> versions) {
-    file.forgotten().forEach(gone -> tenant(gone.tenant()).forget(gone.key()));
+    file.forgotten().forEach(purged -> tenant(purged.tenant()).forget(purged.key()));
     versions.forEach(version -> tenant(version.tenant()).add(version));
     log = file.log();
     file.rejections()
@@ -99,9 +99,9 @@ final class DocumentState {
     uncommittedBytes += newVersion.json().length();
     documents
         .add(newVersion)
-        .ifPresent(gone -> {
-          documents.forget(gone);
-          forgotten.add(new Forgotten(newVersion.tenant(), gone));
+        .ifPresent(purged -> {
+          documents.forget(purged);
+          forgotten.add(new Forgotten(newVersion.tenant(), purged));
         });
   }
 

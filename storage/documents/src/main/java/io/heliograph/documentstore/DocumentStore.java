@@ -24,7 +24,7 @@ public final class DocumentStore implements AutoCloseable {
   }
 
   /**
-   * Opens the store in {@code directory}at its last commit, creating the directory if necessary.
+   * Opens the store in {@code directory} at its last commit, creating the directory if necessary.
    *
    * @param nanoTime monotonic clock that paces the commits
    * @throws io.heliograph.storage.file.StorageException if the directory can't be used

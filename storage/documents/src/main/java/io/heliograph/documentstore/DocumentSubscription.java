@@ -10,7 +10,7 @@ public interface DocumentSubscription extends AutoCloseable {
    * Waits for changes and returns them, oldest first. For a document that changed more than once
    * since the last call, only the newest version is returned.
    *
-   * @return empty if the timeout {@code timeout} expired first
+   * @return empty if {@code timeout} expired first
    */
   List<DocumentVersion> next(Duration timeout) throws InterruptedException;
 

@@ -42,8 +42,8 @@ final class StoredVersion {
     return json;
   }
 
-  void moveTo(StoredJson place) {
-    json = place;
+  void moveTo(StoredJson location) {
+    json = location;
   }
 
   /** Marks the version as no longer retained, so that files can omit it. */
@@ -65,12 +65,12 @@ final class StoredVersion {
       return new Document(version, "");
     }
     while (true) {
-      StoredJson place = json;
+      StoredJson location = json;
       try {
-        return new Document(version, place.read(version.sizeBytes()));
+        return new Document(version, location.read(version.sizeBytes()));
       } catch (StorageException e) {
         // The file may have been deleted after the JSON moved to another file.
-        if (place.equals(json)) {
+        if (location.equals(json)) {
           throw e;
         }
       }

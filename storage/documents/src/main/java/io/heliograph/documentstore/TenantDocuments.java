@@ -58,10 +58,10 @@ final class TenantDocuments {
 
   /** The retained versions of a document, oldest first; empty if it is unknown. */
   List<StoredVersion> history(DocumentKey key) {
-    return homeOf(key).getOrDefault(key, List.of());
+    return historiesFor(key).getOrDefault(key, List.of());
   }
 
-  private Map<DocumentKey, List<StoredVersion>> homeOf(DocumentKey key) {
+  private Map<DocumentKey, List<StoredVersion>> historiesFor(DocumentKey key) {
     return key.isNote() ? notes : histories;
   }
 
@@ -108,30 +108,30 @@ final class TenantDocuments {
 
   /** Accepts or rejects a change. Records only rejections; the caller adds an accepted version. */
   Decision decide(DocumentChange change, long receivedUnixNanos, @Nullable UUID requestId) {
-    Optional<ChangeResult> earlier = earlier(change.key(), requestId);
-    if (earlier.isPresent()) {
-      return new Decision.Settled(earlier.get());
+    Optional<ChangeResult> earlierResult = earlierResult(change.key(), requestId);
+    if (earlierResult.isPresent()) {
+      return new Decision.Settled(earlierResult.get());
     }
     List<StoredVersion> history = history(change.key());
     DocumentVersion newest = history.isEmpty() ? null : history.getLast().version();
     Optional<ChangeResult> rejection = rejection(change, newest);
     if (rejection.isPresent()) {
-      note(rejection.get(), newest, requestId);
+      recordRejection(rejection.get(), newest, requestId);
       return new Decision.Settled(rejection.get());
     }
     return new Decision.Accepted(
         next(change, newest == null ? 1 : newest.version() + 1, receivedUnixNanos, requestId));
   }
 
-  /** The earlier verdict on the same request. */
-  private Optional<ChangeResult> earlier(DocumentKey key, @Nullable UUID requestId) {
+  /** The earlier result of the same request. */
+  private Optional<ChangeResult> earlierResult(DocumentKey key, @Nullable UUID requestId) {
     if (requestId == null) {
       return Optional.empty();
     }
     List<StoredVersion> history = history(key);
-    for (StoredVersion made : history) {
-      if (requestId.equals(made.requestId())) {
-        return Optional.of(new ChangeResult.Done(made.version()));
+    for (StoredVersion stored : history) {
+      if (requestId.equals(stored.requestId())) {
+        return Optional.of(new ChangeResult.Done(stored.version()));
       }
     }
     RejectedChange rejected = rejections.of(requestId);
@@ -174,7 +174,7 @@ final class TenantDocuments {
         : Optional.of(new ChangeResult.Full("documents", DOCUMENTS_MAX));
   }
 
-  private void note(
+  private void recordRejection(
       ChangeResult rejection, @Nullable DocumentVersion newest, @Nullable UUID requestId) {
     if (requestId != null) {
       rejections.add(
@@ -189,7 +189,7 @@ final class TenantDocuments {
       DocumentChange change, long number, long receivedUnixNanos, @Nullable UUID requestId) {
     String json = change.json();
     byte[] bytes = json == null ? new byte[0] : json.getBytes(UTF_8);
-    JsonObject known = json == null ? JsonObject.EMPTY : JsonObject.of(json);
+    JsonObject members = json == null ? JsonObject.EMPTY : JsonObject.of(json);
     DocumentVersion version =
         new DocumentVersion(
             change.key(),
@@ -198,8 +198,8 @@ final class TenantDocuments {
             change.principal(),
             bytes.length,
             json == null,
-            known.title(),
-            known.folder());
+            members.title(),
+            members.folder());
     return new StoredVersion(
         tenant, version, requestId, json == null ? StoredJson.NONE : StoredJson.of(bytes));
   }
@@ -210,30 +210,30 @@ final class TenantDocuments {
    * @return the key to purge if a limit is now exceeded: the least recently deleted document, or
    *     the least recently changed note
    */
-  Optional<DocumentKey> add(StoredVersion made) {
-    DocumentKey key = made.version().key();
+  Optional<DocumentKey> add(StoredVersion stored) {
+    DocumentKey key = stored.version().key();
     List<StoredVersion> history = new ArrayList<>(history(key));
     count(history, -1);
-    history.add(made);
+    history.add(stored);
     count(history, 1);
     if (history.size() > VERSIONS_MAX) {
       history.removeFirst().drop();
     }
-    homeOf(key).put(key, List.copyOf(history));
+    historiesFor(key).put(key, List.copyOf(history));
     if (notes.size() > NOTES_MAX) {
       return newestNotes().min(BY_CHANGE).map(DocumentVersion::key);
     }
     return deletedCount > DOCUMENTS_MAX ? Optional.of(longestDeleted()) : Optional.empty();
   }
 
-  private void count(List<StoredVersion> history, int by) {
+  private void count(List<StoredVersion> history, int delta) {
     if (history.isEmpty() || history.getLast().version().key().isNote()) {
       return;
     }
     if (history.getLast().version().isDeleted()) {
-      deletedCount += by;
+      deletedCount += delta;
     } else {
-      liveCount += by;
+      liveCount += delta;
     }
   }
 
@@ -248,7 +248,7 @@ final class TenantDocuments {
 
   /** Purges a document with all its versions. */
   void forget(DocumentKey key) {
-    List<StoredVersion> history = homeOf(key).remove(key);
+    List<StoredVersion> history = historiesFor(key).remove(key);
     if (history != null) {
       history.forEach(StoredVersion::drop);
       count(history, -1);

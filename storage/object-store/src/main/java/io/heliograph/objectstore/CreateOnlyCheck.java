@@ -103,7 +103,7 @@ public final class CreateOnlyCheck {
     List<Winner> won = new ArrayList<>(List.of(first));
     for (int undecided = 0; won.size() <= ROUNDS; ) {
       String key = newProbe();
-      List<Outcome<Boolean>> outcomes = createAtOnce(key);
+      List<Outcome<Boolean>> outcomes = createConcurrently(key);
       int[] winners =
           IntStream.range(0, WRITERS).filter(i -> outcomes.get(i).value().orElse(false)).toArray();
       Optional<IOException> failure = firstFailure(outcomes);
@@ -120,7 +120,7 @@ public final class CreateOnlyCheck {
     return won;
   }
 
-  private List<Outcome<Boolean>> createAtOnce(String key) throws IOException {
+  private List<Outcome<Boolean>> createConcurrently(String key) throws IOException {
     CyclicBarrier start = new CyclicBarrier(WRITERS);
     List<Callable<Boolean>> writers = new ArrayList<>();
     for (int writer = 0; writer < WRITERS; writer++) {
@@ -130,12 +130,12 @@ public final class CreateOnlyCheck {
         return store.create(key, bytes);
       });
     }
-    return atOnce(writers);
+    return runConcurrently(writers);
   }
 
   private void verify(List<Winner> won) throws IOException, UnsafeStoreException {
     List<Outcome<Boolean>> outcomes =
-        atOnce(won.stream().<Callable<Boolean>>map(probe -> () -> isKept(probe)).toList());
+        runConcurrently(won.stream().<Callable<Boolean>>map(probe -> () -> hasWinnersContent(probe)).toList());
     for (int i = 0; i < won.size(); i++) {
       if (!outcomes.get(i).value().orElse(true)) {
         throw unsafe("content of " + won.get(i).key() + " does not match the successful write");
@@ -147,7 +147,7 @@ public final class CreateOnlyCheck {
     }
   }
 
-  private boolean isKept(Winner probe) throws IOException {
+  private boolean hasWinnersContent(Winner probe) throws IOException {
     byte[] written = bytesOf(probe.key(), probe.writer());
     return store.get(probe.key()).filter(stored -> Arrays.equals(stored, written)).isPresent();
   }
@@ -161,10 +161,10 @@ public final class CreateOnlyCheck {
         return true;
       });
     }
-    var _ = atOnce(deletions);
+    var _ = runConcurrently(deletions);
   }
 
-  private <T> List<Outcome<T>> atOnce(List<Callable<T>> calls) throws IOException {
+  private <T> List<Outcome<T>> runConcurrently(List<Callable<T>> calls) throws IOException {
     try {
       List<Outcome<T>> outcomes = new ArrayList<>();
       for (Future<T> call : threads.invokeAll(calls)) {

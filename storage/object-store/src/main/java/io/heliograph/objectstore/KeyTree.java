@@ -45,7 +45,7 @@ final class KeyTree {
   void place(Path staged, Path target, Naming naming) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
-        for (Path directory : above(target).reversed()) {
+        for (Path directory : ancestors(target).reversed()) {
           StagedFiles.createIfAbsent(directory);
         }
         naming.name(staged, target);
@@ -60,7 +60,7 @@ final class KeyTree {
 
   /** Makes a file's creation or deletion durable, also in directories made by another writer. */
   void force(Path file) throws IOException {
-    for (Path directory : above(file)) {
+    for (Path directory : ancestors(file)) {
       try {
         DurableFiles.forceDirectory(directory);
       } catch (NoSuchFileException _) {
@@ -73,7 +73,7 @@ final class KeyTree {
   /** Removes the empty directories above a deleted file. */
   void prune(Path file) throws IOException {
     try {
-      for (Path directory : above(file)) {
+      for (Path directory : ancestors(file)) {
         if (Files.isDirectory(directory)) {
           Files.deleteIfExists(directory);
         }
@@ -102,10 +102,10 @@ final class KeyTree {
     }
   }
 
-  private void collect(String directory, String nameBegin, List<StoredObject> into)
+  private void collect(String directory, String namePrefix, List<StoredObject> into)
       throws IOException {
     for (String name : names(directory)) {
-      if (name.startsWith(nameBegin) && Keys.isPart(name)) {
+      if (name.startsWith(namePrefix) && Keys.isPart(name)) {
         collectEntry(directory + name, into);
       }
     }
@@ -138,7 +138,7 @@ final class KeyTree {
   }
 
   /** The directories of a file, innermost first, without the root. */
-  private List<Path> above(Path file) {
+  private List<Path> ancestors(Path file) {
     List<Path> directories = new ArrayList<>();
     for (Path at = file.getParent(); !root.equals(at); at = at.getParent()) {
       directories.add(requireNonNull(at, "parent"));

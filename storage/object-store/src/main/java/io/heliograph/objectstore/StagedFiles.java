@@ -51,8 +51,8 @@ final class StagedFiles {
     } catch (IOException | RuntimeException e) {
       try {
         Files.deleteIfExists(file);
-      } catch (IOException also) {
-        e.addSuppressed(also);
+      } catch (IOException suppressed) {
+        e.addSuppressed(suppressed);
       }
       throw e;
     }

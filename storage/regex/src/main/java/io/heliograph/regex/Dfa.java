@@ -42,7 +42,7 @@ final class Dfa {
   private static final int FIRST_ROW = 3;
 
   private final NfaSimulation simulation;
-  private final MatchStartFinder begins;
+  private final MatchStartFinder startFinder;
   private final long programBytes;
   private final int[] byteClasses;
 
@@ -66,14 +66,14 @@ final class Dfa {
   private long simulatedBytes;
 
   private int stoppedAt;
-  private int unclocked;
+  private int stepsSinceTimeCheck;
   private @Nullable MatchBudget budget;
 
   /** The peak memory of the states. */
   private long reservedBytes;
 
-  Dfa(Program program, MatchStartFinder begins) {
-    this.begins = begins;
+  Dfa(Program program, MatchStartFinder startFinder) {
+    this.startFinder = startFinder;
     simulation = new NfaSimulation(program);
     byteClasses = program.byteClasses();
     rowLength = byteClasses[255] + 2;
@@ -103,12 +103,12 @@ final class Dfa {
     }
     int row = start();
     int end = row < FIRST_ROW ? from : to;
-    int idle = begins.areKnownIn(data, from, end) ? row : UNKNOWN;
+    int idle = startFinder.areKnownIn(data, from, end) ? row : UNKNOWN;
     int[] known = table;
     int[] classes = byteClasses;
     for (int at = from; at < end; at++) {
       if (row == idle) {
-        at = begins.next(data, at, end);
+        at = startFinder.next(data, at, end);
         if (at == end) {
           break;
         }
@@ -117,7 +117,7 @@ final class Dfa {
       if (next < FIRST_ROW) {
         next = next == UNKNOWN ? follow(row, data[at] & 0xff) : next;
         if (next == UNKNOWN) {
-          if (!forget(at - from)) {
+          if (!clearCache(at - from)) {
             return simulate(data, at + 1, to);
           }
           next = row(simulation.state());
@@ -142,7 +142,7 @@ final class Dfa {
     if (start == UNKNOWN) {
       start = simulation.begin() ? MATCHED : row(simulation.state());
       if (start == UNKNOWN) {
-        forget(0);
+        clearCache(0);
         start = row(simulation.state());
       }
     }
@@ -164,9 +164,9 @@ final class Dfa {
   }
 
   private boolean advance(int value) {
-    unclocked += simulation.threadCount() + 1;
-    if (unclocked > CLOCK_INTERVAL && budget != null) {
-      unclocked = 0;
+    stepsSinceTimeCheck += simulation.threadCount() + 1;
+    if (stepsSinceTimeCheck > CLOCK_INTERVAL && budget != null) {
+      stepsSinceTimeCheck = 0;
       budget.checkTime();
     }
     return simulation.advance(value);
@@ -220,7 +220,7 @@ final class Dfa {
    * @param read the bytes read from the current input
    * @return whether caching was worthwhile
    */
-  private boolean forget(int read) {
+  private boolean clearCache(int read) {
     boolean isCacheEffective = readBytes + read >= (long) BYTES_PER_STATE_MIN * states.size();
     simulatedBytes = isCacheEffective ? 0 : SIMULATED_BYTES;
     Arrays.fill(table, UNKNOWN);

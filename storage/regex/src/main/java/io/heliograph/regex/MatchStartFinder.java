@@ -119,19 +119,19 @@ final class MatchStartFinder {
     while (begin + length <= to) {
       // Test two bytes at once: one rarely rules out a match, and a branch costs more than a byte.
       int at = length - 2;
-      int left = (positions[data[begin + at + 1]] << 1) & positions[data[begin + at]];
-      int moved = length - 1;
-      while (left != 0) {
-        if ((left & first) != 0) {
+      int candidates = (positions[data[begin + at + 1]] << 1) & positions[data[begin + at]];
+      int shift = length - 1;
+      while (candidates != 0) {
+        if ((candidates & first) != 0) {
           if (at == 0) {
             return begin;
           }
-          moved = at;
+          shift = at;
         }
         at--;
-        left = (left << 1) & positions[data[begin + at]];
+        candidates = (candidates << 1) & positions[data[begin + at]];
       }
-      begin += moved;
+      begin += shift;
     }
     return to;
   }

@@ -115,13 +115,13 @@ final class NamedClasses {
       int first = 0;
       UnicodeScript script = UnicodeScript.of(first);
       for (int next = 1; next <= Character.MAX_CODE_POINT + 1; next++) {
-        UnicodeScript following = next > Character.MAX_CODE_POINT ? null : UnicodeScript.of(next);
-        if (following != script) {
+        UnicodeScript nextScript = next > Character.MAX_CODE_POINT ? null : UnicodeScript.of(next);
+        if (nextScript != script) {
           builders
               .computeIfAbsent(script, missing -> new CodePoints.Builder())
               .add(first, next - 1);
           first = next;
-          script = following == null ? script : following;
+          script = nextScript == null ? script : nextScript;
         }
       }
       builders.forEach((of, points) -> BY_SCRIPT.put(of, points.build()));

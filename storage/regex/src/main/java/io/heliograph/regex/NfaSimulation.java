@@ -48,45 +48,45 @@ final class NfaSimulation {
   /** The stack of fork targets still to visit. */
   private final int[] pending;
 
-  private ThreadSet now;
-  private ThreadSet then;
+  private ThreadSet currentThreads;
+  private ThreadSet nextThreads;
   private int before;
 
   NfaSimulation(Program program) {
     this.program = program;
     this.pending = new int[program.size()];
-    this.now = new ThreadSet(program.size());
-    this.then = new ThreadSet(program.size());
+    this.currentThreads = new ThreadSet(program.size());
+    this.nextThreads = new ThreadSet(program.size());
   }
 
   /** Resets to the start of an input; returns true if every input matches. */
   boolean begin() {
-    now.clear();
+    currentThreads.clear();
     before = Condition.NOTHING;
-    reach(now, program.start());
-    return program.endsAnywhere() && now.contains(Program.MATCH);
+    reach(currentThreads, program.start());
+    return program.endsAnywhere() && currentThreads.contains(Program.MATCH);
   }
 
   /** Whether no continuation of the input can match. */
   boolean isOver() {
-    return now.count() == 0;
+    return currentThreads.count() == 0;
   }
 
   /** Number of threads. */
   int threadCount() {
-    return now.count();
+    return currentThreads.count();
   }
 
   State state() {
-    long[] threads = new long[now.count()];
+    long[] threads = new long[currentThreads.count()];
     int count = 0;
     boolean hasChecks = false;
-    for (int i = 0; i < now.count(); i++) {
-      Program.Kind kind = program.kind(now.step(i));
+    for (int i = 0; i < currentThreads.count(); i++) {
+      Program.Kind kind = program.kind(currentThreads.step(i));
       hasChecks |= kind == Program.Kind.CHECK;
       // Forks can be omitted, because their targets are in the set too.
       if (kind != Program.Kind.FORK) {
-        threads[count++] = now.thread(i);
+        threads[count++] = currentThreads.thread(i);
       }
     }
     Arrays.sort(threads, 0, count);
@@ -94,7 +94,7 @@ final class NfaSimulation {
   }
 
   void resume(State state) {
-    now.set(state.threads);
+    currentThreads.set(state.threads);
     before = state.before;
   }
 
@@ -105,34 +105,34 @@ final class NfaSimulation {
    */
   boolean advance(int value) {
     int after = value == END ? Condition.NOTHING : Condition.sideOf(value);
-    then.clear();
+    nextThreads.clear();
     // Checks that hold add threads to the set that this loop iterates over.
-    for (int i = 0; i < now.count(); i++) {
-      int step = now.step(i);
+    for (int i = 0; i < currentThreads.count(); i++) {
+      int step = currentThreads.step(i);
       switch (program.kind(step)) {
-        case TAKE -> take(step, now.utf8State(i), value);
+        case TAKE -> take(step, currentThreads.utf8State(i), value);
         case CHECK -> {
           if (program.condition(step).holds(before, after)) {
-            reach(now, program.next(step));
+            reach(currentThreads, program.next(step));
           }
         }
         case FORK, MATCH -> {}
       }
     }
-    boolean isMatched = now.contains(Program.MATCH) && (value == END || program.endsAnywhere());
-    ThreadSet taken = now;
-    now = then;
-    then = taken;
+    boolean isMatched = currentThreads.contains(Program.MATCH) && (value == END || program.endsAnywhere());
+    ThreadSet taken = currentThreads;
+    currentThreads = nextThreads;
+    nextThreads = taken;
     before = after;
-    return isMatched || (program.endsAnywhere() && now.contains(Program.MATCH));
+    return isMatched || (program.endsAnywhere() && currentThreads.contains(Program.MATCH));
   }
 
   private void take(int step, int utf8State, int value) {
     int followed = value == END ? Utf8Automaton.NO_MATCH : program.follow(utf8State, value);
     if (followed == Utf8Automaton.ACCEPTED) {
-      reach(then, program.next(step));
+      reach(nextThreads, program.next(step));
     } else if (followed != Utf8Automaton.NO_MATCH) {
-      then.add(step, followed);
+      nextThreads.add(step, followed);
     }
   }
 

@@ -31,19 +31,19 @@ public final class Regex {
 
   private final RegexNode expression;
   private final Program program;
-  private final MatchStartFinder begins;
+  private final MatchStartFinder startFinder;
   private final Requirement requirement;
   private final boolean isContainment;
 
   private Regex(
       RegexNode expression,
       Program program,
-      MatchStartFinder begins,
+      MatchStartFinder startFinder,
       Requirement requirement,
       boolean isContainment) {
     this.expression = expression;
     this.program = program;
-    this.begins = begins;
+    this.startFinder = startFinder;
     this.requirement = requirement;
     this.isContainment = isContainment;
   }
@@ -160,8 +160,7 @@ public final class Regex {
   }
 
   /**
-   * All matching strings, as for an alternation of words. Empty if there are more than {@code
-   * most}, or they are unknown.
+   * All matching strings, as for an alternation of words. Empty if there are more than {@code max}, or they are unknown.
    */
   public Optional<List<String>> texts(int max) {
     return Optional.ofNullable(new LiteralEnumerator(max).texts(expression)).map(List::copyOf);
@@ -179,7 +178,7 @@ public final class Regex {
 
   /** Creates a matcher for use by one thread. */
   public RegexMatcher matcher() {
-    return new RegexMatcher(program, begins);
+    return new RegexMatcher(program, startFinder);
   }
 
   /** Whether {@code text} matches. */

@@ -12,8 +12,8 @@ public final class RegexMatcher {
 
   private final Dfa dfa;
 
-  RegexMatcher(Program program, MatchStartFinder begins) {
-    dfa = new Dfa(program, begins);
+  RegexMatcher(Program program, MatchStartFinder startFinder) {
+    dfa = new Dfa(program, startFinder);
   }
 
   /**
@@ -36,7 +36,7 @@ public final class RegexMatcher {
     // The automaton rejects invalid UTF-8, so retry such input with replacement characters.
     int stopped = dfa.stoppedAt();
     boolean maybeMalformed =
-        stopped == end ? isCut(data, offset, end) : hasOtherThanAscii(data, offset, stopped);
+        stopped == end ? isTruncated(data, offset, end) : hasNonAscii(data, offset, stopped);
     if (!maybeMalformed) {
       return false;
     }
@@ -45,7 +45,7 @@ public final class RegexMatcher {
         && dfa.matches(read, 0, read.length);
   }
 
-  private static boolean hasOtherThanAscii(byte[] data, int from, int last) {
+  private static boolean hasNonAscii(byte[] data, int from, int last) {
     int found = 0;
     for (int at = from; at <= last; at++) {
       found |= data[at];
@@ -54,7 +54,7 @@ public final class RegexMatcher {
   }
 
   /** Whether otherwise valid UTF-8 ends in the middle of a code point. */
-  private static boolean isCut(byte[] data, int from, int end) {
+  private static boolean isTruncated(byte[] data, int from, int end) {
     int at = end - 1;
     while (at >= from && (data[at] & 0xc0) == 0x80) {
       at--;

@@ -28,7 +28,7 @@ final class Utf8Automaton {
   private final Map<CodePoints, Integer> starts = new HashMap<>();
 
   /** For each number of remaining bytes, the state that accepts any continuation bytes. */
-  private final int[] whole = {ACCEPTED, NO_MATCH, NO_MATCH, NO_MATCH};
+  private final int[] acceptAllStates = {ACCEPTED, NO_MATCH, NO_MATCH, NO_MATCH};
 
   private int rangeCount;
 
@@ -91,9 +91,9 @@ final class Utf8Automaton {
     if (!points.containsAny(first, last)) {
       return NO_MATCH;
     }
-    boolean isWhole = points.containsAll(first, last);
-    if (isWhole && whole[bytes] != NO_MATCH) {
-      return whole[bytes];
+    boolean acceptsAll = points.containsAll(first, last);
+    if (acceptsAll && acceptAllStates[bytes] != NO_MATCH) {
+      return acceptAllStates[bytes];
     }
     Targets targets = new Targets();
     targets.add(0x7f, NO_MATCH);
@@ -110,8 +110,8 @@ final class Utf8Automaton {
     }
     targets.add(0xff, NO_MATCH);
     int state = number(targets);
-    if (isWhole) {
-      whole[bytes] = state;
+    if (acceptsAll) {
+      acceptAllStates[bytes] = state;
     }
     return state;
   }

@@ -73,7 +73,7 @@ public final class EvictedIndex implements PartitionIndex {
     }
     List<PageAddress> pages =
         summary.pages().stream()
-            .filter(page -> meets(page.summary(), minTime, maxTime))
+            .filter(page -> overlaps(page.summary(), minTime, maxTime))
             .filter(page -> page.summary().canMatch(candidates, term -> true))
             .toList();
     if (pages.isEmpty() || !probe.hasTerms()) {
@@ -86,7 +86,7 @@ public final class EvictedIndex implements PartitionIndex {
     }
   }
 
-  private static boolean meets(PageSummary page, long minTime, long maxTime) {
+  private static boolean overlaps(PageSummary page, long minTime, long maxTime) {
     return page.maxTimeUnixNanos() >= minTime && page.minTimeUnixNanos() <= maxTime;
   }
 

@@ -142,12 +142,12 @@ public final class LivePartition implements Closeable {
         readable,
         new LocalIndex(directory, commit, false),
         () -> {
-          closeQuietly(commit);
+          closeUnchecked(commit);
           readableLeases.release();
         });
   }
 
-  private static void closeQuietly(Closeable resource) {
+  private static void closeUnchecked(Closeable resource) {
     try {
       resource.close();
     } catch (IOException e) {

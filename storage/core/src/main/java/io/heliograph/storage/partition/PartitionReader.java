@@ -37,7 +37,7 @@ public final class PartitionReader {
   private final RefCount leases;
 
   /**
-   * @param end runs after the last release, to close files and do any other cleanup
+   * @param onLastRelease runs after the last release, to close files and do any other cleanup
    */
   PartitionReader(
       Path directory,
@@ -45,13 +45,13 @@ public final class PartitionReader {
       PartitionState state,
       ReadableFile pages,
       PartitionIndex index,
-      Runnable end) {
+      Runnable onLastRelease) {
     this.directory = directory;
     this.id = id;
     this.state = state;
     this.pages = pages;
     this.index = index;
-    this.leases = new RefCount(end);
+    this.leases = new RefCount(onLastRelease);
   }
 
   public Path directory() {

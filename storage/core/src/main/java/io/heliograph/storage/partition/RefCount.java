@@ -9,21 +9,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class RefCount {
 
   private final AtomicInteger count = new AtomicInteger(1);
-  private final Runnable end;
+  private final Runnable onLastRelease;
 
-  public RefCount(Runnable end) {
-    this.end = end;
+  public RefCount(Runnable onLastRelease) {
+    this.onLastRelease = onLastRelease;
   }
 
   /** Acquires a reference; returns false if the resource is already closed. */
   public boolean tryRetain() {
-    int now = count.get();
-    while (now > 0) {
-      int seen = count.compareAndExchange(now, now + 1);
-      if (seen == now) {
+    int current = count.get();
+    while (current > 0) {
+      int seen = count.compareAndExchange(current, current + 1);
+      if (seen == current) {
         return true;
       }
-      now = seen;
+      current = seen;
     }
     return false;
   }
@@ -37,13 +37,13 @@ public final class RefCount {
   }
 
   public void release() {
-    int now = count.decrementAndGet();
-    if (now < 0) {
+    int current = count.decrementAndGet();
+    if (current < 0) {
       throw new IllegalStateException(
           "a reference-counted object was released more often than retained");
     }
-    if (now == 0) {
-      end.run();
+    if (current == 0) {
+      onLastRelease.run();
     }
   }
 }

@@ -26,7 +26,7 @@ public final class SealedPartition {
   private final PartitionReader reader;
 
   /** The action to run on the directory after the last reader has finished. */
-  private volatile Runnable end = () -> {};
+  private volatile Runnable afterLastRelease = () -> {};
 
   private volatile boolean isCurrent = true;
 
@@ -46,7 +46,7 @@ public final class SealedPartition {
             index,
             () -> {
               closing.run();
-              end.run();
+              afterLastRelease.run();
             });
   }
 
@@ -159,7 +159,7 @@ public final class SealedPartition {
   }
 
   private void dropWith(Executor executor, Deletion deletion) {
-    end =
+    afterLastRelease =
         () ->
             executor.execute(() -> {
               try {

@@ -75,8 +75,8 @@ public final class Stubs {
   public static Optional<RemoteObject> objectOf(Path directory) throws IOException {
     String name = directory.getFileName().toString();
     String plain = name.replace(PartitionFiles.REWRITTEN_SUFFIX, "");
-    boolean hasPlace = name.equals(plain) || !Files.exists(directory.resolveSibling(plain));
-    return hasPlace
+    boolean isInEffect = name.equals(plain) || !Files.exists(directory.resolveSibling(plain));
+    return isInEffect
             && PartitionId.ofDirectoryName(plain).isPresent()
             && SealedPartition.isSealed(directory)
         ? SealedPartition.readManifest(directory).remote()

@@ -9,8 +9,8 @@ import io.heliograph.storage.encoding.ByteOutput;
  *
  * <pre>
  *   header      Lucene's, with the segment's ID
- *   blocks      of 128 postings, the last one of fewer:
- *                 u8 width, each hash's difference to the one before in so many bits (the first
+ *   blocks      of 128 postings (the last may have fewer):
+ *                 u8 width, each hash's difference to the one before in `width` bits (the first
  *                 one's is 0), each page in as many bits as the segment's greatest needs
  *   hashes      u32 the first hash of each block
  *   offsets     u64 where each block begins, and where the last one ends

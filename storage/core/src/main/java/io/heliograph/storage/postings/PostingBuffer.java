@@ -93,7 +93,7 @@ public final class PostingBuffer implements PostingList {
     long[] from = postings;
     long[] to = new long[postings.length];
     for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
-      int[] next = begins(from, size, shift);
+      int[] next = bucketStarts(from, size, shift);
       for (int i = 0; i < size; i++) {
         to[next[digit(from[i], shift)]++] = from[i];
       }
@@ -104,15 +104,15 @@ public final class PostingBuffer implements PostingList {
     return from;
   }
 
-  private static int[] begins(long[] postings, int size, int shift) {
-    int[] begins = new int[BYTE_VALUES + 1];
+  private static int[] bucketStarts(long[] postings, int size, int shift) {
+    int[] bucketStarts = new int[BYTE_VALUES + 1];
     for (int i = 0; i < size; i++) {
-      begins[digit(postings[i], shift) + 1]++;
+      bucketStarts[digit(postings[i], shift) + 1]++;
     }
     for (int value = 0; value < BYTE_VALUES; value++) {
-      begins[value + 1] += begins[value];
+      bucketStarts[value + 1] += bucketStarts[value];
     }
-    return begins;
+    return bucketStarts;
   }
 
   private static int digit(long posting, int shift) {

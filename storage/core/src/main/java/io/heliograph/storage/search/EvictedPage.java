@@ -15,32 +15,32 @@ final class EvictedPage implements PageScan.PageStep {
   private final SearchBudget budget;
 
   /** The page's entry in the read-ahead queue of the most recent scan that includes it. */
-  private volatile Place place;
+  private volatile QueueEntry queueEntry;
 
-  private record Place(ReadAhead readAhead, ReadAhead.Page page) {}
+  private record QueueEntry(ReadAhead readAhead, ReadAhead.Page page) {}
 
   EvictedPage(
       PartitionReader partition, PageAddress address, SearchBudget budget, ReadAhead ahead) {
     this.partition = partition;
     this.address = address;
     this.budget = budget;
-    this.place = place(ahead, new ReadAhead.Page(partition, address));
+    this.queueEntry = queueEntry(ahead, new ReadAhead.Page(partition, address));
   }
 
-  private static Place place(ReadAhead readAhead, ReadAhead.Page page) {
+  private static QueueEntry queueEntry(ReadAhead readAhead, ReadAhead.Page page) {
     readAhead.add(page);
-    return new Place(readAhead, page);
+    return new QueueEntry(readAhead, page);
   }
 
   /** Queues the page in another scan's read-ahead. */
   void lineUp(ReadAhead readAhead) {
-    place = place(readAhead, new ReadAhead.Page(partition, address));
+    queueEntry = queueEntry(readAhead, new ReadAhead.Page(partition, address));
   }
 
   /** Records that the scan has returned this page. */
   void given() {
-    Place now = place;
-    now.readAhead().given(now.page());
+    QueueEntry current = queueEntry;
+    current.readAhead().given(current.page());
   }
 
   @Override
@@ -65,8 +65,8 @@ final class EvictedPage implements PageScan.PageStep {
 
   @Override
   public PageReader open() {
-    Place now = place;
-    now.readAhead().opened(now.page());
+    QueueEntry current = queueEntry;
+    current.readAhead().opened(current.page());
     budget.pageDecoded();
     return partition.open(address, budget);
   }

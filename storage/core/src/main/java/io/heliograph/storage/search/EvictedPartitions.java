@@ -51,7 +51,7 @@ final class EvictedPartitions {
     }
   }
 
-  private final PageSelector choice;
+  private final PageSelector selector;
   private final SearchBudget budget;
   private final MissingParts missing;
   private final Queue<PartitionReader> unfiltered = new ArrayDeque<>();
@@ -59,12 +59,12 @@ final class EvictedPartitions {
   private final Queue<LookUp> inFlight = new ArrayDeque<>();
   private long minTime = Long.MAX_VALUE;
   private long maxTime = Long.MIN_VALUE;
-  private int passedBy;
+  private int skipped;
   private int taken;
 
   EvictedPartitions(
-      PageSelector choice, ScanOrder order, SearchBudget budget, MissingParts missing) {
-    this.choice = choice;
+      PageSelector selector, ScanOrder order, SearchBudget budget, MissingParts missing) {
+    this.selector = selector;
     this.budget = budget;
     this.missing = missing;
     Comparator<PartitionReader> first =
@@ -103,7 +103,7 @@ final class EvictedPartitions {
   boolean isNextAvailable() {
     return unfiltered.isEmpty()
         && (inFlight.isEmpty()
-            ? !waiting.isEmpty() && !choice.isLookUp()
+            ? !waiting.isEmpty() && !selector.isLookUp()
             : inFlight.element().pages().isDone());
   }
 
@@ -115,20 +115,20 @@ final class EvictedPartitions {
    */
   Optional<LookUp> next() {
     if (!unfiltered.isEmpty()) {
-      sift();
+      filterBySummary();
       return Optional.empty();
     }
     LookUp next = inFlight.isEmpty() ? lookUp(waiting.remove()) : inFlight.remove();
     taken++;
     // A rare term usually needs all its partitions, and a common term only the first.
-    int ahead = passedBy > waiting.size() ? AHEAD_MAX : Math.min(taken - 1, AHEAD_MAX);
-    while (choice.isLookUp() && inFlight.size() < ahead && !waiting.isEmpty()) {
-      begin(lookUp(waiting.remove()));
+    int ahead = skipped > waiting.size() ? AHEAD_MAX : Math.min(taken - 1, AHEAD_MAX);
+    while (selector.isLookUp() && inFlight.size() < ahead && !waiting.isEmpty()) {
+      startInBackground(lookUp(waiting.remove()));
     }
     return Optional.of(next);
   }
 
-  private void sift() {
+  private void filterBySummary() {
     while (!unfiltered.isEmpty()) {
       if (unfiltered.size() % FILTER_BATCH_SIZE == 0) {
         budget.checkTime();
@@ -138,14 +138,14 @@ final class EvictedPartitions {
         waiting.add(partition);
       } else {
         budget.partition();
-        passedBy++;
+        skipped++;
       }
     }
   }
 
   private boolean canChoose(PartitionReader partition) {
     try {
-      return choice.canChoose(partition);
+      return selector.canChoose(partition);
     } catch (CorruptFileException e) {
       missing.add(e);
       return false;
@@ -153,10 +153,10 @@ final class EvictedPartitions {
   }
 
   private LookUp lookUp(PartitionReader partition) {
-    return new LookUp(partition, new FutureTask<>(() -> choice.pages(partition)));
+    return new LookUp(partition, new FutureTask<>(() -> selector.pages(partition)));
   }
 
-  private void begin(LookUp lookUp) {
+  private void startInBackground(LookUp lookUp) {
     inFlight.add(lookUp);
     ReadAhead.inBackground(
         lookUp.partition(),

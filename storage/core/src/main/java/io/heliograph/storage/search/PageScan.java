@@ -164,8 +164,8 @@ public final class PageScan {
   }
 
   private static long scattered(PageSummary page) {
-    long place = ByteHash.hash(page.minLogOffset(), page.maxLogOffset());
-    return ByteHash.hash(page.minTimeUnixNanos(), place ^ page.maxTimeUnixNanos());
+    long offsetHash = ByteHash.hash(page.minLogOffset(), page.maxLogOffset());
+    return ByteHash.hash(page.minTimeUnixNanos(), offsetHash ^ page.maxTimeUnixNanos());
   }
 
   void add(PartitionReader partition) {
@@ -255,7 +255,7 @@ public final class PageScan {
         }
         case PageStep page -> {
           steps.remove();
-          return Optional.of(give(page));
+          return Optional.of(markReturned(page));
         }
       }
     }
@@ -271,7 +271,7 @@ public final class PageScan {
     return next == null || first.compare(remote, next) <= 0 ? remote : next;
   }
 
-  private PageStep give(PageStep page) {
+  private PageStep markReturned(PageStep page) {
     if (page instanceof EvictedPage remote) {
       remote.given();
       // Open the next partition early, so that the network is not idle between partitions.

@@ -21,7 +21,7 @@ final class PageSweep {
   private final Condition idle = lock.newCondition();
 
   /** The task of the other threads. This field keeps it alive, because forks hold it weakly. */
-  private final Runnable rest = this::showRest;
+  private final Runnable workerTask = this::visitRemaining;
 
   private int inFlight;
   private boolean isOver;
@@ -42,9 +42,9 @@ final class PageSweep {
    */
   void run(int threads) {
     for (int i = 1; i < threads; i++) {
-      scan.fork(rest);
+      scan.fork(workerTask);
     }
-    showRest();
+    visitRemaining();
     lock.lock();
     try {
       while (inFlight > 0) {
@@ -58,7 +58,7 @@ final class PageSweep {
     }
   }
 
-  private void showRest() {
+  private void visitRemaining() {
     Supplier<Consumer<ScannedPage>> visitor = Suppliers.memoize(visitors::get);
     for (Optional<ScannedPage> next = begin(); next.isPresent(); next = begin()) {
       ScannedPage page = next.get();

@@ -130,8 +130,8 @@ public final class SearchSnapshot implements AutoCloseable {
    * @param tallies receives the tallies of all other rows in the range during the scan
    */
   public PageScan scanUntallied(TimeRange range, SearchBudget budget, Consumer<RowCounts> tallies) {
-    PageSelector choice = new UntalliedPages(range, applied, tallies);
-    return scan(choice, range, ScanOrder.OLDEST_FIRST, budget);
+    PageSelector selector = new UntalliedPages(range, applied, tallies);
+    return scan(selector, range, ScanOrder.OLDEST_FIRST, budget);
   }
 
   /**
@@ -146,18 +146,18 @@ public final class SearchSnapshot implements AutoCloseable {
   public PageScan scanAround(
       TimeRange range, long evictedBytesMax, String operation, SearchBudget budget) {
     PageSelector around = new PagesAround(range);
-    List<PartitionReader> far = partitions();
-    far.removeIf(partition -> !partition.isEvicted() || around.canChoose(partition));
-    if (far.stream().mapToLong(PartitionReader::sizeBytes).sum() <= evictedBytesMax) {
+    List<PartitionReader> outOfRange = partitions();
+    outOfRange.removeIf(partition -> !partition.isEvicted() || around.canChoose(partition));
+    if (outOfRange.stream().mapToLong(PartitionReader::sizeBytes).sum() <= evictedBytesMax) {
       return scan(Candidates.ALL, TimeRange.ALL, ScanOrder.OLDEST_FIRST, budget);
     }
     missing.addAll(List.of(operation + " of evicted partitions outside the time range"));
     return scan(around, TimeRange.ALL, ScanOrder.OLDEST_FIRST, budget);
   }
 
-  public PageScan scan(PageSelector choice, TimeRange range, ScanOrder order, SearchBudget budget) {
+  public PageScan scan(PageSelector selector, TimeRange range, ScanOrder order, SearchBudget budget) {
     gapsOfScans.addAll(missingFrames.apply(range));
-    PageScan scan = new PageScan(choice, range, order, budget, cache, missing);
+    PageScan scan = new PageScan(selector, range, order, budget, cache, missing);
     for (StripeView view : views) {
       view.forEachPartition(scan::add);
       view.uncommitted()

@@ -9,7 +9,7 @@ import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.ReadableFile;
 
 /**
- * A set of 32-bit hashes in a file, of which a look-up reads and checks one bucket. Thread-safe.
+ * A set of 32-bit hashes in a file. A lookup reads and verifies one bucket. Thread-safe.
  *
  * <pre>
  *   buckets   by the upper bits of their hashes, each:

@@ -102,7 +102,7 @@ final class PageTable {
     return pages.stream().map(PageAddress::summary).reduce(PageTable::union);
   }
 
-  /* Keeps only the ranges of both, so that a query for pages without a range still matches. */
+  /* Keeps only the ranges that both have, so that a query for pages without a range still matches. */
   private static PageSummary union(PageSummary left, PageSummary right) {
     Map<String, PageRange> ranges = new TreeMap<>();
     for (PageRange one : left.ranges()) {

@@ -109,11 +109,11 @@ public final class SummaryWriter {
   }
 
   private void writeTally() throws IOException {
-    List<RowCounts> ofSegments = new ArrayList<>();
+    List<RowCounts> segmentTallies = new ArrayList<>();
     List<PageAddress> others =
-        source.index().tally(Long.MIN_VALUE, Long.MAX_VALUE, page -> true, ofSegments::add);
+        source.index().tally(Long.MIN_VALUE, Long.MAX_VALUE, page -> true, segmentTallies::add);
     ByteOutput table = new ByteOutput(1 << 10);
-    PageTable.encode(Iterables.getOnlyElement(ofSegments, RowCounts.NONE), table);
+    PageTable.encode(Iterables.getOnlyElement(segmentTallies, RowCounts.NONE), table);
     PageTable.encode(others, table);
     out.write(table.array(), 0, table.length());
     endSection();

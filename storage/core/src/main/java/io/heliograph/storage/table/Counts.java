@@ -26,13 +26,13 @@ public final class Counts {
   /**
    * @param number 0 or more
    */
-  public void add(int number, long more) {
+  public void add(int number, long increment) {
     int position = number - first;
     if (position < 0 || position >= counts.length) {
       cover(number);
       position = number - first;
     }
-    counts[position] += more;
+    counts[position] += increment;
   }
 
   private void cover(int number) {

@@ -41,7 +41,7 @@ public final class LongMap {
     return (long) keys.length * (Long.BYTES + Integer.BYTES);
   }
 
-  /** The number of {@code key}, or {@link #ABSENT}. */
+  /** The value of {@code key}, or {@link #ABSENT}. */
   public int get(long key) {
     return values[slot(key)];
   }

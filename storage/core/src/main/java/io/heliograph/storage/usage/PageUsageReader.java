@@ -186,20 +186,20 @@ public final class PageUsageReader {
     double weights = services.values().stream().mapToDouble(this::weight).sum();
     double unit = weights == 0 ? 0 : weighed.sizeBytes(rows) / weights;
     double scale = sampledRows == 0 ? 0 : (double) rows / sampledRows;
-    List<PageUsage.OfService> ofServices = new ArrayList<>();
+    List<PageUsage.OfService> serviceUsages = new ArrayList<>();
     services.forEach((name, service) ->
-        ofServices.add(
+        serviceUsages.add(
             new PageUsage.OfService(name, service.rows, Math.round(unit * weight(service)))));
-    List<PageUsage.OfAttribute> ofAttributes = new ArrayList<>();
+    List<PageUsage.OfAttribute> attributeUsages = new ArrayList<>();
     attributes.forEach((name, attribute) ->
-        ofAttributes.add(
+        attributeUsages.add(
             new PageUsage.OfAttribute(
                 name.level(),
                 name.key().utf8(),
                 Math.round(scale * attribute.sizeBytes),
                 Math.round(scale * attribute.rawBytes))));
     return new PageUsage(
-        ofServices, ofAttributes, weighed.count(), sampledPages, weighed.isCut(), warnings);
+        serviceUsages, attributeUsages, weighed.count(), sampledPages, weighed.isCut(), warnings);
   }
 
   /** A service that occurs in no sampled page is assumed to have rows of average size. */

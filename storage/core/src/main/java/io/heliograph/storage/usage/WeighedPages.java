@@ -64,8 +64,8 @@ final class WeighedPages implements PageSelector {
   }
 
   /** The estimated disk usage of this many of the rows. */
-  double sizeBytes(long someRows) {
-    return rows == 0 ? 0 : sizeBytes * someRows / rows;
+  double sizeBytes(long rowCount) {
+    return rows == 0 ? 0 : sizeBytes * rowCount / rows;
   }
 
   boolean isCut() {

@@ -3,7 +3,7 @@ package io.heliograph.storage.view;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.LivePage;
 
-/** Live rows that are columns already. Immutable. */
+/** Live rows that are already in columnar form. Immutable. */
 public record LiveRows(LivePage page, PageSummary summary) implements LiveSource {
 
   @Override

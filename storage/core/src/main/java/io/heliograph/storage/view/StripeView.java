@@ -30,7 +30,7 @@ public final class StripeView {
   private final List<LiveSource> live;
   private final int logPartition;
   private final long applied;
-  private final RefCount leases = new RefCount(this::end);
+  private final RefCount leases = new RefCount(this::releaseAll);
 
   /**
    * Retains all given readers and rows. The caller must hold a reference to each.
@@ -59,7 +59,7 @@ public final class StripeView {
     uncommitted.ifPresent(pages -> pages.partition().retain());
   }
 
-  private void end() {
+  private void releaseAll() {
     live.forEach(LiveSource::release);
     uncommitted.ifPresent(pages -> pages.partition().release());
     partitions.forEach(PartitionReader::release);
@@ -106,16 +106,16 @@ public final class StripeView {
   }
 
   public StorageTotals storageTotals() {
-    StorageTotals held = sealed.storageTotals();
+    StorageTotals totals = sealed.storageTotals();
     for (PartitionReader partition : partitions) {
-      held = held.plus(StorageTotals.of(partition));
+      totals = totals.plus(StorageTotals.of(partition));
     }
     for (UncommittedPage page : uncommitted.map(UncommittedPages::pages).orElse(List.of())) {
-      held = held.plus(page.summary());
+      totals = totals.plus(page.summary());
     }
     for (LiveSource rowsInMemory : live) {
-      held = held.plus(rowsInMemory.summary());
+      totals = totals.plus(rowsInMemory.summary());
     }
-    return held;
+    return totals;
   }
 }

@@ -106,10 +106,10 @@ final class Downloads implements AutoCloseable {
         outages.noteSuccess();
         return bytes;
       } catch (IOException e) {
-        Duration taken = Duration.ofNanos(ticker.read() - start);
-        boolean isSlow = taken.compareTo(FailureCache.SLOW) >= 0;
+        Duration elapsed = Duration.ofNanos(ticker.read() - start);
+        boolean isSlow = elapsed.compareTo(FailureCache.SLOW) >= 0;
         if (attempt == ATTEMPTS_MAX || isSlow || e instanceof NoSuchFileException) {
-          outages.noteFailure(extent.key(), e, taken);
+          outages.noteFailure(extent.key(), e, elapsed);
           throw e;
         }
       }

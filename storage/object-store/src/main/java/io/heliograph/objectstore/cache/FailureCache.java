@@ -45,7 +45,7 @@ final class FailureCache {
   private final Set<String> failedInARow = new HashSet<>();
 
   @GuardedBy("lock")
-  private @Nullable Outage ofAll;
+  private @Nullable Outage globalOutage;
 
   FailureCache(Ticker ticker) {
     this.ticker = ticker;
@@ -55,15 +55,15 @@ final class FailureCache {
   Optional<IOException> of(String key) {
     long now = ticker.read();
     synchronized (lock) {
-      Outage outage = ofAll != null && !ofAll.isOver(now) ? ofAll : byKey.get(key);
+      Outage outage = globalOutage != null && !globalOutage.isOver(now) ? globalOutage : byKey.get(key);
       return Optional.ofNullable(outage).filter(o -> !o.isOver(now)).map(Outage::failure);
     }
   }
 
   /** Records a failure. Slower failures are cached for longer. */
-  void noteFailure(String key, IOException failure, Duration taken) {
+  void noteFailure(String key, IOException failure, Duration elapsed) {
     long now = ticker.read();
-    Duration pause = Comparators.min(Comparators.max(taken, PAUSE_MIN), PAUSE_MAX);
+    Duration pause = Comparators.min(Comparators.max(elapsed, PAUSE_MIN), PAUSE_MAX);
     Outage outage = new Outage(failure, now + pause.toNanos());
     synchronized (lock) {
       byKey.values().removeIf(earlier -> earlier.isOver(now));
@@ -75,9 +75,9 @@ final class FailureCache {
         failedInARow.add(key);
       }
       boolean isUnavailable =
-          taken.compareTo(SLOW) >= 0 || failedInARow.size() == FAILED_OBJECTS_MAX;
-      if (isUnavailable && (ofAll == null || ofAll.isOver(outage.untilNanos()))) {
-        ofAll = outage;
+          elapsed.compareTo(SLOW) >= 0 || failedInARow.size() == FAILED_OBJECTS_MAX;
+      if (isUnavailable && (globalOutage == null || globalOutage.isOver(outage.untilNanos()))) {
+        globalOutage = outage;
       }
     }
   }
@@ -85,7 +85,7 @@ final class FailureCache {
   void noteSuccess() {
     synchronized (lock) {
       failedInARow.clear();
-      ofAll = null;
+      globalOutage = null;
     }
   }
 }

@@ -36,7 +36,7 @@ final class Scan {
   /** About the rest of a page. */
   private static final int WINDOW_BYTES_MIN = 256 << 10;
 
-  /** To read a longer gap would take more time than the requests that it saves. */
+  /** Reading a longer gap would take more time than the requests that it saves. */
   private static final int GAP_BYTES_MAX = 2 << 20;
 
   private static final int WINDOW_BYTES_PER_SQUARED_BLOCK = 32 << 10;

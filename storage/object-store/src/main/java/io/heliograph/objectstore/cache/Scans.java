@@ -20,7 +20,7 @@ final class Scans {
   private static final int OBJECTS_MAX = 128;
 
   /** Allows for several concurrent searches, each of which also reads an index. */
-  private static final int SCANS_OF_AN_OBJECT_MAX = 16;
+  private static final int SCANS_PER_OBJECT_MAX = 16;
 
   private record LongScan(String key, Scan scan, long readAtNanos) {}
 
@@ -48,10 +48,10 @@ final class Scans {
       Scan scan = removeNear(scans, read);
       if (scan == null) {
         scans.addFirst(new Scan(read));
-        if (scans.size() > SCANS_OF_AN_OBJECT_MAX) {
+        if (scans.size() > SCANS_PER_OBJECT_MAX) {
           scans.removeLast();
         }
-        return succeed(key, read, windowBytesMax, now);
+        return tryHandOver(key, read, windowBytesMax, now);
       }
       scans.addFirst(scan);
       List<Range> ahead = scan.advance(read, windowBytesMax);
@@ -63,7 +63,7 @@ final class Scans {
   }
 
   @GuardedBy("lock")
-  private List<Range> succeed(String key, Range read, long windowBytesMax, long nowNanos) {
+  private List<Range> tryHandOver(String key, Range read, long windowBytesMax, long nowNanos) {
     LongScan before = latest;
     if (before == null
         || before.key().equals(key)

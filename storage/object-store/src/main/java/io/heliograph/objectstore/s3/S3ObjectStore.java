@@ -114,12 +114,12 @@ public final class S3ObjectStore implements ObjectStore {
   }
 
   private PutObjectRequest.Builder putRequest(String key, Part part) {
-    return PutObjectRequest.builder().bucket(bucket.name()).key(full(key)).contentMD5(part.md5());
+    return PutObjectRequest.builder().bucket(bucket.name()).key(withPrefix(key)).contentMD5(part.md5());
   }
 
   @Override
   public Optional<byte[]> get(String key) throws IOException {
-    String fullKey = full(key);
+    String fullKey = withPrefix(key);
     var result = requests.run("read", key, 0, () -> sendGet(fullKey, null));
     if (result.isEmpty()) {
       return Optional.empty();
@@ -136,7 +136,7 @@ public final class S3ObjectStore implements ObjectStore {
   @Override
   public InputStream read(String key, long offset, long length) throws IOException {
     Keys.checkRange(offset, length);
-    String fullKey = full(key);
+    String fullKey = withPrefix(key);
     if (length == 0) {
       if (!requests.run("read", key, 0, () -> exists(fullKey))) {
         throw missing(key);
@@ -193,7 +193,7 @@ public final class S3ObjectStore implements ObjectStore {
 
   @Override
   public void delete(String key) throws IOException {
-    String fullKey = full(key);
+    String fullKey = withPrefix(key);
     requests.run(
         "delete",
         key,
@@ -221,7 +221,7 @@ public final class S3ObjectStore implements ObjectStore {
     clients.close();
   }
 
-  private String full(String key) {
+  private String withPrefix(String key) {
     return bucket.prefix() + Keys.checked(key);
   }
 

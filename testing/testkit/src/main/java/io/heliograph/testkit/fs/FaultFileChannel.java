@@ -161,11 +161,11 @@ final class FaultFileChannel extends FileChannel {
       gathered.put(sources[i].duplicate());
     }
     int written = write(gathered.flip());
-    int left = written;
+    int remainingBytes = written;
     for (int i = offset; i < offset + length; i++) {
-      int taken = Math.min(left, sources[i].remaining());
+      int taken = Math.min(remainingBytes, sources[i].remaining());
       sources[i].position(sources[i].position() + taken);
-      left -= taken;
+      remainingBytes -= taken;
     }
     return written;
   }
@@ -175,17 +175,17 @@ final class FaultFileChannel extends FileChannel {
     DiskFault fault = disk.begin(FileOperation.Kind.WRITE, path);
     return locked(() -> {
       if (fault == DiskFault.TORN_WRITE) {
-        place(file, source, at, source.remaining() / 2);
+        writeToCache(file, source, at, source.remaining() / 2);
       }
       if (fault != null && fault != DiskFault.LOST_FORCE) {
         throw FaultDisk.error(fault, path);
       }
-      return place(file, source, at, source.remaining());
+      return writeToCache(file, source, at, source.remaining());
     });
   }
 
   /** Writes as many bytes as fit on the disk. */
-  private int place(FileInode file, ByteBuffer source, long at, int wanted) throws IOException {
+  private int writeToCache(FileInode file, ByteBuffer source, long at, int wanted) throws IOException {
     long growth = Math.max(0, at + wanted - file.size());
     int count = (int) Math.max(0, wanted - Math.max(0, growth - disk.freeBytes()));
     if (count == 0 && wanted > 0) {

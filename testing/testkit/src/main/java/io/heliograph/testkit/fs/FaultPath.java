@@ -31,15 +31,15 @@ final class FaultPath implements Path {
   }
 
   static FaultPath parse(FaultFileSystem fileSystem, String first, String... more) {
-    StringBuilder whole = new StringBuilder(first);
+    StringBuilder fullPath = new StringBuilder(first);
     for (String part : more) {
       if (!part.isEmpty()) {
-        whole.append(whole.isEmpty() ? "" : SEPARATOR).append(part);
+        fullPath.append(fullPath.isEmpty() ? "" : SEPARATOR).append(part);
       }
     }
     List<String> names =
-        Arrays.stream(whole.toString().split(SEPARATOR, -1)).filter(n -> !n.isEmpty()).toList();
-    return new FaultPath(fileSystem, whole.toString().startsWith(SEPARATOR), names);
+        Arrays.stream(fullPath.toString().split(SEPARATOR, -1)).filter(n -> !n.isEmpty()).toList();
+    return new FaultPath(fileSystem, fullPath.toString().startsWith(SEPARATOR), names);
   }
 
   /** Returns the path's elements, starting at the root. */

@@ -140,7 +140,7 @@ public record GeneratedManifest(
     Map<String, MetricCounts> byMetric = new HashMap<>();
     sent.stream()
         .collect(groupingBy(SentPoint::metric))
-        .forEach((metric, its) -> byMetric.put(metric, metricCounts(its)));
+        .forEach((metric, group) -> byMetric.put(metric, metricCounts(group)));
     return new Points(
         sent.size(), sent.stream().mapToLong(one -> one.exemplars().size()).sum(), byMetric);
   }
@@ -161,14 +161,14 @@ public record GeneratedManifest(
     byTrace.entrySet().stream()
         .limit(SAMPLED_TRACES)
         .forEach(trace -> {
-          List<SentSpan> its = trace.getValue();
+          List<SentSpan> group = trace.getValue();
           traces.add(
               new TraceCounts(
                   OtlpValues.hex(trace.getKey()),
-                  its.size(),
-                  count(its, SentSpan::isError),
+                  group.size(),
+                  count(group, SentSpan::isError),
                   count(records, one -> one.record().getTraceId().equals(trace.getKey())),
-                  Set.copyOf(its.stream().map(SentSpan::service).toList())));
+                  Set.copyOf(group.stream().map(SentSpan::service).toList())));
         });
     return traces;
   }

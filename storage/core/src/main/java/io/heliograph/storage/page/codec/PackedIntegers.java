@@ -8,7 +8,7 @@ final class PackedIntegers implements StoredIntegers {
 
   private final byte[] source;
   private final int count;
-  private final long least;
+  private final long minimum;
   private final long step;
 
   /** For each block: its start offset, its base value and its bit width. */
@@ -17,10 +17,10 @@ final class PackedIntegers implements StoredIntegers {
   private final long[] bases;
   private final byte[] widths;
 
-  private PackedIntegers(byte[] source, int count, long least, long step, int[] starts) {
+  private PackedIntegers(byte[] source, int count, long minimum, long step, int[] starts) {
     this.source = source;
     this.count = count;
-    this.least = least;
+    this.minimum = minimum;
     this.step = step;
     this.starts = starts;
     this.bases = new long[starts.length];
@@ -60,7 +60,7 @@ final class PackedIntegers implements StoredIntegers {
     int block = index / IntegerCodec.BLOCK;
     int position = index % IntegerCodec.BLOCK;
     long number = BitPacking.at(source, starts[block], position, widths[block]);
-    return (bases[block] + number) * step + least;
+    return (bases[block] + number) * step + minimum;
   }
 
   @Override
@@ -73,8 +73,8 @@ final class PackedIntegers implements StoredIntegers {
   private void unpack(int block, long[] target, int from) {
     int size = size(block);
     BitPacking.unpack(source, starts[block], target, from, size, widths[block], bases[block]);
-    if (step != 1 || least != 0) {
-      IntegerCodec.unscale(target, from, size, least, step);
+    if (step != 1 || minimum != 0) {
+      IntegerCodec.unscale(target, from, size, minimum, step);
     }
   }
 

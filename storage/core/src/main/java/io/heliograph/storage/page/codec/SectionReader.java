@@ -32,11 +32,11 @@ public final class SectionReader {
     return IntegerCodec.read(next(), count);
   }
 
-  private ByteInput next(int codec, int raw) {
+  private ByteInput next(int codec, int rawLength) {
     return switch (codec) {
-      case SectionLayout.SECTION_RAW -> new ByteInput(in.array(), in.skip(raw), raw);
+      case SectionLayout.SECTION_RAW -> new ByteInput(in.array(), in.skip(rawLength), rawLength);
       case SectionLayout.SECTION_ZSTD ->
-          new ByteInput(Decompression.decompress(in, in.size(), raw));
+          new ByteInput(Decompression.decompress(in, in.size(), rawLength));
       default -> throw unknown(codec);
     };
   }
@@ -70,33 +70,33 @@ public final class SectionReader {
   /** The next section as the entries of a column, at least {@code minLength} bytes. */
   public EntryBytes nextEntries(int minLength) {
     int codec = in.u8();
-    int raw = in.size();
-    if (raw < minLength) {
+    int rawLength = in.size();
+    if (rawLength < minLength) {
       throw new CorruptBytesException(
-          "invalid length of section: " + raw + " (expected: >= " + minLength + ")");
+          "invalid length of section: " + rawLength + " (expected: >= " + minLength + ")");
     }
     if (codec == SectionLayout.SECTION_PARTS) {
-      return parts(raw);
+      return parts(rawLength);
     }
-    ByteInput section = next(codec, raw);
+    ByteInput section = next(codec, rawLength);
     int start = section.position();
     return new EntryBytes(
-        start == 0 ? section.array() : Arrays.copyOfRange(section.array(), start, start + raw));
+        start == 0 ? section.array() : Arrays.copyOfRange(section.array(), start, start + rawLength));
   }
 
-  private EntryBytes parts(int raw) {
+  private EntryBytes parts(int rawLength) {
     int partLength = in.size();
-    if (partLength == 0 || Math.ceilDiv(raw, partLength) > in.remaining()) {
+    if (partLength == 0 || Math.ceilDiv(rawLength, partLength) > in.remaining()) {
       throw new CorruptBytesException("part length is too small: " + partLength);
     }
-    int count = Math.ceilDiv(raw, partLength);
+    int count = Math.ceilDiv(rawLength, partLength);
     SectionReader[] parts = new SectionReader[count];
     for (int part = 0; part < count; part++) {
       int start = in.position();
-      skip(Math.min(partLength, raw - part * partLength));
+      skip(Math.min(partLength, rawLength - part * partLength));
       parts[part] = new SectionReader(in.array(), start, in.position() - start);
     }
-    return new EntryBytes(raw, partLength, parts);
+    return new EntryBytes(rawLength, partLength, parts);
   }
 
   private void skip(int length) {

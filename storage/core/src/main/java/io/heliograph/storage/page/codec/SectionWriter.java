@@ -73,7 +73,7 @@ public final class SectionWriter implements AutoCloseable {
   }
 
   void section(byte[] source, int offset, int length) {
-    if (length >= MIN_COMPRESSED && compressed(source, offset, length)) {
+    if (length >= MIN_COMPRESSED && tryWriteCompressed(source, offset, length)) {
       return;
     }
     payload.u8(SectionLayout.SECTION_RAW);
@@ -84,7 +84,7 @@ public final class SectionWriter implements AutoCloseable {
   /*
    * Compresses to just after the longest possible header, then moves the bytes to close the gap.
    */
-  private boolean compressed(byte[] source, int offset, int length) {
+  private boolean tryWriteCompressed(byte[] source, int offset, int length) {
     int limit = length - length / 10;
     int gap = 1 + 2 * 5;
     int bound = Math.toIntExact(Zstd.compressBound(length));

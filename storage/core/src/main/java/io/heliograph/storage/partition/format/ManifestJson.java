@@ -71,11 +71,11 @@ public final class ManifestJson {
       json.writeEndObject();
     }
     byte[] object = out.toByteArray();
-    return sealed(Arrays.copyOf(object, object.length - CLOSING.length()));
+    return withChecksum(Arrays.copyOf(object, object.length - CLOSING.length()));
   }
 
   /** Appends the checksum to the members. */
-  private static byte[] sealed(byte[] members) {
+  private static byte[] withChecksum(byte[] members) {
     CRC32C crc = new CRC32C();
     crc.update(members);
     byte[] end = (CHECKSUM + crc.getValue() + CLOSING + "\n").getBytes(UTF_8);
@@ -84,9 +84,9 @@ public final class ManifestJson {
     return all;
   }
 
-  private static void checkSeal(byte[] content) {
+  private static void verifyChecksum(byte[] content) {
     int end = new String(content, ISO_8859_1).lastIndexOf(CHECKSUM);
-    if (end < 0 || !Arrays.equals(sealed(Arrays.copyOf(content, end)), content)) {
+    if (end < 0 || !Arrays.equals(withChecksum(Arrays.copyOf(content, end)), content)) {
       throw new IllegalArgumentException("manifest: crc32c mismatch");
     }
   }
@@ -109,7 +109,7 @@ public final class ManifestJson {
    * @throws UnknownVersionException if another version of the program wrote it
    */
   public static PartitionManifest read(Path file, byte[] content) {
-    checkSeal(content);
+    verifyChecksum(content);
     Map<String, String> members = new HashMap<>();
     List<PartitionManifest.FileEntry> files = new ArrayList<>();
     boolean isStub;

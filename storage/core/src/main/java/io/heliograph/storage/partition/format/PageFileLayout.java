@@ -46,7 +46,7 @@ public final class PageFileLayout {
     ByteBuffer out = buffer(FILE_HEADER_LENGTH);
     out.putInt(FILE_MAGIC).putShort((short) VERSION).putShort((short) 0);
     out.putInt(id.logPartition()).putInt(0).putLong(id.startOffset()).putInt(0);
-    return seal(out);
+    return appendChecksum(out);
   }
 
   /**
@@ -56,7 +56,7 @@ public final class PageFileLayout {
    * @throws UnknownVersionException if another version of the program wrote it
    */
   static void checkFileHeader(Path file, ByteBuffer header, PartitionId id) {
-    ByteBuffer in = checkSealed(header, FILE_HEADER_LENGTH, FILE_MAGIC, "file header");
+    ByteBuffer in = checkMagicAndChecksum(header, FILE_HEADER_LENGTH, FILE_MAGIC, "file header");
     UnknownVersionException.check(file, in.getShort(4), OLDEST_VERSION, VERSION);
     PartitionId found = new PartitionId(in.getInt(8), in.getLong(16));
     checkArgument(
@@ -65,12 +65,12 @@ public final class PageFileLayout {
 
   static ByteBuffer frameHeader(int pageLength, int pageNumber) {
     ByteBuffer out = buffer(FRAME_HEADER_LENGTH);
-    return seal(out.putInt(FRAME_MAGIC).putInt(pageLength).putInt(pageNumber));
+    return appendChecksum(out.putInt(FRAME_MAGIC).putInt(pageLength).putInt(pageNumber));
   }
 
   /** Checks that a frame header belongs to {@code pageNumber}, and returns the page length. */
   static int checkFrameHeader(ByteBuffer header, int pageNumber) {
-    ByteBuffer in = checkSealed(header, FRAME_HEADER_LENGTH, FRAME_MAGIC, "frame header");
+    ByteBuffer in = checkMagicAndChecksum(header, FRAME_HEADER_LENGTH, FRAME_MAGIC, "frame header");
     int found = in.getInt(8);
     checkArgument(found == pageNumber, "wrong page number: %s (expected: %s)", found, pageNumber);
     return in.getInt(4);
@@ -78,11 +78,11 @@ public final class PageFileLayout {
 
   static ByteBuffer footer(int pages, long offset) {
     ByteBuffer out = buffer(FOOTER_LENGTH);
-    return seal(out.putInt(FOOTER_MAGIC).putInt(pages).putLong(offset).putInt(0));
+    return appendChecksum(out.putInt(FOOTER_MAGIC).putInt(pages).putLong(offset).putInt(0));
   }
 
   static void checkFooter(ByteBuffer footer, int pages, long offset) {
-    ByteBuffer in = checkSealed(footer, FOOTER_LENGTH, FOOTER_MAGIC, "footer");
+    ByteBuffer in = checkMagicAndChecksum(footer, FOOTER_LENGTH, FOOTER_MAGIC, "footer");
     checkArgument(
         in.getInt(4) == pages, "wrong page count: %s (expected: %s)", in.getInt(4), pages);
     checkArgument(
@@ -96,11 +96,11 @@ public final class PageFileLayout {
     return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  private static ByteBuffer seal(ByteBuffer header) {
+  private static ByteBuffer appendChecksum(ByteBuffer header) {
     return header.putInt(checksum(header, header.position())).flip();
   }
 
-  private static ByteBuffer checkSealed(ByteBuffer header, int length, int magic, String subject) {
+  private static ByteBuffer checkMagicAndChecksum(ByteBuffer header, int length, int magic, String subject) {
     ByteBuffer in = header.order(ByteOrder.LITTLE_ENDIAN);
     checkArgument(in.limit() == length, "%s: truncated (expected: %s bytes)", subject, length);
     checkArgument(in.getInt(0) == magic, "wrong magic of the %s: %s", subject, in.getInt(0));

@@ -50,14 +50,14 @@ public final class EditedPages implements Closeable {
    * Edits one batch of pages; returns empty if no remaining page has rows to delete.
    *
    * @param reader a reader of a commit that contains the pages, retained by the caller
-   * @param left the candidate pages; each is removed once it has been examined
+   * @param remaining the candidate pages; each is removed once it has been examined
    */
   public static Optional<EditedPages> write(
-      PartitionReader reader, Queue<PageAddress> left, PageEdit edit) {
+      PartitionReader reader, Queue<PageAddress> remaining, PageEdit edit) {
     PageEdits edits = new PageEdits(reader, edit);
     long bytes = 0;
-    while (!left.isEmpty() && bytes < BYTES_MAX) {
-      PageAddress page = left.remove();
+    while (!remaining.isEmpty() && bytes < BYTES_MAX) {
+      PageAddress page = remaining.remove();
       edits.look(page);
       bytes += edits.pages().contains(page) ? page.length() : 0;
     }
