@@ -32,11 +32,11 @@ public final class DurationCounts {
     }
     int low = Math.clamp(first, FIRST, LAST);
     int high = Math.clamp((long) first + counts.length - 1, FIRST, LAST);
-    long[] kept = new long[high - low + 1];
+    long[] clampedCounts = new long[high - low + 1];
     for (int i = 0; i < counts.length; i++) {
-      kept[Math.clamp((long) first + i, low, high) - low] += counts[i];
+      clampedCounts[Math.clamp((long) first + i, low, high) - low] += counts[i];
     }
-    return new DurationCounts(low, kept);
+    return new DurationCounts(low, clampedCounts);
   }
 
   /** The bucket of a duration. */

@@ -72,8 +72,8 @@ public record ServiceAlert(
           (old, next) ->
               old.version().isEmpty() ? next : next.since(old.version(), old.versionUnixSeconds()));
     }
-    double most = Math.max(evidence, newEvidence);
+    double peakEvidence = Math.max(evidence, newEvidence);
     return new ServiceAlert(
-        service, openedUnixSeconds, closedUnixSeconds, most, List.copyOf(all.values()));
+        service, openedUnixSeconds, closedUnixSeconds, peakEvidence, List.copyOf(all.values()));
   }
 }

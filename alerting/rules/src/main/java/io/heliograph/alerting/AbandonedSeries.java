@@ -49,8 +49,8 @@ final class AbandonedSeries {
   }
 
   private static void end(Entry entry, long now, SeriesAccess access, ResultWriter results) {
-    Set<Labels> left = new HashSet<>(entry.series);
-    Set<String> names = left.stream().map(Labels::metricName).collect(Collectors.toSet());
+    Set<Labels> staleSeries = new HashSet<>(entry.series);
+    Set<String> names = staleSeries.stream().map(Labels::metricName).collect(Collectors.toSet());
     for (String name : names) {
       try (SeriesAccess.Reading reading = access.begin()) {
         reading
@@ -61,16 +61,16 @@ final class AbandonedSeries {
                 now,
                 series -> {
                   if (hasSamples(series)) {
-                    left.remove(series.labels());
+                    staleSeries.remove(series.labels());
                   }
                 });
       }
     }
-    if (!left.isEmpty()) {
+    if (!staleSeries.isEmpty()) {
       // If the write fails, the series go stale anyway after the lookback delta.
       var _ =
           results.write(
-              left.stream().map(labels -> RuleSample.end(labels, entry.endedAt)).toList());
+              staleSeries.stream().map(labels -> RuleSample.end(labels, entry.endedAt)).toList());
     }
   }
 

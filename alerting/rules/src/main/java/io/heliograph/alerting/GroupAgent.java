@@ -36,7 +36,7 @@ final class GroupAgent implements AutoCloseable {
   private final boolean isEager;
 
   /** Whether the last evaluation was skipped because the stores lag. Confined to the thread. */
-  private boolean isBehind;
+  private boolean isLagging;
 
   private GroupAgent(
       GroupEvaluation evaluation, RulePorts ports, RuleCounts counts, boolean isEager) {
@@ -98,20 +98,20 @@ final class GroupAgent implements AutoCloseable {
       counts.addEvaluations(
           status.rules().size(),
           status.rules().stream().filter(rule -> !rule.error().isEmpty()).count());
-      noteBehind(false);
+      setLagging(false);
     } else if (!isClosing()) {
       counts.addMissed(1);
-      noteBehind(true);
+      setLagging(true);
     }
   }
 
-  private void noteBehind(boolean isNow) {
-    if (isNow && !isBehind) {
+  private void setLagging(boolean isLaggingNow) {
+    if (isLaggingNow && !isLagging) {
       log.warn("rule evaluation paused until indexing catches up: {}", evaluation.group().key());
-    } else if (!isNow && isBehind) {
+    } else if (!isLaggingNow && isLagging) {
       log.info("rule evaluation resumed: {}", evaluation.group().key());
     }
-    isBehind = isNow;
+    isLagging = isLaggingNow;
   }
 
   private boolean isApplied(DataWatermark.Mark mark, long deadline) throws InterruptedException {

@@ -48,14 +48,14 @@ final class RuleFiles {
   Map<Path, Version> versions() {
     Map<Path, Version> versions = new TreeMap<>();
     for (String name : config.files()) {
-      for (Path file : FilePattern.isPattern(name) ? found(name) : List.of(Path.of(name))) {
+      for (Path file : FilePattern.isPattern(name) ? matchingFiles(name) : List.of(Path.of(name))) {
         versions.put(file, Version.of(file));
       }
     }
     return versions;
   }
 
-  private static List<Path> found(String pattern) {
+  private static List<Path> matchingFiles(String pattern) {
     try {
       return FilePattern.find(pattern);
     } catch (UncheckedIOException e) {

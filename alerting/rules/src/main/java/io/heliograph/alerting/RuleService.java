@@ -44,17 +44,17 @@ public final class RuleService implements AutoCloseable {
   private final Thread watcher;
 
   /** Held while the groups are changed. */
-  private final ReentrantLock changing = new ReentrantLock();
+  private final ReentrantLock groupsLock = new ReentrantLock();
 
   private final AbandonedSeries abandoned = new AbandonedSeries();
 
   /** The versions of the files read last, valid or not. */
   private Map<Path, RuleFiles.Version> versions = Map.of();
 
-  /** Guarded by {@code changing}. */
-  private List<RuleGroup> ofFiles = List.of();
+  /** Guarded by {@code groupsLock}. */
+  private List<RuleGroup> fileGroups = List.of();
 
-  private volatile List<UserRule> made = List.of();
+  private volatile List<UserRule> userRules = List.of();
 
   /** The group agents, keyed by file and name. */
   private volatile Map<String, GroupAgent> agents = Map.of();
@@ -85,7 +85,7 @@ public final class RuleService implements AutoCloseable {
   public List<GroupStatus> groups() {
     return Stream.concat(
             agents.values().stream().map(agent -> agent.evaluation().status()),
-            made.stream().filter(rule -> !rule.isEvaluated()).map(UserRule::status))
+            userRules.stream().filter(rule -> !rule.isEvaluated()).map(UserRule::status))
         .sorted(
             Comparator.comparing((GroupStatus status) -> status.group().file())
                 .thenComparing(status -> status.group().name()))
@@ -111,17 +111,17 @@ public final class RuleService implements AutoCloseable {
   }
 
   private void load(boolean isRunning) {
-    changing.lock();
+    groupsLock.lock();
     try {
       versions = files.versions();
-      ofFiles = files.read(versions.keySet());
+      fileGroups = files.read(versions.keySet());
       use(isRunning);
       problem = "";
     } catch (RuleFileException e) {
       problem = String.valueOf(e.getMessage());
       throw e;
     } finally {
-      changing.unlock();
+      groupsLock.unlock();
     }
   }
 
@@ -132,12 +132,12 @@ public final class RuleService implements AutoCloseable {
    *     restoring
    */
   public void use(List<UserRule> rules, boolean isRunning) {
-    changing.lock();
+    groupsLock.lock();
     try {
-      made = List.copyOf(rules);
+      userRules = List.copyOf(rules);
       use(isRunning);
     } finally {
-      changing.unlock();
+      groupsLock.unlock();
     }
   }
 
@@ -148,13 +148,13 @@ public final class RuleService implements AutoCloseable {
    *     restoring
    */
   private void use(boolean isRunning) {
-    Set<String> keys = new HashSet<>();
-    List<RuleGroup> groups = new ArrayList<>(ofFiles);
-    made.stream()
+    Set<String> userRuleKeys = new HashSet<>();
+    List<RuleGroup> groups = new ArrayList<>(fileGroups);
+    userRules.stream()
         .filter(UserRule::isEvaluated)
         .map(UserRule::group)
         .forEach(group -> {
-          keys.add(group.key());
+          userRuleKeys.add(group.key());
           groups.add(group);
         });
     Map<String, GroupAgent> earlier = new TreeMap<>(agents);
@@ -176,7 +176,7 @@ public final class RuleService implements AutoCloseable {
       if (replaced != null) {
         evaluation.takeOver(replaced.evaluation());
       }
-      next.put(key, GroupAgent.start(evaluation, ports, counts, keys.contains(key)));
+      next.put(key, GroupAgent.start(evaluation, ports, counts, userRuleKeys.contains(key)));
     }
     earlier.values().forEach(this::abandon);
     agents = next;
@@ -207,7 +207,7 @@ public final class RuleService implements AutoCloseable {
 
   /** Reloads the files if they have changed, and marks abandoned series stale. */
   void look() {
-    changing.lock();
+    groupsLock.lock();
     try {
       if (!files.versions().equals(versions)) {
         reload();
@@ -219,7 +219,7 @@ public final class RuleService implements AutoCloseable {
       // Outermost loop of the thread: the next check may succeed.
       log.warn("checking rule files for changes failed; will retry", e);
     } finally {
-      changing.unlock();
+      groupsLock.unlock();
     }
   }
 

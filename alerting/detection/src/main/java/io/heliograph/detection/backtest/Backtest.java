@@ -15,53 +15,53 @@ import java.util.stream.Stream;
  */
 public final class Backtest {
 
-  private final long judgedUnixSeconds;
+  private final long evaluationStartUnixSeconds;
   private final FaultInjector faults;
   private final List<Replay> replays;
   private long lastUnixSeconds;
 
-  private Backtest(long seed, long judgedUnixSeconds, Stream<Replay> replays) {
-    this.judgedUnixSeconds = judgedUnixSeconds;
-    this.faults = new FaultInjector(seed, judgedUnixSeconds);
+  private Backtest(long seed, long evaluationStartUnixSeconds, Stream<Replay> replays) {
+    this.evaluationStartUnixSeconds = evaluationStartUnixSeconds;
+    this.faults = new FaultInjector(seed, evaluationStartUnixSeconds);
     this.replays = replays.toList();
   }
 
   /**
    * @param seed the random seed for the faults
-   * @param judgedUnixSeconds when fault injection and alert counting start; earlier steps are only
+   * @param evaluationStartUnixSeconds when fault injection and alert counting start; earlier steps are only
    *     used for training
    */
   public Backtest(
       long seed,
-      long judgedUnixSeconds,
+      long evaluationStartUnixSeconds,
       BusinessCalendar calendar,
       List<DetectorSettings> settings) {
     this(
         seed,
-        judgedUnixSeconds,
-        settings.stream().map(one -> new Replay(one, calendar, judgedUnixSeconds)));
+        evaluationStartUnixSeconds,
+        settings.stream().map(one -> new Replay(one, calendar, evaluationStartUnixSeconds)));
   }
 
   /**
    * Creates a backtest of trained detectors.
    *
-   * @param judgedUnixSeconds the time of the first step
+   * @param evaluationStartUnixSeconds the time of the first step
    */
-  public static Backtest of(long seed, long judgedUnixSeconds, List<Detector> detectors) {
+  public static Backtest of(long seed, long evaluationStartUnixSeconds, List<Detector> detectors) {
     return new Backtest(
-        seed, judgedUnixSeconds, detectors.stream().map(one -> new Replay(one, judgedUnixSeconds)));
+        seed, evaluationStartUnixSeconds, detectors.stream().map(one -> new Replay(one, evaluationStartUnixSeconds)));
   }
 
   /** Processes the next step, which must be later than the previous one. */
   public void step(Step step) {
     lastUnixSeconds = step.unixSeconds();
-    Step spoilt = faults.apply(step);
-    replays.forEach(replay -> replay.step(spoilt));
+    Step withFaults = faults.apply(step);
+    replays.forEach(replay -> replay.step(withFaults));
   }
 
   /** The results of each detector, in the order of the settings. */
   public List<Quality> qualities() {
-    double weeks = (lastUnixSeconds + Step.SECONDS - judgedUnixSeconds) / (7.0 * 86_400);
+    double weeks = (lastUnixSeconds + Step.SECONDS - evaluationStartUnixSeconds) / (7.0 * 86_400);
     return replays.stream().map(replay -> Quality.of(faults.faults(), replay, weeks)).toList();
   }
 }

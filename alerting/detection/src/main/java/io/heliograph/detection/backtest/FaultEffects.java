@@ -49,10 +49,10 @@ final class FaultEffects {
       case ERRORS -> errors += draw(spans - errors, size.value());
       case DURATION -> logs += spans * StrictMath.log(size.value());
       case TRAFFIC -> {
-        long left = draw(spans, size.value());
-        errors = Math.min(left, Math.round(errors * size.value()));
-        logs = spans == 0 ? 0 : logs * left / spans;
-        spans = left;
+        long remainingSpans = draw(spans, size.value());
+        errors = Math.min(remainingSpans, Math.round(errors * size.value()));
+        logs = spans == 0 ? 0 : logs * remainingSpans / spans;
+        spans = remainingSpans;
       }
       case TAIL -> {
         logs += draw(spans, size.value()) * StrictMath.log(Fault.Size.TAIL_FACTOR);
@@ -80,16 +80,16 @@ final class FaultEffects {
   }
 
   /** Draws the number of affected calls from a binomial distribution. */
-  private long draw(long calls, double chance) {
+  private long draw(long calls, double probability) {
     if (calls > 1_000) {
-      double mean = calls * chance;
-      double spread = Math.sqrt(mean * (1 - chance));
+      double mean = calls * probability;
+      double spread = Math.sqrt(mean * (1 - probability));
       return Math.clamp(Math.round(mean + spread * random.nextGaussian()), 0, calls);
     }
-    long hit = 0;
+    long affected = 0;
     for (long i = 0; i < calls; i++) {
-      hit += random.nextDouble() < chance ? 1 : 0;
+      affected += random.nextDouble() < probability ? 1 : 0;
     }
-    return hit;
+    return affected;
   }
 }

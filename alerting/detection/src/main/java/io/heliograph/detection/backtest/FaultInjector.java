@@ -26,17 +26,17 @@ import java.util.stream.Collectors;
  */
 final class FaultInjector {
 
-  private static final int EVERY_SECONDS = 3 * 3_600;
+  private static final int PERIOD_SECONDS = 3 * 3_600;
   private static final int FAULT_SECONDS = 1_800;
 
   /** A fault begins within the first 90 minutes of its three-hour period. */
   private static final int LATEST_STEP = 540;
 
   /** The decay of call rates per step: a half-life of two hours. */
-  private static final double KEEP = 0.999;
+  private static final double RATE_DECAY = 0.999;
 
   /** Instances are compared only if a service has this many. */
-  private static final int FEWEST_INSTANCES = 3;
+  private static final int INSTANCES_MIN = 3;
 
   /** Parts other than operations receive a fault only if they had data in this time. */
   private static final int ACTIVE_SECONDS = 600;
@@ -103,19 +103,19 @@ final class FaultInjector {
   }
 
   private long period(long unixSeconds) {
-    return (unixSeconds - fromUnixSeconds) / EVERY_SECONDS;
+    return (unixSeconds - fromUnixSeconds) / PERIOD_SECONDS;
   }
 
   private void learn(Step step) {
-    activities.values().forEach(activity -> activity.callsPerSecond *= KEEP);
+    activities.values().forEach(activity -> activity.callsPerSecond *= RATE_DECAY);
     for (Step.Counts counts : step.counts()) {
-      see(counts.operation(), step).callsPerSecond += (1 - KEEP) * counts.spans() / Step.SECONDS;
+      markSeen(counts.operation(), step).callsPerSecond += (1 - RATE_DECAY) * counts.spans() / Step.SECONDS;
       hasHistograms |= !counts.durations().isEmpty();
     }
-    step.usages().forEach(usage -> see(usage.resource(), step));
+    step.usages().forEach(usage -> markSeen(usage.resource(), step));
   }
 
-  private Activity see(Operation operation, Step step) {
+  private Activity markSeen(Operation operation, Step step) {
     Activity activity = activities.computeIfAbsent(operation, _ -> new Activity());
     activity.lastUnixSeconds = step.unixSeconds();
     return activity;
@@ -151,7 +151,7 @@ final class FaultInjector {
         .collect(Collectors.groupingBy(Operation::service, TreeMap::new, Collectors.toList()))
         .values()
         .stream()
-        .filter(parts -> role != Role.INSTANCE || parts.size() >= FEWEST_INSTANCES)
+        .filter(parts -> role != Role.INSTANCE || parts.size() >= INSTANCES_MIN)
         .toList();
   }
 

@@ -120,8 +120,8 @@ public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTr
       byTraffic.merge(Traffic.of(fault.callsPerSecond()), group, ServiceGroup::and);
     }
     for (ServiceHealth service : replay.health()) {
-      int wrong = (int) alerts.stream().filter(alert -> isFalse(alert, service, faults)).count();
-      ServiceGroup group = new ServiceGroup(Found.NONE, wrong, weeks);
+      int falseAlertCount = (int) alerts.stream().filter(alert -> isFalse(alert, service, faults)).count();
+      ServiceGroup group = new ServiceGroup(Found.NONE, falseAlertCount, weeks);
       byTraffic.merge(Traffic.of(service.callsPerSecond()), group, ServiceGroup::and);
     }
     return new Quality(bySize, byTraffic);
@@ -129,19 +129,19 @@ public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTr
 
   private static Found found(Fault fault, List<ServiceAlert> alerts, List<Incident> incidents) {
     String service = fault.operation().service();
-    Predicate<ServiceAlert> finds =
+    Predicate<ServiceAlert> detectsFault =
         alert -> alert.service().equals(service) && fault.covers(alert.openedUnixSeconds());
-    boolean isNamed =
+    boolean isRootCause =
         incidents.stream()
-            .anyMatch(one -> one.root().equals(service) && one.alerts().stream().anyMatch(finds));
+            .anyMatch(one -> one.root().equals(service) && one.alerts().stream().anyMatch(detectsFault));
     List<Long> delay =
         alerts.stream()
-            .filter(finds)
+            .filter(detectsFault)
             .map(alert -> alert.openedUnixSeconds() + Step.SECONDS - fault.startUnixSeconds())
             .sorted()
             .limit(1)
             .toList();
-    return new Found(1, delay, isNamed ? 1 : 0);
+    return new Found(1, delay, isRootCause ? 1 : 0);
   }
 
   private static boolean isFalse(ServiceAlert alert, ServiceHealth service, List<Fault> faults) {

@@ -12,7 +12,7 @@ import java.util.List;
 /** A tenant's time zone and closures. Zone rules come from the JDK. Immutable. */
 public final class BusinessCalendar {
 
-  /** The most closures in a calendar. */
+  /** The maximum number of closures in a calendar. */
   public static final int CLOSURES_MAX = 2_000;
 
   /** The calendar of a tenant that has set none. */

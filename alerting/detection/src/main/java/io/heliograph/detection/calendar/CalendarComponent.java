@@ -48,7 +48,7 @@ record CalendarComponent(
   /**
    * Parses a file into its calendars.
    *
-   * @throws IllegalArgumentException if it is no iCalendar file or is truncated
+   * @throws IllegalArgumentException if it is not an iCalendar file or is truncated
    */
   static List<CalendarComponent> parse(byte[] file) {
     CalendarComponent root = named("", 0);
@@ -95,14 +95,14 @@ record CalendarComponent(
     }
   }
 
-  /** Moves a fold that splits a character behind it. */
+  /** Moves a line fold that splits a multi-byte character to after that character. */
   private static byte[] joinCharacters(byte[] file) {
     return new String(file, ISO_8859_1)
         .replaceAll("(\r?\n[ \t])([\\x80-\\xBF]++)", "$2$1")
         .getBytes(ISO_8859_1);
   }
 
-  /** Skips lines that are no properties, such as those of an unescaped description. */
+  /** Skips lines that are not properties, such as those of an unescaped description. */
   private static List<Property> properties(String text) {
     List<String> lines = text.replace("\uFEFF", "").lines().toList();
     List<Property> properties = new ArrayList<>();

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /** An event of an iCalendar file, and the closures that an occurrence of it stands for. */
 final class CalendarEvent {
 
-  private static final Duration LONGEST = Duration.ofDays(366);
+  private static final Duration LENGTH_MAX = Duration.ofDays(366);
 
   private final CalendarComponent event;
   private final CalendarZones zones;
@@ -31,7 +31,7 @@ final class CalendarEvent {
     start = CalendarTime.of(event.required("DTSTART"));
     Optional<Property> end = event.first("DTEND").or(() -> event.first("DURATION"));
     length = end.map(this::length).orElse(Duration.ZERO);
-    if (length.isNegative() || length.compareTo(LONGEST) > 0) {
+    if (length.isNegative() || length.compareTo(LENGTH_MAX) > 0) {
       throw end.orElseThrow().invalid("an end within a year after the start");
     }
   }

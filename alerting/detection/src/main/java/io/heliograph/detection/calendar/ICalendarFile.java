@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record ICalendarFile(BusinessCalendar calendar, List<String> warnings) {
 
-  /** The largest file. */
+  /** The maximum file size. */
   public static final int BYTES_MAX = 2 << 20;
 
   /** A recurring event is expanded from this many years ago, up to this many years ahead. */

@@ -1,7 +1,7 @@
 package io.heliograph.detection.calendar;
 
 /**
- * A step's place in a tenant's calendar.
+ * A step's position in a tenant's calendar.
  *
  * @param secondOfDay the time of day in seconds, on the local clock
  * @param isSpecialDay whether the day has a closure, so that it must not change seasonal baselines

@@ -15,7 +15,7 @@ import org.dmfs.rfc5545.recur.RecurrenceRuleIterator;
 /** Expands the recurring components of one file, within a limit. Confined to one thread. */
 final class Recurrences {
 
-  /** The most occurrences that are generated for a file, including past ones. */
+  /** The maximum number of occurrences generated for a file, including past ones. */
   private static final int OCCURRENCES_MAX = 200_000;
 
   private static final Pattern UNTIL = Pattern.compile("(?i);?UNTIL=([^;]*)");
@@ -23,7 +23,7 @@ final class Recurrences {
 
   private int occurrences;
 
-  /** The starts of a component on its own clock. Those of a rule end with the given date. */
+  /** A component's start times in its own time zone. Rules are expanded up to the given date. */
   NavigableSet<LocalDateTime> starts(CalendarComponent component, LocalDate last) {
     LocalDateTime first = CalendarTime.of(component.required("DTSTART")).local();
     NavigableSet<LocalDateTime> starts = new TreeSet<>();
@@ -70,7 +70,7 @@ final class Recurrences {
   }
 
   /**
-   * Returns the latest date after the last one. The library throws for a rule that never occurs.
+   * Returns {@link LocalDate#MAX} after the last occurrence. The library throws for a rule that never occurs.
    */
   private static LocalDate next(Property rule, RecurrenceRuleIterator dates) {
     try {

@@ -24,8 +24,8 @@ final class AlertState {
     CLOSED
   }
 
-  private int above;
-  private int below;
+  private int stepsAbove;
+  private int stepsBelow;
   private boolean isOpen;
 
   boolean isOpen() {
@@ -34,14 +34,14 @@ final class AlertState {
 
   Change step(double evidence, double limit, int alertSteps) {
     if (isOpen) {
-      return countRecoverySteps(evidence < RECOVERY_FRACTION * limit ? below + 1 : 0);
+      return countRecoverySteps(evidence < RECOVERY_FRACTION * limit ? stepsBelow + 1 : 0);
     }
-    above = evidence >= limit ? above + 1 : 0;
-    if (above < alertSteps) {
+    stepsAbove = evidence >= limit ? stepsAbove + 1 : 0;
+    if (stepsAbove < alertSteps) {
       return Change.NONE;
     }
     isOpen = true;
-    below = 0;
+    stepsBelow = 0;
     return Change.OPENED;
   }
 
@@ -53,27 +53,27 @@ final class AlertState {
   /** Steps without evidence. */
   Change skip(long steps) {
     if (isOpen) {
-      return countRecoverySteps((int) Math.min(RECOVERY_STEPS, below + steps));
+      return countRecoverySteps((int) Math.min(RECOVERY_STEPS, stepsBelow + steps));
     }
-    above = 0;
+    stepsAbove = 0;
     return Change.NONE;
   }
 
   private Change countRecoverySteps(int steps) {
-    below = steps;
-    return below < RECOVERY_STEPS ? Change.NONE : close();
+    stepsBelow = steps;
+    return stepsBelow < RECOVERY_STEPS ? Change.NONE : close();
   }
 
   /** Closes the alert, whatever the evidence. */
   Change close() {
     isOpen = false;
-    above = 0;
+    stepsAbove = 0;
     return Change.CLOSED;
   }
 
   void transfer(State state) {
-    above = state.of(above);
-    below = state.of(below);
+    stepsAbove = state.of(stepsAbove);
+    stepsBelow = state.of(stepsBelow);
     isOpen = state.of(isOpen);
   }
 }

@@ -27,22 +27,22 @@ final class CallGraph {
     if (caller.equals(callee)) {
       return;
     }
-    Map<String, Long> own = callees.get(caller);
-    boolean isKnown = own != null && own.containsKey(callee);
+    Map<String, Long> lastSeenByCallee = callees.get(caller);
+    boolean isKnown = lastSeenByCallee != null && lastSeenByCallee.containsKey(callee);
     if (!isKnown && size == EDGES_MAX) {
       return;
     }
-    if (own == null) {
-      own = new TreeMap<>();
-      callees.put(caller, own);
+    if (lastSeenByCallee == null) {
+      lastSeenByCallee = new TreeMap<>();
+      callees.put(caller, lastSeenByCallee);
     }
-    if (own.put(callee, unixSeconds) == null) {
+    if (lastSeenByCallee.put(callee, unixSeconds) == null) {
       size++;
     }
   }
 
   void forget(long unixSeconds) {
-    callees.values().forEach(own -> own.values().removeIf(at -> at < unixSeconds - WEEK_SECONDS));
+    callees.values().forEach(lastSeenByCallee -> lastSeenByCallee.values().removeIf(at -> at < unixSeconds - WEEK_SECONDS));
     callees.values().removeIf(Map::isEmpty);
     size = callees.values().stream().mapToInt(Map::size).sum();
   }
@@ -72,7 +72,7 @@ final class CallGraph {
   void transfer(State state) {
     record Edge(String caller, String callee, long unixSeconds) {}
     List<Edge> edges = new ArrayList<>();
-    callees.forEach((caller, own) -> own.forEach((to, at) -> edges.add(new Edge(caller, to, at))));
+    callees.forEach((caller, lastSeenByCallee) -> lastSeenByCallee.forEach((to, at) -> edges.add(new Edge(caller, to, at))));
     state
         .all(
             edges,

@@ -190,18 +190,18 @@ public final class Detector {
   }
 
   private void score(ServiceDetector service, TenantStep tenant, boolean isIncomplete) {
-    DetectorSettings own = settings.of(service.name());
-    if (service.isFollowing() && !service.isTraining(unixSeconds, own)) {
+    DetectorSettings serviceSettings = settings.of(service.name());
+    if (service.isFollowing() && !service.isTraining(unixSeconds, serviceSettings)) {
       close(service, unixSeconds);
     }
     AlertState.Change change =
-        isIncomplete ? service.stepIncomplete(tenant, own) : service.step(tenant, own);
+        isIncomplete ? service.stepIncomplete(tenant, serviceSettings) : service.step(tenant, serviceSettings);
     switch (change) {
-      case OPENED -> incidents.open(newAlert(service, own));
+      case OPENED -> incidents.open(newAlert(service, serviceSettings));
       case CLOSED -> close(service, unixSeconds);
       case NONE -> {
         if (service.isAlerting() || service.isFollowing()) {
-          List<Finding> findings = service.findings(unixSeconds, own);
+          List<Finding> findings = service.findings(unixSeconds, serviceSettings);
           incidents.update(
               service.name(), alert -> alert.with(unixSeconds, service.evidence(), findings));
         }
@@ -209,9 +209,9 @@ public final class Detector {
     }
   }
 
-  private ServiceAlert newAlert(ServiceDetector service, DetectorSettings own) {
+  private ServiceAlert newAlert(ServiceDetector service, DetectorSettings serviceSettings) {
     return new ServiceAlert(
-        service.name(), unixSeconds, 0, service.evidence(), service.findings(unixSeconds, own));
+        service.name(), unixSeconds, 0, service.evidence(), service.findings(unixSeconds, serviceSettings));
   }
 
   /**
@@ -219,18 +219,18 @@ public final class Detector {
    * service alerts, it is part of that incident.
    */
   private void follow(ServiceDetector service) {
-    DetectorSettings own = settings.of(service.name());
+    DetectorSettings serviceSettings = settings.of(service.name());
     if (service.isFollowing()) {
-      if (service.areSymptomsOver(own) || alertingRelative(service).isEmpty()) {
+      if (service.areSymptomsOver(serviceSettings) || alertingRelative(service).isEmpty()) {
         close(service, unixSeconds);
       }
     } else if (!service.isAlerting()
-        && service.isTraining(unixSeconds, own)
-        && service.isFailing(own)) {
+        && service.isTraining(unixSeconds, serviceSettings)
+        && service.isFailing(serviceSettings)) {
       alertingRelative(service)
           .ifPresent(relative -> {
-            service.follow(unixSeconds, own);
-            incidents.join(newAlert(service, own), relative);
+            service.follow(unixSeconds, serviceSettings);
+            incidents.join(newAlert(service, serviceSettings), relative);
           });
     }
   }

@@ -31,16 +31,16 @@ final class EvidenceLog {
   }
 
   private void makeRoom(long unixSeconds) {
-    int old = 0;
-    while (old < size && times[old] <= unixSeconds - WEEK_SECONDS) {
-      old++;
+    int expired = 0;
+    while (expired < size && times[expired] <= unixSeconds - WEEK_SECONDS) {
+      expired++;
     }
-    if (old == 0 && size == ENTRIES_MAX) {
-      old = ENTRIES_MAX / 8;
+    if (expired == 0 && size == ENTRIES_MAX) {
+      expired = ENTRIES_MAX / 8;
     }
-    System.arraycopy(times, old, times, 0, size - old);
-    System.arraycopy(values, old, values, 0, size - old);
-    size -= old;
+    System.arraycopy(times, expired, times, 0, size - expired);
+    System.arraycopy(values, expired, values, 0, size - expired);
+    size -= expired;
     if (size > times.length / 2 && times.length < ENTRIES_MAX) {
       int length = Math.min(ENTRIES_MAX, 2 * times.length);
       times = Arrays.copyOf(times, length);

@@ -15,33 +15,33 @@ import java.util.List;
 final class MissingSpansDetector {
 
   /** The baseline calls per step that a service, or a silent tenant, needs to be considered. */
-  private static final double BUSY = 5;
+  private static final double BUSY_CALLS_MIN = 5;
 
   /** The minimum number of busy services. */
-  private static final int FEWEST = 3;
+  private static final int BUSY_SERVICES_MIN = 3;
 
   /** Fractions of the baseline: a service has dropped below this one, and recovers at the next. */
-  private static final double FALLEN = 0.25;
+  private static final double DROP_FRACTION = 0.25;
 
-  private static final double BACK = 0.5;
+  private static final double RECOVERY_FRACTION = 0.5;
 
   /** A tenant is silent at this fraction of its baseline, which allows for health checks. */
-  private static final double SILENT = 0.01;
+  private static final double SILENT_FRACTION = 0.01;
 
   /** The number of steps for which the start or end condition must hold. */
-  private static final int STEPS = 3;
+  private static final int CONFIRMATION_STEPS = 3;
 
   /** The time from the end of an outage to the start of the step that reports it. */
-  static final int DELAY_SECONDS = (STEPS - 1) * Step.SECONDS;
+  static final int DELAY_SECONDS = (CONFIRMATION_STEPS - 1) * Step.SECONDS;
 
   /** After a day, the lower traffic is accepted as real. */
-  private static final int LONGEST_STEPS = 8_640;
+  private static final int OUTAGE_STEPS_MAX = 8_640;
 
   private final CallGraph calls;
   private final RecurringGaps gaps = new RecurringGaps();
   private boolean isMissing;
-  private int steps;
-  private int turning;
+  private int stepsInState;
+  private int transitionSteps;
 
   /** The number of consecutive silent steps so far. */
   private int silentSteps;
@@ -61,7 +61,7 @@ final class MissingSpansDetector {
 
   /** Whether spans were missing in the last step itself. */
   boolean isStillMissing() {
-    return isMissing && turning == 0;
+    return isMissing && transitionSteps == 0;
   }
 
   /**
@@ -80,18 +80,18 @@ final class MissingSpansDetector {
     boolean isSilent = isSilent(services);
     gaps.step(unixSeconds, spans);
     silentSteps = isSilent ? silentSteps + 1 : 0;
-    steps++;
-    turning = !isSilent && isTurn(services) ? turning + 1 : 0;
+    stepsInState++;
+    transitionSteps = !isSilent && isTransition(services) ? transitionSteps + 1 : 0;
     boolean changes =
         isSilent
             ? !isMissing && silentSteps >= gaps.alertSteps(unixSeconds)
-            : turning >= STEPS || (isMissing && steps > LONGEST_STEPS);
+            : transitionSteps >= CONFIRMATION_STEPS || (isMissing && stepsInState > OUTAGE_STEPS_MAX);
     if (!changes) {
       return AlertState.Change.NONE;
     }
     isMissing = !isMissing;
-    steps = 0;
-    turning = 0;
+    stepsInState = 0;
+    transitionSteps = 0;
     return isMissing ? AlertState.Change.OPENED : AlertState.Change.CLOSED;
   }
 
@@ -105,17 +105,17 @@ final class MissingSpansDetector {
       counted += service.countedCalls();
       expected += service.baselineCalls() > 0 ? 1 : 0;
     }
-    return expected > 1 && baseline >= BUSY && counted <= SILENT * baseline;
+    return expected > 1 && baseline >= BUSY_CALLS_MIN && counted <= SILENT_FRACTION * baseline;
   }
 
-  private boolean isTurn(List<Load> services) {
-    double part = isMissing ? BACK : FALLEN;
-    List<Load> busy = services.stream().filter(one -> one.baselineCalls() >= BUSY).toList();
-    List<Load> fallen =
-        busy.stream().filter(one -> one.countedCalls() < part * one.baselineCalls()).toList();
+  private boolean isTransition(List<Load> services) {
+    double fraction = isMissing ? RECOVERY_FRACTION : DROP_FRACTION;
+    List<Load> busy = services.stream().filter(one -> one.baselineCalls() >= BUSY_CALLS_MIN).toList();
+    List<Load> dropped =
+        busy.stream().filter(one -> one.countedCalls() < fraction * one.baselineCalls()).toList();
     return isMissing
-        ? busy.isEmpty() || 2 * fallen.size() < busy.size()
-        : busy.size() >= FEWEST && fallen.size() == busy.size() && !haveOneCaller(fallen);
+        ? busy.isEmpty() || 2 * dropped.size() < busy.size()
+        : busy.size() >= BUSY_SERVICES_MIN && dropped.size() == busy.size() && !haveOneCaller(dropped);
   }
 
   private boolean haveOneCaller(List<Load> services) {
@@ -127,7 +127,7 @@ final class MissingSpansDetector {
 
   /** The start of the outage that was reported in the step at the given time. */
   long startUnixSeconds(long unixSeconds) {
-    return unixSeconds - (Math.max(STEPS, silentSteps) - 1L) * Step.SECONDS;
+    return unixSeconds - (Math.max(CONFIRMATION_STEPS, silentSteps) - 1L) * Step.SECONDS;
   }
 
   /** The finding of an outage, with the traffic of all services in the last step. */
@@ -146,7 +146,7 @@ final class MissingSpansDetector {
         startUnixSeconds,
         0,
         baseline - seen,
-        FALLEN * baseline,
+        DROP_FRACTION * baseline,
         0,
         "",
         0);
@@ -154,8 +154,8 @@ final class MissingSpansDetector {
 
   void transfer(State state) {
     isMissing = state.of(isMissing);
-    steps = state.of(steps);
-    turning = state.of(turning);
+    stepsInState = state.of(stepsInState);
+    transitionSteps = state.of(transitionSteps);
     if (state.hasMonitors()) {
       silentSteps = state.of(silentSteps);
       gaps.transfer(state);

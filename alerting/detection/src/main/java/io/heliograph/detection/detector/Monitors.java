@@ -61,11 +61,11 @@ final class Monitors {
 
   /** Removes the monitors that have had no data for days. */
   void forget(long unixSeconds) {
-    all().removeIf(one -> unixSeconds - one.lastUnixSeconds() > keptDays(one) * DAY_SECONDS);
+    all().removeIf(one -> unixSeconds - one.lastUnixSeconds() > retentionDays(one) * DAY_SECONDS);
   }
 
-  /** An instance outlasts a long weekend, and a weekly baseline a missed week. */
-  private static int keptDays(Monitor monitor) {
+  /** Long enough for an instance to survive a long weekend, and a weekly baseline a missed week. */
+  private static int retentionDays(Monitor monitor) {
     return switch (monitor.operation().role()) {
       case INSTANCE, RESOURCE -> 4;
       case SPANS, CALL, NETWORK, ERROR_PATTERN -> 15;

@@ -12,17 +12,17 @@ import java.util.Deque;
 final class RecurringGaps {
 
   /** Without recurring gaps, silence is an incident after one minute. */
-  private static final int LEAST_STEPS = 6;
+  private static final int DEFAULT_ALERT_STEPS = 6;
 
   /** A gap of more than ten minutes is never normal. */
-  private static final int MOST_STEPS = 60;
+  private static final int GAP_STEPS_MAX = 60;
 
   /** With fewer spans per step, empty steps occur by chance. */
-  private static final int BUSY = 10;
+  private static final int BUSY_SPANS_MIN = 10;
 
   private static final int MARGIN_STEPS = 3;
-  private static final long KEPT_SECONDS = 28 * 86_400;
-  private static final int KEPT = 16;
+  private static final long RETENTION_SECONDS = 28 * 86_400;
+  private static final int GAPS_MAX = 16;
 
   private record Gap(long endUnixSeconds, int steps) {}
 
@@ -35,16 +35,16 @@ final class RecurringGaps {
   /** Records the empty steps between two busy ones. */
   void step(long unixSeconds, long spans) {
     if (spans == 0) {
-      emptySteps = Math.min(MOST_STEPS + 1, emptySteps + 1);
+      emptySteps = Math.min(GAP_STEPS_MAX + 1, emptySteps + 1);
       return;
     }
-    boolean isBusy = spans >= BUSY;
-    if (wasBusy && isBusy && emptySteps + MARGIN_STEPS > LEAST_STEPS && emptySteps <= MOST_STEPS) {
+    boolean isBusy = spans >= BUSY_SPANS_MIN;
+    if (wasBusy && isBusy && emptySteps + MARGIN_STEPS > DEFAULT_ALERT_STEPS && emptySteps <= GAP_STEPS_MAX) {
       gaps.addLast(new Gap(unixSeconds, emptySteps));
     }
     wasBusy = isBusy;
     emptySteps = 0;
-    if (gaps.size() > KEPT) {
+    if (gaps.size() > GAPS_MAX) {
       gaps.removeFirst();
     }
   }
@@ -52,12 +52,12 @@ final class RecurringGaps {
   /** The number of silent steps that open an incident. */
   int alertSteps(long unixSeconds) {
     return gaps.stream()
-        .filter(gap -> unixSeconds - gap.endUnixSeconds <= KEPT_SECONDS)
+        .filter(gap -> unixSeconds - gap.endUnixSeconds <= RETENTION_SECONDS)
         .map(gap -> gap.steps + MARGIN_STEPS)
         .sorted(Comparator.reverseOrder())
         .skip(1)
         .findFirst()
-        .orElse(LEAST_STEPS);
+        .orElse(DEFAULT_ALERT_STEPS);
   }
 
   void transfer(State state) {
@@ -66,7 +66,7 @@ final class RecurringGaps {
     gaps.addAll(
         state.all(
             gaps,
-            KEPT,
+            GAPS_MAX,
             () -> new Gap(0, 0),
             gap -> new Gap(state.of(gap.endUnixSeconds), state.of(gap.steps))));
   }

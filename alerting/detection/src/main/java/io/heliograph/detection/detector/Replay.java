@@ -24,41 +24,41 @@ public final class Replay {
   private record Key(String service, long openedUnixSeconds) {}
 
   private final Detector detector;
-  private final long judgedUnixSeconds;
+  private final long evaluationStartUnixSeconds;
   private final Map<Key, ServiceAlert> alerts = new LinkedHashMap<>();
   private final Map<String, Incident> incidents = new LinkedHashMap<>();
-  private boolean isJudged;
+  private boolean isEvaluating;
 
   /**
-   * @param judgedUnixSeconds alerts are collected from this time on
+   * @param evaluationStartUnixSeconds alerts are collected from this time on
    */
-  public Replay(DetectorSettings settings, BusinessCalendar calendar, long judgedUnixSeconds) {
-    this(Detector.create(settings), judgedUnixSeconds);
+  public Replay(DetectorSettings settings, BusinessCalendar calendar, long evaluationStartUnixSeconds) {
+    this(Detector.create(settings), evaluationStartUnixSeconds);
     detector.use(CalendarHistory.of(calendar));
   }
 
   /**
    * @param detector the detector, which may already be trained
    */
-  public Replay(Detector detector, long judgedUnixSeconds) {
+  public Replay(Detector detector, long evaluationStartUnixSeconds) {
     this.detector = detector;
-    this.judgedUnixSeconds = judgedUnixSeconds;
+    this.evaluationStartUnixSeconds = evaluationStartUnixSeconds;
   }
 
   /**
    * @throws IllegalArgumentException if the step isn't later than the last one
    */
   public void step(Step step) {
-    if (!isJudged && step.unixSeconds() >= judgedUnixSeconds) {
-      isJudged = true;
+    if (!isEvaluating && step.unixSeconds() >= evaluationStartUnixSeconds) {
+      isEvaluating = true;
       detector.learnLimits(List.of()).forEach(detector::decide);
     }
     for (Incident incident : detector.step(step)) {
-      if (incident.openedUnixSeconds() >= judgedUnixSeconds) {
+      if (incident.openedUnixSeconds() >= evaluationStartUnixSeconds) {
         incidents.put(incident.id(), incident);
       }
       for (ServiceAlert alert : incident.alerts()) {
-        if (alert.openedUnixSeconds() >= judgedUnixSeconds) {
+        if (alert.openedUnixSeconds() >= evaluationStartUnixSeconds) {
           alerts.put(new Key(alert.service(), alert.openedUnixSeconds()), alert);
         }
       }

@@ -111,11 +111,11 @@ final class ServiceDetector {
   /**
    * Adopts another instance's models of the same service. Keeps the thresholds and the alert.
    *
-   * @param most the maximum number of operations to adopt
+   * @param maxOperations the maximum number of operations to adopt
    */
-  void retrain(ServiceDetector other, int most) {
+  void retrain(ServiceDetector other, int maxOperations) {
     models = other.models;
-    operations().subList(Math.clamp(most, 0, operations().size()), operations().size()).clear();
+    operations().subList(Math.clamp(maxOperations, 0, operations().size()), operations().size()).clear();
     past = other.past;
     losses = other.losses;
   }
@@ -214,7 +214,7 @@ final class ServiceDetector {
   }
 
   private void record(long unixSeconds, DetectorSettings settings) {
-    evidence = weigh(unixSeconds, settings);
+    evidence = computeEvidence(unixSeconds, settings);
     past.add(unixSeconds, evidence);
     if (operations().isEmpty()) {
       // Only log records have arrived, so the step has no loss.
@@ -234,7 +234,7 @@ final class ServiceDetector {
   }
 
   /** Computes the evidence from the strongest signal alone, or from two primary ones together. */
-  private double weigh(long unixSeconds, DetectorSettings settings) {
+  private double computeEvidence(long unixSeconds, DetectorSettings settings) {
     double alone = 0;
     double first = 0;
     double second = 0;
@@ -258,9 +258,9 @@ final class ServiceDetector {
     if (signal.deviations() == 0 || !models.canAlert(monitor, signal, unixSeconds, settings)) {
       return 0;
     }
-    boolean isStart =
+    boolean isStartup =
         unixSeconds - versionUnixSeconds <= DEPLOY_SECONDS && !signal.exceedsStartupEffects();
-    return signal.deviations() / (isStart ? settings.deployMultiplier() : 1);
+    return signal.deviations() / (isStartup ? settings.deployMultiplier() : 1);
   }
 
   /** The current findings. */
@@ -284,9 +284,9 @@ final class ServiceDetector {
   }
 
   private Finding withVersion(Finding found) {
-    long later = found.startUnixSeconds() - versionUnixSeconds;
+    long secondsSinceDeploy = found.startUnixSeconds() - versionUnixSeconds;
     boolean isOfVersion =
-        versionUnixSeconds > 0 && later >= -DEPLOY_SECONDS && later <= SUSPECT_SECONDS;
+        versionUnixSeconds > 0 && secondsSinceDeploy >= -DEPLOY_SECONDS && secondsSinceDeploy <= SUSPECT_SECONDS;
     return isOfVersion ? found.since(version, versionUnixSeconds) : found;
   }
 

@@ -61,9 +61,9 @@ final class Services {
   /**
    * Adds a step's observations, and returns the number of its spans.
    *
-   * @param most the maximum number of operations, and separately of other monitors
+   * @param maxMonitors the maximum number of operations, and separately of other monitors
    */
-  long count(Step step, int most) {
+  long count(Step step, int maxMonitors) {
     long now = step.unixSeconds();
     operationsOmitted = 0;
     monitors = 0;
@@ -74,7 +74,7 @@ final class Services {
       boolean isSpans = role == Operation.Role.SPANS;
       spans += isSpans ? counts.spans() : 0;
       Monitor monitor =
-          isSpans ? operation(counts, now, most) : monitor(counts.operation(), now, most);
+          isSpans ? operation(counts, now, maxMonitors) : monitor(counts.operation(), now, maxMonitors);
       if (monitor != null) {
         monitor.count(counts);
         if (!counts.durations().isEmpty() || role == Operation.Role.ERROR_PATTERN) {
@@ -83,7 +83,7 @@ final class Services {
       }
     }
     for (Step.Usage usage : step.usages()) {
-      if (monitor(usage.resource(), now, most) instanceof ResourceModel resource) {
+      if (monitor(usage.resource(), now, maxMonitors) instanceof ResourceModel resource) {
         resource.measure(now, usage.share());
       }
     }
@@ -100,12 +100,12 @@ final class Services {
     return services.computeIfAbsent(operation.service(), ServiceDetector::new);
   }
 
-  private @Nullable Monitor operation(Step.Counts counts, long unixSeconds, int most) {
+  private @Nullable Monitor operation(Step.Counts counts, long unixSeconds, int maxMonitors) {
     OperationModel operation = operations.get(counts.operation());
     if (operation != null) {
       return operation;
     }
-    if (operations.size() >= most || waiting.wasEvicted(counts.operation())) {
+    if (operations.size() >= maxMonitors || waiting.wasEvicted(counts.operation())) {
       operationsOmitted++;
       waiting.count(counts);
       return null;
@@ -116,13 +116,13 @@ final class Services {
     return operation;
   }
 
-  private @Nullable Monitor monitor(Operation operation, long unixSeconds, int most) {
-    if (monitors >= most && find(operation.service()) == null) {
+  private @Nullable Monitor monitor(Operation operation, long unixSeconds, int maxMonitors) {
+    if (monitors >= maxMonitors && find(operation.service()) == null) {
       return null;
     }
     ServiceModels models = service(operation).models();
     int before = models.monitors().all().size();
-    Monitor monitor = models.monitors().of(operation, unixSeconds, monitors < most);
+    Monitor monitor = models.monitors().of(operation, unixSeconds, monitors < maxMonitors);
     monitors += models.monitors().all().size() - before;
     return monitor;
   }
@@ -161,11 +161,11 @@ final class Services {
   }
 
   /** Replaces the models of a known service with those of another detector of the same name. */
-  void retrain(ServiceDetector learned, int most) {
+  void retrain(ServiceDetector learned, int maxMonitors) {
     ServiceDetector known = find(learned.name());
     if (known != null) {
       known.operations().forEach(old -> operations.remove(old.operation()));
-      known.retrain(learned, most - operations.size());
+      known.retrain(learned, maxMonitors - operations.size());
       add(known);
     }
   }

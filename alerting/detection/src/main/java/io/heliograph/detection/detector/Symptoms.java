@@ -116,7 +116,7 @@ final class Symptoms {
     record Entry(Operation operation, Symptom symptom) {}
     List<Entry> entries = new ArrayList<>();
     byOperation.forEach(
-        (operation, own) -> own.forEach(symptom -> entries.add(new Entry(operation, symptom))));
+        (operation, symptoms) -> symptoms.forEach(symptom -> entries.add(new Entry(operation, symptom))));
     state
         .all(
             entries,

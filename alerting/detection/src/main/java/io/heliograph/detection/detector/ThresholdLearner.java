@@ -18,19 +18,19 @@ record ThresholdLearner(DetectorSettings settings, long unixSeconds, List<Proble
   private static final long WEEK_SECONDS = 7 * 86_400;
 
   /** The number of alerts per week that does not raise the threshold. */
-  private static final int TOLERATED = 1;
+  private static final int TOLERATED_ALERTS = 1;
 
-  private static final double LOWEST = 1;
-  private static final double HIGHEST = 6;
-  private static final double STEP = 1.05;
+  private static final double MULTIPLIER_MIN = 1;
+  private static final double MULTIPLIER_MAX = 6;
+  private static final double MULTIPLIER_STEP = 1.05;
 
   Decision.Limit learn(ServiceDetector service) {
-    double limit = LOWEST;
-    while (limit < HIGHEST && alerts(service, limit) > TOLERATED) {
-      limit *= STEP;
+    double limit = MULTIPLIER_MIN;
+    while (limit < MULTIPLIER_MAX && alerts(service, limit) > TOLERATED_ALERTS) {
+      limit *= MULTIPLIER_STEP;
     }
     long next = unixSeconds + Step.SECONDS;
-    return new Decision.Limit(next, service.name(), Math.min(limit, HIGHEST));
+    return new Decision.Limit(next, service.name(), Math.min(limit, MULTIPLIER_MAX));
   }
 
   private int alerts(ServiceDetector service, double limit) {

@@ -13,23 +13,23 @@ import java.util.Optional;
  */
 public final class GaugeModel {
 
-  private static final Duration LEVEL = Duration.ofHours(6);
+  private static final Duration LEVEL_WINDOW = Duration.ofHours(6);
   private static final Duration DAY = Duration.ofDays(1);
-  private static final Duration ERRORS = Duration.ofDays(7);
+  private static final Duration ERROR_WINDOW = Duration.ofDays(7);
 
   /** The minimum number of values for a baseline. */
-  private static final int FEWEST = 12;
+  private static final int VALUES_MIN = 12;
 
   /** The width covers 99% of the deviations, plus a margin. */
   private static final double QUANTILE = 0.99;
 
-  private static final double ROOM = 1.5;
+  private static final double MARGIN_FACTOR = 1.5;
 
   /** The minimum width as a fraction of the value, for nearly constant series. */
-  private static final double LEAST_PART = 0.02;
+  private static final double WIDTH_FRACTION_MIN = 0.02;
 
   /** A deviation that lasts longer than this fraction of a day is not treated as a fault. */
-  private static final double FAULT_PART = 0.1;
+  private static final double FAULT_DAY_FRACTION = 0.1;
 
   private final SlidingQuantiles level;
   private final SlidingQuantiles day;
@@ -47,19 +47,19 @@ public final class GaugeModel {
       throw new IllegalArgumentException(
           "invalid step: " + stepSeconds + " s (expected: 1 or more)");
     }
-    level = new SlidingQuantiles(steps(LEVEL, stepSeconds, 3));
+    level = new SlidingQuantiles(steps(LEVEL_WINDOW, stepSeconds, 3));
     day = new SlidingQuantiles(steps(DAY, stepSeconds, 24));
-    errors = new SlidingQuantiles(steps(ERRORS, stepSeconds, 24));
+    errors = new SlidingQuantiles(steps(ERROR_WINDOW, stepSeconds, 24));
     pattern = new WeekPattern(stepSeconds);
   }
 
-  private static int steps(Duration time, int stepSeconds, int least) {
-    return (int) Math.max(least, time.toSeconds() / stepSeconds);
+  private static int steps(Duration time, int stepSeconds, int minSteps) {
+    return (int) Math.max(minSteps, time.toSeconds() / stepSeconds);
   }
 
   /** The baseline range at a time; empty until there are enough values. */
   public Optional<BaselineRange> baseline(long unixSeconds) {
-    if (count < FEWEST) {
+    if (count < VALUES_MIN) {
       return Optional.empty();
     }
     double expected = expected(unixSeconds);
@@ -74,7 +74,7 @@ public final class GaugeModel {
   }
 
   private double width(double expected) {
-    return ROOM * errors.quantile(QUANTILE) + LEAST_PART * Math.abs(expected) + Float.MIN_NORMAL;
+    return MARGIN_FACTOR * errors.quantile(QUANTILE) + WIDTH_FRACTION_MIN * Math.abs(expected) + Float.MIN_NORMAL;
   }
 
   /**
@@ -82,11 +82,11 @@ public final class GaugeModel {
    * outliers must not widen the range.
    */
   private double maxLearnedDeviation(double expected) {
-    if (count < FEWEST) {
+    if (count < VALUES_MIN) {
       return Double.MAX_VALUE;
     }
     double known = errors.isHalfFull() ? width(expected) : errors.quantile(QUANTILE);
-    return Math.max(known, day.spread(FAULT_PART));
+    return Math.max(known, day.spread(FAULT_DAY_FRACTION));
   }
 
   /** Trains on the next value. Ignores NaN and values outside the finite {@code float} range. */
@@ -95,13 +95,13 @@ public final class GaugeModel {
       return;
     }
     double expected = expected(unixSeconds);
-    double most = maxLearnedDeviation(expected);
+    double maxDeviation = maxLearnedDeviation(expected);
     if (count > 0) {
-      errors.add(Math.min(Math.abs(value - expected), most));
+      errors.add(Math.min(Math.abs(value - expected), maxDeviation));
     }
     level.add(value - pattern.offset(unixSeconds));
     day.add(value);
-    pattern.learn(unixSeconds, value - day.quantile(0.5), most);
+    pattern.learn(unixSeconds, value - day.quantile(0.5), maxDeviation);
     isEverNegative |= value < 0;
     count++;
   }

@@ -21,14 +21,14 @@ final class SlidingQuantiles {
   void add(double number) {
     float value = (float) number;
     if (count == latest.length) {
-      int place = Arrays.binarySearch(sorted, 0, count, latest[oldest]);
-      System.arraycopy(sorted, place + 1, sorted, place, count - place - 1);
+      int index = Arrays.binarySearch(sorted, 0, count, latest[oldest]);
+      System.arraycopy(sorted, index + 1, sorted, index, count - index - 1);
       count--;
     }
     int found = Arrays.binarySearch(sorted, 0, count, value);
-    int place = found < 0 ? -found - 1 : found;
-    System.arraycopy(sorted, place, sorted, place + 1, count - place);
-    sorted[place] = value;
+    int index = found < 0 ? -found - 1 : found;
+    System.arraycopy(sorted, index, sorted, index + 1, count - index);
+    sorted[index] = value;
     count++;
     latest[oldest] = value;
     oldest = (oldest + 1) % latest.length;
@@ -42,19 +42,19 @@ final class SlidingQuantiles {
   /**
    * The range of the values after trimming both ends; 0 if none are left.
    *
-   * @param part the fraction of the window size to trim at each end
+   * @param fraction the fraction of the window size to trim at each end
    */
-  double spread(double part) {
-    int omitted = (int) (part * latest.length);
+  double spread(double fraction) {
+    int omitted = (int) (fraction * latest.length);
     return count <= 2 * omitted ? 0 : (double) sorted[count - 1 - omitted] - sorted[omitted];
   }
 
   /**
    * Returns a quantile; 0 if the window is empty.
    *
-   * @param part the quantile to return, from 0 to 1
+   * @param fraction the quantile to return, from 0 to 1
    */
-  double quantile(double part) {
-    return count == 0 ? 0 : sorted[(int) Math.min(count - 1, part * count)];
+  double quantile(double fraction) {
+    return count == 0 ? 0 : sorted[(int) Math.min(count - 1, fraction * count)];
   }
 }

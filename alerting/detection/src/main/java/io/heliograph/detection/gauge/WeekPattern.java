@@ -38,23 +38,23 @@ final class WeekPattern {
     int first = firstSlot(unixSeconds);
     int shifted = Math.floorMod(unixSeconds - SLOT_SECONDS / 2, DAY_SECONDS);
     int before = shifted / SLOT_SECONDS;
-    double part = shifted % SLOT_SECONDS / (double) SLOT_SECONDS;
-    return (1 - part) * trusted(first + before) + part * trusted(first + (before + 1) % SLOTS);
+    double fraction = shifted % SLOT_SECONDS / (double) SLOT_SECONDS;
+    return (1 - fraction) * weightedOffset(first + before) + fraction * weightedOffset(first + (before + 1) % SLOTS);
   }
 
   /** An offset seen on a single day gets half the weight. */
-  private double trusted(int slot) {
+  private double weightedOffset(int slot) {
     return offsets[slot] * counts[slot] / (counts[slot] + Math.max(1, slotValues));
   }
 
   /**
    * @param offset a value's offset from the daily median
-   * @param most the cap on the difference from the slot's current offset
+   * @param maxDeviation the cap on the difference from the slot's current offset
    */
-  void learn(long unixSeconds, double offset, double most) {
+  void learn(long unixSeconds, double offset, double maxDeviation) {
     int slot = firstSlot(unixSeconds) + Math.floorMod(unixSeconds, DAY_SECONDS) / SLOT_SECONDS;
     double gain = Math.max(1.0 / (counts[slot] + 1), GAIN / slotValues);
-    offsets[slot] += (float) (gain * Math.clamp(offset - offsets[slot], -most, most));
+    offsets[slot] += (float) (gain * Math.clamp(offset - offsets[slot], -maxDeviation, maxDeviation));
     counts[slot]++;
   }
 }

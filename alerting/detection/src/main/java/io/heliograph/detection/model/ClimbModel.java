@@ -19,7 +19,7 @@ final class ClimbModel extends SignalModel {
   /** The score of a climb that reaches the limit at the horizon; a closer limit scores more. */
   private static final double AT_HORIZON = 7;
 
-  private static final double MOST_DEVIATIONS = 40;
+  private static final double DEVIATIONS_MAX = 40;
 
   /** A fall by this much ends a climb. */
   private static final double FALL = 0.1;
@@ -82,14 +82,14 @@ final class ClimbModel extends SignalModel {
       return;
     }
     for (Trend trend : trends) {
-      double left = Math.max(0, 1 - share) / trend.steadyRise();
-      double urgency = HORIZON * trend.seconds() / Math.max(1, left);
-      double score = Math.clamp(AT_HORIZON * urgency, AT_HORIZON, MOST_DEVIATIONS);
+      double secondsToLimit = Math.max(0, 1 - share) / trend.steadyRise();
+      double urgency = HORIZON * trend.seconds() / Math.max(1, secondsToLimit);
+      double score = Math.clamp(AT_HORIZON * urgency, AT_HORIZON, DEVIATIONS_MAX);
       if (urgency >= (isOngoing ? 0.5 : 1) && score > deviations) {
         deviations = score;
         from = trend.first();
         to = share;
-        secondsLeft = left;
+        secondsLeft = secondsToLimit;
       }
     }
   }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 final class DurationLevel {
 
   /** The minimum drift of a mean: even constant durations may vary by half a percent. */
-  private static final double LEAST_DRIFT = 0.005 * 0.005;
+  private static final double DRIFT_MIN = 0.005 * 0.005;
 
   /** A sum with a higher sampling variance than this says little about drift. */
   private static final double PRECISE = 1e-3;
@@ -22,7 +22,7 @@ final class DurationLevel {
    */
   private final double[] offsets;
 
-  private final double[] all;
+  private final double[] uncappedOffsets;
   private final double[] weights;
   private final double[] squares;
 
@@ -31,13 +31,13 @@ final class DurationLevel {
   private double level;
 
   /**
-   * @param keep the level's decay factor per step
+   * @param decayFactor the level's decay factor per step
    * @param scales the number of time scales to use, starting with the shortest
    */
-  DurationLevel(double keep, int scales) {
-    gain = 1 - keep;
+  DurationLevel(double decayFactor, int scales) {
+    gain = 1 - decayFactor;
     offsets = new double[scales];
-    all = new double[scales];
+    uncappedOffsets = new double[scales];
     weights = new double[scales];
     squares = new double[scales];
     drift = Overdispersion.of(scales, 0.01);
@@ -54,7 +54,7 @@ final class DurationLevel {
 
   /** The variance of a mean beyond sampling noise. */
   double drift(int scale) {
-    return Math.max(LEAST_DRIFT, drift[scale].variance());
+    return Math.max(DRIFT_MIN, drift[scale].variance());
   }
 
   /**
@@ -63,7 +63,7 @@ final class DurationLevel {
   Window window(int i, double variance) {
     return new Window(
         offsets[i],
-        all[i],
+        uncappedOffsets[i],
         weights[i],
         variance * squares[i],
         drift(i) * weights[i] * weights[i],
@@ -77,17 +77,17 @@ final class DurationLevel {
 
   void resetScore() {
     Arrays.fill(offsets, 0);
-    Arrays.fill(all, 0);
+    Arrays.fill(uncappedOffsets, 0);
   }
 
   /** A step without calls. */
   void idle() {
     for (int i = 0; i < offsets.length; i++) {
-      double kept = Decay.ofScale(i);
-      offsets[i] *= kept;
-      all[i] *= kept;
-      weights[i] *= kept;
-      squares[i] *= kept * kept;
+      double decay = Decay.ofScale(i);
+      offsets[i] *= decay;
+      uncappedOffsets[i] *= decay;
+      weights[i] *= decay;
+      squares[i] *= decay * decay;
     }
   }
 
@@ -95,36 +95,36 @@ final class DurationLevel {
    * @param calls the observed calls; a sampled call counts once
    * @param offset how far the step's mean log duration is above the level
    * @param variance the variance of the logarithm of a single duration
-   * @param leastGain speeds up the level of a new model
+   * @param minGain speeds up the level of a new model
    */
-  void step(double calls, double offset, double variance, double leastGain, double stepDeviations) {
-    double most = stepDeviations * largestOfStep(calls, variance);
-    double cappedOffset = Math.clamp(offset, -most, most);
+  void step(double calls, double offset, double variance, double minGain, double stepDeviations) {
+    double maxOffset = stepDeviations * offsetPerDeviation(calls, variance);
+    double cappedOffset = Math.clamp(offset, -maxOffset, maxOffset);
     double spread = Math.sqrt(variance / calls + drift[0].variance());
     for (int i = 0; i < offsets.length; i++) {
-      double kept = Decay.ofScale(i);
-      offsets[i] = kept * offsets[i] + calls * cappedOffset;
-      all[i] = kept * all[i] + calls * offset;
-      weights[i] = kept * weights[i] + calls;
-      squares[i] = kept * kept * squares[i] + calls;
-      double off = offsets[i] / weights[i];
+      double decay = Decay.ofScale(i);
+      offsets[i] = decay * offsets[i] + calls * cappedOffset;
+      uncappedOffsets[i] = decay * uncappedOffsets[i] + calls * offset;
+      weights[i] = decay * weights[i] + calls;
+      squares[i] = decay * decay * squares[i] + calls;
+      double meanOffset = offsets[i] / weights[i];
       double sampling = variance * squares[i] / (weights[i] * weights[i]);
       double expectedVariance = sampling + drift(i);
       double trust = SignalModel.square(PRECISE / (PRECISE + sampling));
-      drift[i].learn(trust * (Math.min(off * off, 9 * expectedVariance) - sampling), trust);
+      drift[i].learn(trust * (Math.min(meanOffset * meanOffset, 9 * expectedVariance) - sampling), trust);
     }
     level +=
-        Math.max(gain, leastGain)
+        Math.max(gain, minGain)
             * calls
             / (calls + 2)
             * Math.clamp(offset, -2 * spread, 2 * spread);
   }
 
   /** The offset of this step that moves the shortest sum by one standard deviation. */
-  private double largestOfStep(double calls, double variance) {
-    double keep = Decay.ofScale(0);
-    double sum = keep * weights[0] + calls;
-    double sampling = variance * (keep * keep * squares[0] + calls) / (sum * sum);
+  private double offsetPerDeviation(double calls, double variance) {
+    double decayFactor = Decay.ofScale(0);
+    double sum = decayFactor * weights[0] + calls;
+    double sampling = variance * (decayFactor * decayFactor * squares[0] + calls) / (sum * sum);
     return sum / calls * Math.sqrt(sampling + drift(0));
   }
 
@@ -132,7 +132,7 @@ final class DurationLevel {
     level = state.of(level);
     for (int i = 0; i < offsets.length; i++) {
       offsets[i] = state.of(offsets[i]);
-      all[i] = state.of(all[i]);
+      uncappedOffsets[i] = state.of(uncappedOffsets[i]);
       weights[i] = state.of(weights[i]);
       squares[i] = state.of(squares[i]);
       drift[i].transfer(state);

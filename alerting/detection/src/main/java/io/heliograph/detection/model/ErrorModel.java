@@ -23,7 +23,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
    * The maximum weight of one failed call, in effective counts. After traffic stops, the variance
    * decays faster than the sums, so a single failure at night would look like many.
    */
-  private static final double CALL_WORTH_MAX = 2.4;
+  private static final double CALL_WEIGHT_MAX = 2.4;
 
   private final SpanWeight weight;
 
@@ -70,8 +70,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
       if (expected[i] > 0) {
         double errors =
             expected[i] + thresholdDeviations / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
-        double fewest = EXCESS_ERRORS_MIN * chance[i] / expected[i];
-        smallest = Math.min(smallest, Math.max(errors, fewest) / calls[i]);
+        double minErrors = EXCESS_ERRORS_MIN * chance[i] / expected[i];
+        smallest = Math.min(smallest, Math.max(errors, minErrors) / calls[i]);
       }
     }
     return Math.min(1, Math.max(smallest, smallestReported(baselineShare())));
@@ -109,51 +109,51 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
   }
 
   /**
-   * @param leastShare replaces the baseline ratio in this step if it is higher
+   * @param minShare replaces the baseline ratio in this step if it is higher
    */
   final void step(
-      long unixSeconds, double stepCalls, double errors, double leastShare, double stepDeviations) {
-    double each = weight.weight();
-    double expectedNow = stepCalls * Math.max(leastShare, baselineShare());
-    double chanceNow = each * expectedNow;
-    double spread = Math.sqrt(each * (expectedNow + 0.1) + square(drift() * expectedNow));
+      long unixSeconds, double stepCalls, double errors, double minShare, double stepDeviations) {
+    double callsPerSpan = weight.weight();
+    double expectedNow = stepCalls * Math.max(minShare, baselineShare());
+    double stepVariance = callsPerSpan * expectedNow;
+    double spread = Math.sqrt(callsPerSpan * (expectedNow + 0.1) + square(drift() * expectedNow));
     observe(
         unixSeconds,
         new Observation(1, stepCalls, errors, expectedNow),
         (errors - expectedNow) / spread);
     double cappedErrors = errors;
-    if (errors > each && errors > expectedNow) {
-      double most = maxStepErrors(expectedNow, chanceNow, stepDeviations);
-      cappedErrors = Math.min(errors, Math.max(each, most));
+    if (errors > callsPerSpan && errors > expectedNow) {
+      double cap = maxStepErrors(expectedNow, stepVariance, stepDeviations);
+      cappedErrors = Math.min(errors, Math.max(callsPerSpan, cap));
     }
     for (int i = 0; i < Decay.SCALES; i++) {
-      double kept = Decay.ofScale(i);
-      sum[i] = kept * sum[i] + cappedErrors;
-      all[i] = kept * all[i] + errors;
-      calls[i] = kept * calls[i] + stepCalls;
-      expected[i] = kept * expected[i] + expectedNow;
+      double decay = Decay.ofScale(i);
+      sum[i] = decay * sum[i] + cappedErrors;
+      all[i] = decay * all[i] + errors;
+      calls[i] = decay * calls[i] + stepCalls;
+      expected[i] = decay * expected[i] + expectedNow;
       chance[i] =
-          Math.max(kept * kept * chance[i] + chanceNow, each * expected[i] / CALL_WORTH_MAX);
+          Math.max(decay * decay * chance[i] + stepVariance, callsPerSpan * expected[i] / CALL_WEIGHT_MAX);
       if (expected[i] > 0 && learnsDrift()) {
         learnDrift(i);
       }
     }
     scoreWindows();
-    double maxLearnedErrors = expectedNow + 3 * Math.sqrt(chanceNow) + each;
+    double maxLearnedErrors = expectedNow + 3 * Math.sqrt(stepVariance) + callsPerSpan;
     baselineErrors = Decay.DAY * baselineErrors + Math.min(errors, maxLearnedErrors);
     baselineCalls = Decay.DAY * baselineCalls + stepCalls;
   }
 
   /** The errors in a step that raise the shortest sum's score by {@code stepDeviations}. */
-  private double maxStepErrors(double expectedNow, double chanceNow, double stepDeviations) {
-    double keep = Decay.ofScale(0);
-    double baseline = keep * expected[0] + expectedNow;
+  private double maxStepErrors(double expectedNow, double stepVariance, double stepDeviations) {
+    double shortestDecay = Decay.ofScale(0);
+    double baseline = shortestDecay * expected[0] + expectedNow;
     Window shortest = window(0);
-    double most = stepDeviations + (excess(shortest) > 0 ? keep * score(shortest) : 0);
-    double chanceOfSum = keep * keep * chance[0] + chanceNow;
-    double more = drift[0].variance() * baseline * baseline / chanceOfSum;
-    double scale = baseline / chanceOfSum;
-    return sumOf(most * most * (1 + more) / 2, baseline * scale) / scale - keep * sum[0];
+    double cap = stepDeviations + (excess(shortest) > 0 ? shortestDecay * score(shortest) : 0);
+    double sumVariance = shortestDecay * shortestDecay * chance[0] + stepVariance;
+    double driftRatio = drift[0].variance() * baseline * baseline / sumVariance;
+    double scale = baseline / sumVariance;
+    return sumOf(cap * cap * (1 + driftRatio) / 2, baseline * scale) / scale - shortestDecay * sum[0];
   }
 
   /**
@@ -172,8 +172,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   private void learnDrift(int i) {
     double square = square(expected[i]);
-    double most = 9 * (chance[i] + drift[i].variance() * square) + 1;
-    drift[i].learn(Math.min(square(sum[i] - expected[i]), most) - chance[i], square);
+    double cap = 9 * (chance[i] + drift[i].variance() * square) + 1;
+    drift[i].learn(Math.min(square(sum[i] - expected[i]), cap) - chance[i], square);
   }
 
   @Override
@@ -188,8 +188,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   @Override
   final Window window(int i) {
-    double beyond = drift[i].variance() * square(expected[i]);
-    return new Window(sum[i], all[i], expected[i], chance[i], beyond, calls[i]);
+    double driftVariance = drift[i].variance() * square(expected[i]);
+    return new Window(sum[i], all[i], expected[i], chance[i], driftVariance, calls[i]);
   }
 
   /** After a long time without calls, the variance has decayed to zero. */

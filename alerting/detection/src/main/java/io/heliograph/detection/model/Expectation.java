@@ -97,7 +97,7 @@ public final class Expectation {
     LocalStep time = calendar.step(unixSeconds);
     model.count(counts);
     model.begin(time);
-    // Charts read no histograms. As for a new version, the normal minimum change applies anyway.
+    // Charts read no histograms; hasNewVersion=true keeps the default minimum change anyway.
     model.step(new ServiceStep(time, settings.stepDeviations(), true, 1, 1, 1, Peers.NONE));
     if (unixSeconds >= fromUnixSeconds) {
       traffic.add();

@@ -2,7 +2,7 @@ package io.heliograph.detection.model;
 
 /**
  * The observed and the baseline values in a step of a chart. Values are in the units of their
- * {@code Signal}; unknown ones are NaN.
+ * {@code DetectionSignal}; unknown ones are NaN.
  */
 public record ExpectedStep(long unixSeconds, Value traffic, Value errors, Value duration) {
 

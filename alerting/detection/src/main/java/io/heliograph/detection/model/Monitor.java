@@ -107,7 +107,7 @@ public abstract sealed class Monitor
   /** Looks up the seasonal baseline of the current step. */
   public void begin(LocalStep time) {}
 
-  /** Moves the seasonal baseline to a clock that is so many seconds ahead of the previous one. */
+  /** Moves the seasonal baseline to a clock that is {@code seconds} ahead of the previous one. */
   public void shiftClock(int seconds) {}
 
   /** Scores the current step, then trains on it. */

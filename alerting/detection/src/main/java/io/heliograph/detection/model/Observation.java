@@ -1,7 +1,7 @@
 package io.heliograph.detection.model;
 
 /**
- * One signal of an operation, summed over some steps, beside its baseline.
+ * One signal of an operation, summed over some steps, with its baseline.
  *
  * @param seen the observed calls, errors or sum of log durations
  * @param baseline the baseline of that value

@@ -15,7 +15,7 @@ public final class OperationModel extends Monitor {
   static final double FAULTY = 4;
 
   /** The cap on one step's loss, so that one step cannot dominate a day's mean. */
-  private static final double MOST_LOSS = 50;
+  private static final double LOSS_MAX = 50;
 
   /**
    * The minimum slowdown, in log units, for steady counts without a histogram. There, a slow tail
@@ -75,14 +75,14 @@ public final class OperationModel extends Monitor {
   @Override
   void score(ServiceStep step) {
     long now = step.time().unixSeconds();
-    double most = step.stepDeviations();
+    double maxStepDeviations = step.stepDeviations();
     weight.step(calls);
     if (role == Operation.Role.SPANS) {
       traffic.step(step, season, (double) calls);
-      tail.step(now, durations, season.highestSlowShare(), most);
+      tail.step(now, durations, season.highestSlowShare(), maxStepDeviations);
     }
-    errors.step(now, (double) calls, (double) failed, 0, most);
-    duration.step(now, (double) calls, sumLogMillis, season.forecast(smallestRise(step)), most);
+    errors.step(now, (double) calls, (double) failed, 0, maxStepDeviations);
+    duration.step(now, (double) calls, sumLogMillis, season.forecast(smallestRise(step)), maxStepDeviations);
     boolean isFaulty =
         Math.max(traffic.deviations(), Math.max(duration.deviations(), tail.deviations()))
             >= FAULTY;
@@ -134,7 +134,7 @@ public final class OperationModel extends Monitor {
 
   /** The last step's negative log-likelihood, up to a constant. */
   public double loss() {
-    return Math.min(MOST_LOSS, traffic.loss() + errors.loss() + duration.loss());
+    return Math.min(LOSS_MAX, traffic.loss() + errors.loss() + duration.loss());
   }
 
   /** The minimum detectable error ratio at a threshold of {@code thresholdDeviations} deviations. */

@@ -14,17 +14,17 @@ public record Peers(double logMillis, long calls, long failed) {
 
   public static final Peers NONE = new Peers(0, 0, 0);
 
-  /** Of two instances that differ, either could be the unusual one. */
-  private static final int FEWEST = 3;
+  /** Of two instances that differ, either could be the anomalous one. */
+  private static final int INSTANCES_MIN = 3;
 
   /** Compares the instances among monitors whose step has been counted. */
   public static Peers of(Collection<Monitor> monitors) {
-    if (monitors.size() < FEWEST) {
+    if (monitors.size() < INSTANCES_MIN) {
       return NONE;
     }
     List<Monitor> active =
         monitors.stream().filter(one -> one instanceof InstanceModel && one.calls > 0).toList();
-    if (active.size() < FEWEST) {
+    if (active.size() < INSTANCES_MIN) {
       return NONE;
     }
     double[] means = active.stream().mapToDouble(one -> one.sumLogMillis / one.calls).toArray();

@@ -19,12 +19,12 @@ public final class SamplingHistory {
    * @return the current probability as a multiple of the mean; at least 1
    */
   public double step(List<OperationModel> operations) {
-    double mostCalls = 0;
+    double maxCalls = 0;
     double probability = 1;
     // The busiest operation has the best estimate.
     for (OperationModel operation : operations) {
-      if (operation.baselineCalls() > mostCalls) {
-        mostCalls = operation.baselineCalls();
+      if (operation.baselineCalls() > maxCalls) {
+        maxCalls = operation.baselineCalls();
         probability = 1 / operation.spanWeight();
       }
     }

@@ -22,7 +22,7 @@ final class Season {
   private static final int HOUR_SLOTS = 3_600 / SLOT_SECONDS;
 
   /** A slot counts as faulty if more than this fraction of its steps are. */
-  private static final double FAULTY_PART = 0.25;
+  private static final double FAULTY_FRACTION = 0.25;
 
   /** Calls per step. This and the next five fields hold weekday slots, then weekend slots. */
   private final float[] calls = new float[2 * SLOTS];
@@ -34,7 +34,7 @@ final class Season {
   private final float[] slow = new float[2 * SLOTS];
 
   /** How often the slot was trained, capped at 100. */
-  private final byte[] seen = new byte[2 * SLOTS];
+  private final byte[] trainingCounts = new byte[2 * SLOTS];
 
   /** 1 if the slot had far more calls than its baseline at its last occurrence, -1 if far fewer. */
   private final byte[] change = new byte[2 * SLOTS];
@@ -82,12 +82,12 @@ final class Season {
         || rangesOf.isAfterClockChange() != time.isAfterClockChange()) {
       findRanges(time);
     }
-    int half = time.secondOfDay() % SLOT_SECONDS - SLOT_SECONDS / 2;
-    int near = neighbour(half < 0 ? -1 : 1);
-    double part = Math.abs(half) / (double) SLOT_SECONDS;
-    isKnown = seen[slot] > 0 && seen[near] > 0;
-    baselineCalls = calls[slot] * (1 - part) + calls[near] * part;
-    baselineDuration = duration[slot] * (1 - part) + duration[near] * part;
+    int secondsFromMidpoint = time.secondOfDay() % SLOT_SECONDS - SLOT_SECONDS / 2;
+    int near = neighbour(secondsFromMidpoint < 0 ? -1 : 1);
+    double fraction = Math.abs(secondsFromMidpoint) / (double) SLOT_SECONDS;
+    isKnown = trainingCounts[slot] > 0 && trainingCounts[near] > 0;
+    baselineCalls = calls[slot] * (1 - fraction) + calls[near] * fraction;
+    baselineDuration = duration[slot] * (1 - fraction) + duration[near] * fraction;
   }
 
   /** Finds the lowest and highest values that are normal in the current slot. */
@@ -142,7 +142,7 @@ final class Season {
    * last minutes, which may be the start of a fault.
    */
   boolean hasRecurred() {
-    return seen[slot] > 0;
+    return trainingCounts[slot] > 0;
   }
 
   /** Whether this time of day has a baseline. */
@@ -215,8 +215,8 @@ final class Season {
       double gain = gain();
       learnCalls(gain, weight);
       learnDurations(gain, level, weight);
-      if (gain > 0 && seen[slot] < 100) {
-        seen[slot]++;
+      if (gain > 0 && trainingCounts[slot] < 100) {
+        trainingCounts[slot]++;
       }
     }
     clearSlot();
@@ -236,12 +236,12 @@ final class Season {
    */
   private double gain() {
     boolean wasFaulty = faulty.get(slot);
-    boolean isFaulty = faultySteps > FAULTY_PART * slotSteps;
+    boolean isFaulty = faultySteps > FAULTY_FRACTION * slotSteps;
     faulty.set(slot, isFaulty);
-    if (seen[slot] == 0 || (isFaulty && wasFaulty)) {
+    if (trainingCounts[slot] == 0 || (isFaulty && wasFaulty)) {
       return 1;
     }
-    return isFaulty ? 0 : Math.max(0.25, 1.0 / (seen[slot] + 1));
+    return isFaulty ? 0 : Math.max(0.25, 1.0 / (trainingCounts[slot] + 1));
   }
 
   /** A large change in traffic is learned in full if it recurs, even if it was not a fault. */
@@ -250,8 +250,8 @@ final class Season {
     double known = calls[slot];
     double highest = 3 * known + 1;
     boolean isFewer = mean < known / 2 - 3 * Math.sqrt(weight * known / slotSteps);
-    byte direction = (byte) (seen[slot] == 0 ? 0 : mean > highest ? 1 : isFewer ? -1 : 0);
-    if (seen[slot] == 0 || (direction != 0 && direction == change[slot])) {
+    byte direction = (byte) (trainingCounts[slot] == 0 ? 0 : mean > highest ? 1 : isFewer ? -1 : 0);
+    if (trainingCounts[slot] == 0 || (direction != 0 && direction == change[slot])) {
       calls[slot] = (float) mean;
     } else {
       calls[slot] += (float) (gain * (Math.min(mean, highest) - known));
@@ -277,7 +277,7 @@ final class Season {
     float[] oldCalls = calls.clone();
     float[] oldDuration = duration.clone();
     float[] oldSlow = slow.clone();
-    byte[] oldSeen = seen.clone();
+    byte[] oldTrainingCounts = trainingCounts.clone();
     for (int to = 0; to < 2 * SLOTS; to++) {
       int inDay = to % SLOTS - distance;
       int from = to - to % SLOTS + Math.floorMod(inDay, SLOTS);
@@ -285,7 +285,7 @@ final class Season {
       calls[to] = isKept ? oldCalls[from] : 0;
       duration[to] = isKept ? oldDuration[from] : 0;
       slow[to] = isKept ? oldSlow[from] : 0;
-      seen[to] = isKept ? oldSeen[from] : 0;
+      trainingCounts[to] = isKept ? oldTrainingCounts[from] : 0;
     }
     Arrays.fill(change, (byte) 0);
     faulty.clear();
@@ -294,9 +294,9 @@ final class Season {
   }
 
   void transfer(State state) {
-    state.fill(seen);
-    for (int i = 0; i < seen.length; i++) {
-      if (seen[i] > 0) {
+    state.fill(trainingCounts);
+    for (int i = 0; i < trainingCounts.length; i++) {
+      if (trainingCounts[i] > 0) {
         calls[i] = state.of(calls[i]);
         duration[i] = state.of(duration[i]);
         if (state.hasMonitors()) {
@@ -305,8 +305,8 @@ final class Season {
         }
       }
     }
-    long[] own = faulty.toLongArray();
-    long[] words = Arrays.copyOf(own, state.count(own.length, 2 * SLOTS / Long.SIZE));
+    long[] faultyWords = faulty.toLongArray();
+    long[] words = Arrays.copyOf(faultyWords, state.count(faultyWords.length, 2 * SLOTS / Long.SIZE));
     Arrays.setAll(words, i -> state.of(words[i]));
     faulty.or(BitSet.valueOf(words));
     slot = state.of(slot);

@@ -3,7 +3,7 @@ package io.heliograph.detection.model;
 import io.heliograph.detection.calendar.LocalStep;
 
 /**
- * The circumstances of a service in a step, which all its monitors share.
+ * The service-wide values of one step, shared by all of the service's monitors.
  *
  * @param stepDeviations the most that the step can add to a score
  * @param hasNewVersion whether the service was deployed in the last hours

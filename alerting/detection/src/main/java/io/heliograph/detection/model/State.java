@@ -47,12 +47,12 @@ public final class State {
     return version >= 2;
   }
 
-  /** Whether the state has monitors other than operations, tails and a time zone, as version 3. */
+  /** Whether the state has monitors other than operations, tails and a time zone (version 3+). */
   public boolean hasMonitors() {
     return version >= 3;
   }
 
-  /** Whether the state has each service's {@link SamplingHistory}, as version 4. */
+  /** Whether the state has each service's {@link SamplingHistory} (version 4+). */
   public boolean hasSamplingHistory() {
     return version >= 4;
   }
@@ -95,8 +95,8 @@ public final class State {
 
   /** Avoids {@code writeUTF}, because names may exceed its length limit. */
   public String of(String text) {
-    byte[] own = text.getBytes(UTF_8);
-    byte[] bytes = Arrays.copyOf(own, count(own.length, Integer.MAX_VALUE));
+    byte[] encoded = text.getBytes(UTF_8);
+    byte[] bytes = Arrays.copyOf(encoded, count(encoded.length, Integer.MAX_VALUE));
     fill(bytes);
     return out == null ? new String(bytes, UTF_8) : text;
   }
@@ -118,13 +118,13 @@ public final class State {
   }
 
   /**
-   * @throws IllegalArgumentException if the count is negative or exceeds {@code most}
+   * @throws IllegalArgumentException if the count is negative or exceeds {@code max}
    */
-  public int count(int count, int most) {
+  public int count(int count, int max) {
     int found = of(count);
-    if (found < 0 || found > most) {
+    if (found < 0 || found > max) {
       throw new IllegalArgumentException(
-          "detector state is corrupt: invalid count " + found + " (expected: 0 to " + most + ")");
+          "detector state is corrupt: invalid count " + found + " (expected: 0 to " + max + ")");
     }
     return found;
   }
@@ -135,8 +135,8 @@ public final class State {
    * @param blank creates an item whose fields are replaced by the values read
    * @param item transfers the fields of one item
    */
-  public <T> List<T> all(Collection<T> items, int most, Supplier<T> blank, UnaryOperator<T> item) {
-    int count = count(items.size(), most);
+  public <T> List<T> all(Collection<T> items, int max, Supplier<T> blank, UnaryOperator<T> item) {
+    int count = count(items.size(), max);
     if (out == null) {
       return Stream.generate(blank).limit(count).map(item).toList();
     }

@@ -10,8 +10,8 @@ import io.heliograph.detection.Step;
  */
 final class SurgeModel extends SignalModel {
 
-  /** The least baseline per step, which also applies to a new pattern. */
-  private static final double LEAST = 0.02;
+  /** The minimum baseline per step, which also applies to a new pattern. */
+  private static final double BASELINE_MIN = 0.02;
 
   /** The two hypotheses, as multiples of the baseline. The sum grows above about five times it. */
   private static final double NORMAL = 2;
@@ -21,7 +21,7 @@ final class SurgeModel extends SignalModel {
   private static final double BREAK_EVEN = (SURGE - NORMAL) / LOG_RATIO;
 
   /** The cap on one step's evidence. With the default threshold, a surge must last 160 s. */
-  private static final double STEP_MOST = 1.5;
+  private static final double STEP_EVIDENCE_MAX = 1.5;
 
   /** Five minutes without an occurrence end a surge. */
   private static final int QUIET_STEPS = 30;
@@ -45,7 +45,7 @@ final class SurgeModel extends SignalModel {
     // The rate may follow the sampling probability: log records have no sampling weight, and
     // training clips the weighted count of an exception.
     double baseline = Math.max(rate * step.samplingRise(), seasonal) * load;
-    double expected = Math.max(LEAST * load, baseline);
+    double expected = Math.max(BASELINE_MIN * load, baseline);
     observe(
         step.time().unixSeconds(),
         new Observation(1, count, count, baseline),
@@ -55,7 +55,7 @@ final class SurgeModel extends SignalModel {
     sum =
         quietSteps == QUIET_STEPS
             ? 0
-            : Math.max(0, sum + Math.clamp(evidence, -STEP_MOST, STEP_MOST));
+            : Math.max(0, sum + Math.clamp(evidence, -STEP_EVIDENCE_MAX, STEP_EVIDENCE_MAX));
     deviations = Math.sqrt(2 * sum);
     rate += (1 - Decay.HOURS) * (Math.min(count, SURGE * expected + 1) / load - rate);
   }
@@ -91,7 +91,7 @@ final class SurgeModel extends SignalModel {
 
   @Override
   double smallestExcess(Observation anomaly) {
-    return (BREAK_EVEN - 1) * Math.max(LEAST, anomaly.baseline() / anomaly.steps());
+    return (BREAK_EVEN - 1) * Math.max(BASELINE_MIN, anomaly.baseline() / anomaly.steps());
   }
 
   @Override
@@ -103,13 +103,13 @@ final class SurgeModel extends SignalModel {
   Reading reading(Observation values, double thresholdDeviations) {
     double steps = Math.max(1, values.steps());
     double seconds = steps * Step.SECONDS;
-    double baseline = values.baseline() < LEAST * steps ? 0 : values.baseline();
+    double baseline = values.baseline() < BASELINE_MIN * steps ? 0 : values.baseline();
     double half = BAND * Math.sqrt(baseline);
     return new Reading(
         values.seen() / seconds,
         Math.max(0, baseline - half) / seconds,
         (baseline + half) / seconds,
-        BREAK_EVEN * Math.max(LEAST * steps, baseline) / seconds,
+        BREAK_EVEN * Math.max(BASELINE_MIN * steps, baseline) / seconds,
         0);
   }
 

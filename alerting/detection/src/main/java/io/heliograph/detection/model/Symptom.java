@@ -125,7 +125,7 @@ public final class Symptom {
         && !differs(model, after, SignalModel.BAND);
   }
 
-  /** Whether values exceed the baseline by both the minimum change and so many deviations. */
+  /** Whether values exceed the baseline by both the minimum change and the given deviations. */
   private boolean differs(SignalModel model, Observation values, double deviations) {
     double excess = model.excess(values);
     return excess > model.smallestExcess(during) * model.exposure(values)

@@ -25,8 +25,8 @@ final class TailModel extends ErrorModel {
   /** Distances above the p99, in doublings. A new bound is at least this far above it. An existing bound is kept while its distance is between the next two constants. */
   private static final double NEW_DISTANCE = 0.75;
 
-  private static final double LEAST_DISTANCE = 0.5;
-  private static final double MOST_DISTANCE = 2;
+  private static final double DISTANCE_MIN = 0.5;
+  private static final double DISTANCE_MAX = 2;
 
   /** The fraction of slow calls that a new version's startup can explain. */
   private static final double START_SHARE = 0.25;
@@ -87,7 +87,7 @@ final class TailModel extends ErrorModel {
     double calls = callsFrom(FIRST);
     if (calls >= CALLS_MIN && deviations < OperationModel.FAULTY) {
       double p99 = log2P99(calls);
-      if (slowBucket - p99 < LEAST_DISTANCE || slowBucket - p99 > MOST_DISTANCE) {
+      if (slowBucket - p99 < DISTANCE_MIN || slowBucket - p99 > DISTANCE_MAX) {
         slowBucket = (int) Math.ceil(p99 + NEW_DISTANCE);
         restart(callsFrom(slowBucket) / calls);
       }
@@ -107,12 +107,12 @@ final class TailModel extends ErrorModel {
 
   /** The binary logarithm of the p99 in seconds, interpolated within its bucket. */
   private double log2P99(double calls) {
-    double left = TAIL * calls;
+    double remainingCalls = TAIL * calls;
     int bucket = LAST;
-    for (; bucket > FIRST && buckets[bucket - FIRST] < left; bucket--) {
-      left -= buckets[bucket - FIRST];
+    for (; bucket > FIRST && buckets[bucket - FIRST] < remainingCalls; bucket--) {
+      remainingCalls -= buckets[bucket - FIRST];
     }
-    return bucket + 1 - left / buckets[bucket - FIRST];
+    return bucket + 1 - remainingCalls / buckets[bucket - FIRST];
   }
 
   /** Faults are not learned: the baseline is so low that one would hide the next ones for days. */

@@ -11,10 +11,10 @@ import io.heliograph.detection.calendar.LocalStep;
 final class TrafficModel extends WindowedModel {
 
   /** A drop is reported only if traffic falls below this fraction of the expected value. */
-  private static final double LARGEST_REST = 0.6;
+  private static final double REMAINING_FRACTION_MAX = 0.6;
 
   /** The score above which a drop is not accepted as the new level. */
-  private static final double LOST = 3;
+  private static final double DROP_SCORE = 3;
 
   /** With fewer recent calls than this, the fast level mostly follows the other services. */
   private static final double FAST_CALLS = 300;
@@ -103,12 +103,12 @@ final class TrafficModel extends WindowedModel {
    * @return 0 if even a total loss of traffic would score less
    */
   private double smallestLoss(double thresholdDeviations) {
-    double part = 0;
+    double fraction = 0;
     for (int i = 0; i < Decay.SCALES; i++) {
       double loss = thresholdDeviations / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
-      part = Math.max(part, 1 - loss / Math.max(1e-9, expected[i]));
+      fraction = Math.max(fraction, 1 - loss / Math.max(1e-9, expected[i]));
     }
-    return Math.min(part, LARGEST_REST);
+    return Math.min(fraction, REMAINING_FRACTION_MAX);
   }
 
   @Override
@@ -134,7 +134,7 @@ final class TrafficModel extends WindowedModel {
     return true;
   }
 
-  /** The calls of the last minutes, beside those that the last day's level predicts. */
+  /** The calls of the last minutes, with those that the last day's level predicts. */
   Observation recent() {
     return slowBaseline == 0
         ? Observation.NONE
@@ -177,21 +177,21 @@ final class TrafficModel extends WindowedModel {
   }
 
   private void compare(double calls, double expectedNow, double stepDeviations) {
-    double keep = Decay.ofScale(0);
-    double soon = keep * expected[0] + expectedNow;
-    double chanceNow = weight.weight() * expectedNow;
+    double decayFactor = Decay.ofScale(0);
+    double nextExpected = decayFactor * expected[0] + expectedNow;
+    double stepVariance = weight.weight() * expectedNow;
     double spread =
-        Math.sqrt(keep * keep * chance[0] + chanceNow + drift[0].variance() * soon * soon);
+        Math.sqrt(decayFactor * decayFactor * chance[0] + stepVariance + drift[0].variance() * nextExpected * nextExpected);
     // A surplus is limited too, or it would hide a later drop.
     double cappedCalls =
         Math.clamp(
             calls, expectedNow - stepDeviations * spread, expectedNow + stepDeviations * spread);
     for (int i = 0; i < Decay.SCALES; i++) {
-      double kept = Decay.ofScale(i);
-      sum[i] = kept * sum[i] + cappedCalls;
-      all[i] = kept * all[i] + Math.min(calls, cappedCalls);
-      expected[i] = kept * expected[i] + expectedNow;
-      chance[i] = kept * kept * chance[i] + chanceNow;
+      double decay = Decay.ofScale(i);
+      sum[i] = decay * sum[i] + cappedCalls;
+      all[i] = decay * all[i] + Math.min(calls, cappedCalls);
+      expected[i] = decay * expected[i] + expectedNow;
+      chance[i] = decay * decay * chance[i] + stepVariance;
       double variance = chance[i] + drift[i].variance() * square(expected[i]);
       drift[i].learn(
           Math.min(square(sum[i] - expected[i]), 9 * variance) - chance[i], square(expected[i]));
@@ -205,10 +205,10 @@ final class TrafficModel extends WindowedModel {
   private void learn(double calls, double baseline) {
     double slowLevel = slowLevel();
     double known = baseline * Math.max(fastCalls / fastBaseline, slowLevel);
-    double trust = deviations > LOST ? 0.1 : isSpike(calls, known) ? 0.05 : 1;
-    double keep = 1 - (1 - Decay.MINUTES) * trust;
-    fastCalls = keep * fastCalls + trust * Math.min(calls, 2 * known + 10);
-    fastBaseline = keep * fastBaseline + trust * baseline;
+    double trust = deviations > DROP_SCORE ? 0.1 : isSpike(calls, known) ? 0.05 : 1;
+    double decayFactor = 1 - (1 - Decay.MINUTES) * trust;
+    fastCalls = decayFactor * fastCalls + trust * Math.min(calls, 2 * known + 10);
+    fastBaseline = decayFactor * fastBaseline + trust * baseline;
     slowCalls = Decay.DAY * slowCalls + Math.min(calls, 3 * baseline * slowLevel + 10);
     slowBaseline = Decay.DAY * slowBaseline + baseline;
   }
@@ -225,8 +225,8 @@ final class TrafficModel extends WindowedModel {
 
   @Override
   Window window(int i) {
-    double beyond = drift[i].variance() * square(expected[i]);
-    return new Window(sum[i], all[i], expected[i], chance[i], beyond, 0);
+    double driftVariance = drift[i].variance() * square(expected[i]);
+    return new Window(sum[i], all[i], expected[i], chance[i], driftVariance, 0);
   }
 
   @Override
@@ -241,7 +241,7 @@ final class TrafficModel extends WindowedModel {
 
   @Override
   boolean isReportable(Window window) {
-    return window.all() < LARGEST_REST * window.expected();
+    return window.all() < REMAINING_FRACTION_MAX * window.expected();
   }
 
   @Override
@@ -256,7 +256,7 @@ final class TrafficModel extends WindowedModel {
 
   @Override
   double smallestExcess(Observation anomaly) {
-    return 1 - LARGEST_REST;
+    return 1 - REMAINING_FRACTION_MAX;
   }
 
   @Override

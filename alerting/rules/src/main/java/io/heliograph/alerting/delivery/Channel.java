@@ -31,11 +31,11 @@ final class Channel implements AutoCloseable {
   }
 
   private final Sender sender;
-  private final Runnable closing;
+  private final Runnable onClose;
 
-  private Channel(Sender sender, Runnable closing) {
+  private Channel(Sender sender, Runnable onClose) {
     this.sender = sender;
-    this.closing = closing;
+    this.onClose = onClose;
   }
 
   /**
@@ -69,10 +69,10 @@ final class Channel implements AutoCloseable {
   }
 
   private static Channel posting(
-      HttpEndpoint endpoint, Function<NotificationMessage, byte[]> form) {
+      HttpEndpoint endpoint, Function<NotificationMessage, byte[]> encoder) {
     return new Channel(
         message ->
-            message.alerts().isEmpty() ? NOTHING_TO_SEND : endpoint.post(form.apply(message)),
+            message.alerts().isEmpty() ? NOTHING_TO_SEND : endpoint.post(encoder.apply(message)),
         endpoint::close);
   }
 
@@ -118,6 +118,6 @@ final class Channel implements AutoCloseable {
   /** Aborts requests in flight. */
   @Override
   public void close() {
-    closing.run();
+    onClose.run();
   }
 }

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
 
 /**
  * An address that requests are posted to, with the connections to it. Redirects are never followed,
- * and an {@link DeliveryResult} never contains text from the response. Thread-safe.
+ * and a {@link DeliveryResult} never contains text from the response. Thread-safe.
  */
 final class HttpEndpoint implements AutoCloseable {
 
@@ -74,7 +74,7 @@ final class HttpEndpoint implements AutoCloseable {
     }
   }
 
-  /** Posts a URL-encoded form and reads the whole response. Throws as {@link #post} does, too. */
+  /** Posts a URL-encoded form and reads the whole response. Also throws like {@link #post}. */
   HttpResponse<byte[]> postForm(String form) throws IOException, InterruptedException {
     return send(
         request("application/x-www-form-urlencoded", form.getBytes(UTF_8)),

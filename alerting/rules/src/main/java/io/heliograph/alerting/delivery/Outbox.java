@@ -119,7 +119,7 @@ public final class Outbox<P extends PendingNotification<P>> implements AutoClose
 
   private void send(OutboxQueue.Waiting<P> waiting) throws InterruptedException {
     DeliveryResult result = channel.send(waiting.pendingNotification().message());
-    note(result);
+    logResult(result);
     if (result.isComplete()) {
       sent.add(count(waiting.pendingNotification()));
       waiting.pendingNotification().onAccepted();
@@ -131,7 +131,7 @@ public final class Outbox<P extends PendingNotification<P>> implements AutoClose
     });
   }
 
-  private void note(DeliveryResult result) {
+  private void logResult(DeliveryResult result) {
     if (!result.isComplete() && !isFailing) {
       log.warn("notification delivery failed: {}: {}", destination.address(), result.text());
     } else if (result.isComplete() && isFailing) {

@@ -127,9 +127,9 @@ final class OutboxQueue<P extends PendingNotification<P>> {
       // This message may be the cause of the failure, so try the others first.
       backlog.putLast(failed.pendingNotification.key(), failed);
     }
-    for (int left = fresh.size(); left > 0; left--) {
+    for (int remaining = fresh.size(); remaining > 0; remaining--) {
       P pendingNotification = withBacklog(fresh.removeFirst());
-      if (left > arrivals) {
+      if (remaining > arrivals) {
         backlog.putFirst(pendingNotification.key(), new Waiting<>(pendingNotification, 0));
       } else {
         fresh.addLast(pendingNotification);

@@ -56,9 +56,9 @@ public record ReceiverAddress(
     return new ReceiverAddress(text, protocol, secrets, restriction);
   }
 
-  private URI parse(String whole) {
+  private URI parse(String expandedUrl) {
     try {
-      URI address = URI.create(whole);
+      URI address = URI.create(expandedUrl);
       if (String.valueOf(address.getScheme()).matches(protocol.schemes)
           && address.getHost() != null
           && address.getPort() <= 0xffff
@@ -89,8 +89,8 @@ public record ReceiverAddress(
 
   /** {@link #withPath} for display: stars replace the configured path, which may be a token. */
   String shownAt(String path) {
-    boolean hasNoOther = withoutUser(withoutParameters(withPath(text, path))).equals(this + path);
-    return this + (hasNoOther ? "" : "/***") + path;
+    boolean hasNoCustomPath = withoutUser(withoutParameters(withPath(text, path))).equals(this + path);
+    return this + (hasNoCustomPath ? "" : "/***") + path;
   }
 
   private static String withoutParameters(String url) {

@@ -124,7 +124,7 @@ final class SmtpSender {
     } catch (AddressException e) {
       return DeliveryResult.rejected(e.toString());
     } catch (SendFailedException e) {
-      return toResponse(e, message);
+      return toResult(e, message);
     } catch (AuthenticationFailedException e) {
       tokens.ifPresent(AccessTokens::invalidate);
       return loginFailure(transport, isTokenCached);
@@ -180,7 +180,7 @@ final class SmtpSender {
     properties.put("mail.smtp.starttls.required", String.valueOf(!isTlsFirst));
     properties.put("mail.smtp.ssl.checkserveridentity", "true");
     properties.put("mail.smtp.socketFactory.fallback", "false");
-    tls.ifPresent(own -> properties.put("mail.smtp.ssl.socketFactory", own.getSocketFactory()));
+    tls.ifPresent(context -> properties.put("mail.smtp.ssl.socketFactory", context.getSocketFactory()));
     properties.put("mail.smtp.auth.mechanisms", mechanisms());
     // One invalid mailbox must not block delivery to the others.
     properties.put("mail.smtp.sendpartial", "true");
@@ -207,7 +207,7 @@ final class SmtpSender {
     return mime;
   }
 
-  private DeliveryResult toResponse(SendFailedException failure, NotificationMessage message) {
+  private DeliveryResult toResult(SendFailedException failure, NotificationMessage message) {
     List<String> reasons = new ArrayList<>();
     List<String> deferring = new ArrayList<>();
     boolean isTemporary = false;

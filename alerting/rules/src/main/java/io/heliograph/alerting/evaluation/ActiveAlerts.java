@@ -55,8 +55,8 @@ final class ActiveAlerts {
     for (Alert known : all()) {
       boolean isSpared = restored.remove(known.labels()) && rule.keepFiringFor().isZero();
       if (!latest.containsKey(known.labels()) && !isSpared) {
-        Optional<Alert> left = known.without(now, rule.holdDuration(), rule.keepFiringFor());
-        left.ifPresentOrElse(
+        Optional<Alert> updated = known.without(now, rule.holdDuration(), rule.keepFiringFor());
+        updated.ifPresentOrElse(
             alert -> alerts.put(known.labels(), alert), () -> alerts.remove(known.labels()));
       }
     }

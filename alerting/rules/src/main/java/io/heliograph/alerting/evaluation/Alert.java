@@ -117,18 +117,18 @@ public record Alert(
     }
     boolean isLongEnough = now - activeAt >= holdDuration.toMillis();
     if (phase instanceof Phase.Firing firing) {
-      return in(
+      return withPhase(
           isLongEnough ? new Phase.Firing(firing.since(), keptSince) : new Phase.Pending(now));
     }
-    return isLongEnough ? in(new Phase.Firing(now, keptSince)) : this;
+    return isLongEnough ? withPhase(new Phase.Firing(now, keptSince)) : this;
   }
 
   /** Resolves the alert because its rule is no longer evaluated. */
   Alert resolved(long now) {
-    return in(new Phase.Resolved(phase.since(), now));
+    return withPhase(new Phase.Resolved(phase.since(), now));
   }
 
-  private Alert in(Phase next) {
+  private Alert withPhase(Phase next) {
     return new Alert(labels, annotations, value, activeAt, next);
   }
 
@@ -146,7 +146,7 @@ public record Alert(
         yield Optional.of(
             now - since < keepFiringFor.toMillis()
                 ? held(OptionalLong.of(since), now, holdDuration)
-                : in(new Phase.Resolved(firedAt, now)));
+                : withPhase(new Phase.Resolved(firedAt, now)));
       }
       case Phase.Resolved(long firedAt, long resolvedAt) ->
           now - resolvedAt > RESOLVED_RETENTION.toMillis() ? Optional.empty() : Optional.of(this);

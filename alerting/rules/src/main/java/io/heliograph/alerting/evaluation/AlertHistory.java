@@ -143,10 +143,10 @@ final class AlertHistory {
    */
   private long activeAt(long hold, long activeAt, long downAt, long now) {
     long grace = settings.gracePeriod().toMillis();
-    long left = hold - (downAt - activeAt);
-    if (left <= 0) {
+    long remainingHold = hold - (downAt - activeAt);
+    if (remainingHold <= 0) {
       return activeAt;
     }
-    return left < grace ? now + grace - hold : activeAt + now - downAt;
+    return remainingHold < grace ? now + grace - hold : activeAt + now - downAt;
   }
 }

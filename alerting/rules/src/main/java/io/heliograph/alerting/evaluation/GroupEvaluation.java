@@ -63,17 +63,17 @@ public final class GroupEvaluation {
    * alerts; the other rules' alerts are resolved and their series are marked stale.
    */
   public void takeOver(GroupEvaluation earlier) {
-    List<RunningRule> left = new ArrayList<>(earlier.rules);
+    List<RunningRule> unmatched = new ArrayList<>(earlier.rules);
     for (RunningRule rule : rules) {
       Optional<RunningRule> same =
-          left.stream().filter(other -> isSame(rule.rule(), other.rule())).findFirst();
+          unmatched.stream().filter(other -> isSame(rule.rule(), other.rule())).findFirst();
       same.ifPresent(rule::takeOver);
-      same.ifPresent(left::remove);
+      same.ifPresent(unmatched::remove);
     }
     orphans.addAll(earlier.orphans);
-    left.forEach(rule -> orphans.addAll(rule.series()));
+    unmatched.forEach(rule -> orphans.addAll(rule.series()));
     long now = ports.clock().millis();
-    left.forEach(rule -> rule.end(now, ports.alerts()));
+    unmatched.forEach(rule -> rule.end(now, ports.alerts()));
     evaluationsToRestoration = earlier.evaluationsToRestoration;
   }
 

@@ -54,18 +54,18 @@ final class GroupOutput implements SeriesAccess {
 
   /** Adds a rule's results, and marks the series that it no longer produces stale. */
   void add(RunningRule rule, List<RuleSample> results, EvaluationTime time) {
-    Set<Labels> given = new HashSet<>();
+    Set<Labels> produced = new HashSet<>();
     for (RuleSample sample : results) {
       Optional<String> defect = ports.results().defect(sample).or(() -> conflict(sample));
       defect.ifPresent(rule::fail);
       if (defect.isEmpty()) {
         values.put(sample.labels(), sample);
-        given.add(sample.labels());
+        produced.add(sample.labels());
         put(sample);
       }
     }
     end(rule.series(), time);
-    unconfirmed.put(rule, given);
+    unconfirmed.put(rule, produced);
   }
 
   private Optional<String> conflict(RuleSample sample) {
@@ -116,7 +116,7 @@ final class GroupOutput implements SeriesAccess {
     return new Reading() {
       @Override
       public SeriesSource series() {
-        return settled(reading.series());
+        return awaitingEarlierResults(reading.series());
       }
 
       @Override
@@ -136,12 +136,12 @@ final class GroupOutput implements SeriesAccess {
     };
   }
 
-  private SeriesSource settled(SeriesSource source) {
+  private SeriesSource awaitingEarlierResults(SeriesSource source) {
     return new SeriesSource() {
       @Override
       public void select(
           List<LabelMatcher> matchers, long from, long to, Consumer<StoredSeries> sink) {
-        settle(matchers);
+        awaitEarlierResults(matchers);
         source.select(matchers, from, to, sink);
       }
 
@@ -151,14 +151,14 @@ final class GroupOutput implements SeriesAccess {
           SampleRange range,
           int steps,
           Supplier<SeriesBatch<StoredSeries>> batches) {
-        settle(matchers);
+        awaitEarlierResults(matchers);
         source.evaluate(matchers, range, steps, batches);
       }
     };
   }
 
   /** Waits until earlier rules' results are visible, if the matchers could select them. */
-  private void settle(List<LabelMatcher> matchers) {
+  private void awaitEarlierResults(List<LabelMatcher> matchers) {
     SeriesMatcher names =
         new SeriesMatcher(
             matchers.stream()

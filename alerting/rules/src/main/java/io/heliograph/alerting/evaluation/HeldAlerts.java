@@ -25,9 +25,9 @@ final class HeldAlerts {
    *     hide its result
    * @param seenAt the last evaluation in which it had a result
    */
-  private record Known(Set<String> initialWarnings, long seenAt) {}
+  private record AlertState(Set<String> initialWarnings, long seenAt) {}
 
-  private Map<Labels, Known> known = Map.of();
+  private Map<Labels, AlertState> known = Map.of();
 
   /**
    * Adds the alerts that are held to the results of an evaluation.
@@ -41,17 +41,17 @@ final class HeldAlerts {
       List<Alert> active,
       Duration holdDuration,
       long now) {
-    Map<Labels, Known> next = new HashMap<>();
+    Map<Labels, AlertState> next = new HashMap<>();
     Set<Labels> wereActive = active.stream().map(Alert::labels).collect(Collectors.toSet());
     for (Alert result : results) {
       Labels labels = result.labels();
       Set<String> initial =
           wereActive.contains(labels) ? known(labels, now).initialWarnings : warnings;
-      next.put(labels, new Known(initial, now));
+      next.put(labels, new AlertState(initial, now));
     }
     List<Alert> all = new ArrayList<>(results);
     for (Alert alert : active) {
-      Known state = known(alert.labels(), now);
+      AlertState state = known(alert.labels(), now);
       if (next.putIfAbsent(alert.labels(), state) == null
           && !state.initialWarnings.containsAll(warnings)
           && now - state.seenAt < HOLD_MAX.toMillis()
@@ -64,7 +64,7 @@ final class HeldAlerts {
   }
 
   /** Alerts that were restored after a restart have no state yet. */
-  private Known known(Labels labels, long now) {
-    return known.getOrDefault(labels, new Known(Set.of(), now));
+  private AlertState known(Labels labels, long now) {
+    return known.getOrDefault(labels, new AlertState(Set.of(), now));
   }
 }

@@ -60,8 +60,8 @@ final class ReplicaLabels {
     results.forEach(sample -> present.put(key(sample.labels()), sample));
     Map<Labels, Alert> bySeries = new HashMap<>();
     for (Alert alert : active) {
-      Labels own = key(alert.labels());
-      bySeries.put(seriesOfAlerts.getOrDefault(own, own), alert);
+      Labels alertKey = key(alert.labels());
+      bySeries.put(seriesOfAlerts.getOrDefault(alertKey, alertKey), alert);
     }
     follow(bySeries, present, probe);
 
@@ -106,14 +106,14 @@ final class ReplicaLabels {
   /** The best matches first: if several replicas qualify, the one with the nearest value. */
   private List<Match> matches(
       Map<Labels, Alert> gone, Map<Labels, VectorSample> appeared, Probe probe) {
-    Set<Set<String>> shapes =
+    Set<Set<String>> labelNameSets =
         Stream.concat(gone.keySet().stream(), appeared.keySet().stream())
             .map(ReplicaLabels::names)
             .collect(Collectors.toSet());
     Set<String> changed =
-        shapes.stream()
+        labelNameSets.stream()
             .flatMap(Set::stream)
-            .filter(name -> !shapes.stream().allMatch(shape -> shape.contains(name)))
+            .filter(name -> !labelNameSets.stream().allMatch(nameSet -> nameSet.contains(name)))
             .collect(Collectors.toSet());
     if (changed.isEmpty()) {
       return List.of();
@@ -121,7 +121,7 @@ final class ReplicaLabels {
     Set<Labels> before = keys(probe.before(changed));
     List<Match> matches = new ArrayList<>();
     for (Labels full : keys(probe.now(changed))) {
-      List<Labels> views = shapes.stream().map(full::only).distinct().toList();
+      List<Labels> views = labelNameSets.stream().map(full::only).distinct().toList();
       for (Labels old : views) {
         for (Labels next : views) {
           Alert alert = gone.get(old);

@@ -161,9 +161,9 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
     if (firing + resolved == 1) {
       return (firing == 1 ? "Firing: " : "Resolved: ") + subject;
     }
-    String both = firing > 0 && resolved > 0 ? ", " : "";
+    String separator = firing > 0 && resolved > 0 ? ", " : "";
     return (firing > 0 ? firing + " firing" : "")
-        + both
+        + separator
         + (resolved > 0 ? resolved + " resolved" : "")
         + ": "
         + subject;
@@ -176,11 +176,11 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
   }
 
   /** Renders JSON with as many alerts as fit into {@code bytesMax}, but at least one. */
-  byte[] fit(int bytesMax, Function<Digest, Object> form) {
+  byte[] fit(int bytesMax, Function<Digest, Object> renderer) {
     for (int shown = alerts.size(); ; shown--) {
       byte[] json =
           PayloadJson.bytes(
-              form.apply(new Digest(subject, alerts.subList(0, shown), firing, resolved)));
+              renderer.apply(new Digest(subject, alerts.subList(0, shown), firing, resolved)));
       if (json.length <= bytesMax || shown <= 1) {
         return json;
       }

@@ -92,8 +92,8 @@ public record NotifiedAlert(
 
   private static long hashed(long hash, byte[] bytes) {
     long next = hash;
-    for (byte letter : bytes) {
-      next = (next ^ (letter & 0xff)) * FNV_PRIME;
+    for (byte octet : bytes) {
+      next = (next ^ (octet & 0xff)) * FNV_PRIME;
     }
     return next;
   }

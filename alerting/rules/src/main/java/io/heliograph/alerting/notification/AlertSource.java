@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
  * A source of alerts (a rule or an anomaly detection incident) in its latest state on this server.
  * Immutable.
  *
- * @param key identifies the subject within the tenant; the same on all servers
- * @param groupKey the group key of messages about this subject alone
+ * @param key identifies the source within the tenant; the same on all servers
+ * @param groupKey the group key of messages about this source alone
  * @param name the alert name
  * @param unixMillis when it was evaluated
  * @param interval the time between evaluations; zero for an incident
@@ -93,19 +93,19 @@ record AlertSource(
   }
 
   /**
-   * Creates the subject for a rule evaluation.
+   * Creates the source for a rule evaluation.
    *
    * @param notified converts an alert to its notification form
    */
   static AlertSource of(
       RuleAlerts alerts, Function<Alert, NotifiedAlert> notified, Function<Alert, Cause> cause) {
-    Map<String, ObservedAlert> seen = new HashMap<>();
+    Map<String, ObservedAlert> observed = new HashMap<>();
     for (Alert alert : alerts.alerts()) {
       long since = alert.phase().since();
       long startsAt =
           alert.phase() instanceof Alert.Phase.Resolved(long firedAt, long _) ? firedAt : since;
       long resolvedAt = alert.isResolved() ? since : 0;
-      seen.put(
+      observed.put(
           fingerprint(alert.labels()),
           new ObservedAlert(
                   alert.labels(),
@@ -122,11 +122,11 @@ record AlertSource(
         alerts.rule().name(),
         alerts.unixMillis(),
         alerts.group().interval(),
-        seen,
+        observed,
         alerts.pending().stream().map(AlertSource::fingerprint).collect(Collectors.toSet()));
   }
 
-  /** Creates the subject for an incident. It stays the same alert when its severity changes. */
+  /** Creates the source for an incident. It stays the same alert when its severity changes. */
   static AlertSource of(
       IncidentNotice incident, UiLinks pages, long unixMillis, Supplier<Cause> cause) {
     return new AlertSource(
@@ -139,7 +139,7 @@ record AlertSource(
         Set.of());
   }
 
-  /** Creates the subject for an error group's alert. Like an incident, it is not repeated. */
+  /** Creates the source for an error group's alert. Like an incident, it is not repeated. */
   static AlertSource of(ErrorNotice error, UiLinks pages, long unixMillis) {
     String id = error.groupId() + "-" + error.startsAt();
     return new AlertSource(
@@ -152,7 +152,7 @@ record AlertSource(
         Set.of());
   }
 
-  /** Creates the subject for this server's log outage. It is repeated like a rule's alert. */
+  /** Creates the source for this server's log outage. It is repeated like a rule's alert. */
   static AlertSource of(OutageNotice outage, UiLinks pages, long unixMillis) {
     NotifiedAlert alert = outage.notified(pages);
     return new AlertSource(

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Builds a group's next message from its subjects. Confined to one thread. */
+/** Builds a group's next message from its alert sources. Confined to one thread. */
 final class GroupMessage {
 
   /**
@@ -28,26 +28,26 @@ final class GroupMessage {
   private boolean isPartial;
 
   /** Starts an empty message for the group of an alert that is due. */
-  GroupMessage(AlertSource subject, NotificationLog.AlertStatus due) {
-    this.id = id(subject, due);
-    this.groupKey = due.group().isEmpty() ? subject.groupKey() : id;
+  GroupMessage(AlertSource source, NotificationLog.AlertStatus due) {
+    this.id = id(source, due);
+    this.groupKey = due.group().isEmpty() ? source.groupKey() : id;
     this.labels =
         new TreeMap<>(
-            due.group().isEmpty() ? Map.of(Alert.NAME_LABEL, subject.name()) : due.group());
+            due.group().isEmpty() ? Map.of(Alert.NAME_LABEL, source.name()) : due.group());
     labels.values().removeIf(String::isEmpty);
     Duration period =
-        Comparators.max(subject.interval(), NotificationPolicy.ALERTMANAGER_REPETITION);
-    this.expiresAt = subject.unixMillis() + EXPIRY_INTERVALS * period.toMillis();
+        Comparators.max(source.interval(), NotificationPolicy.ALERTMANAGER_REPETITION);
+    this.expiresAt = source.unixMillis() + EXPIRY_INTERVALS * period.toMillis();
   }
 
   /** The unique ID of an alert's group. */
-  static String id(AlertSource subject, NotificationLog.AlertStatus alert) {
-    return alert.group().isEmpty() ? subject.key() : NotificationMessage.groupKey(alert.group());
+  static String id(AlertSource source, NotificationLog.AlertStatus alert) {
+    return alert.group().isEmpty() ? source.key() : NotificationMessage.groupKey(alert.group());
   }
 
   /** Adds an alert of the group, unless it is held. */
   void add(
-      AlertSource subject, NotificationLog notificationLog, NotificationLog.AlertStatus status) {
+      AlertSource source, NotificationLog notificationLog, NotificationLog.AlertStatus status) {
     if (status.urgency() == NotificationPolicy.Urgency.HELD) {
       isPartial |= status.isKnown();
       return;
@@ -57,7 +57,7 @@ final class GroupMessage {
         .computeIfAbsent(notificationLog, _ -> new TreeMap<>())
         .put(
             status.fingerprint(),
-            new Receipt.Entry(notified, status.group(), subject.unixMillis()));
+            new Receipt.Entry(notified, status.group(), source.unixMillis()));
   }
 
   Notification finish(Notification.Tenant tenant, long epoch) {

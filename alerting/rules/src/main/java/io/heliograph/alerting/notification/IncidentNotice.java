@@ -32,12 +32,12 @@ public record IncidentNotice(
   private static final String SEVERITY = "severity";
   private static final String SYMPTOMS = "symptoms";
 
-  /** Whether an incident has another severity than in an earlier notification. */
+  /** Whether an incident has changed its severity since an earlier notification. */
   static boolean hasNewSeverity(NotifiedAlert sent, NotifiedAlert current) {
     return differs(SEVERITY, sent.labels(), current.labels());
   }
 
-  /** Whether an incident has other symptoms than in an earlier notification. */
+  /** Whether an incident has changed its symptoms since an earlier notification. */
   static boolean hasNewSymptoms(NotifiedAlert sent, NotifiedAlert current) {
     return differs(SYMPTOMS, sent.annotations(), current.annotations());
   }

@@ -18,16 +18,16 @@ final class NotificationDispatcher {
   /*
    * Sending only the changes since the last evaluation would lose changes made while there is no
    * leader, suppressed notifications, and messages that a stopped server had not delivered. So each
-   * server tracks the state of all subjects, and the leader sends each receiver the difference
+   * server tracks the state of all alert sources, and the leader sends each receiver the difference
    * between that state and the state that the receiver has accepted. The leader reads the latter
    * from the receipts at the start of its epoch, and then keeps it in memory.
    */
 
   /** How long a resolved alert is still sent to a receiver that was never notified of it. */
-  private static final Duration END_RETENTION = Duration.ofMinutes(15);
+  private static final Duration RESOLVED_RETENTION = Duration.ofMinutes(15);
 
-  /** Subjects expire after this time; rules are evaluated at least once per day. */
-  private static final Duration FORGOTTEN = Duration.ofHours(25);
+  /** Alert sources expire after this time; rules are evaluated at least once per day. */
+  private static final Duration SOURCE_EXPIRY = Duration.ofHours(25);
 
   /**
    * A receiver with its outbox.
@@ -44,13 +44,13 @@ final class NotificationDispatcher {
   private final Object lock = new Object();
 
   /** The alert sources by key. This field and all below are guarded by the lock. */
-  private final Map<String, AlertSource> subjects = new TreeMap<>();
+  private final Map<String, AlertSource> sources = new TreeMap<>();
 
-  /** The latest evaluations of subjects whose alerts are kept firing because data is missing. */
+  /** The latest evaluations of sources whose alerts are kept firing because data is missing. */
   private final Map<String, AlertSource> postponed = new HashMap<>();
 
   private Map<String, Subscription> subscriptions = Map.of();
-  private long ends;
+  private long resolutionCount;
 
   /**
    * @param silences tests whether labels are silenced at a given time
@@ -73,7 +73,7 @@ final class NotificationDispatcher {
           next.put(name, known);
         } else {
           NotificationPolicy policy =
-              new NotificationPolicy(destination, receiver.routes, silences, ends);
+              new NotificationPolicy(destination, receiver.routes, silences, resolutionCount);
           next.put(name, new Subscription(name, receiver.outbox, policy, tenant));
         }
       }
@@ -81,62 +81,62 @@ final class NotificationDispatcher {
     }
   }
 
-  /** Records a subject's current state, and sends the notifications that are due for it. */
-  void put(AlertSource seen) {
+  /** Records a source's current state, and sends the notifications that are due for it. */
+  void put(AlertSource evaluated) {
     synchronized (lock) {
-      AlertSource before = subjects.get(seen.key());
+      AlertSource before = sources.get(evaluated.key());
       Map<String, AlertSource.ObservedAlert> earlier = before == null ? Map.of() : before.alerts();
-      AlertSource subject = withEnds(keptFiring(seen, earlier), earlier);
-      subjects.put(subject.key(), subject);
+      AlertSource source = withResolutions(keptFiring(evaluated, earlier), earlier);
+      sources.put(source.key(), source);
       long epoch = tenant.receipts().epoch();
       if (epoch != 0) {
         subscriptions
             .values()
-            .forEach(each -> each.sendDue(subject, subjects.values(), epoch, subject.unixMillis()));
+            .forEach(each -> each.sendDue(source, sources.values(), epoch, source.unixMillis()));
       }
     }
   }
 
   /** During a log outage, a rule without a result says nothing about its alerts. */
-  private AlertSource keptFiring(AlertSource seen, Map<String, AlertSource.ObservedAlert> before) {
-    postponed.remove(seen.key());
+  private AlertSource keptFiring(AlertSource evaluated, Map<String, AlertSource.ObservedAlert> before) {
+    postponed.remove(evaluated.key());
     if (!tenant.receipts().isDataMissing()) {
-      return seen;
+      return evaluated;
     }
-    Map<String, AlertSource.ObservedAlert> alerts = new HashMap<>(seen.alerts());
+    Map<String, AlertSource.ObservedAlert> alerts = new HashMap<>(evaluated.alerts());
     before.forEach((fingerprint, earlier) -> {
       AlertSource.ObservedAlert alert = alerts.get(fingerprint);
       if (!earlier.isResolved() && (alert == null || alert.isResolved())) {
         alerts.put(fingerprint, earlier);
-        postponed.put(seen.key(), seen);
+        postponed.put(evaluated.key(), evaluated);
       }
     });
-    return seen.with(alerts);
+    return evaluated.with(alerts);
   }
 
   /**
    * Numbers the newly resolved alerts, and keeps resolved ones that the rule has forgotten early.
    */
-  private AlertSource withEnds(AlertSource seen, Map<String, AlertSource.ObservedAlert> before) {
-    long now = seen.unixMillis();
+  private AlertSource withResolutions(AlertSource evaluated, Map<String, AlertSource.ObservedAlert> before) {
+    long now = evaluated.unixMillis();
     Map<String, AlertSource.ObservedAlert> alerts = new HashMap<>(before);
     alerts.values().removeIf(alert -> !alert.isResolved() || isOld(alert.resolvedAt(), now));
-    seen.alerts()
+    evaluated.alerts()
         .forEach((fingerprint, alert) -> {
           AlertSource.ObservedAlert earlier = before.get(fingerprint);
           long number = 0;
           if (alert.isResolved() && earlier != null && earlier.isResolved()) {
             number = earlier.endNumber();
           } else if (alert.isResolved() && earlier != null && !silences.test(alert.labels(), now)) {
-            number = ++ends;
+            number = ++resolutionCount;
           }
           alerts.put(fingerprint, alert.numbered(number));
         });
-    return seen.with(alerts);
+    return evaluated.with(alerts);
   }
 
   private static boolean isOld(long unixMillis, long now) {
-    return now - unixMillis > END_RETENTION.toMillis();
+    return now - unixMillis > RESOLVED_RETENTION.toMillis();
   }
 
   /** Sends the messages that became due between evaluations, and forgets finished alerts. */
@@ -147,22 +147,22 @@ final class NotificationDispatcher {
       }
       long epoch = tenant.receipts().epoch();
       if (epoch != 0) {
-        subscriptions.values().forEach(each -> each.sweep(subjects.values(), epoch, now));
+        subscriptions.values().forEach(each -> each.sweep(sources.values(), epoch, now));
       }
-      for (AlertSource over :
-          subjects.values().stream().filter(one -> isForgotten(one, now)).toList()) {
-        subjects.remove(over.key());
-        subscriptions.values().forEach(each -> each.forget(over));
+      for (AlertSource expired :
+          sources.values().stream().filter(one -> isForgotten(one, now)).toList()) {
+        sources.remove(expired.key());
+        subscriptions.values().forEach(each -> each.forget(expired));
       }
     }
   }
 
-  private boolean isForgotten(AlertSource subject, long now) {
-    boolean isStale = now - subject.unixMillis() > FORGOTTEN.toMillis();
-    if (!isOld(subject.unixMillis() + subject.interval().toMillis(), now) || !subject.isOver()) {
+  private boolean isForgotten(AlertSource source, long now) {
+    boolean isStale = now - source.unixMillis() > SOURCE_EXPIRY.toMillis();
+    if (!isOld(source.unixMillis() + source.interval().toMillis(), now) || !source.isOver()) {
       return isStale;
     }
     return subscriptions.values().stream()
-        .noneMatch(each -> each.holds(subject) || (!isStale && each.awaitsEnd(subject)));
+        .noneMatch(each -> each.holds(source) || (!isStale && each.awaitsEnd(source)));
   }
 }

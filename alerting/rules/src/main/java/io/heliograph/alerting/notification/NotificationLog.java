@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The notification log of one receiver for one subject in one epoch. Confined to one thread at a
+ * The notification log of one receiver for one alert source in one epoch. Confined to one thread at a
  * time, except for {@link #onAccepted} and {@link #onDiscarded}, which the outbox calls.
  */
 final class NotificationLog {
@@ -25,7 +25,7 @@ final class NotificationLog {
   /**
    * An alert that is relevant to the receiver.
    *
-   * @param group the labels of its group; empty if it is grouped by subject
+   * @param group the labels of its group; empty if it is grouped by source
    * @param isKnown whether the receiver considers it firing
    */
   record AlertStatus(
@@ -35,10 +35,10 @@ final class NotificationLog {
       boolean isKnown,
       Urgency urgency) {}
 
-  private final Consumer<Receipt> keeping;
+  private final Consumer<Receipt> receiptWriter;
 
   /** Resolved alerts that the receiver still considers firing. Notification can be days later. */
-  private final Map<String, AlertSource.ObservedAlert> ends = new HashMap<>();
+  private final Map<String, AlertSource.ObservedAlert> pendingResolutions = new HashMap<>();
 
   /** This server's start times for alerts that an earlier epoch left firing; 0 until it has one. */
   private final Map<String, Long> localStarts = new HashMap<>();
@@ -47,7 +47,7 @@ final class NotificationLog {
   private Receipt sent;
 
   /** The state that the receiver has accepted. Written by the outbox's thread. */
-  private volatile Receipt taken;
+  private volatile Receipt accepted;
 
   private final AtomicBoolean hasDiscarded = new AtomicBoolean();
 
@@ -59,53 +59,53 @@ final class NotificationLog {
 
   /**
    * @param inherited the receipt from earlier epochs
-   * @param keeping persists a receipt
+   * @param receiptWriter persists a receipt
    */
-  NotificationLog(Receipt inherited, Consumer<Receipt> keeping) {
+  NotificationLog(Receipt inherited, Consumer<Receipt> receiptWriter) {
     this.sent = inherited;
-    this.taken = inherited;
+    this.accepted = inherited;
     this.inheritedAt = inherited.unixMillis();
-    this.keeping = keeping;
+    this.receiptWriter = receiptWriter;
     inherited.alerts().keySet().stream()
         .filter(fingerprint -> inherited.firing(fingerprint).isPresent())
         .forEach(fingerprint -> localStarts.put(fingerprint, 0L));
   }
 
-  /** Compares a subject with the state that was sent to the receiver. */
-  List<AlertStatus> compare(AlertSource subject, NotificationPolicy policy, long now) {
+  /** Compares an alert source with the state that was sent to the receiver. */
+  List<AlertStatus> compare(AlertSource source, NotificationPolicy policy, long now) {
     if (hasDiscarded.getAndSet(false)) {
-      sent = taken;
+      sent = accepted;
     }
-    boolean isBehind = isBehind(subject, now);
+    boolean isBehind = isBehind(source, now);
     List<AlertStatus> all = new ArrayList<>();
     Set<String> fingerprints = new HashSet<>(sent.alerts().keySet());
-    fingerprints.addAll(subject.alerts().keySet());
+    fingerprints.addAll(source.alerts().keySet());
     for (String fingerprint : fingerprints) {
       Receipt.Entry known = sent.firing(fingerprint).orElse(null);
-      AlertSource.ObservedAlert seen = subject.alerts().get(fingerprint);
-      if (known != null && (isBehind || (seen == null && isPending(subject, fingerprint)))) {
+      AlertSource.ObservedAlert observed = source.alerts().get(fingerprint);
+      if (known != null && (isBehind || (observed == null && isPending(source, fingerprint)))) {
         AlertSource.ObservedAlert alert = AlertSource.ObservedAlert.of(known.alert());
         all.add(new AlertStatus(fingerprint, alert, known.group(), true, Urgency.HELD));
       } else if (known != null) {
-        all.add(ofKnown(subject, fingerprint, known, policy, now));
-      } else if (seen != null && !isBehind) {
-        ofUnknown(fingerprint, seen, policy, now).ifPresent(all::add);
+        all.add(ofKnown(source, fingerprint, known, policy, now));
+      } else if (observed != null && !isBehind) {
+        ofUnknown(fingerprint, observed, policy, now).ifPresent(all::add);
       }
     }
     return all;
   }
 
-  private boolean isPending(AlertSource subject, String fingerprint) {
-    return subject.pending().contains(fingerprint) && !ends.containsKey(fingerprint);
+  private boolean isPending(AlertSource source, String fingerprint) {
+    return source.pending().contains(fingerprint) && !pendingResolutions.containsKey(fingerprint);
   }
 
   /**
    * Whether the previous leader had seen this evaluation or a later one. A closed incident is never
    * behind, because incidents do not reopen.
    */
-  private boolean isBehind(AlertSource subject, long now) {
-    boolean isFinal = subject.isIncident() && subject.isOver();
-    if (isFinal || subject.unixMillis() > inheritedAt || inheritedAt - now > AHEAD_MAX.toMillis()) {
+  private boolean isBehind(AlertSource source, long now) {
+    boolean isFinal = source.isIncident() && source.isOver();
+    if (isFinal || source.unixMillis() > inheritedAt || inheritedAt - now > AHEAD_MAX.toMillis()) {
       inheritedAt = 0;
     }
     return inheritedAt != 0;
@@ -113,19 +113,19 @@ final class NotificationLog {
 
   /** An alert already sent keeps its group, and its resolution is sent even if routes change. */
   private AlertStatus ofKnown(
-      AlertSource subject,
+      AlertSource source,
       String fingerprint,
       Receipt.Entry known,
       NotificationPolicy policy,
       long now) {
     AlertSource.ObservedAlert alert =
-        withNotifiedStart(fingerprint, currentState(subject, fingerprint, known), known);
+        withNotifiedStart(fingerprint, currentState(source, fingerprint, known), known);
     Optional<Route> route = policy.routes().apply(alert.labels());
     Urgency urgency =
         alert.isResolved()
             ? policy.urgencyOfChange(alert, route.orElse(Route.EVERYTHING), now)
             : route
-                .map(one -> policy.urgencyOfRepeat(subject, alert, one, known, now))
+                .map(one -> policy.urgencyOfRepeat(source, alert, one, known, now))
                 .orElse(Urgency.HELD);
     return new AlertStatus(fingerprint, alert, known.group(), true, urgency);
   }
@@ -143,18 +143,18 @@ final class NotificationLog {
 
   /** Returns the alert's current state. An alert that this server does not have is resolved. */
   private AlertSource.ObservedAlert currentState(
-      AlertSource subject, String fingerprint, Receipt.Entry known) {
-    AlertSource.ObservedAlert seen = subject.alerts().get(fingerprint);
-    if (seen != null && !seen.isResolved()) {
-      ends.remove(fingerprint);
-      return seen;
+      AlertSource source, String fingerprint, Receipt.Entry known) {
+    AlertSource.ObservedAlert observed = source.alerts().get(fingerprint);
+    if (observed != null && !observed.isResolved()) {
+      pendingResolutions.remove(fingerprint);
+      return observed;
     }
-    return ends.computeIfAbsent(
+    return pendingResolutions.computeIfAbsent(
         fingerprint,
         _ ->
-            seen != null
-                ? seen
-                : AlertSource.ObservedAlert.of(known.alert().resolved(subject.unixMillis())));
+            observed != null
+                ? observed
+                : AlertSource.ObservedAlert.of(known.alert().resolved(source.unixMillis())));
   }
 
   private Optional<AlertStatus> ofUnknown(
@@ -185,11 +185,11 @@ final class NotificationLog {
     }
     sent = sent.with(alerts);
     sentAsStandIn.removeIf(fingerprint -> sent.firing(fingerprint).isEmpty());
-    ends.keySet().removeAll(alerts.keySet());
+    pendingResolutions.keySet().removeAll(alerts.keySet());
     localStarts.keySet().removeIf(fingerprint -> sent.firing(fingerprint).isEmpty());
   }
 
-  /** Whether an alert has resolved that only this server knows was sent. */
+  /** Whether an alert has resolved, and only this server knows that it was sent. */
   boolean needsResolutionFromThisServer(AlertStatus status) {
     return status.alert().isResolved() && sentAsStandIn.contains(status.fingerprint());
   }
@@ -208,7 +208,7 @@ final class NotificationLog {
 
   /** Records alerts that the receiver has accepted, and persists the receipt. */
   void onAccepted(Map<String, Receipt.Entry> alerts) {
-    taken = taken.with(alerts);
-    keeping.accept(taken);
+    accepted = accepted.with(alerts);
+    receiptWriter.accept(accepted);
   }
 }

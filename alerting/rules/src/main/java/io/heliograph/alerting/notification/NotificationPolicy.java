@@ -25,9 +25,9 @@ record NotificationPolicy(
   static final Duration ALERTMANAGER_REPETITION = Duration.ofMinutes(1);
 
   /** The repeat interval for other receivers, unless the route sets one. Alertmanager's default. */
-  private static final Duration REPETITION = Duration.ofHours(4);
+  private static final Duration DEFAULT_REPEAT_INTERVAL = Duration.ofHours(4);
 
-  /** The minimum time before a new symptom is sent, so that a spreading incident is no flood. */
+  /** The minimum time before a new symptom is sent, so that a spreading incident causes no flood of notifications. */
   private static final Duration UPDATE_INTERVAL = Duration.ofMinutes(1);
 
   /** An alert's effect on the next message of its group. */
@@ -68,7 +68,7 @@ record NotificationPolicy(
    * @param sent the alert as it was last sent
    */
   Urgency urgencyOfRepeat(
-      AlertSource subject,
+      AlertSource source,
       AlertSource.ObservedAlert alert,
       Route route,
       Receipt.Entry sent,
@@ -76,10 +76,10 @@ record NotificationPolicy(
     if (isHeld(alert, route, now)) {
       return Urgency.HELD;
     }
-    long ageMillis = Math.abs(subject.unixMillis() - sent.notifiedAt());
+    long ageMillis = Math.abs(source.unixMillis() - sent.notifiedAt());
     return sent.notifiedAt() == Receipt.Entry.DUE_NOW
-            || isRepeated(subject, route, ageMillis)
-            || (subject.isIncident()
+            || isRepeated(source, route, ageMillis)
+            || (source.isIncident()
                 && hasEscalated(sent.alert(), alert.notified().get(), ageMillis))
         ? Urgency.DUE
         : Urgency.KNOWN;
@@ -95,12 +95,12 @@ record NotificationPolicy(
     return route.isQuiet(now) || silences.test(alert.labels(), now);
   }
 
-  private boolean isRepeated(AlertSource subject, Route route, long ageMillis) {
+  private boolean isRepeated(AlertSource source, Route route, long ageMillis) {
     if (destination instanceof Destination.Alertmanager) {
       return ageMillis >= ALERTMANAGER_REPETITION.toMillis();
     }
     return route.repeat().isZero()
-        ? !subject.isIncident() && ageMillis >= REPETITION.toMillis()
+        ? !source.isIncident() && ageMillis >= DEFAULT_REPEAT_INTERVAL.toMillis()
         : ageMillis >= route.repeat().toMillis();
   }
 

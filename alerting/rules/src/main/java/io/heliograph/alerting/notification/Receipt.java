@@ -20,12 +20,12 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
   static final Receipt NONE = new Receipt(0, Map.of());
 
   /** How long a receipt keeps a resolved alert: longer than any server remembers it. */
-  private static final Duration END_RETENTION = Duration.ofHours(1);
+  private static final Duration RESOLVED_RETENTION = Duration.ofHours(1);
 
   /**
    * An alert as it was sent, without external labels.
    *
-   * @param group the labels of the group that it was sent in; empty if it is grouped by subject
+   * @param group the labels of the group that it was sent in; empty if it is grouped by source
    * @param notifiedAt the time of the last evaluation that was sent
    */
   record Entry(NotifiedAlert alert, SortedMap<String, String> group, long notifiedAt) {
@@ -45,7 +45,7 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
     after
         .values()
         .removeIf(
-            each -> each.alert.isResolved() && each.notifiedAt < latest - END_RETENTION.toMillis());
+            each -> each.alert.isResolved() && each.notifiedAt < latest - RESOLVED_RETENTION.toMillis());
     after.putAll(notified);
     return new Receipt(Math.max(unixMillis, latest), after);
   }

@@ -29,7 +29,7 @@ final class ReceiptJson {
   /** Alerts beyond this size are omitted, because a document is limited to 1 MiB. */
   private static final int BYTES_MAX = 1000 << 10;
 
-  /** The most bytes that JSON takes for one character. */
+  /** The maximum JSON bytes per character. */
   private static final int ESCAPE_BYTES = 6;
 
   private ReceiptJson() {}

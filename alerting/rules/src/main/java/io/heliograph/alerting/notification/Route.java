@@ -75,7 +75,7 @@ public record Route(
         List.copyOf(quietHours));
   }
 
-  /** The same route with one message per subject. */
+  /** The same route with one message per alert source. */
   Route ungrouped() {
     return new Route(matcher, isSelective, List.of(), groupWait, repeat, quietHours);
   }

@@ -28,16 +28,16 @@ final class Subscription {
   private final Outbox<Notification> outbox;
   private final Notification.Tenant tenant;
 
-  /** The notification logs by subject. */
-  private final Map<String, NotificationLog> known = new HashMap<>();
+  /** The notification logs by alert source. */
+  private final Map<String, NotificationLog> logs = new HashMap<>();
 
-  /** Subjects with alerts that may become due between evaluations. */
+  /** Sources with alerts that may become due between evaluations. */
   private final Set<String> waiting = new HashSet<>();
 
   private NotificationPolicy policy;
   private long epoch;
 
-  /** The epoch in which all subjects were checked against the current routes. */
+  /** The epoch in which all sources were checked against the current routes. */
   private long sweptEpoch;
 
   /**
@@ -66,50 +66,50 @@ final class Subscription {
     sweptEpoch = 0;
   }
 
-  /** Sends notifications that became due between evaluations. A new epoch checks all subjects. */
+  /** Sends notifications that became due between evaluations. A new epoch checks all sources. */
   void sweep(Collection<AlertSource> all, long currentEpoch, long now) {
     boolean isNew = sweptEpoch != currentEpoch;
     sweptEpoch = currentEpoch;
-    for (AlertSource subject : all) {
-      NotificationLog notificationLog = known.get(subject.key());
+    for (AlertSource source : all) {
+      NotificationLog notificationLog = logs.get(source.key());
       if (isNew
-          || waiting.contains(subject.key())
+          || waiting.contains(source.key())
           || (notificationLog != null && notificationLog.hasDiscarded())) {
-        sendDue(subject, all, currentEpoch, now);
+        sendDue(source, all, currentEpoch, now);
       }
     }
   }
 
-  /** Sends a message for each group in which an alert of a subject is due. */
-  void sendDue(AlertSource subject, Collection<AlertSource> all, long currentEpoch, long now) {
+  /** Sends a message for each group in which an alert of a source is due. */
+  void sendDue(AlertSource source, Collection<AlertSource> all, long currentEpoch, long now) {
     if (epoch != currentEpoch) {
       epoch = currentEpoch;
-      known.clear();
+      logs.clear();
     }
     Map<String, GroupMessage> due = new TreeMap<>();
-    boolean spansSubjects = false;
-    waiting.remove(subject.key());
+    boolean spansSources = false;
+    waiting.remove(source.key());
     boolean isResolvingOnly = tenant.receipts().role() == Receipts.Role.FORMER_STAND_IN;
-    for (AlertStatus alert : notificationLog(subject).compare(subject, policy, now)) {
+    for (AlertStatus alert : notificationLog(source).compare(source, policy, now)) {
       if (alert.urgency() == Urgency.DUE
-          && (!isResolvingOnly || notificationLog(subject).needsResolutionFromThisServer(alert))) {
-        due.computeIfAbsent(GroupMessage.id(subject, alert), _ -> new GroupMessage(subject, alert));
-        spansSubjects |= !alert.group().isEmpty();
+          && (!isResolvingOnly || notificationLog(source).needsResolutionFromThisServer(alert))) {
+        due.computeIfAbsent(GroupMessage.id(source, alert), _ -> new GroupMessage(source, alert));
+        spansSources |= !alert.group().isEmpty();
       } else if (alert.urgency() != Urgency.KNOWN) {
-        waiting.add(subject.key());
+        waiting.add(source.key());
       }
     }
     if (!due.isEmpty()) {
-      send(due, spansSubjects ? all : List.of(subject), now);
+      send(due, spansSources ? all : List.of(source), now);
     }
   }
 
-  private void send(Map<String, GroupMessage> due, Collection<AlertSource> subjects, long now) {
-    for (AlertSource subject : subjects) {
-      for (AlertStatus alert : notificationLog(subject).compare(subject, policy, now)) {
-        GroupMessage message = due.get(GroupMessage.id(subject, alert));
+  private void send(Map<String, GroupMessage> due, Collection<AlertSource> sources, long now) {
+    for (AlertSource source : sources) {
+      for (AlertStatus alert : notificationLog(source).compare(source, policy, now)) {
+        GroupMessage message = due.get(GroupMessage.id(source, alert));
         if (message != null) {
-          message.add(subject, notificationLog(subject), alert);
+          message.add(source, notificationLog(source), alert);
         }
       }
     }
@@ -126,8 +126,8 @@ final class Subscription {
         (notificationLog, alerts) -> notificationLog.onSent(alerts, tenant.receipts().role()));
   }
 
-  private NotificationLog notificationLog(AlertSource subject) {
-    return known.computeIfAbsent(subject.key(), this::inherit);
+  private NotificationLog notificationLog(AlertSource source) {
+    return logs.computeIfAbsent(source.key(), this::inherit);
   }
 
   private NotificationLog inherit(String key) {
@@ -136,7 +136,7 @@ final class Subscription {
     }
     long inEpoch = epoch;
     return new NotificationLog(
-        policy.destination() instanceof Destination.PagerDuty ? dueAgain(kept(key)) : kept(key),
+        policy.destination() instanceof Destination.PagerDuty ? dueAgain(storedReceipt(key)) : storedReceipt(key),
         receipt -> tenant.receipts().put(receiptName(key), ReceiptJson.write(receipt), inEpoch));
   }
 
@@ -144,16 +144,16 @@ final class Subscription {
    * A group may have been resolved before this server had evaluated all its rules. So its alerts
    * are triggered once more, which changes nothing if it is still open.
    */
-  private static Receipt dueAgain(Receipt kept) {
-    Map<String, Receipt.Entry> alerts = new HashMap<>(kept.alerts());
+  private static Receipt dueAgain(Receipt storedReceipt) {
+    Map<String, Receipt.Entry> alerts = new HashMap<>(storedReceipt.alerts());
     alerts.replaceAll((_, notified) ->
         notified.group().isEmpty()
             ? notified
             : new Receipt.Entry(notified.alert(), notified.group(), Receipt.Entry.DUE_NOW));
-    return new Receipt(kept.unixMillis(), alerts);
+    return new Receipt(storedReceipt.unixMillis(), alerts);
   }
 
-  private Receipt kept(String key) {
+  private Receipt storedReceipt(String key) {
     return tenant.receipts().find(receiptName(key)).map(ReceiptJson::read).orElse(Receipt.NONE);
   }
 
@@ -161,19 +161,19 @@ final class Subscription {
     return Hashing.sha256().hashString(name + '\n' + key, UTF_8).toString().substring(0, 32);
   }
 
-  /** Whether a subject has notifications that are deferred. */
-  boolean holds(AlertSource subject) {
-    return epoch == tenant.receipts().epoch() && waiting.contains(subject.key());
+  /** Whether a source has notifications that are deferred. */
+  boolean holds(AlertSource source) {
+    return epoch == tenant.receipts().epoch() && waiting.contains(source.key());
   }
 
-  /** Whether the stored receipt, from any server, still lists a firing alert of the subject. */
-  boolean awaitsEnd(AlertSource subject) {
-    return kept(subject.key()).hasFiring();
+  /** Whether the stored receipt, from any server, still lists a firing alert of the source. */
+  boolean awaitsEnd(AlertSource source) {
+    return storedReceipt(source.key()).hasFiring();
   }
 
-  /** Drops the state of a removed subject. */
-  void forget(AlertSource subject) {
-    known.remove(subject.key());
-    waiting.remove(subject.key());
+  /** Drops the state of a removed source. */
+  void forget(AlertSource source) {
+    logs.remove(source.key());
+    waiting.remove(source.key());
   }
 }

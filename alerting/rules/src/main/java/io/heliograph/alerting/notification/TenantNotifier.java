@@ -126,7 +126,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     outboxes = Map.copyOf(next);
     subscribe(receivers);
     // A slow receiver must not delay the others.
-    earlier.values().forEach(gone -> Thread.ofVirtual().start(gone::close));
+    earlier.values().forEach(removed -> Thread.ofVirtual().start(removed::close));
   }
 
   @Override

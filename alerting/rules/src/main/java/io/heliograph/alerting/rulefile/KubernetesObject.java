@@ -17,7 +17,7 @@ record KubernetesObject(String kind, String name, YamlMapping fields) {
     return !document.text("kind").isEmpty() && document.mappings("groups").isEmpty();
   }
 
-  /** The object that a document is, or the items of a {@code List} or a list of one kind. */
+  /** The document's object, or the items of a {@code List} or a typed list. */
   static List<KubernetesObject> in(YamlMapping document) {
     String kind = document.text("kind");
     if (!kind.endsWith(LIST)) {

@@ -50,23 +50,23 @@ final class Humanized {
   }
 
   private static String scaled(double number, int base, String[] prefixes) {
-    double left = number;
+    double scaledValue = number;
     String prefix = "";
-    for (int i = 0; i < prefixes.length && Math.abs(left) >= base; i++) {
+    for (int i = 0; i < prefixes.length && Math.abs(scaledValue) >= base; i++) {
       prefix = prefixes[i];
-      left /= base;
+      scaledValue /= base;
     }
-    return digits(left) + prefix;
+    return digits(scaledValue) + prefix;
   }
 
   private static String small(double number) {
-    double left = number;
+    double scaledValue = number;
     String prefix = "";
-    for (int i = 0; i < SMALLER.length && Math.abs(left) < 1; i++) {
+    for (int i = 0; i < SMALLER.length && Math.abs(scaledValue) < 1; i++) {
       prefix = SMALLER[i];
-      left *= 1_000;
+      scaledValue *= 1_000;
     }
-    return digits(left) + prefix;
+    return digits(scaledValue) + prefix;
   }
 
   /** Seconds as days, hours, minutes and seconds. */
@@ -78,12 +78,12 @@ final class Humanized {
       return (seconds == 0 ? digits(seconds) : small(seconds)) + "s";
     }
     String sign = seconds < 0 ? "-" : "";
-    long whole = (long) Math.abs(seconds);
-    if (whole < 60) {
+    long wholeSeconds = (long) Math.abs(seconds);
+    if (wholeSeconds < 60) {
       return sign + digits(Math.abs(seconds)) + "s";
     }
-    String days = whole >= 86_400 ? whole / 86_400 + "d " : "";
-    String hours = whole >= 3_600 ? whole / 3_600 % 24 + "h " : "";
-    return sign + days + hours + whole / 60 % 60 + "m " + whole % 60 + "s";
+    String days = wholeSeconds >= 86_400 ? wholeSeconds / 86_400 + "d " : "";
+    String hours = wholeSeconds >= 3_600 ? wholeSeconds / 3_600 % 24 + "h " : "";
+    return sign + days + hours + wholeSeconds / 60 % 60 + "m " + wholeSeconds % 60 + "s";
   }
 }

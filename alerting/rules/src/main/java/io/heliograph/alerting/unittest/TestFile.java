@@ -59,8 +59,8 @@ record TestFile(
         fields.texts("rule_files"), interval, order, fields.flag("fuzzy_compare"), groups);
   }
 
-  private static Duration interval(YamlMapping fields, String name, Duration otherwise) {
-    return DurationField.read(fields, name).filter(Duration::isPositive).orElse(otherwise);
+  private static Duration interval(YamlMapping fields, String name, Duration defaultValue) {
+    return DurationField.read(fields, name).filter(Duration::isPositive).orElse(defaultValue);
   }
 
   private record Reader(boolean isStrict) {
@@ -71,7 +71,7 @@ record TestFile(
       }
     }
 
-    TestGroup group(YamlMapping fields, String otherName, Duration interval) {
+    TestGroup group(YamlMapping fields, String defaultName, Duration interval) {
       requireOnly(
           fields,
           "name",
@@ -84,7 +84,7 @@ record TestFile(
           "external_url");
       String name = fields.text("name");
       return new TestGroup(
-          name.isEmpty() ? otherName : name,
+          name.isEmpty() ? defaultName : name,
           start(fields.text("start_timestamp")),
           interval(fields, "interval", interval),
           fields.mappings("input_series").stream().map(this::input).toList(),

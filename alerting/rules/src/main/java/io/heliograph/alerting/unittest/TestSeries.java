@@ -53,15 +53,15 @@ final class TestSeries implements ResultWriter {
   @Override
   public Optional<String> write(List<RuleSample> samples) {
     for (RuleSample sample : samples) {
-      boolean isGiven = series.valueAt(sample.labels(), sample.unixMillis()).isPresent();
-      if (!sample.isInternal() && (!isGiven || !isEnd(sample))) {
+      boolean hasValue = series.valueAt(sample.labels(), sample.unixMillis()).isPresent();
+      if (!sample.isInternal() && (!hasValue || !isStaleMarker(sample))) {
         series.put(sample.labels(), sample.unixMillis(), value(sample), 0);
       }
     }
     return Optional.empty();
   }
 
-  private static boolean isEnd(RuleSample sample) {
+  private static boolean isStaleMarker(RuleSample sample) {
     return sample.value() instanceof VectorSample.Value.FloatValue(double number)
         && Staleness.isMarker(number);
   }

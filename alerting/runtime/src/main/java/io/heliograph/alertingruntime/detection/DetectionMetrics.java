@@ -31,10 +31,10 @@ final class DetectionMetrics {
         .buildWithCallback(measurement ->
             detection
                 .tenants()
-                .forEach((tenant, learning) ->
+                .forEach((tenant, tenantDetection) ->
                     measurement.record(
                         spans.endUnixNanos(tenant) / NANOS_PER_SECOND
-                            - learning.scoredUnixSeconds(),
+                            - tenantDetection.scoredUnixSeconds(),
                         Attributes.of(TENANT, tenant))));
     meter
         .gaugeBuilder("heliograph.detection.operations.left_out")
@@ -45,9 +45,9 @@ final class DetectionMetrics {
         .buildWithCallback(measurement ->
             detection
                 .tenants()
-                .forEach((tenant, learning) ->
+                .forEach((tenant, tenantDetection) ->
                     measurement.record(
-                        learning.look(Detector::operationsOmitted),
+                        tenantDetection.look(Detector::operationsOmitted),
                         Attributes.of(TENANT, tenant))));
     meter
         .gaugeBuilder("heliograph.detection.incidents.open")

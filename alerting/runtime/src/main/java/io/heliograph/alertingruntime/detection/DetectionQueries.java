@@ -63,7 +63,7 @@ public final class DetectionQueries implements Detection {
 
   @Override
   public List<GetIncidentResponse> incidents(String tenant) {
-    return incidents.all(tenant).stream().map(known -> completed(tenant, known)).toList();
+    return incidents.all(tenant).stream().map(stored -> completed(tenant, stored)).toList();
   }
 
   @Override
@@ -82,23 +82,23 @@ public final class DetectionQueries implements Detection {
 
   @Override
   public Optional<GetIncidentResponse> incident(String tenant, String id) {
-    return incidents.find(tenant, id).map(known -> completed(tenant, known));
+    return incidents.find(tenant, id).map(stored -> completed(tenant, stored));
   }
 
   /** Adds the fields that are not stored: the silence, and the end if it is only implied. */
-  private GetIncidentResponse completed(String tenant, GetIncidentResponse known) {
-    Incident incident = known.getIncident();
+  private GetIncidentResponse completed(String tenant, GetIncidentResponse stored) {
+    Incident incident = stored.getIncident();
     if (incident.getClosedUnixNano() != 0) {
       return incident.getEndUnixNano() != 0
-          ? known
-          : known.toBuilder()
+          ? stored
+          : stored.toBuilder()
               .setIncident(incident.toBuilder().setEndUnixNano(impliedEnd(incident)))
               .build();
     }
     String silence = notifier.silence(tenant, labels(incident));
     return silence.isEmpty()
-        ? known
-        : known.toBuilder().setIncident(incident.toBuilder().setSilence(silence)).build();
+        ? stored
+        : stored.toBuilder().setIncident(incident.toBuilder().setSilence(silence)).build();
   }
 
   /** A rule's incident ends when it closes. Anomaly detection waits before it closes one. */
@@ -127,11 +127,11 @@ public final class DetectionQueries implements Detection {
   @Override
   public Optional<LabelIncidentResponse> label(String tenant, String id, IncidentLabel label)
       throws InterruptedException {
-    Optional<GetIncidentResponse> known = incidents.find(tenant, id);
-    if (known.isEmpty()) {
+    Optional<GetIncidentResponse> stored = incidents.find(tenant, id);
+    if (stored.isEmpty()) {
       return Optional.empty();
     }
-    String effect = effect(tenant, known.get().getIncident(), label);
+    String effect = effect(tenant, stored.get().getIncident(), label);
     Instant now = clock.instant();
     GetIncidentResponse labelled =
         incidents.change(
@@ -148,7 +148,7 @@ public final class DetectionQueries implements Detection {
       String tenant, String id, String service, String principal) throws InterruptedException {
     Instant now = clock.instant();
     return changeExisting(
-        tenant, id, principal, known -> CauseUpdates.labelled(known, service, principal, now));
+        tenant, id, principal, stored -> CauseUpdates.labelled(stored, service, principal, now));
   }
 
   @Override
@@ -159,10 +159,10 @@ public final class DetectionQueries implements Detection {
         tenant,
         id,
         principal,
-        known ->
+        stored ->
             isWithdrawn
-                ? Acknowledgements.withdrawn(known, principal, now)
-                : Acknowledgements.added(known, principal, now));
+                ? Acknowledgements.withdrawn(stored, principal, now)
+                : Acknowledgements.added(stored, principal, now));
   }
 
   private Optional<Incident> changeExisting(
@@ -178,13 +178,13 @@ public final class DetectionQueries implements Detection {
   private String effect(String tenant, Incident incident, IncidentLabel label)
       throws InterruptedException {
     Optional<ServerDetection> running = detection.get();
-    Optional<TenantDetection> learning = running.flatMap(all -> all.of(tenant));
-    if (learning.isEmpty() || incident.getFindingsCount() == 0) {
+    Optional<TenantDetection> tenantDetection = running.flatMap(all -> all.of(tenant));
+    if (tenantDetection.isEmpty() || incident.getFindingsCount() == 0) {
       return "";
     }
     LabelEffects effects = new LabelEffects(running.get().decisions());
     List<String> sentences =
-        learning
+        tenantDetection
             .get()
             .betweenSteps((detector, next) ->
                 effects.decide(
@@ -192,16 +192,16 @@ public final class DetectionQueries implements Detection {
                     incident,
                     label.getVerdict(),
                     label.getPrincipal(),
-                    learning.get().decidedFrom()));
+                    tenantDetection.get().decidedFrom()));
     return String.join("; ", sentences);
   }
 
   private static GetIncidentResponse labelled(
-      GetIncidentResponse known, IncidentLabel label, Instant now) {
-    Incident.Builder incident = known.getIncident().toBuilder();
+      GetIncidentResponse stored, IncidentLabel label, Instant now) {
+    Incident.Builder incident = stored.getIncident().toBuilder();
     if (label.getVerdict() == Verdict.VERDICT_UNSPECIFIED) {
       return Incidents.with(
-          known,
+          stored,
           incident.clearLabel().build(),
           now,
           "feedback label removed",
@@ -213,7 +213,7 @@ public final class DetectionQueries implements Detection {
         label.getVerdict().name().replaceFirst("^VERDICT_", "").toLowerCase(Locale.ROOT);
     String reason = label.getReason().isEmpty() ? "" : ": " + label.getReason();
     return Incidents.with(
-        known, incident.build(), now, "labelled as " + verdict + reason, label.getPrincipal());
+        stored, incident.build(), now, "labelled as " + verdict + reason, label.getPrincipal());
   }
 
   @Override
@@ -225,7 +225,7 @@ public final class DetectionQueries implements Detection {
   public ChangeModelResponse changeModel(
       String tenant, ChangeModelRequest request, String principal) throws InterruptedException {
     ServerDetection running = running();
-    TenantDetection learning =
+    TenantDetection tenantDetection =
         running
             .of(tenant)
             .orElseThrow(() ->
@@ -233,7 +233,7 @@ public final class DetectionQueries implements Detection {
                     .withDescription("model: there are no spans to train on yet")
                     .asRuntimeException());
     return new ModelChanges(running.models(), new ShadowScores(incidents))
-        .change(tenant, learning, request, principal);
+        .change(tenant, tenantDetection, request, principal);
   }
 
   @Override

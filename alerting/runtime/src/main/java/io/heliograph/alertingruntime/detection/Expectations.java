@@ -58,35 +58,35 @@ final class Expectations {
 
   GetExpectationResponse execute(Call call, ExpectationQuery query) {
     Model model = models.of(call.tenant()).getLast();
-    Learned learned =
-        new Learned(query, model.settings().of(query.service()), calendars.of(call.tenant()));
+    BaselineBuilder builder =
+        new BaselineBuilder(query, model.settings().of(query.service()), calendars.of(call.tenant()));
     QueryStatistics.Builder statistics = QueryStatistics.newBuilder().setComplete(true);
     try {
-      learned.read(call);
+      builder.read(call);
     } catch (SearchBudgetExceededException e) {
       statistics.setComplete(false).addWarnings(String.valueOf(e.getMessage()));
     }
-    return learned.toResponse().setStatistics(statistics).build();
+    return builder.toResponse().setStatistics(statistics).build();
   }
 
   /** Selects the query's series. */
   private static Filter filter(ExpectationQuery query) {
-    Filter one = is("service", query.service());
+    Filter result = labelEquals("service", query.service());
     if (!query.operation().isEmpty()) {
-      one = Filter.and(one, is("span_name", query.operation()));
+      result = Filter.and(result, labelEquals("span_name", query.operation()));
     }
     if (query.kind() != SpanKind.SPAN_KIND_UNSPECIFIED) {
-      one = Filter.and(one, is("span_kind", query.kind().name()));
+      result = Filter.and(result, labelEquals("span_kind", query.kind().name()));
     }
-    return one;
+    return result;
   }
 
-  private static Filter is(String label, String value) {
+  private static Filter labelEquals(String label, String value) {
     return Filter.equal(Field.attribute(Level.ITEM, label), Value.of(value));
   }
 
   /** The expectations learned from a chart's steps. Confined to one call. */
-  private final class Learned {
+  private final class BaselineBuilder {
 
     private final ExpectationQuery query;
     private final Expectation expectation;
@@ -96,7 +96,7 @@ final class Expectations {
     /** The start of the next step to learn. */
     private long nextUnixSeconds;
 
-    Learned(ExpectationQuery query, DetectorSettings settings, CalendarHistory history) {
+    BaselineBuilder(ExpectationQuery query, DetectorSettings settings, CalendarHistory history) {
       this.query = query;
       this.expectation =
           new Expectation(settings, history, query.startUnixSeconds(), query.stepSeconds());

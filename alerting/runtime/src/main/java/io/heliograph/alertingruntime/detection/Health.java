@@ -34,12 +34,12 @@ final class Health {
   GetDetectionHealthResponse of(String tenant) {
     return detection
         .of(tenant)
-        .map(learning -> of(tenant, learning))
+        .map(tenantDetection -> of(tenant, tenantDetection))
         .orElseGet(GetDetectionHealthResponse::getDefaultInstance);
   }
 
-  private GetDetectionHealthResponse of(String tenant, TenantDetection learning) {
-    long scored = learning.scoredUnixSeconds() * NANOS;
+  private GetDetectionHealthResponse of(String tenant, TenantDetection tenantDetection) {
+    long scored = tenantDetection.scoredUnixSeconds() * NANOS;
     List<Incident> recent =
         incidents.stream(tenant)
             .filter(incident -> incident.getOpenedUnixNano() > scored - RECENT_NANOS)
@@ -47,17 +47,17 @@ final class Health {
     Model model = detection.models().of(tenant).getLast();
     GetDetectionHealthResponse.Builder health = GetDetectionHealthResponse.newBuilder();
     if (model.isTrial()) {
-      health.setTrial(new ShadowScores(incidents).trial(tenant, learning, model));
+      health.setTrial(new ShadowScores(incidents).trial(tenant, tenantDetection, model));
     }
     return health
         .setModel(model.active().text())
         .addAllServices(
-            learning.look(Detector::health).stream()
+            tenantDetection.look(Detector::health).stream()
                 .map(service -> service(tenant, service, recent, scored))
                 .toList())
         .setScoredUnixNano(scored)
-        .setStopped(learning.look(Detector::isStopped) ? STOPPED : "")
-        .setOperationsLeftOut(learning.look(Detector::operationsOmitted))
+        .setStopped(tenantDetection.look(Detector::isStopped) ? STOPPED : "")
+        .setOperationsLeftOut(tenantDetection.look(Detector::operationsOmitted))
         .build();
   }
 

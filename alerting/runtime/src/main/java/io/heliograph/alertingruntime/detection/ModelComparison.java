@@ -11,20 +11,20 @@ import java.util.Locale;
 record ModelComparison(ModelScore active, ModelScore candidate) {
 
   /** The z-score for a one-sided significance level of 5%. */
-  private static final double CHANCE = 1.645;
+  private static final double Z_SIGNIFICANCE = 1.645;
 
   /** The z-score for a power of 80%: a worse model is noticed in 80% of comparisons. */
-  private static final double CERTAINTY = 0.842;
+  private static final double Z_POWER = 0.842;
 
   /** The effect size to detect: twice the false alerts, or half the true positives. */
-  private static final double DIFFERENCE = 2;
+  private static final double EFFECT_SIZE = 2;
 
   /** The labelled incidents per model that are needed to detect that effect: about 18. */
   private static final double LABELS_NEEDED =
-      Math.pow((CHANCE + CERTAINTY) / (Math.sqrt(DIFFERENCE) - 1), 2) / 2;
+      Math.pow((Z_SIGNIFICANCE + Z_POWER) / (Math.sqrt(EFFECT_SIZE) - 1), 2) / 2;
 
   /** The constant of the Anscombe transform, which stabilizes the variance of small counts. */
-  private static final double SMALL = 0.375;
+  private static final double ANSCOMBE_OFFSET = 0.375;
 
   /**
    * The service-weeks that the active model needs to collect enough labelled incidents. The prior
@@ -49,11 +49,11 @@ record ModelComparison(ModelScore active, ModelScore candidate) {
   }
 
   /**
-   * @param times the ratio of the first count's observation time to the second's
+   * @param exposureRatio the ratio of the first count's observation time to the second's
    */
-  private static boolean isMore(int first, int second, double times) {
-    double difference = Math.sqrt(first + SMALL) - Math.sqrt((second + SMALL) * times);
-    return difference > CHANCE * Math.sqrt((1 + times) / 4);
+  private static boolean isMore(int first, int second, double exposureRatio) {
+    double difference = Math.sqrt(first + ANSCOMBE_OFFSET) - Math.sqrt((second + ANSCOMBE_OFFSET) * exposureRatio);
+    return difference > Z_SIGNIFICANCE * Math.sqrt((1 + exposureRatio) / 4);
   }
 
   /** A human-readable summary of both models' results. */

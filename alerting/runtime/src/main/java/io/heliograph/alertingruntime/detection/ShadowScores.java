@@ -105,8 +105,8 @@ final class ShadowScores {
   /** A firing rule counts as a confirmed problem, unless a user has labelled it otherwise. */
   private static Labelled labelled(Incident incident) {
     Verdict verdict = incident.getLabel().getVerdict();
-    boolean isRules = incident.hasRule() && verdict == Verdict.VERDICT_UNSPECIFIED;
-    return new Labelled(found(incident), isRules ? Verdict.VERDICT_PROBLEM : verdict);
+    boolean isUnlabelledRule = incident.hasRule() && verdict == Verdict.VERDICT_UNSPECIFIED;
+    return new Labelled(found(incident), isUnlabelledRule ? Verdict.VERDICT_PROBLEM : verdict);
   }
 
   /** The incidents that involve one of the services. */
@@ -116,10 +116,10 @@ final class ShadowScores {
 
   /** The weeks in which services could alert, summed over the services. */
   private static double weeks(
-      List<ServiceHealth> services, Model model, long scored, Predicate<String> which) {
+      List<ServiceHealth> services, Model model, long scored, Predicate<String> serviceFilter) {
     long learning = model.active().learningSeconds();
     return services.stream()
-        .filter(service -> which.test(service.service()))
+        .filter(service -> serviceFilter.test(service.service()))
         .mapToLong(service ->
             scored - Math.max(model.unixSeconds(), service.learnedSinceUnixSeconds() + learning))
         .mapToDouble(seconds -> Math.max(0, seconds) / WEEK_SECONDS)

@@ -58,9 +58,9 @@ final class CauseRequests {
     long age = UnixNanos.of(now) - EXPORT_DELAY_NANOS - opened;
     long end =
         opened + Arrays.stream(STAGE_NANOS).filter(stage -> stage <= age).findFirst().orElse(0);
-    long over =
+    long endedAt =
         incident.getEndUnixNano() != 0 ? incident.getEndUnixNano() : incident.getClosedUnixNano();
-    return over == 0 ? end : Math.min(end, Math.max(opened, over));
+    return endedAt == 0 ? end : Math.min(end, Math.max(opened, endedAt));
   }
 
   private static FindRootCauseRequest request(Incident incident, long end) {

@@ -37,13 +37,13 @@ public final class IncidentCauses implements AutoCloseable {
   static final Duration WAIT = Duration.ofSeconds(5);
 
   /** The polling interval while no notification waits. */
-  private static final Duration IDLE = Duration.ofSeconds(5);
+  private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(5);
 
   /** The polling interval while a notification waits. */
-  private static final Duration BUSY = Duration.ofMillis(200);
+  private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(200);
 
   /** An analysis that failed or changed nothing is not repeated for this long. */
-  private static final Duration REST = Duration.ofHours(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofHours(1);
 
   /**
    * After an analysis, the thread pauses for this many times its duration unless a notification
@@ -98,9 +98,9 @@ public final class IncidentCauses implements AutoCloseable {
     this.isLeader = isLeader;
     this.clock = clock;
     this.nanoTime = nanoTime;
-    this.deadlines = CacheBuilder.newBuilder().expireAfterAccess(REST).build();
+    this.deadlines = CacheBuilder.newBuilder().expireAfterAccess(RETRY_INTERVAL).build();
     this.attempted =
-        CacheBuilder.newBuilder().maximumSize(REMEMBERED_MAX).expireAfterWrite(REST).build();
+        CacheBuilder.newBuilder().maximumSize(REMEMBERED_MAX).expireAfterWrite(RETRY_INTERVAL).build();
     this.busyUntilNanos = nanoTime.getAsLong();
   }
 
@@ -148,14 +148,14 @@ public final class IncidentCauses implements AutoCloseable {
 
   private void run() {
     try {
-      long pauseNanos = IDLE.toNanos();
+      long pauseNanos = IDLE_POLL_INTERVAL.toNanos();
       while (!isClosed) {
         boolean isAwaited = nanoTime.getAsLong() - busyUntilNanos < 0;
-        var _ = wake.tryAcquire(isAwaited ? BUSY.toNanos() : pauseNanos, TimeUnit.NANOSECONDS);
+        var _ = wake.tryAcquire(isAwaited ? BUSY_POLL_INTERVAL.toNanos() : pauseNanos, TimeUnit.NANOSECONDS);
         wake.drainPermits();
         long start = nanoTime.getAsLong();
         pauseNanos =
-            !isClosed && look() ? PAUSE_FACTOR * (nanoTime.getAsLong() - start) : IDLE.toNanos();
+            !isClosed && look() ? PAUSE_FACTOR * (nanoTime.getAsLong() - start) : IDLE_POLL_INTERVAL.toNanos();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -15,29 +15,29 @@ final class IncidentMaintenance {
 
   private static final Logger log = LoggerFactory.getLogger(IncidentMaintenance.class);
 
-  private static final Duration LABELLING = Duration.ofMinutes(1);
-  private static final Duration PRUNING = Duration.ofHours(1);
+  private static final Duration LABEL_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration PRUNE_INTERVAL = Duration.ofHours(1);
 
   private final Incidents incidents;
   private final RuleLabels labels;
-  private Instant labelled;
-  private Instant pruned;
+  private Instant lastLabelledAt;
+  private Instant lastPrunedAt;
 
   IncidentMaintenance(Incidents incidents, Instant now) {
     this.incidents = incidents;
     this.labels = new RuleLabels(incidents);
-    this.labelled = now;
-    this.pruned = now;
+    this.lastLabelledAt = now;
+    this.lastPrunedAt = now;
   }
 
   /** Runs the tasks that are due. */
   void look(Instant now) throws InterruptedException {
-    if (Intervals.isOver(labelled, LABELLING, now)) {
-      labelled = now;
+    if (Intervals.isOver(lastLabelledAt, LABEL_INTERVAL, now)) {
+      lastLabelledAt = now;
       label(now);
     }
-    if (Intervals.isOver(pruned, PRUNING, now)) {
-      pruned = now;
+    if (Intervals.isOver(lastPrunedAt, PRUNE_INTERVAL, now)) {
+      lastPrunedAt = now;
       prune(now);
     }
   }

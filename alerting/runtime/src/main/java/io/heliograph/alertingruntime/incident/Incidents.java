@@ -31,7 +31,7 @@ public final class Incidents {
 
   private static final Logger LOG = LoggerFactory.getLogger(Incidents.class);
 
-  private static final Duration KEPT = Duration.ofDays(90);
+  private static final Duration RETENTION = Duration.ofDays(90);
 
   /** Half of a tenant's document limit. */
   private static final int INCIDENTS_MAX = 5_000;
@@ -39,10 +39,10 @@ public final class Incidents {
   private static final int EVENTS_MAX = 200;
 
   /** The maximum deletions per pass, because each is a separate write to the log. */
-  private static final int DELETED_AT_ONCE = 100;
+  private static final int DELETIONS_PER_PASS_MAX = 100;
 
   private final MessageDocuments<GetIncidentResponse> documents;
-  private final int most;
+  private final int maxIncidents;
   private final RetentionGuard guard;
 
   public Incidents(DocumentStore store, DocumentChanges changes) {
@@ -57,13 +57,13 @@ public final class Incidents {
   }
 
   /**
-   * @param most the maximum number of incidents per tenant
+   * @param maxIncidents the maximum number of incidents per tenant
    */
-  Incidents(DocumentStore store, DocumentChanges changes, RetentionGuard guard, int most) {
+  Incidents(DocumentStore store, DocumentChanges changes, RetentionGuard guard, int maxIncidents) {
     this.guard = guard;
     this.documents =
         new MessageDocuments<>(KIND, GetIncidentResponse.getDefaultInstance(), store, changes);
-    this.most = most;
+    this.maxIncidents = maxIncidents;
   }
 
   /** The tenants that may have incidents. */
@@ -130,22 +130,22 @@ public final class Incidents {
   /** Deletes old incidents of all tenants. */
   void prune(Instant now) throws InterruptedException {
     for (String tenant : documents.tenants()) {
-      prune(tenant, guard.limit(UnixNanos.of(now)) - KEPT.toNanos());
+      prune(tenant, guard.limit(UnixNanos.of(now)) - RETENTION.toNanos());
     }
   }
 
   private void prune(String tenant, long closedBefore) throws InterruptedException {
     Collection<GetIncidentResponse> all = all(tenant);
-    int tooMany = all.size() - most;
+    int excess = all.size() - maxIncidents;
     List<Incident> closed =
         all.stream()
             .map(GetIncidentResponse::getIncident)
             .filter(incident -> incident.getClosedUnixNano() != 0)
             .sorted(Comparator.comparingLong(Incident::getClosedUnixNano))
-            .limit(DELETED_AT_ONCE)
+            .limit(DELETIONS_PER_PASS_MAX)
             .toList();
     for (int i = 0; i < closed.size(); i++) {
-      if (i < tooMany || closed.get(i).getClosedUnixNano() < closedBefore) {
+      if (i < excess || closed.get(i).getClosedUnixNano() < closedBefore) {
         documents.delete(tenant, closed.get(i).getId());
         LOG.info("retention dropped an incident: tenant={} id={}", tenant, closed.get(i).getId());
       }

@@ -80,7 +80,7 @@ public final class RuleIncidents implements IncidentRecorder, AutoCloseable {
   public String fired(String tenant, FiredRule rule, Instant at) {
     AlertKey key = AlertKey.of(tenant, rule);
     synchronized (lock) {
-      learn(tenant);
+      loadOpenIncidents(tenant);
       Open known = open.get(key);
       String id = known == null ? key.id(at) : known.id;
       Instant since = known == null ? at : known.at;
@@ -95,7 +95,7 @@ public final class RuleIncidents implements IncidentRecorder, AutoCloseable {
   @Override
   public void resolved(String tenant, FiredRule rule, Instant at) {
     synchronized (lock) {
-      learn(tenant);
+      loadOpenIncidents(tenant);
       Open known = open.remove(AlertKey.of(tenant, rule));
       if (known != null) {
         waiting.put(known.id, new RuleIncident(tenant, known.id, rule, known.at, at));
@@ -104,7 +104,7 @@ public final class RuleIncidents implements IncidentRecorder, AutoCloseable {
   }
 
   /** Loads the incidents that were open before startup. */
-  private void learn(String tenant) {
+  private void loadOpenIncidents(String tenant) {
     if (!knownTenants.add(tenant)) {
       return;
     }
@@ -137,7 +137,7 @@ public final class RuleIncidents implements IncidentRecorder, AutoCloseable {
   void look() throws InterruptedException {
     Instant now = clock.instant();
     synchronized (lock) {
-      incidents.tenants().forEach(this::learn);
+      incidents.tenants().forEach(this::loadOpenIncidents);
       endSilent(now);
     }
     write();
@@ -176,7 +176,7 @@ public final class RuleIncidents implements IncidentRecorder, AutoCloseable {
         log.warn("storing incidents failed; will retry: {}", e.getMessage());
         synchronized (lock) {
           all.subList(i, all.size())
-              .forEach(notified -> waiting.putIfAbsent(notified.id(), notified));
+              .forEach(unwritten -> waiting.putIfAbsent(unwritten.id(), unwritten));
         }
         return;
       }

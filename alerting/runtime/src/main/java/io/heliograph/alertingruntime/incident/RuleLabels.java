@@ -19,7 +19,7 @@ final class RuleLabels {
   private static final String SERVICE_LABEL = "service";
 
   /** The author shown in the incident's history. */
-  private static final String RULES = "an alerting rule";
+  private static final String RULE_PRINCIPAL = "an alerting rule";
 
   private final Incidents incidents;
 
@@ -53,7 +53,7 @@ final class RuleLabels {
             .build();
     // A user who has removed the label does not want it back.
     boolean wasLabelled =
-        known.getEventsList().stream().anyMatch(event -> event.getPrincipal().equals(RULES));
+        known.getEventsList().stream().anyMatch(event -> event.getPrincipal().equals(RULE_PRINCIPAL));
     return known.getIncident().hasLabel() || wasLabelled
         ? known
         : Incidents.with(
@@ -61,6 +61,6 @@ final class RuleLabels {
             known.getIncident().toBuilder().setLabel(label).build(),
             now,
             "labelled as problem because a rule is firing for the same service",
-            RULES);
+            RULE_PRINCIPAL);
   }
 }

@@ -116,7 +116,7 @@ final class AlertDocumentWatch implements AutoCloseable {
 
   private void use(String tenant, Map<DocumentKey, Long> found) {
     TenantRules rules = tenants.apply(tenant);
-    List<UserRule> made = new ArrayList<>();
+    List<UserRule> userRules = new ArrayList<>();
     Map<String, ReceiverDraft> receivers = new HashMap<>();
     List<Silence> silences = new ArrayList<>();
     found.forEach((key, version) -> {
@@ -124,11 +124,11 @@ final class AlertDocumentWatch implements AutoCloseable {
       try {
         switch (key.kind()) {
           case AlertDocuments.RULE ->
-              made.add(AlertMessages.rule(key.toString(), AlertDocuments.rule(json)));
+              userRules.add(AlertMessages.rule(key.toString(), AlertDocuments.rule(json)));
           case AlertDocuments.SLO ->
               BurnRules.of(Objective.of(AlertDocuments.slo(json)), key.name(), tenant)
                   .forEach(
-                      (severity, rule) -> made.add(AlertMessages.rule(key + "/" + severity, rule)));
+                      (severity, rule) -> userRules.add(AlertMessages.rule(key + "/" + severity, rule)));
           case AlertDocuments.RECEIVER -> {
             AlertReceiver receiver = AlertDocuments.receiver(json);
             if (!receiver.getPaused()) {
@@ -141,7 +141,7 @@ final class AlertDocumentWatch implements AutoCloseable {
         // Another version may have validated this document. It must not block the others.
         String problem = String.valueOf(e.getMessage());
         if (key.kind().equals(AlertDocuments.RULE) || key.kind().equals(AlertDocuments.SLO)) {
-          made.add(AlertMessages.unreadable(key.toString(), problem));
+          userRules.add(AlertMessages.unreadable(key.toString(), problem));
         } else if (!version.equals(versions.getOrDefault(tenant, Map.of()).get(key))) {
           log.warn("ignoring invalid document {} of tenant {}: {}", key, tenant, problem);
         }
@@ -149,7 +149,7 @@ final class AlertDocumentWatch implements AutoCloseable {
     });
     rules.notifier().silence(silences);
     rules.notifier().use(receivers);
-    rules.service().use(made, !isFirst);
+    rules.service().use(userRules, !isFirst);
   }
 
   /** Stops the thread after the current poll. Idempotent. */

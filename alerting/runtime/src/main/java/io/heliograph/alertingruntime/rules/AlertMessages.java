@@ -24,7 +24,7 @@ import java.util.TreeMap;
 final class AlertMessages {
 
   /** The default interval is short, because a user who creates a rule waits for its result. */
-  private static final Duration PRESET_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
   private static final Duration INTERVAL_MIN = Duration.ofSeconds(1);
   private static final Duration INTERVAL_MAX = Duration.ofDays(1);
@@ -38,20 +38,20 @@ final class AlertMessages {
    * @param document the document name, such as {@code alert-rule/errors}
    */
   static UserRule rule(String document, AlertRule rule) {
-    UserRule.Placement preset = new UserRule.Placement(document, rule.getFolder(), PRESET_INTERVAL);
+    UserRule.Placement defaultPlacement = new UserRule.Placement(document, rule.getFolder(), DEFAULT_INTERVAL);
     try {
       UserRule.Placement placement =
           new UserRule.Placement(document, rule.getFolder(), interval(rule));
       return UserRule.of(draft(rule), placement, rule.getPaused());
     } catch (IllegalArgumentException e) {
-      return broken(preset, rule, String.valueOf(e.getMessage()));
+      return broken(defaultPlacement, rule, String.valueOf(e.getMessage()));
     }
   }
 
   /** A placeholder for a rule whose document cannot be parsed. */
   static UserRule unreadable(String document, String problem) {
     AlertRule rule = AlertRule.newBuilder().setTitle(document).build();
-    return broken(new UserRule.Placement(document, "", PRESET_INTERVAL), rule, problem);
+    return broken(new UserRule.Placement(document, "", DEFAULT_INTERVAL), rule, problem);
   }
 
   private static UserRule broken(UserRule.Placement placement, AlertRule rule, String problem) {
@@ -118,7 +118,7 @@ final class AlertMessages {
   static Duration interval(AlertRule rule) {
     Duration interval = duration("interval_nanos", rule.getIntervalNanos());
     if (interval.isZero()) {
-      return PRESET_INTERVAL;
+      return DEFAULT_INTERVAL;
     }
     if (interval.compareTo(INTERVAL_MIN) < 0 || interval.compareTo(INTERVAL_MAX) > 0) {
       throw new IllegalArgumentException(

@@ -77,12 +77,12 @@ final class BindingDocuments {
             .formatted(valueId(unbound.secret), String.join(" ", new TreeSet<>(targets)));
     DocumentChange change =
         new DocumentChange(DocumentKey.ofSecretBinding(name), unbound.baseVersion, "", json);
-    ChangeResult verdict = changes.change(tenant, change, UUID.randomUUID());
-    if (verdict instanceof ChangeResult.Done
+    ChangeResult result = changes.change(tenant, change, UUID.randomUUID());
+    if (result instanceof ChangeResult.Done
         || read(tenant, name).filter(binding -> binding.targets.equals(targets)).isPresent()) {
       return;
     }
-    throw (verdict instanceof ChangeResult.Full
+    throw (result instanceof ChangeResult.Full
             ? Status.RESOURCE_EXHAUSTED.withDescription(
                 "binding secret " + name + " failed: too many documents")
             : Status.ABORTED.withDescription(

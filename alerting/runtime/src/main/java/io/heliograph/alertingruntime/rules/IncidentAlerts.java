@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class IncidentAlerts implements AlertListener {
 
   /** How often a firing alert is reported again, so that its incident is not closed. */
-  private static final Duration REPETITION = Duration.ofMinutes(1);
+  private static final Duration REPORT_INTERVAL = Duration.ofMinutes(1);
 
   private final String tenant;
   private final IncidentRecorder recorder;
@@ -76,7 +76,7 @@ final class IncidentAlerts implements AlertListener {
       }
       return known;
     }
-    return known.isEmpty() || alerts.isDue(alert, REPETITION)
+    return known.isEmpty() || alerts.isDue(alert, REPORT_INTERVAL)
         ? recorder.fired(tenant, rule(alerts, alert), since)
         : known;
   }

@@ -35,7 +35,7 @@ public final class CalendarDocuments {
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
 
   /** Longer than any replay or retraining reaches back. */
-  private static final Duration KEPT = Duration.ofDays(60);
+  private static final Duration RETENTION = Duration.ofDays(60);
 
   private static final int CALENDARS_MAX = 200;
 
@@ -128,7 +128,7 @@ public final class CalendarDocuments {
       CalendarHistory history, BusinessCalendar calendar, long fromUnixSeconds) {
     ImmutableSortedMap<Long, BusinessCalendar> earlier = history.byStart();
     long start = Math.max(fromUnixSeconds, earlier.isEmpty() ? 0 : earlier.lastKey());
-    long oldest = start - KEPT.toSeconds();
+    long oldest = start - RETENTION.toSeconds();
     List<Long> starts = earlier.headMap(start).keySet().asList();
     TenantCalendars.Builder all = TenantCalendars.newBuilder();
     for (int i = Math.max(0, starts.size() - CALENDARS_MAX + 1); i < starts.size(); i++) {

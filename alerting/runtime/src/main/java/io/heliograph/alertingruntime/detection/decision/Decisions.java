@@ -31,7 +31,7 @@ public final class Decisions {
   private static final long STEP_NANOS = Step.SECONDS * NANOS;
 
   /** Enough for several months of daily thresholds, which is more than any replay covers. */
-  private static final int KEPT = 200;
+  private static final int DECISIONS_MAX = 200;
 
   private final MessageDocuments<ServiceDecisions> documents;
 
@@ -126,7 +126,7 @@ public final class Decisions {
               return ServiceDecisions.newBuilder()
                   .setService(service)
                   .addAllDecisions(
-                      before.subList(Math.max(0, before.size() - KEPT + 1), before.size()))
+                      before.subList(Math.max(0, before.size() - DECISIONS_MAX + 1), before.size()))
                   .addDecisions(decision)
                   .build();
             });

@@ -23,7 +23,7 @@ public final class ModelDocuments {
   static final String NAME = "chosen";
 
   /** More choices than any rollback needs. */
-  private static final int KEPT = 100;
+  private static final int CHOICES_MAX = 100;
 
   private final MessageDocuments<ModelChoices> documents;
 
@@ -76,7 +76,7 @@ public final class ModelDocuments {
               List<ModelChoice> before = known.getChoicesList();
               return ModelChoices.newBuilder()
                   .addAllChoices(
-                      before.subList(Math.max(0, before.size() - KEPT + 1), before.size()))
+                      before.subList(Math.max(0, before.size() - CHOICES_MAX + 1), before.size()))
                   .addChoices(choice)
                   .build();
             });

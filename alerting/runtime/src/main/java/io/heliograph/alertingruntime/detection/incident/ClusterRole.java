@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 public record ClusterRole(boolean isShared, LongSupplier epoch, DocumentChanges changes) {
 
   /** Lead time for a decision to reach all servers before its step, even if the log is slow. */
-  private static final Duration NOTICE = Duration.ofMinutes(1);
+  private static final Duration LEAD_TIME = Duration.ofMinutes(1);
 
   public boolean isLeader() {
     return epoch.getAsLong() != 0;
@@ -27,7 +27,7 @@ public record ClusterRole(boolean isShared, LongSupplier epoch, DocumentChanges 
    */
   public long decidedFrom(long nextUnixSeconds, long endUnixSeconds) {
     return isShared
-        ? Math.max(nextUnixSeconds, endUnixSeconds) + NOTICE.toSeconds()
+        ? Math.max(nextUnixSeconds, endUnixSeconds) + LEAD_TIME.toSeconds()
         : nextUnixSeconds;
   }
 }

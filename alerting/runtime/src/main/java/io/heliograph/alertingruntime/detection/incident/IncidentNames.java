@@ -15,7 +15,7 @@ import java.util.SequencedSet;
 final class IncidentNames {
 
   /** The maximum number of remembered IDs; far more than the incidents open at one time. */
-  private static final int OWN_MAX = 10_000;
+  private static final int OWN_IDS_MAX = 10_000;
 
   private final String tenant;
   private final Incidents incidents;
@@ -31,7 +31,7 @@ final class IncidentNames {
   /** Records an ID that this detector has assigned. */
   void own(String id) {
     own.addLast(id);
-    if (own.size() > OWN_MAX) {
+    if (own.size() > OWN_IDS_MAX) {
       own.removeFirst();
     }
   }
@@ -42,7 +42,7 @@ final class IncidentNames {
       return found.getId();
     }
     return incidents.stream(tenant)
-        .filter(kept -> !kept.hasRule() && !own.contains(kept.getId()) && isSame(kept, found))
+        .filter(stored -> !stored.hasRule() && !own.contains(stored.getId()) && isSame(stored, found))
         .max(Comparator.comparingLong(Incident::getOpenedUnixNano).thenComparing(Incident::getId))
         .orElse(found)
         .getId();

@@ -20,7 +20,7 @@ public final class IncidentWatch implements IncidentNotifier {
   private static final Duration ANNOUNCEMENT_AGE_MAX = Duration.ofMinutes(10);
 
   /** How long a receiver may still await the resolution of an incident closed before startup. */
-  private static final Duration AWAITED = Duration.ofDays(1);
+  private static final Duration RESOLUTION_AGE_MAX = Duration.ofDays(1);
 
   private final DocumentStore documents;
   private final Incidents incidents;
@@ -79,7 +79,7 @@ public final class IncidentWatch implements IncidentNotifier {
       // It may have opened while there was no leader, and been written already closed.
       notifier.sendNotification(tenant, incident.toBuilder().clearClosedUnixNano().build());
     }
-    if (age.compareTo(AWAITED) < 0 || wasOpen) {
+    if (age.compareTo(RESOLUTION_AGE_MAX) < 0 || wasOpen) {
       notifier.sendNotification(tenant, incident);
     }
   }

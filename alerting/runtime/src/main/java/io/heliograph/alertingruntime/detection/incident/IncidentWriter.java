@@ -33,14 +33,14 @@ public final class IncidentWriter {
   private static final int REFRESH_SECONDS = 30;
 
   /** If no leader has written an incident after this much log time, no leader has detected it. */
-  private static final int UNKEPT_SECONDS = 3_600;
+  private static final int PENDING_SECONDS_MAX = 3_600;
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
 
   private final String tenant;
   private final Incidents incidents;
   private final IncidentNotifier notifier;
-  private final ClusterRole sharing;
+  private final ClusterRole clusterRole;
   private final IncidentNames names;
 
   /** By ID: the changes that are not yet stored, oldest first. */
@@ -50,8 +50,8 @@ public final class IncidentWriter {
   private final Map<String, Long> waitingSince = new HashMap<>();
 
   public IncidentWriter(
-      String tenant, Incidents incidents, IncidentNotifier notifier, ClusterRole sharing) {
-    this.sharing = sharing;
+      String tenant, Incidents incidents, IncidentNotifier notifier, ClusterRole clusterRole) {
+    this.clusterRole = clusterRole;
     this.names = new IncidentNames(tenant, incidents);
     this.tenant = tenant;
     this.incidents = incidents;
@@ -90,7 +90,7 @@ public final class IncidentWriter {
    * @param endUnixSeconds when the last scored step ended
    */
   public void refresh(List<Incident> open, long endUnixSeconds, ServiceVersions versions) {
-    if (sharing.isLeader()) {
+    if (clusterRole.isLeader()) {
       List<Incident> due = open.stream().filter(one -> isDue(one, endUnixSeconds)).toList();
       found(due, endUnixSeconds, versions);
     }
@@ -107,7 +107,7 @@ public final class IncidentWriter {
 
   /** Records that this server's detector found these incidents. */
   public void own(List<Incident> known) {
-    if (sharing.isShared()) {
+    if (clusterRole.isShared()) {
       known.forEach(incident -> names.own(incident.id()));
     }
   }
@@ -119,12 +119,12 @@ public final class IncidentWriter {
    */
   public void expire(long endUnixSeconds) {
     waitingSince.keySet().retainAll(waiting.keySet());
-    if (!sharing.isLeader()) {
+    if (!clusterRole.isLeader()) {
       waiting
           .keySet()
           .removeIf(id ->
               endUnixSeconds - waitingSince.computeIfAbsent(id, absent -> endUnixSeconds)
-                  > UNKEPT_SECONDS);
+                  > PENDING_SECONDS_MAX);
     }
   }
 
@@ -134,10 +134,10 @@ public final class IncidentWriter {
   }
 
   private String name(io.heliograph.api.v1.Incident incident) {
-    return sharing.isShared() ? names.of(incident) : incident.getId();
+    return clusterRole.isShared() ? names.of(incident) : incident.getId();
   }
 
-  private boolean isKept(List<IncidentUpdate> updates) {
+  private boolean isStored(List<IncidentUpdate> updates) {
     String id = name(updates.getLast().found());
     return incidents
         .find(tenant, id)
@@ -148,12 +148,12 @@ public final class IncidentWriter {
   /**
    * Stores the pending incidents; any that can't be stored now stays pending.
    *
-   * @param isNow whether the incidents are recent enough to notify of
+   * @param isRecent whether the incidents are recent enough to notify of
    * @return whether all are stored
    */
-  public boolean keep(boolean isNow) throws InterruptedException {
-    if (!sharing.isLeader()) {
-      waiting.values().removeIf(this::isKept);
+  public boolean keep(boolean isRecent) throws InterruptedException {
+    if (!clusterRole.isLeader()) {
+      waiting.values().removeIf(this::isStored);
       return waiting.isEmpty();
     }
     while (!waiting.isEmpty()) {
@@ -165,11 +165,11 @@ public final class IncidentWriter {
             incidents.find(tenant, id).orElse(GetIncidentResponse.getDefaultInstance());
         GetIncidentResponse after =
             incidents.change(tenant, id, "", known -> changed(known, id, updates));
-        if (isNow && !after.equals(before)) {
+        if (isRecent && !after.equals(before)) {
           notifier.sendNotification(tenant, after.getIncident());
         }
       } catch (StatusRuntimeException e) {
-        if (sharing.isLeader()) {
+        if (clusterRole.isLeader()) {
           log.warn("storing incidents of tenant {} failed; will retry: {}", tenant, e.getMessage());
         }
         return false;

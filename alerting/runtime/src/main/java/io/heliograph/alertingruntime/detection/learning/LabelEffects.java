@@ -26,7 +26,7 @@ public final class LabelEffects {
   /** A higher multiplier would effectively disable detection for the service. */
   private static final double NOISE_LIMIT_MAX = 6;
 
-  private static final Duration NOISE_TIME = Duration.ofDays(28);
+  private static final Duration NOISE_DURATION = Duration.ofDays(28);
 
   private final Decisions decisions;
 
@@ -97,7 +97,7 @@ public final class LabelEffects {
         service,
         decision
             .setNoiseLimit(Math.min(limit, NOISE_LIMIT_MAX))
-            .setEndUnixNano(decision.getTimeUnixNano() + NOISE_TIME.toNanos())
+            .setEndUnixNano(decision.getTimeUnixNano() + NOISE_DURATION.toNanos())
             .build(),
         principal);
   }

@@ -26,7 +26,7 @@ final class RetrainJob {
 
   private static final Logger log = LoggerFactory.getLogger(RetrainJob.class);
 
-  private static final long JUDGED_SECONDS = Duration.ofDays(7).toSeconds();
+  private static final long BACKTEST_SECONDS = Duration.ofDays(7).toSeconds();
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
   private static final long SEED = 1;
 
@@ -40,8 +40,8 @@ final class RetrainJob {
   /** The active and the new models; null until training is complete. */
   private @Nullable List<Detector> compared;
 
-  private @Nullable ServiceReplay judged;
-  private long judgedEndUnixSeconds;
+  private @Nullable ServiceReplay backtestReplay;
+  private long backtestEndUnixSeconds;
 
   /** Null before the first step with calls. */
   private @Nullable Backtest backtest;
@@ -75,24 +75,24 @@ final class RetrainJob {
    * @throws io.grpc.StatusRuntimeException if the resulting decision cannot be written
    */
   boolean advance() throws InterruptedException {
-    ServiceReplay replay = judged;
+    ServiceReplay replay = backtestReplay;
     if (replay == null) {
       if (!learning.advance(detection.scoredUnixSeconds())) {
-        beginToJudge();
+        startBacktest();
       }
       return true;
     }
-    if (replay.advance(judgedEndUnixSeconds, this::judge)) {
+    if (replay.advance(backtestEndUnixSeconds, this::backtestStep)) {
       return true;
     }
     if (isNoWorse()) {
-      takeOver();
+      promote();
     }
     return false;
   }
 
-  private void beginToJudge() throws InterruptedException {
-    judgedEndUnixSeconds =
+  private void startBacktest() throws InterruptedException {
+    backtestEndUnixSeconds =
         detection.betweenSteps((detector, next) -> {
           finish(next);
           Detector fresh = detector.only(service);
@@ -100,7 +100,7 @@ final class RetrainJob {
           compared = List.of(detector.only(service), fresh);
           return next;
         });
-    judged = learning.replay().again(judgedEndUnixSeconds - JUDGED_SECONDS);
+    backtestReplay = learning.replay().again(backtestEndUnixSeconds - BACKTEST_SECONDS);
   }
 
   /** Reads the few steps that were scored meanwhile. */
@@ -110,8 +110,8 @@ final class RetrainJob {
     }
   }
 
-  private void judge(Step step) {
-    long at = step.unixSeconds() + JUDGED_SECONDS;
+  private void backtestStep(Step step) {
+    long at = step.unixSeconds() + BACKTEST_SECONDS;
     if (backtest == null && compared != null && !step.counts().isEmpty()) {
       backtest = Backtest.of(SEED, at, compared);
     }
@@ -144,7 +144,7 @@ final class RetrainJob {
     return group.found().delaysSeconds().size();
   }
 
-  private void takeOver() throws InterruptedException {
+  private void promote() throws InterruptedException {
     long at =
         detection.betweenSteps((detector, next) -> {
           finish(next);

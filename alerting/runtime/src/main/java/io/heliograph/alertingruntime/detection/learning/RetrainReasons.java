@@ -18,16 +18,16 @@ final class RetrainReasons {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
   private static final long WEEK_SECONDS = Duration.ofDays(7).toSeconds();
-  private static final long DAYS_SECONDS = Duration.ofDays(3).toSeconds();
+  private static final long THREE_DAYS_SECONDS = Duration.ofDays(3).toSeconds();
 
   /** The anomalous fraction of time that triggers retraining: five hours in three days. */
   private static final double ANOMALOUS_FRACTION = 0.07;
 
   /** The factor by which the loss must have risen over two weeks to trigger retraining. */
-  private static final double RISEN = 1.5;
+  private static final double LOSS_RISE_FACTOR = 1.5;
 
   /** The number of incidents labelled as noise in two weeks that triggers retraining. */
-  private static final int NOISE = 2;
+  private static final int NOISE_INCIDENTS_MIN = 2;
 
   private final Incidents incidents;
   private final Decisions decisions;
@@ -56,7 +56,7 @@ final class RetrainReasons {
           modelDrift.learnedSinceUnixSeconds() >= learnedFrom
               || retrained + WEEK_SECONDS > nextUnixSeconds;
       if (!isNew
-          && of(recent, service, Verdict.VERDICT_PROBLEM, nextUnixSeconds - DAYS_SECONDS) == 0) {
+          && of(recent, service, Verdict.VERDICT_PROBLEM, nextUnixSeconds - THREE_DAYS_SECONDS) == 0) {
         String reason = reason(modelDrift, of(recent, service, Verdict.VERDICT_NOISE, retrained));
         if (!reason.isEmpty()) {
           reasons.put(service, reason);
@@ -77,7 +77,7 @@ final class RetrainReasons {
   }
 
   private static String reason(ModelDrift modelDrift, long noise) {
-    if (noise >= NOISE) {
+    if (noise >= NOISE_INCIDENTS_MIN) {
       return noise + " incidents in the last two weeks were labelled as noise";
     }
     if (modelDrift.anomalousFraction() >= ANOMALOUS_FRACTION) {
@@ -85,7 +85,7 @@ final class RetrainReasons {
           + FindingFormatter.number(100 * modelDrift.anomalousFraction())
           + " % of the last three days";
     }
-    return modelDrift.earlierLoss() > 0 && modelDrift.loss() >= RISEN * modelDrift.earlierLoss()
+    return modelDrift.earlierLoss() > 0 && modelDrift.loss() >= LOSS_RISE_FACTOR * modelDrift.earlierLoss()
         ? "the prediction error is higher than two weeks ago"
         : "";
   }

@@ -27,13 +27,13 @@ public final class Retraining {
   private static final long PAUSE_SECONDS = Duration.ofDays(7).toSeconds();
 
   private final Decisions decisions;
-  private final RetrainReasons why;
+  private final RetrainReasons retrainReasons;
 
   /** The reasons for queued and running retrainings, by tenant and service. */
   private final Map<String, Map<String, String>> reasons = new ConcurrentHashMap<>();
 
   /** When each service's last retraining attempt ended. */
-  private final Map<Service, Long> compared = new HashMap<>();
+  private final Map<Service, Long> lastAttempts = new HashMap<>();
 
   private @Nullable RetrainJob job;
 
@@ -41,17 +41,17 @@ public final class Retraining {
 
   public Retraining(Decisions decisions, Incidents incidents) {
     this.decisions = decisions;
-    this.why = new RetrainReasons(incidents, decisions);
+    this.retrainReasons = new RetrainReasons(incidents, decisions);
   }
 
   /** Queues the services of a tenant that need retraining. */
   void consider(String tenant, TenantDetection detection) throws InterruptedException {
     Map<String, String> found =
         detection.betweenSteps((detector, next) -> {
-          compared.values().removeIf(at -> at + PAUSE_SECONDS <= next);
-          return why.of(tenant, detector, next);
+          lastAttempts.values().removeIf(at -> at + PAUSE_SECONDS <= next);
+          return retrainReasons.of(tenant, detector, next);
         });
-    found.keySet().removeIf(service -> compared.containsKey(new Service(tenant, service)));
+    found.keySet().removeIf(service -> lastAttempts.containsKey(new Service(tenant, service)));
     reasons.computeIfAbsent(tenant, name -> new ConcurrentSkipListMap<>()).putAll(found);
   }
 
@@ -93,7 +93,7 @@ public final class Retraining {
           e.getMessage());
     } finally {
       if (isOver) {
-        compared.put(new Service(tenant, current.service()), detection.scoredUnixSeconds());
+        lastAttempts.put(new Service(tenant, current.service()), detection.scoredUnixSeconds());
         waiting.remove(current.service());
         job = null;
       }

@@ -36,22 +36,22 @@ public final class ThresholdLearning {
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
 
   /** Smaller changes aren't worth a new document version. */
-  private static final double LEAST_CHANGE = 0.01;
+  private static final double CHANGE_MIN = 0.01;
 
   private final Decisions decisions;
   private final Incidents incidents;
   private final Retraining retraining;
-  private final ClusterRole sharing;
+  private final ClusterRole clusterRole;
 
   /** By tenant: the day of the last scored step, as of the previous call. */
   private final Map<String, Long> days = new HashMap<>();
 
   /** Tenants with a new day that this server has not handled as leader. Perhaps no server has. */
-  private final Set<String> owed = new HashSet<>();
+  private final Set<String> dueTenants = new HashSet<>();
 
   public ThresholdLearning(
-      Decisions decisions, Incidents incidents, Retraining retraining, ClusterRole sharing) {
-    this.sharing = sharing;
+      Decisions decisions, Incidents incidents, Retraining retraining, ClusterRole clusterRole) {
+    this.clusterRole = clusterRole;
     this.decisions = decisions;
     this.incidents = incidents;
     this.retraining = retraining;
@@ -62,9 +62,9 @@ public final class ThresholdLearning {
     long day = detection.scoredUnixSeconds() / DAY_SECONDS;
     Long last = days.put(tenant, day);
     if (last != null && day > last) {
-      owed.add(tenant);
+      dueTenants.add(tenant);
     }
-    if (sharing.isLeader() && owed.remove(tenant)) {
+    if (clusterRole.isLeader() && dueTenants.remove(tenant)) {
       learn(tenant, detection);
       retraining.consider(tenant, detection);
     }
@@ -91,8 +91,8 @@ public final class ThresholdLearning {
     for (Decision.Limit learned : detector.learnLimits(problems(tenant, nextUnixSeconds))) {
       long at = nextUnixSeconds * NANOS;
       ServiceDecisions earlier = decisions.of(tenant, learned.service());
-      boolean isDone = sharing.isShared() && isLearnedOn(nextUnixSeconds / DAY_SECONDS, earlier);
-      if (!isDone && Math.abs(learned.limit() - Limits.of(earlier, at).learned()) >= LEAST_CHANGE) {
+      boolean isDone = clusterRole.isShared() && isLearnedOn(nextUnixSeconds / DAY_SECONDS, earlier);
+      if (!isDone && Math.abs(learned.limit() - Limits.of(earlier, at).learned()) >= CHANGE_MIN) {
         DetectionDecision decision =
             DetectionDecision.newBuilder()
                 .setTimeUnixNano(at)

@@ -105,7 +105,7 @@ public final class Shadow {
     ByteInput in = new ByteInput(state);
     Detector detector = Detector.decode(settings, in.byteString());
     Map<String, Found> incidents = new LinkedHashMap<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       String id = in.string();
       TreeSet<String> services = new TreeSet<>();
       for (int names = in.count(); names > 0; names--) {

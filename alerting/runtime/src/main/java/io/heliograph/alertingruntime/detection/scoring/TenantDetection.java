@@ -49,9 +49,9 @@ public final class TenantDetection {
   private static final long HISTORY_SECONDS = Duration.ofDays(14).toSeconds();
 
   /** Findings in older steps trigger no notification. */
-  private static final long NOW_SECONDS = Duration.ofMinutes(10).toSeconds();
+  private static final long NOTIFICATION_AGE_SECONDS_MAX = Duration.ofMinutes(10).toSeconds();
 
-  private static final Duration SAVING = Duration.ofMinutes(5);
+  private static final Duration SAVE_INTERVAL = Duration.ofMinutes(5);
 
   private final String tenant;
   private final SpanMetricSteps spans;
@@ -151,7 +151,7 @@ public final class TenantDetection {
       long end = spans.endUnixNanos(tenant) / NANOS;
       if (end > 0
           && scoredUnixSeconds > Math.max(end, clock.instant().getEpochSecond() + Step.SECONDS)) {
-        setBack(end);
+        handleClockSetBack(end);
       }
       if (end <= scoredUnixSeconds) {
         if (sharing.isShared() && sharing.isLeader() && end > 0) {
@@ -186,7 +186,7 @@ public final class TenantDetection {
   }
 
   /** Continues after a clock that was ahead has been corrected. */
-  private void setBack(long endUnixSeconds) {
+  private void handleClockSetBack(long endUnixSeconds) {
     boolean hasLearnedFuture = detectors.active().unixSeconds() >= endUnixSeconds;
     log.warn(
         "anomaly detection of tenant {} was {} s ahead of the clock; it {}",
@@ -204,14 +204,14 @@ public final class TenantDetection {
   /** Stores the pending incidents, and returns whether all are stored. */
   private boolean keep(long endUnixSeconds, boolean isBehind) throws InterruptedException {
     long epoch = sharing.epoch().getAsLong();
-    boolean isNow = !isBehind && clock.instant().getEpochSecond() - endUnixSeconds < NOW_SECONDS;
+    boolean isRecent = !isBehind && clock.instant().getEpochSecond() - endUnixSeconds < NOTIFICATION_AGE_SECONDS_MAX;
     found.expire(endUnixSeconds);
-    boolean isKept = found.keep(isNow);
-    if (isKept && !isBehind && epoch != 0 && epoch != reconciledEpoch) {
+    boolean areStored = found.keep(isRecent);
+    if (areStored && !isBehind && epoch != 0 && epoch != reconciledEpoch) {
       found.endOthers(detectors.active().incidents(), endUnixSeconds);
       reconciledEpoch = epoch;
     }
-    return isKept;
+    return areStored;
   }
 
   /** The step from which a decision made {@linkplain #betweenSteps between steps} takes effect. */
@@ -271,7 +271,7 @@ public final class TenantDetection {
   }
 
   private boolean isSavingDue() {
-    return Math.abs(clock.millis() - savedAtMillis) >= SAVING.toMillis();
+    return Math.abs(clock.millis() - savedAtMillis) >= SAVE_INTERVAL.toMillis();
   }
 
   /** Writes the state if it has changed since the last write. */

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 public final class EntryOperations {
 
-  private static final List<String> ENTRIES = List.of("SPAN_KIND_SERVER", "SPAN_KIND_CONSUMER");
+  private static final List<String> ENTRY_KINDS = List.of("SPAN_KIND_SERVER", "SPAN_KIND_CONSUMER");
 
   /** Services that have ever had an entry operation. */
   private final SortedSet<String> entered = new TreeSet<>();
@@ -24,7 +24,7 @@ public final class EntryOperations {
 
   public Step step(SeenStep seen) {
     for (Step.Counts counts : seen.counts()) {
-      if (ENTRIES.contains(counts.operation().kind())) {
+      if (ENTRY_KINDS.contains(counts.operation().kind())) {
         entered.add(counts.operation().service());
       }
     }
@@ -38,7 +38,7 @@ public final class EntryOperations {
   }
 
   private boolean isModelled(Operation operation) {
-    return ENTRIES.contains(operation.kind())
+    return ENTRY_KINDS.contains(operation.kind())
         || operation.role() != Operation.Role.SPANS
         || !entered.contains(operation.service());
   }
@@ -58,7 +58,7 @@ public final class EntryOperations {
    */
   public static EntryOperations decode(ByteInput in, boolean hasVersionChanges) {
     EntryOperations decoded = new EntryOperations();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       decoded.entered.add(in.string());
     }
     decoded.versions.decode(in, hasVersionChanges);

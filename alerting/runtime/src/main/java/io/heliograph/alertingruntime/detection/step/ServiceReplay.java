@@ -54,23 +54,23 @@ public final class ServiceReplay {
     }
     long end = Math.min(endUnixSeconds, nextUnixSeconds + slice.seconds());
     Filter labelled =
-        Filter.or(is(Level.ITEM, "service"), is(Level.ITEM, "client"), is(Level.ITEM, "server"));
+        Filter.or(labelIsService(Level.ITEM, "service"), labelIsService(Level.ITEM, "client"), labelIsService(Level.ITEM, "server"));
     Collection<SeenStep> read;
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
-      read = steps.read(nextUnixSeconds, end, labelled, is(Level.RESOURCE, "service.name"), budget);
+      read = steps.read(nextUnixSeconds, end, labelled, labelIsService(Level.RESOURCE, "service.name"), budget);
     }
-    read.forEach(seen -> consumer.accept(own(entries.step(seen))));
+    read.forEach(seen -> consumer.accept(onlyThisService(entries.step(seen))));
     slice.recordRead(steps.points(), end - nextUnixSeconds);
     nextUnixSeconds = end;
     return end < endUnixSeconds;
   }
 
-  private Filter is(Level level, String label) {
+  private Filter labelIsService(Level level, String label) {
     return Filter.equal(Field.attribute(level, label), Value.of(service));
   }
 
   /** Removes the counts of the service's callers and callees. */
-  private Step own(Step step) {
+  private Step onlyThisService(Step step) {
     return step.with(
         step.counts().stream().filter(one -> one.operation().service().equals(service)).toList(),
         step.usages());

@@ -142,7 +142,7 @@ public final class ServiceVersions {
    * @param hasChanges false for the earlier format, which lists only the known versions
    */
   void decode(ByteInput in, boolean hasChanges) {
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       String service = in.string();
       History history = history(service);
       for (int versions = in.count(); versions > 0; versions--) {

@@ -8,7 +8,7 @@ import io.heliograph.detection.Step;
  */
 public final class StepSlice {
 
-  private static final long POINTS = 200_000;
+  private static final long TARGET_POINTS = 200_000;
   private static final int FIRST_STEPS = 60;
   private static final int STEPS_MAX = 8_640;
 
@@ -21,6 +21,6 @@ public final class StepSlice {
   /** Adjusts the slice size after a read. */
   public void recordRead(long points, long seconds) {
     long perStep = Math.max(1, points / Math.max(1, seconds / Step.SECONDS));
-    steps = Math.clamp(POINTS / perStep, 1, STEPS_MAX);
+    steps = Math.clamp(TARGET_POINTS / perStep, 1, STEPS_MAX);
   }
 }

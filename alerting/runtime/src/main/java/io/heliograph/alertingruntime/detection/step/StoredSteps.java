@@ -52,7 +52,7 @@ public final class StoredSteps {
    * The steps in {@code [startUnixSeconds, endUnixSeconds)} in which something was received or data
    * may be lost, in order.
    *
-   * @param which filters the span metrics
+   * @param seriesFilter filters the span metrics
    * @param resources filters the metrics of limited resources
    * @param budget the search budget; not closed by this method
    * @throws io.heliograph.storage.file.CapacityExceededException if the steps exceed the memory
@@ -63,12 +63,12 @@ public final class StoredSteps {
   public Collection<SeenStep> read(
       long startUnixSeconds,
       long endUnixSeconds,
-      Filter which,
+      Filter seriesFilter,
       Filter resources,
       SearchBudget budget) {
     Call call = new Call(tenant, budget);
     Map<Long, SeenStep> steps =
-        read(call, startUnixSeconds, endUnixSeconds, Filter.and(ALL, which), true);
+        read(call, startUnixSeconds, endUnixSeconds, Filter.and(ALL, seriesFilter), true);
     points +=
         new StoredUsages(start -> steps.computeIfAbsent(start, SeenStep::new))
             .read(metrics, call, startUnixSeconds, endUnixSeconds, resources);
@@ -79,8 +79,8 @@ public final class StoredSteps {
    * As {@link #read}, for a chart: reads only operations, includes steps that are still open, and reports missing shards through {@code call}.
    */
   public Collection<SeenStep> readAvailable(
-      Call call, long startUnixSeconds, long endUnixSeconds, Filter which) {
-    return read(call, startUnixSeconds, endUnixSeconds, Filter.and(OPERATIONS, which), false)
+      Call call, long startUnixSeconds, long endUnixSeconds, Filter seriesFilter) {
+    return read(call, startUnixSeconds, endUnixSeconds, Filter.and(OPERATIONS, seriesFilter), false)
         .values();
   }
 

@@ -46,8 +46,8 @@ final class StoredUsages {
   }
 
   /** Reads the usages of the steps in a range, and returns the number of points. */
-  long read(Metrics metrics, Call call, long startUnixSeconds, long endUnixSeconds, Filter which) {
-    Filter filter = Filter.and(ALL, which);
+  long read(Metrics metrics, Call call, long startUnixSeconds, long endUnixSeconds, Filter resourceFilter) {
+    Filter filter = Filter.and(ALL, resourceFilter);
     TimeRange range =
         new TimeRange(
             Math.max(0, startUnixSeconds - DELAY_SECONDS) * NANOS,
