@@ -29,11 +29,11 @@ public record LogEnds(List<LogPosition> positions) {
     return 0;
   }
 
-  /** Returns a copy in which the end of the given partition is at least {@code least}. */
-  public LogEnds reaching(LogPosition least) {
+  /** Returns a copy in which the end of the given partition is at least {@code minEnd}. */
+  public LogEnds reaching(LogPosition minEnd) {
     List<LogPosition> ends = new ArrayList<>(positions);
-    ends.removeIf(end -> end.partition() == least.partition());
-    ends.add(new LogPosition(least.partition(), Math.max(end(least.partition()), least.offset())));
+    ends.removeIf(end -> end.partition() == minEnd.partition());
+    ends.add(new LogPosition(minEnd.partition(), Math.max(end(minEnd.partition()), minEnd.offset())));
     ends.sort(Comparator.comparingInt(LogPosition::partition));
     return new LogEnds(ends);
   }

@@ -49,7 +49,7 @@ public record Retention(
 
   /** A tenant's size limit, or {@code Long.MAX_VALUE} if only the total is limited. */
   public long sizeBytesOf(String tenant) {
-    long own = TenantValues.of(tenantSizesBytes, tenant).orElse(0L);
-    return own == 0 ? Long.MAX_VALUE : own;
+    long limitBytes = TenantValues.of(tenantSizesBytes, tenant).orElse(0L);
+    return limitBytes == 0 ? Long.MAX_VALUE : limitBytes;
   }
 }

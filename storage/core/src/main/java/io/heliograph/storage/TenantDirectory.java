@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 public final class TenantDirectory {
 
   private static final Pattern SPECIAL_CHARACTERS = Pattern.compile("[^A-Za-z0-9_.-]");
-  private static final Pattern ANYTHING = Pattern.compile("(?s).");
-  private static final Pattern WRITTEN = Pattern.compile("%([0-9a-f]{2})");
+  private static final Pattern ANY_CHARACTER = Pattern.compile("(?s).");
+  private static final Pattern ESCAPE_SEQUENCE = Pattern.compile("%([0-9a-f]{2})");
 
   private TenantDirectory() {}
 
@@ -32,13 +32,13 @@ public final class TenantDirectory {
   }
 
   static Path of(Path store, String tenant, Predicate<Path> exists) {
-    Path standard = store.resolve(write(SPECIAL_CHARACTERS, tenant));
+    Path standard = store.resolve(escape(SPECIAL_CHARACTERS, tenant));
     boolean isTaken =
-        isOfStore(tenant) ? !Files.isDirectory(standard) : hasCaseCollision(standard, exists);
-    return isTaken ? store.resolve(write(ANYTHING, tenant)) : standard;
+        isReserved(tenant) ? !Files.isDirectory(standard) : hasCaseCollision(standard, exists);
+    return isTaken ? store.resolve(escape(ANY_CHARACTER, tenant)) : standard;
   }
 
-  private static String write(Pattern characters, String tenant) {
+  private static String escape(Pattern characters, String tenant) {
     return characters
         .matcher(tenant)
         .replaceAll(found -> "%%%02x".formatted((int) found.group().charAt(0)));
@@ -46,14 +46,14 @@ public final class TenantDirectory {
 
   /** The tenant that a directory belongs to. */
   public static String tenant(Path directory) {
-    return WRITTEN
+    return ESCAPE_SEQUENCE
         .matcher(String.valueOf(directory.getFileName()))
         .replaceAll(found ->
             Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(found.group(1)))));
   }
 
   /** Whether the name is reserved for the store's own files, including temporary ones. */
-  private static boolean isOfStore(String tenant) {
+  private static boolean isReserved(String tenant) {
     String name = tenant.toLowerCase(Locale.ROOT);
     return name.equals("manifest") || name.endsWith(".tmp") || name.startsWith(".");
   }

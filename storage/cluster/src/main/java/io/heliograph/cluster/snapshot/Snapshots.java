@@ -58,12 +58,12 @@ public final class Snapshots implements AutoCloseable {
     Map<String, Long> link(FileLinks links) throws IOException, InterruptedException;
   }
 
-  private record Held(SnapshotList list, AtomicLong usedNanos) {}
+  private record OpenSnapshot(SnapshotList list, AtomicLong usedNanos) {}
 
   private final Path root;
   private final Source source;
   private final LongSupplier nanoTime;
-  private final Map<UUID, Held> held = new ConcurrentHashMap<>();
+  private final Map<UUID, OpenSnapshot> openSnapshots = new ConcurrentHashMap<>();
   private final ScheduledExecutorService expiry =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("snapshot-expiry").daemon().factory());
@@ -83,7 +83,7 @@ public final class Snapshots implements AutoCloseable {
    * @param root the data directory, which the caller has locked
    * @throws StorageUnavailableException if a disk operation fails
    */
-  // The task throws nothing and ends with the executor.
+  // The task never throws, and ends with the executor.
   @SuppressWarnings("FutureReturnValueIgnored")
   public static Snapshots open(Path root, Source source, LongSupplier nanoTime) {
     deleteLeftovers(root);
@@ -124,7 +124,7 @@ public final class Snapshots implements AutoCloseable {
         throw new IOException("server is stopping");
       }
       expire();
-      if (held.size() >= COUNT_MAX) {
+      if (openSnapshots.size() >= COUNT_MAX) {
         throw new IOException("too many snapshots are being fetched (limit: " + COUNT_MAX + ")");
       }
       return take(UUID.randomUUID());
@@ -143,7 +143,7 @@ public final class Snapshots implements AutoCloseable {
       List<SnapshotList.Entry> files = new ArrayList<>();
       list(directory, "", links, directories, files);
       SnapshotList list = new SnapshotList(id, offsets, directories, files);
-      held.put(id, new Held(list, new AtomicLong(nanoTime.getAsLong())));
+      openSnapshots.put(id, new OpenSnapshot(list, new AtomicLong(nanoTime.getAsLong())));
       LOG.info(
           "snapshot taken: id={} files={} bytes={} offsets={}",
           id,
@@ -154,7 +154,7 @@ public final class Snapshots implements AutoCloseable {
     } catch (StorageException | IllegalArgumentException e) {
       throw new IOException(e.getMessage(), e);
     } finally {
-      if (!held.containsKey(id)) {
+      if (!openSnapshots.containsKey(id)) {
         delete(id);
       }
     }
@@ -186,7 +186,7 @@ public final class Snapshots implements AutoCloseable {
    * @throws IllegalArgumentException if the file or range does not exist, or the range is too large
    */
   public Optional<byte[]> read(UUID id, int file, long offset, int length) throws IOException {
-    Held snapshot = held.get(id);
+    OpenSnapshot snapshot = openSnapshots.get(id);
     if (snapshot == null) {
       return Optional.empty();
     }
@@ -228,14 +228,14 @@ public final class Snapshots implements AutoCloseable {
 
   /** Deletes a snapshot, if it exists. */
   public void release(UUID id) {
-    if (held.remove(id) != null) {
+    if (openSnapshots.remove(id) != null) {
       delete(id);
     }
   }
 
   /** Deletes idle snapshots. Called periodically. */
   void expire() {
-    held.forEach((id, snapshot) -> {
+    openSnapshots.forEach((id, snapshot) -> {
       if (nanoTime.getAsLong() - snapshot.usedNanos().get() > SILENCE_MAX.toNanos()) {
         LOG.warn(
             "snapshot expired after {} without a request: id={}",
@@ -267,7 +267,7 @@ public final class Snapshots implements AutoCloseable {
     expiry.close();
     taking.lock();
     try {
-      held.keySet().forEach(this::release);
+      openSnapshots.keySet().forEach(this::release);
     } finally {
       taking.unlock();
     }

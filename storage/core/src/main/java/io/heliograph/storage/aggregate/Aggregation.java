@@ -36,10 +36,10 @@ public final class Aggregation<T, A extends Accumulator<T, A>> {
    */
   public void run(SearchSnapshot snapshot, PageScan pages, PageInput<T> input) {
     Queue<A> unused = new ConcurrentLinkedQueue<>(accumulators);
-    snapshot.sweepByWorker(pages, () -> worker(take(unused), input));
+    snapshot.sweepByWorker(pages, () -> worker(acquire(unused), input));
   }
 
-  private A take(Queue<A> unused) {
+  private A acquire(Queue<A> unused) {
     A accumulator = unused.poll();
     if (accumulator == null) {
       accumulator = factory.get();

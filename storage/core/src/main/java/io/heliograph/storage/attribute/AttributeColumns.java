@@ -46,23 +46,23 @@ public final class AttributeColumns {
   private int[] valuesBefore = {};
 
   /** Indexed by shape: the number of rows being skipped. All zero between moves. */
-  private final int[] passed;
+  private final int[] skippedRows;
 
   /** Passes one value of an attribute, selected by index, to a visitor. */
   @FunctionalInterface
-  private interface ShownValues {
-    void show(int index, AttributeVisitor visitor);
+  private interface ValueSource {
+    void visitValue(int index, AttributeVisitor visitor);
   }
 
   /** Indexed by attribute number: its values, loaded on first use. */
-  private @Nullable ShownValues[] shown = {};
+  private @Nullable ValueSource[] valueSources = {};
 
   private AttributeColumns(PageReader page, Level level) {
     this.page = page;
     this.level = level;
     this.shapeColumn = page.bytes(AttributeLayout.shapes(level));
     this.shapes = new Shape[shapeColumn.entryCount()];
-    this.passed = new int[shapes.length];
+    this.skippedRows = new int[shapes.length];
   }
 
   /** The attributes of {@code level}; decodes the shapes only. */
@@ -123,7 +123,7 @@ public final class AttributeColumns {
     Shape shape = shape(shapeColumn.entryOf(row));
     for (int ordinal = 0; ordinal < shape.size(); ordinal++) {
       int attribute = shape.attribute(ordinal);
-      shown(attribute).show(valuesBefore(attribute) + shape.repetition(ordinal), visitor);
+      valueSource(attribute).visitValue(valuesBefore(attribute) + shape.repetition(ordinal), visitor);
     }
   }
 
@@ -136,20 +136,20 @@ public final class AttributeColumns {
     visit(row, new KeyValueWriter(out, tag));
   }
 
-  private ShownValues shown(int attribute) {
-    if (attribute >= shown.length) {
-      shown = Arrays.copyOf(shown, attribute * 2 + 1);
+  private ValueSource valueSource(int attribute) {
+    if (attribute >= valueSources.length) {
+      valueSources = Arrays.copyOf(valueSources, attribute * 2 + 1);
     }
-    ShownValues known = shown[attribute];
-    if (known == null) {
+    ValueSource source = valueSources[attribute];
+    if (source == null) {
       BytesColumn keys = page.bytes(AttributeLayout.keys(level));
-      known = show(keys, AttributeLayout.key(attribute), AttributeLayout.type(attribute));
-      shown[attribute] = known;
+      source = loadValues(keys, AttributeLayout.key(attribute), AttributeLayout.type(attribute));
+      valueSources[attribute] = source;
     }
-    return known;
+    return source;
   }
 
-  private ShownValues show(BytesColumn keys, int key, ValueType type) {
+  private ValueSource loadValues(BytesColumn keys, int key, ValueType type) {
     byte[] data = keys.data();
     int from = keys.start(key);
     int length = keys.length(key);
@@ -193,24 +193,24 @@ public final class AttributeColumns {
     int from = Math.min(row, position);
     int to = Math.max(row, position);
     for (int i = from; i < to; i++) {
-      passed[shapeColumn.entryOf(i)]++;
+      skippedRows[shapeColumn.entryOf(i)]++;
     }
     int direction = row < position ? -1 : 1;
-    if (to - from > passed.length) {
-      for (int entry = 0; entry < passed.length; entry++) {
-        pass(entry, direction);
+    if (to - from > skippedRows.length) {
+      for (int entry = 0; entry < skippedRows.length; entry++) {
+        skipRows(entry, direction);
       }
     } else {
       for (int i = from; i < to; i++) {
-        pass(shapeColumn.entryOf(i), direction);
+        skipRows(shapeColumn.entryOf(i), direction);
       }
     }
     position = row;
   }
 
-  private void pass(int entry, int direction) {
-    int rows = direction * passed[entry];
-    passed[entry] = 0;
+  private void skipRows(int entry, int direction) {
+    int rows = direction * skippedRows[entry];
+    skippedRows[entry] = 0;
     if (rows == 0) {
       return;
     }
@@ -246,9 +246,9 @@ public final class AttributeColumns {
   }
 
   /** The number of occurrences of an attribute in each shape. */
-  private int[] occurrences(ImmutableIntArray.Builder with) {
+  private int[] occurrences(ImmutableIntArray.Builder shapeEntries) {
     int[] perShape = new int[shapes.length];
-    with.build().forEach(entry -> perShape[entry]++);
+    shapeEntries.build().forEach(entry -> perShape[entry]++);
     return perShape;
   }
 
@@ -259,8 +259,8 @@ public final class AttributeColumns {
   public List<Values> values(Bytes key) {
     List<Values> found = new ArrayList<>();
     shapesWith(key)
-        .forEach((attribute, with) ->
-            found.add(values(key, AttributeLayout.type(attribute), occurrences(with))));
+        .forEach((attribute, shapeEntries) ->
+            found.add(values(key, AttributeLayout.type(attribute), occurrences(shapeEntries))));
     return found;
   }
 
@@ -297,8 +297,8 @@ public final class AttributeColumns {
       if (rows.length > 0) {
         Bytes key = keys.at(AttributeLayout.key(attribute));
         ValueType type = AttributeLayout.type(attribute);
-        ValueRows ofValues = ValueRows.parents(rows, rowCount());
-        sink.accept(key, type, rows, () -> values(key, type, () -> rows.length, ofValues));
+        ValueRows valueRows = ValueRows.parents(rows, rowCount());
+        sink.accept(key, type, rows, () -> values(key, type, () -> rows.length, valueRows));
       }
     }
   }

@@ -136,9 +136,9 @@ public final class AttributeColumnsBuilder {
   }
 
   private int lookUp(byte[] source, int offset, int length) {
-    int known = keys.size();
+    int keysBefore = keys.size();
     int key = keys.add(source, offset, length);
-    if (key == known) {
+    if (key == keysBefore) {
       keyColumn.add(source, offset, length);
       if (key + 1 == followers.length) {
         followers = Arrays.copyOf(followers, 2 * followers.length);

@@ -75,8 +75,8 @@ public final class AttributeTerms {
     buffer[length++] = (byte) (value ? 1 : 0);
   }
 
-  private void begin(Bytes key, int more) {
-    int needed = key.length() + more;
+  private void begin(Bytes key, int extraBytes) {
+    int needed = key.length() + extraBytes;
     if (buffer.length < needed) {
       buffer = new byte[needed * 2];
     }

@@ -18,15 +18,15 @@ public final class LevelItems {
   private final long[] weights;
 
   /** The counting round in which each owner was last counted. */
-  private final int[] countedAt;
+  private final int[] countedInRound;
 
-  private int now;
+  private int round;
   private long counted;
 
   private LevelItems(int[] parents, long[] weights) {
     this.parents = parents;
     this.weights = weights;
-    this.countedAt = new int[weights.length];
+    this.countedInRound = new int[weights.length];
   }
 
   /** Returns weight 1 for each given item and 0 for the others, followed by one extra 0. */
@@ -73,11 +73,11 @@ public final class LevelItems {
 
   /** The weight of each given row. */
   public long[] weights(int[] rows) {
-    long[] ofRows = new long[rows.length];
+    long[] rowWeights = new long[rows.length];
     for (int i = 0; i < rows.length; i++) {
-      ofRows[i] = weight(rows[i]);
+      rowWeights[i] = weight(rows[i]);
     }
-    return ofRows;
+    return rowWeights;
   }
 
   /** Whether any given row has a non-zero weight. */
@@ -114,15 +114,15 @@ public final class LevelItems {
 
   /** Starts a new count of the items that have a field. */
   public void beginCount() {
-    now++;
+    round++;
     counted = 0;
   }
 
   /** Counts the items of the given owners, each at most once per count, and returns the total. */
   public long count(int[] owners) {
     for (int owner : owners) {
-      if (countedAt[owner] != now) {
-        countedAt[owner] = now;
+      if (countedInRound[owner] != round) {
+        countedInRound[owner] = round;
         counted += weights[owner];
       }
     }

@@ -14,7 +14,7 @@ final class ShapeRows implements ValueRows {
   private final BytesColumn shapes;
   private final int[] perShape;
   private final boolean isRepeated;
-  private @Nullable RowSet having;
+  private @Nullable RowSet rowsWithValues;
 
   /**
    * @param shapes the shape of each row
@@ -28,21 +28,21 @@ final class ShapeRows implements ValueRows {
 
   @Override
   public RowSet of(RowSet values) {
-    return isRepeated ? withAny(values) : having().ranked(values);
+    return isRepeated ? withAny(values) : rowsWithValues().ranked(values);
   }
 
   /** The rows that have at least one value; read-only. */
-  private RowSet having() {
-    if (having == null) {
-      having = shapes.in(RowSet.all(perShape.length).where(shape -> perShape[shape] > 0));
+  private RowSet rowsWithValues() {
+    if (rowsWithValues == null) {
+      rowsWithValues = shapes.in(RowSet.all(perShape.length).where(shape -> perShape[shape] > 0));
     }
-    return having;
+    return rowsWithValues;
   }
 
   /** The rows that have at least one of the values. Used if rows can have several. */
   private RowSet withAny(RowSet values) {
     RowSet rows = RowSet.none(shapes.count());
-    rows.or(having());
+    rows.or(rowsWithValues());
     int value = 0;
     for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
       int end = value + perShape[shapes.entryOf(row)];
@@ -58,7 +58,7 @@ final class ShapeRows implements ValueRows {
   @Override
   public int[] carry(int[] carried) {
     if (!isRepeated) {
-      return ValueRows.ranks(having()).carry(carried);
+      return ValueRows.ranks(rowsWithValues()).carry(carried);
     }
     int[] byRow = new int[shapes.count()];
     int value = 0;

@@ -82,7 +82,7 @@ public interface ValueRows {
     int[] parents = new int[total];
     int child = 0;
     for (int row = 0; row < childCounts.count(); row++) {
-      for (long left = childCounts.at(row); left > 0; left--) {
+      for (long remaining = childCounts.at(row); remaining > 0; remaining--) {
         parents[child++] = row;
       }
     }

@@ -43,8 +43,8 @@ public enum ValueType {
   }
 
   /** The storage type for a value type in a request. */
-  public static ValueType of(AnyValueType sent) {
-    return switch (sent) {
+  public static ValueType of(AnyValueType requestType) {
+    return switch (requestType) {
       case EMPTY -> EMPTY;
       case STRING -> STRING;
       case BOOL -> BOOL;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates low-priority threads. Under CPU contention, a normal thread gets nine times as much CPU
- * time as one of these. A thread that works on one query for long drops to the lowest priority, and
+ * time as one of these. A thread that spends a long time on one query drops to the lowest priority, and
  * exits after that task. On Linux, Java's thread priorities have no effect without a JVM option, so
  * this class calls {@code setpriority}. On other systems the threads have normal priority.
  * Thread-safe.
@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 public final class LowPriorityThreads implements ThreadFactory {
 
   /** The priority of the current thread; null if this factory did not create it. */
-  private static final ThreadLocal<@Nullable Yield> CURRENT = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable Priority> CURRENT = new ThreadLocal<>();
 
-  private enum Yield {
+  private enum Priority {
     TO_ORDINARY(10),
     TO_ALL(19);
 
     /** The nice value. Each step reduces the scheduling weight by a fifth. */
     final int niceness;
 
-    Yield(int niceness) {
+    Priority(int niceness) {
       this.niceness = niceness;
     }
   }
@@ -54,24 +54,24 @@ public final class LowPriorityThreads implements ThreadFactory {
   @Override
   public Thread newThread(Runnable task) {
     return threads.newThread(() -> {
-      lowerPriority(Yield.TO_ORDINARY);
+      lowerPriority(Priority.TO_ORDINARY);
       try {
         task.run();
-      } catch (SpentThreadException e) {
+      } catch (RetireThreadException e) {
         // The pool has started a replacement thread.
       }
     });
   }
 
-  private static void lowerPriority(Yield next) {
+  private static void lowerPriority(Priority next) {
     CURRENT.set(next);
     SystemPriority.lower(next.niceness);
   }
 
   /** Drops to the lowest priority; call during long work. No effect on other factories' threads. */
   public static void yieldToAll() {
-    if (CURRENT.get() == Yield.TO_ORDINARY) {
-      lowerPriority(Yield.TO_ALL);
+    if (CURRENT.get() == Priority.TO_ORDINARY) {
+      lowerPriority(Priority.TO_ALL);
     }
   }
 
@@ -80,16 +80,16 @@ public final class LowPriorityThreads implements ThreadFactory {
    * root privileges. The pool calls this after each task.
    */
   public static void endIfYieldingToAll() {
-    if (CURRENT.get() == Yield.TO_ALL) {
-      throw new SpentThreadException();
+    if (CURRENT.get() == Priority.TO_ALL) {
+      throw new RetireThreadException();
     }
   }
 
   /** Terminates a pool thread. */
-  private static final class SpentThreadException extends RuntimeException {
+  private static final class RetireThreadException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    SpentThreadException() {
+    RetireThreadException() {
       super("thread dropped to the lowest CPU priority", null, false, false);
     }
   }
@@ -97,7 +97,7 @@ public final class LowPriorityThreads implements ThreadFactory {
   /** The native {@code setpriority} function, looked up when the first thread starts. */
   private static final class SystemPriority {
 
-    private static final int OF_PROCESS = 0;
+    private static final int PRIO_PROCESS = 0;
 
     /** Selects the caller. On Linux, this affects only the calling thread. */
     private static final int CALLER = 0;
@@ -129,7 +129,7 @@ public final class LowPriorityThreads implements ThreadFactory {
     static void lower(int niceness) {
       if (SET.isPresent()) {
         try {
-          int ignored = (int) SET.get().invokeExact(OF_PROCESS, CALLER, niceness);
+          int ignored = (int) SET.get().invokeExact(PRIO_PROCESS, CALLER, niceness);
         } catch (Throwable e) {
           throw new IllegalStateException(
               "cannot call setpriority to lower the thread priority", e);

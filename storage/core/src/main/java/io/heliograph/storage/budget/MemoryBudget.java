@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryBudget {
 
   private final long limitBytes;
-  private final @Nullable MemoryBudget whole;
+  private final @Nullable MemoryBudget parent;
   private final AtomicLong used = new AtomicLong();
   private final ConcurrentMap<String, AtomicLong> byTag = new ConcurrentHashMap<>();
 
@@ -25,10 +25,10 @@ public final class MemoryBudget {
     this(limitBytes, null);
   }
 
-  private MemoryBudget(long limitBytes, @Nullable MemoryBudget whole) {
+  private MemoryBudget(long limitBytes, @Nullable MemoryBudget parent) {
     checkArgument(limitBytes > 0, "invalid memory limit: %s (expected: > 0)", limitBytes);
     this.limitBytes = limitBytes;
-    this.whole = whole;
+    this.parent = parent;
   }
 
   /** Creates a child budget, for callers that may use only part of this one. */
@@ -39,25 +39,25 @@ public final class MemoryBudget {
   /** Reserves {@code bytes} for {@code tag}; returns false if that would exceed the limit. */
   public boolean tryReserve(String tag, long bytes) {
     assert bytes >= 0 : "bytes: " + bytes + " (expected: >= 0)";
-    if (!take(tag, bytes)) {
+    if (!tryReserveTagged(tag, bytes)) {
       return false;
     }
-    if (whole != null && !whole.tryReserve(tag, bytes)) {
+    if (parent != null && !parent.tryReserve(tag, bytes)) {
       releaseTagged(tag, bytes);
       return false;
     }
     return true;
   }
 
-  private boolean take(String tag, long bytes) {
-    long now = used.get();
-    while (bytes <= limitBytes - now) {
-      long seen = used.compareAndExchange(now, now + bytes);
-      if (seen == now) {
+  private boolean tryReserveTagged(String tag, long bytes) {
+    long current = used.get();
+    while (bytes <= limitBytes - current) {
+      long seen = used.compareAndExchange(current, current + bytes);
+      if (seen == current) {
         tag(tag).addAndGet(bytes);
         return true;
       }
-      now = seen;
+      current = seen;
     }
     return false;
   }
@@ -82,15 +82,15 @@ public final class MemoryBudget {
 
   public void release(String tag, long bytes) {
     releaseTagged(tag, bytes);
-    if (whole != null) {
-      whole.release(tag, bytes);
+    if (parent != null) {
+      parent.release(tag, bytes);
     }
   }
 
   private void releaseTagged(String tag, long bytes) {
     used.addAndGet(-bytes);
-    long left = tag(tag).addAndGet(-bytes);
-    assert left >= 0 : "released more than reserved: " + tag;
+    long remaining = tag(tag).addAndGet(-bytes);
+    assert remaining >= 0 : "released more than reserved: " + tag;
   }
 
   private AtomicLong tag(String tag) {
@@ -99,7 +99,7 @@ public final class MemoryBudget {
 
   private long freeBytes() {
     long free = limitBytes - used.get();
-    return whole == null ? free : Math.min(free, whole.freeBytes());
+    return parent == null ? free : Math.min(free, parent.freeBytes());
   }
 
   public long usedBytes() {

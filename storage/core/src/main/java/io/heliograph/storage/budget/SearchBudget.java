@@ -23,7 +23,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   private static final String TAG = "search";
 
   /** A search that runs longer than this drops to the lowest CPU priority. */
-  private static final long LONG_NANOS = 1_000_000_000;
+  private static final long LONG_SEARCH_NANOS = 1_000_000_000;
 
   /**
    * The limits of one search.
@@ -166,10 +166,10 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   }
 
   private SearchBudgetExceededException exceeded(String subject, Object limit) {
-    return new SearchBudgetExceededException(note(subject, limit));
+    return new SearchBudgetExceededException(recordExceeded(subject, limit));
   }
 
-  private String note(String subject, Object limit) {
+  private String recordExceeded(String subject, Object limit) {
     String message = "search " + subject + " limit exceeded (" + limit + "); narrow the query";
     exceeded = message;
     return message;
@@ -186,11 +186,11 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
    * itself, and the queue must not keep their results in memory.
    */
   public void fork(Runnable part) {
-    WeakReference<Runnable> wanted = new WeakReference<>(part);
+    WeakReference<Runnable> reference = new WeakReference<>(part);
     threads.execute(() -> {
-      Runnable held = wanted.get();
-      if (held != null) {
-        held.run();
+      Runnable task = reference.get();
+      if (task != null) {
+        task.run();
       }
     });
   }
@@ -210,7 +210,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     if (nanos > limit) {
       throw exceeded("time", HumanUnits.duration(Duration.ofNanos(limit)));
     }
-    if (nanos > LONG_NANOS) {
+    if (nanos > LONG_SEARCH_NANOS) {
       LowPriorityThreads.yieldToAll();
     }
   }
@@ -223,7 +223,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   @Override
   public void reserve(long bytes) {
     if (!add(reservedBytes, bytes, limits.memoryBytes())) {
-      throw new CapacityExceededException(note("memory", HumanUnits.size(limits.memoryBytes())));
+      throw new CapacityExceededException(recordExceeded("memory", HumanUnits.size(limits.memoryBytes())));
     }
     try {
       memory.reserve(TAG, bytes);
@@ -242,15 +242,15 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   /** Releases reserved memory. */
   public void release(long bytes) {
     long before =
-        reservedBytes.getAndAccumulate(bytes, (reserved, given) -> Math.max(0, reserved - given));
+        reservedBytes.getAndAccumulate(bytes, (reserved, released) -> Math.max(0, reserved - released));
     memory.release(TAG, Math.min(before, bytes));
   }
 
   /** Adds to the counter, or returns false if that would exceed the limit. */
-  private static boolean add(AtomicLong used, long more, long limit) {
+  private static boolean add(AtomicLong used, long amount, long limit) {
     long before = used.get();
-    while (more <= limit - before) {
-      long seen = used.compareAndExchange(before, before + more);
+    while (amount <= limit - before) {
+      long seen = used.compareAndExchange(before, before + amount);
       if (seen == before) {
         return true;
       }

@@ -59,7 +59,7 @@ public final class TenantBuckets {
     TokenBucket shared = named.get(OTHERS);
     return own != null || shared == null
         ? Optional.ofNullable(own)
-        : Optional.of(ofOther(tenant, shared));
+        : Optional.of(defaultRateBucket(tenant, shared));
   }
 
   /** The tenants' tokens per second on this server since the last call, for the other servers. */
@@ -76,15 +76,15 @@ public final class TenantBuckets {
    * Limits each tenant to this server's share of its rate.
    *
    * @param own the last result of {@link #takeDemand}
-   * @param ofOthers the demand of each other server
+   * @param peerDemands the demand of each other server
    */
-  public void share(Map<String, Long> own, List<Map<String, Long>> ofOthers) {
-    otherServers = ofOthers.size();
+  public void share(Map<String, Long> own, List<Map<String, Long>> peerDemands) {
+    otherServers = peerDemands.size();
     all()
         .forEach((tenant, bucket) ->
             bucket.share(
                 own.getOrDefault(tenant, 0L),
-                ofOthers.stream().mapToLong(demand -> demand.getOrDefault(tenant, 0L)).toArray()));
+                peerDemands.stream().mapToLong(demand -> demand.getOrDefault(tenant, 0L)).toArray()));
   }
 
   private Map<String, TokenBucket> all() {
@@ -95,7 +95,7 @@ public final class TenantBuckets {
     return all;
   }
 
-  private TokenBucket ofOther(String tenant, TokenBucket shared) {
+  private TokenBucket defaultRateBucket(String tenant, TokenBucket shared) {
     synchronized (others) {
       TokenBucket bucket = others.get(tenant);
       if (bucket != null) {

@@ -128,17 +128,17 @@ public final class TokenBucket {
     long[] ascending = Arrays.copyOf(others, others.length + 1);
     ascending[others.length] = own;
     Arrays.sort(ascending);
-    double left = (double) tokensPerSecond;
-    int met = 0;
-    while (met < ascending.length && (double) ascending[met] <= left / (ascending.length - met)) {
-      left -= (double) ascending[met++];
+    double remaining = (double) tokensPerSecond;
+    int satisfied = 0;
+    while (satisfied < ascending.length && (double) ascending[satisfied] <= remaining / (ascending.length - satisfied)) {
+      remaining -= (double) ascending[satisfied++];
     }
     synchronized (lock) {
       fill();
       setShare(
-          met == ascending.length
-              ? (double) own + left / ascending.length
-              : Math.min((double) own, left / (ascending.length - met)),
+          satisfied == ascending.length
+              ? (double) own + remaining / ascending.length
+              : Math.min((double) own, remaining / (ascending.length - satisfied)),
           ascending.length);
     }
   }

@@ -79,14 +79,14 @@ public final class ChangeTracker {
   }
 
   /** The changes of a tenant from an earlier {@link #version} to the current one. */
-  public synchronized DataChanges since(String tenant, long earlier) {
-    long now = version(tenant);
-    if (earlier < resetVersion) {
-      return new DataChanges(now, ImmutableRangeSet.of(Range.all()), true);
+  public synchronized DataChanges since(String tenant, long sinceVersion) {
+    long currentVersion = version(tenant);
+    if (sinceVersion < resetVersion) {
+      return new DataChanges(currentVersion, ImmutableRangeSet.of(Range.all()), true);
     }
     TenantChanges changes = tenants.get(tenant);
     return changes == null
-        ? new DataChanges(now, ImmutableRangeSet.of(), false)
-        : new DataChanges(now, changes.versions.after(earlier), earlier < changes.removalVersion);
+        ? new DataChanges(currentVersion, ImmutableRangeSet.of(), false)
+        : new DataChanges(currentVersion, changes.versions.after(sinceVersion), sinceVersion < changes.removalVersion);
   }
 }

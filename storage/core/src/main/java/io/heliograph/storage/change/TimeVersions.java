@@ -41,8 +41,8 @@ final class TimeVersions {
     ImmutableRangeSet.Builder<Long> changed = ImmutableRangeSet.builder();
     versions
         .asMapOfRanges()
-        .forEach((times, ofTimes) -> {
-          if (ofTimes > version) {
+        .forEach((times, changeVersion) -> {
+          if (changeVersion > version) {
             changed.add(times);
           }
         });
@@ -50,7 +50,7 @@ final class TimeVersions {
   }
 
   /** Merges the pairs that are shortest for their age, so recent changes stay precise. */
-  private void coarsen(long now) {
+  private void coarsen(long currentVersion) {
     List<Change> changes = new ArrayList<>();
     versions.asMapOfRanges().forEach((times, version) -> changes.add(new Change(times, version)));
     List<Change> pairs =
@@ -60,7 +60,7 @@ final class TimeVersions {
     BitSet isMerged = new BitSet();
     IntStream.range(0, pairs.size())
         .boxed()
-        .sorted(Comparator.comparingDouble(pair -> lengthPerAge(pairs.get(pair), now)))
+        .sorted(Comparator.comparingDouble(pair -> lengthPerAge(pairs.get(pair), currentVersion)))
         .limit(RANGES_MAX / 4)
         .forEachOrdered(pair -> {
           if (!isMerged.get(pair) && !isMerged.get(pair + 1)) {
@@ -74,8 +74,8 @@ final class TimeVersions {
     return new Change(first.times.span(second.times), Math.max(first.version, second.version));
   }
 
-  private static double lengthPerAge(Change change, long now) {
+  private static double lengthPerAge(Change change, long currentVersion) {
     double length = (double) change.times.upperEndpoint() - (double) change.times.lowerEndpoint();
-    return length / (double) (now - change.version + 1);
+    return length / (double) (currentVersion - change.version + 1);
   }
 }

@@ -81,13 +81,13 @@ public final class ValueCounter {
    * @param weights the weight of each owner
    */
   public void countOwners(ValueCodes codes, int[] owners, long[] weights) {
-    Representatives equal = new Representatives(codes);
+    Representatives representatives = new Representatives(codes);
     long[] sums = new long[codes.limit()];
     int[] lastOwners = new int[sums.length];
     Arrays.fill(lastOwners, UNKNOWN);
     for (int index = 0; index < owners.length; index++) {
       int owner = owners[index];
-      int code = weights[owner] == 0 ? NOT_WANTED : equal.of(codes.code(index));
+      int code = weights[owner] == 0 ? NOT_WANTED : representatives.of(codes.code(index));
       if (code != NOT_WANTED && lastOwners[code] != owner) {
         lastOwners[code] = owner;
         sums[code] += weights[owner];
@@ -126,9 +126,9 @@ public final class ValueCounter {
     }
 
     private int find(BytesColumn column, int entry) {
-      int known = distinct.size();
+      int sizeBefore = distinct.size();
       int number = distinct.add(column.data(), column.start(entry), column.length(entry));
-      if (number == known) {
+      if (number == sizeBefore) {
         byDistinct[number] = entry;
       }
       return byDistinct[number];

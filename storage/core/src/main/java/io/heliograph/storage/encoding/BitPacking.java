@@ -88,13 +88,13 @@ public final class BitPacking {
       Arrays.fill(numbers, from, from + count, base);
       return;
     }
-    int whole = inWholeWords(bytes, start, count, width);
+    int wholeWordCount = inWholeWords(bytes, start, count, width);
     if (width <= FOUR_IN_WORD_WIDTH) {
-      unpackFours(bytes, start, numbers, from, whole, width, base);
+      unpackFours(bytes, start, numbers, from, wholeWordCount, width, base);
     } else {
-      unpackOnes(bytes, start, numbers, from, whole, width, base);
+      unpackOnes(bytes, start, numbers, from, wholeWordCount, width, base);
     }
-    for (int i = whole; i < count; i++) {
+    for (int i = wholeWordCount; i < count; i++) {
       numbers[from + i] = base + at(bytes, start, i, width);
     }
   }
@@ -107,13 +107,13 @@ public final class BitPacking {
       ByteInput in, long[] numbers, int from, int count, int width, long base) {
     int start = in.skip(sizeBytes(count, width));
     byte[] bytes = in.array();
-    int whole = inWholeWords(bytes, start, count, width);
+    int wholeWordCount = inWholeWords(bytes, start, count, width);
     if (width <= FOUR_IN_WORD_WIDTH) {
-      sumFours(bytes, start, numbers, from, whole, width, base);
+      sumFours(bytes, start, numbers, from, wholeWordCount, width, base);
     } else {
-      sumOnes(bytes, start, numbers, from, whole, width, base);
+      sumOnes(bytes, start, numbers, from, wholeWordCount, width, base);
     }
-    for (int i = whole; i < count; i++) {
+    for (int i = wholeWordCount; i < count; i++) {
       long difference = base + at(bytes, start, i, width);
       numbers[from + i] = numbers[from + i - 1] + difference;
     }
@@ -128,8 +128,8 @@ public final class BitPacking {
     if (width > ONE_WORD_WIDTH || available <= 0) {
       return 0;
     }
-    int whole = available >= sizeBytes(count, width) ? count : Byte.SIZE * available / width;
-    return whole & -FOUR;
+    int wholeWordCount = available >= sizeBytes(count, width) ? count : Byte.SIZE * available / width;
+    return wholeWordCount & -FOUR;
   }
 
   /** The 64 bits at {@code bytes[at]}. */

@@ -43,9 +43,9 @@ public final class ByteOutput {
     length = 0;
   }
 
-  /** Makes room for {@code more} bytes, so that the array may be written to directly. */
-  public byte[] reserve(int more) {
-    int needed = Math.addExact(length, more);
+  /** Makes room for {@code extraBytes} bytes, so that the array may be written to directly. */
+  public byte[] reserve(int extraBytes) {
+    int needed = Math.addExact(length, extraBytes);
     if (needed > array.length) {
       array = Arrays.copyOf(array, Growth.size(array.length, needed));
     }
@@ -53,8 +53,8 @@ public final class ByteOutput {
   }
 
   /** Advances the length past bytes that were written directly to the array. */
-  public void advance(int more) {
-    length += more;
+  public void advance(int extraBytes) {
+    length += extraBytes;
     assert length <= array.length : "advanced beyond what was reserved";
   }
 

@@ -12,10 +12,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 public final class Decompression {
 
   /** The pool size. Additional concurrent readers create temporary contexts. */
-  private static final int KEPT = 16;
+  private static final int POOL_SIZE = 16;
 
   private static final ArrayBlockingQueue<ZstdDecompressCtx> CONTEXTS =
-      new ArrayBlockingQueue<>(KEPT);
+      new ArrayBlockingQueue<>(POOL_SIZE);
 
   private Decompression() {}
 
@@ -27,10 +27,10 @@ public final class Decompression {
    */
   public static byte[] decompress(ByteInput in, int length, int rawLength) {
     int start = in.skip(length);
-    long known = Zstd.getFrameContentSize(in.array(), start, length);
-    if (known != rawLength) {
+    long frameContentSize = Zstd.getFrameContentSize(in.array(), start, length);
+    if (frameContentSize != rawLength) {
       throw new CorruptBytesException(
-          "wrong decompressed length: " + rawLength + " (expected: " + known + ")");
+          "wrong decompressed length: " + rawLength + " (expected: " + frameContentSize + ")");
     }
     byte[] raw = new byte[rawLength];
     decompress(in.array(), start, length, raw, 0, rawLength);
@@ -41,23 +41,23 @@ public final class Decompression {
       byte[] source, int offset, int length, byte[] target, int targetOffset, int targetLength) {
     ZstdDecompressCtx pooled = CONTEXTS.poll();
     ZstdDecompressCtx context = pooled == null ? new ZstdDecompressCtx() : pooled;
-    boolean kept = false;
+    boolean isReturnedToPool = false;
     try {
-      int done =
+      int decompressedBytes =
           context.decompressByteArray(target, targetOffset, targetLength, source, offset, length);
-      if (done != targetLength) {
+      if (decompressedBytes != targetLength) {
         throw new CorruptBytesException(
             "zstd data decompressed to the wrong size: "
-                + done
+                + decompressedBytes
                 + " bytes (expected: "
                 + targetLength
                 + ")");
       }
-      kept = CONTEXTS.offer(context);
+      isReturnedToPool = CONTEXTS.offer(context);
     } catch (ZstdException e) {
       throw new CorruptBytesException("cannot decompress zstd data: " + e.getMessage());
     } finally {
-      if (!kept) {
+      if (!isReturnedToPool) {
         context.close();
       }
     }

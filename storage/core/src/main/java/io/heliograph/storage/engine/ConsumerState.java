@@ -9,7 +9,7 @@ import java.util.List;
  */
 public interface ConsumerState {
 
-  /** The notes of a store without a log. */
+  /** The state of a store without a log. */
   ConsumerState NONE =
       new ConsumerState() {
         @Override

@@ -88,20 +88,20 @@ final class LaneStripes<R extends StripeRows> implements Stripe.Owner {
    *
    * @param canWrite false to postpone the checkpoints
    */
-  void work(Instant now, boolean canWrite) {
+  void work(Instant currentShortages, boolean canWrite) {
     flushIfMemoryIsLow();
     for (Stripe<R> stripe : stripes) {
       if (canWrite) {
-        stripe.checkpointIfDue(now);
+        stripe.checkpointIfDue(currentShortages);
       }
       stripe.collectSealed();
     }
   }
 
   private void flushIfMemoryIsLow() {
-    long now = shortages.get();
-    if (now != shortagesSeen) {
-      shortagesSeen = now;
+    long currentShortages = shortages.get();
+    if (currentShortages != shortagesSeen) {
+      shortagesSeen = currentShortages;
       stripes.forEach(Stripe::cut);
     }
   }

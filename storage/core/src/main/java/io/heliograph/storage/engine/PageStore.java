@@ -73,7 +73,7 @@ import java.util.function.Predicate;
 public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /** How often the consumer waits for busy lanes in order to run store-wide maintenance. */
-  private static final long DECISION_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long MAINTENANCE_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** Free space that the store's manifest needs. Writing it lets the log delete segments. */
   private static final long MANIFEST_BYTES = 64 << 10;
@@ -95,7 +95,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   /** The log's time, derived from the frames received since the store was opened. */
   private OptionalLong logUnixNanos = OptionalLong.empty();
 
-  private long decidedNanos;
+  private long lastMaintenanceNanos;
   private boolean wasDiskFull;
   private boolean needsSealingRetry;
 
@@ -113,7 +113,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     this.views =
         new StoreViews<>(
             stripes, position, notes, environment.pagesAtOnce(), environment.columnCache());
-    this.decidedNanos = environment.nanoTime().getAsLong();
+    this.lastMaintenanceNanos = environment.nanoTime().getAsLong();
   }
 
   /**
@@ -270,9 +270,9 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
       throw new CapacityExceededException(
           "too many tenants: " + tenants().size() + " (expected: <= " + config.maxTenants() + ")");
     }
-    Stripe<R> made = newStripe(key, 0);
-    stripes.put(key, made);
-    return made;
+    Stripe<R> created = newStripe(key, 0);
+    stripes.put(key, created);
+    return created;
   }
 
   /**
@@ -312,10 +312,10 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
    * Makes everything applied so far visible to new snapshots, once all lanes have caught up. Called
    * on the consumer thread for each batch.
    *
-   * @param then called by one of the lanes when the data is visible; calls are sequential and in
+   * @param onVisible called by one of the lanes when the data is visible; calls are sequential and in
    *     order
    */
-  public void publish(Consumer<LogEnds> then) {
+  public void publish(Consumer<LogEnds> onVisible) {
     LogEnds ends = position.applied();
     Queue<Map.Entry<String, WrittenTimes>> written = new ConcurrentLinkedQueue<>();
     lanes.submitToAll(
@@ -329,7 +329,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
           views.show(ends);
           // Not earlier: a search skips the rows of frames that some lane has not published.
           written.forEach(times -> changes().added(times.getKey(), times.getValue()));
-          then.accept(ends);
+          onVisible.accept(ends);
         });
   }
 
@@ -377,17 +377,17 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     if (deletions.hasWork(nowNanos)
         || lanes.handOver()
         || evictions.hasWork()
-        || nowNanos - decidedNanos >= DECISION_INTERVAL_NANOS) {
+        || nowNanos - lastMaintenanceNanos >= MAINTENANCE_INTERVAL_NANOS) {
       lanes.await();
-      decidedNanos = nowNanos;
-      decide(now);
+      lastMaintenanceNanos = nowNanos;
+      runMaintenance(now);
     }
   }
 
   /** Runs store-wide maintenance. All lanes must be idle. */
-  private void decide(Instant now) {
+  private void runMaintenance(Instant now) {
     evictions.step();
-    deletions.step(decidedNanos);
+    deletions.step(lastMaintenanceNanos);
     dropExpired();
     watchSealing();
     if (position.isDue(now) && disk().freeBytes() >= MANIFEST_BYTES) {
@@ -409,12 +409,12 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
    */
   public CompletableFuture<DeletedRows> delete(
       String tenant, LogPosition end, PageEdit edit, Runnable whenDone) {
-    List<Stripe<R>> hit =
+    List<Stripe<R>> affected =
         views.stripesOf(tenant).stream()
             .filter(stripe -> stripe.logPartition() == end.partition())
             .toList();
     Deletion deletion =
-        new Deletion(new Deletion.Rows(tenant, end, edit), hit, environment.clock(), whenDone);
+        new Deletion(new Deletion.Rows(tenant, end, edit), affected, environment.clock(), whenDone);
     deletions.add(deletion);
     return deletion.outcome().thenApply(rows -> new DeletedRows(rows, views.missing(tenant)));
   }

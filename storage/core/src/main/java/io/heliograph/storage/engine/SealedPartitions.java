@@ -141,19 +141,19 @@ final class SealedPartitions implements SealedStore {
     }
   }
 
-  private static void checkCopy(PartitionManifest copy, PartitionManifest own) {
+  private static void checkCopy(PartitionManifest copy, PartitionManifest local) {
     checkArgument(
-        describe(copy).equals(describe(own)),
+        describe(copy).equals(describe(local)),
         "summary belongs to another partition: %s (expected: %s)",
         describe(copy),
-        describe(own));
+        describe(local));
     long rows = copy.state().rows();
-    long ownRows = own.state().rows();
+    long localRows = local.state().rows();
     checkArgument(
-        own.remote().isPresent() ? rows <= ownRows : rows == ownRows,
+        local.remote().isPresent() ? rows <= localRows : rows == localRows,
         "summary has the wrong row count: %s (expected: %s)",
         rows,
-        ownRows);
+        localRows);
   }
 
   private static String describe(PartitionManifest manifest) {

@@ -76,16 +76,16 @@ final class StoreLanes<R extends StripeRows> {
   /**
    * Submits a step to every lane.
    *
-   * @param then run by the last lane to finish the step; these callbacks never overlap and run in
+   * @param onFinished run by the last lane to finish the step; these callbacks never overlap and run in
    *     order
    */
-  void submitToAll(Consumer<LaneStripes<R>> step, Runnable then) {
+  void submitToAll(Consumer<LaneStripes<R>> step, Runnable onFinished) {
     lane(0);
-    AtomicInteger left = new AtomicInteger(lanes.size());
+    AtomicInteger remaining = new AtomicInteger(lanes.size());
     each(lane -> {
       step.accept(lane);
-      if (left.decrementAndGet() == 0) {
-        then.run();
+      if (remaining.decrementAndGet() == 0) {
+        onFinished.run();
       }
     });
     work.handOver();

@@ -47,7 +47,7 @@ final class StorePosition {
   /** Whether the consumer's notes have changed, even if the position has not. */
   private boolean areNotesStale;
 
-  private Instant written = Instant.EPOCH;
+  private Instant lastWriteTime = Instant.EPOCH;
 
   StorePosition(StoreSetup setup, ConsumerState notes) {
     this.setup = setup;
@@ -108,7 +108,7 @@ final class StorePosition {
   boolean isDue(Instant now) {
     boolean isFar = applied().frames() - committed.frames() >= UNRECORDED_FRAMES_MAX;
     Duration interval = isFar ? setup.config().checkpointInterval() : UNRECORDED_TIME_MAX;
-    return isStale || Intervals.isOver(written, interval, now);
+    return isStale || Intervals.isOver(lastWriteTime, interval, now);
   }
 
   /**
@@ -128,7 +128,7 @@ final class StorePosition {
     }
     isStale = false;
     areNotesStale = false;
-    written = setup.environment().clock().instant();
+    lastWriteTime = setup.environment().clock().instant();
   }
 
   private static Map<Integer, Long> offsets(LogEnds ends) {

@@ -35,7 +35,7 @@ final class StoreViews<R extends StripeRows> {
    * @param end the offset after the last frame
    * @param reason the reason why results are incomplete until then
    */
-  private record Awaited(long end, String reason) {}
+  private record Backlog(long end, String reason) {}
 
   private final ConcurrentNavigableMap<StripeKey, Stripe<R>> stripes;
   private final StorePosition position;
@@ -44,7 +44,7 @@ final class StoreViews<R extends StripeRows> {
   private final ColumnCache columnCache;
 
   /** The backlog of each log partition since the store was opened. */
-  private final Map<Integer, Awaited> awaited = new ConcurrentHashMap<>();
+  private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
 
   private volatile List<QuarantinedPartition> corrupt = List.of();
   private volatile List<String> manifestCorruption = List.of();
@@ -68,9 +68,9 @@ final class StoreViews<R extends StripeRows> {
   }
 
   /** Records the corruption found when the store was opened or rolled back. */
-  void found(List<QuarantinedPartition> partitions, List<String> ofManifest) {
+  void found(List<QuarantinedPartition> partitions, List<String> manifestErrors) {
     corrupt = partitions;
-    manifestCorruption = ofManifest;
+    manifestCorruption = manifestErrors;
   }
 
   /** Records that all stripes have published these frames. */
@@ -80,7 +80,7 @@ final class StoreViews<R extends StripeRows> {
 
   /** See {@link PageStore#behind}. */
   void behind(int logPartition, long end, String reason) {
-    awaited.put(logPartition, new Awaited(end, reason));
+    backlogs.put(logPartition, new Backlog(end, reason));
   }
 
   LogEnds visible() {
@@ -120,10 +120,10 @@ final class StoreViews<R extends StripeRows> {
       ends = ends.reaching(committed);
     }
     Map<Stripe<R>, StripeView> views = views(tenant, isRead);
-    for (Map.Entry<Stripe<R>, StripeView> shown : views.entrySet()) {
+    for (Map.Entry<Stripe<R>, StripeView> entry : views.entrySet()) {
       // With several lanes, one lane's position does not imply that of the others.
-      if (shown.getKey().lane().equals(Lane.ONLY)) {
-        StripeView view = shown.getValue();
+      if (entry.getKey().lane().equals(Lane.ONLY)) {
+        StripeView view = entry.getValue();
         ends = ends.reaching(new LogPosition(view.logPartition(), view.applied()));
       }
     }
@@ -133,16 +133,16 @@ final class StoreViews<R extends StripeRows> {
 
   private Map<Stripe<R>, StripeView> views(String tenant, Predicate<Lane> isRead) {
     while (true) {
-      List<Stripe<R>> now =
+      List<Stripe<R>> selected =
           stripesOf(tenant).stream().filter(stripe -> isRead.test(stripe.lane())).toList();
       Map<Stripe<R>, StripeView> views = new LinkedHashMap<>();
-      for (Stripe<R> stripe : now) {
+      for (Stripe<R> stripe : selected) {
         StripeView view = stripe.view();
         if (view != null) {
           views.put(stripe, view);
         }
       }
-      if (views.size() == now.size()) {
+      if (views.size() == selected.size()) {
         return views;
       }
       // A rollback has replaced one of the stripes.
@@ -156,7 +156,7 @@ final class StoreViews<R extends StripeRows> {
   List<String> missing(String tenant) {
     List<String> missing = new ArrayList<>(manifestCorruption);
     LogEnds seen = visible;
-    awaited.forEach((partition, frames) -> {
+    backlogs.forEach((partition, frames) -> {
       if (seen.end(partition) < frames.end() && !missing.contains(frames.reason())) {
         missing.add(frames.reason());
       }

@@ -41,24 +41,24 @@ final class ChannelFile implements ReadableFile {
 
   @Override
   public void read(long position, byte[] target, int targetOffset, int length) {
-    int done =
+    int bytesRead =
         withChannel(
-            from -> readFully(from, position, ByteBuffer.wrap(target, targetOffset, length)));
-    if (done < length) {
+            source -> readFully(source, position, ByteBuffer.wrap(target, targetOffset, length)));
+    if (bytesRead < length) {
       throw new CorruptFileException(
-          path, position + done, "unexpected end of file at byte " + (position + done));
+          path, position + bytesRead, "unexpected end of file at byte " + (position + bytesRead));
     }
   }
 
-  private static int readFully(FileChannel from, long position, ByteBuffer into)
+  private static int readFully(FileChannel source, long position, ByteBuffer buffer)
       throws IOException {
-    int start = into.position();
-    while (into.hasRemaining()) {
-      if (from.read(into, position + into.position() - start) < 0) {
+    int start = buffer.position();
+    while (buffer.hasRemaining()) {
+      if (source.read(buffer, position + buffer.position() - start) < 0) {
         break;
       }
     }
-    return into.position() - start;
+    return buffer.position() - start;
   }
 
   private <T> T withChannel(ChannelCall<T> call) {

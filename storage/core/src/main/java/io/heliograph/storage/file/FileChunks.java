@@ -20,9 +20,9 @@ public final class FileChunks {
     long sizeBytes = file.sizeBytes();
     byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, sizeBytes)];
     CRC32C crc = new CRC32C();
-    for (long at = 0; at < sizeBytes; at += chunk.length) {
-      int length = (int) Math.min(chunk.length, sizeBytes - at);
-      file.read(at, chunk, 0, length);
+    for (long position = 0; position < sizeBytes; position += chunk.length) {
+      int length = (int) Math.min(chunk.length, sizeBytes - position);
+      file.read(position, chunk, 0, length);
       crc.update(chunk, 0, length);
       sink.take(chunk, length);
     }

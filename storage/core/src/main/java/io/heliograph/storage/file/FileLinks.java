@@ -156,7 +156,7 @@ public final class FileLinks {
         for (Path child : children(path)) {
           deleteTree(child);
         }
-      } catch (NoSuchFileException gone) {
+      } catch (NoSuchFileException alreadyDeleted) {
         return;
       }
     }

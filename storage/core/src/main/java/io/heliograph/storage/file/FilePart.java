@@ -5,19 +5,19 @@ import java.nio.file.Path;
 /** A byte range of another file, which it does not close. Equal only to itself. Thread-safe. */
 public final class FilePart implements ReadableFile {
 
-  private final ReadableFile whole;
+  private final ReadableFile parent;
   private final long offset;
   private final long sizeBytes;
 
-  public FilePart(ReadableFile whole, long offset, long sizeBytes) {
-    this.whole = whole;
+  public FilePart(ReadableFile parent, long offset, long sizeBytes) {
+    this.parent = parent;
     this.offset = offset;
     this.sizeBytes = sizeBytes;
   }
 
   @Override
   public Path path() {
-    return whole.path();
+    return parent.path();
   }
 
   @Override
@@ -31,7 +31,7 @@ public final class FilePart implements ReadableFile {
       throw new CorruptFileException(
           path(), offset + position, "unexpected end of file part at byte " + sizeBytes);
     }
-    whole.read(offset + position, target, targetOffset, length);
+    parent.read(offset + position, target, targetOffset, length);
   }
 
   @Override

@@ -74,11 +74,11 @@ public final class CandidateDerivation {
     };
   }
 
-  private Candidates anyForm(String text, Function<List<Bytes>, Candidates> ofWords) {
+  private Candidates anyForm(String text, Function<List<Bytes>, Candidates> candidatesForWords) {
     List<List<Bytes>> forms = tokenizer.indexedWords(Bytes.utf8(text));
     return forms.size() == 1
-        ? ofWords.apply(forms.getFirst())
-        : Candidates.anyOf(forms.stream().map(ofWords).toList());
+        ? candidatesForWords.apply(forms.getFirst())
+        : Candidates.anyOf(forms.stream().map(candidatesForWords).toList());
   }
 
   private Candidates compare(Field field, Filter.Comparison comparison, Value value) {
@@ -147,12 +147,12 @@ public final class CandidateDerivation {
   }
 
   private Candidates words(Field field, List<Bytes> words) {
-    Candidates ofField =
+    Candidates fieldCandidates =
         switch (field) {
           case Field.Intrinsic intrinsic -> fields.words(intrinsic.name(), words);
           case Field.Attribute attribute -> text(attribute);
         };
-    return Candidates.allOf(List.of(ofField, fields.errorWords().candidates(field, words)));
+    return Candidates.allOf(List.of(fieldCandidates, fields.errorWords().candidates(field, words)));
   }
 
   private Candidates wordPrefix(Field field, List<Bytes> words) {

@@ -145,30 +145,30 @@ public final class Deletion {
 
   /** Installs the written result. Returns empty if the next part can begin. */
   private Optional<Step> takeOver(Stripe<?> stripe) {
-    DeletionPart now = part;
-    if (now == null || (isWritten && failure != null)) {
+    DeletionPart current = part;
+    if (current == null || (isWritten && failure != null)) {
       return Optional.empty();
     }
     if (!isWritten) {
       return Optional.of(Step.IN_PROGRESS);
     }
-    DeletionPart.Progress progress = now.takeOver(stripe);
-    deletedRows += now.deletedRows();
+    DeletionPart.Progress progress = current.takeOver(stripe);
+    deletedRows += current.deletedRows();
     if (progress == DeletionPart.Progress.IN_PROGRESS) {
-      return write(stripe, now);
+      return write(stripe, current);
     }
     if (progress == DeletionPart.Progress.DONE) {
-      done.addAll(now.partitions());
+      done.addAll(current.partitions());
     }
     closePart();
-    return now.unread().map(this::leave);
+    return current.unread().map(this::skipUnread);
   }
 
-  private Step leave(DeletionPart.Unread left) {
-    unread.add(left.partition());
+  private Step skipUnread(DeletionPart.Unread skipped) {
+    unread.add(skipped.partition());
     String detail =
-        left.reason().getMessage() + "; the deletion will be retried until it completes";
-    outcome.completeExceptionally(new StorageUnavailableException(detail, left.reason()));
+        skipped.reason().getMessage() + "; the deletion will be retried until it completes";
+    outcome.completeExceptionally(new StorageUnavailableException(detail, skipped.reason()));
     return Step.UNREAD;
   }
 
@@ -247,10 +247,10 @@ public final class Deletion {
   }
 
   private void closePart() {
-    DeletionPart now = part;
+    DeletionPart current = part;
     part = null;
-    if (now != null) {
-      now.close();
+    if (current != null) {
+      current.close();
     }
   }
 

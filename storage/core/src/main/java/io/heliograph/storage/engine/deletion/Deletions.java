@@ -30,7 +30,7 @@ public final class Deletions {
   private final Queue<Paused> paused = new ArrayDeque<>();
 
   /** Abandoned deletions. They count as pending until resubmitted, before the next step. */
-  private final List<Deletion> givenUp = new ArrayList<>();
+  private final List<Deletion> abandoned = new ArrayList<>();
 
   public void add(Deletion deletion) {
     unfinished.add(deletion);
@@ -58,8 +58,8 @@ public final class Deletions {
 
   /** Runs one step of the first deletion. All lanes must be idle. */
   public void step(long nowNanos) {
-    unfinished.removeAll(givenUp);
-    givenUp.clear();
+    unfinished.removeAll(abandoned);
+    abandoned.clear();
     if (!working.isEmpty()) {
       switch (working.element().step()) {
         case IN_PROGRESS -> {}
@@ -84,7 +84,7 @@ public final class Deletions {
   public void close() {
     working.clear();
     paused.clear();
-    givenUp.addAll(unfinished);
+    abandoned.addAll(unfinished);
     unfinished.forEach(Deletion::close);
   }
 }

@@ -28,7 +28,7 @@ final class EvictedDeletionPart implements DeletionPart {
   private final long belowOffset;
   private final InstantSource clock;
   private final List<Path> cleared = new ArrayList<>();
-  private @Nullable SealedPartition hit;
+  private @Nullable SealedPartition matched;
   private @Nullable FetchedPartition copy;
   private @Nullable Unread unread;
   private long deletedRows;
@@ -54,9 +54,9 @@ final class EvictedDeletionPart implements DeletionPart {
   public void fetch() {
     for (SealedPartition partition : partitions) {
       PartitionReader reader = partition.reader();
-      if (hit == null && unread == null && reader.tryRetain()) {
+      if (matched == null && unread == null && reader.tryRetain()) {
         try {
-          look(partition);
+          scan(partition);
         } catch (CorruptFileException e) {
           unread = new Unread(reader.directory(), e);
         } finally {
@@ -66,11 +66,11 @@ final class EvictedDeletionPart implements DeletionPart {
     }
   }
 
-  private void look(SealedPartition partition) {
+  private void scan(SealedPartition partition) {
     requireOpen();
     if (PartitionRewriter.hasRows(partition.reader(), edit, belowOffset, this::requireOpen)) {
       copy = FetchedPartition.of(partition, this::requireOpen);
-      hit = partition;
+      matched = partition;
     } else {
       cleared.add(partition.reader().directory());
     }
@@ -98,7 +98,7 @@ final class EvictedDeletionPart implements DeletionPart {
 
   @Override
   public Progress takeOver(Stripe<?> stripe) {
-    SealedPartition stub = hit;
+    SealedPartition stub = matched;
     if (stub != null) {
       if (deletedRows > 0 && !stripe.replace(stub, DeletionPart.times(edit))) {
         // Retention has dropped the partition in the meantime.

@@ -110,7 +110,7 @@ public final class StoreDirectory {
       List<Path> tenants =
           PartitionDirectories.children(directory).stream().filter(Files::isDirectory).toList();
       for (Path tenant : tenants) {
-        found.look(tenant);
+        found.inspect(tenant);
       }
       if (!isManifestIntact) {
         StoreManifest.quarantine(directory);
@@ -161,7 +161,7 @@ public final class StoreDirectory {
   }
 
   /** Reads floors and checks the format versions of partitions. Changes nothing. */
-  private void look(Path tenantDirectory) throws IOException {
+  private void inspect(Path tenantDirectory) throws IOException {
     String tenant = TenantDirectory.tenant(tenantDirectory);
     for (Lane lane : Lane.in(tenantDirectory)) {
       Path directory = lane.directory(tenantDirectory);

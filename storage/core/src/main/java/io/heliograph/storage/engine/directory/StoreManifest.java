@@ -100,7 +100,7 @@ public record StoreManifest(LogEnds ends, LaneCount lanes, byte[] notes) {
     UnknownVersionException.check(file, version, VERSION_WITHOUT_LANES, VERSION);
     try {
       List<LogPosition> ends = new ArrayList<>();
-      for (int left = in.count(); left > 0; left--) {
+      for (int remaining = in.count(); remaining > 0; remaining--) {
         ends.add(new LogPosition(in.size(), in.varint()));
       }
       LaneCount lanes = version == VERSION ? new LaneCount(in.size(), in.varint()) : LaneCount.ONE;

@@ -32,7 +32,7 @@ public final class LaneWork {
    * The maximum lag of a lane. Span lanes write pages in bursts, and the other lanes need enough
    * queued work during a burst.
    */
-  private static final long BEHIND_BYTES_MAX = 48 << 20;
+  private static final long LAG_BYTES_MAX = 48 << 20;
 
   /** A submitted batch. */
   private record Batch(CountDownLatch lanesLeft, @Nullable ByteBuffer payloads, long sizeBytes) {}
@@ -101,7 +101,7 @@ public final class LaneWork {
 
   /** Submits the added steps to the lanes. Blocks if a lane lags too far behind. */
   public void handOver() {
-    while (!inFlight.isEmpty() && (inFlightBytes >= BEHIND_BYTES_MAX || isOldestDone())) {
+    while (!inFlight.isEmpty() && (inFlightBytes >= LAG_BYTES_MAX || isOldestDone())) {
       awaitOldest();
     }
     if (collectedSteps > 0) {
@@ -121,12 +121,12 @@ public final class LaneWork {
     for (int lane = 0; lane < collected.size(); lane++) {
       if (!collected.get(lane).isEmpty()) {
         List<Runnable> steps = collected.set(lane, new ArrayList<>());
-        executors.get(lane).execute(() -> make(steps, lanesLeft));
+        executors.get(lane).execute(() -> runSteps(steps, lanesLeft));
       }
     }
   }
 
-  private void make(List<Runnable> steps, CountDownLatch lanesLeft) {
+  private void runSteps(List<Runnable> steps, CountDownLatch lanesLeft) {
     try {
       for (int i = 0; i < steps.size() && failure.get() == null; i++) {
         steps.get(i).run();

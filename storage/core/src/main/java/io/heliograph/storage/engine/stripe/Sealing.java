@@ -31,7 +31,7 @@ final class Sealing implements Runnable {
   private final InstantSource clock;
   private @Nullable SealedPartition result;
   private @Nullable RuntimeException failure;
-  private boolean isOver;
+  private boolean isFinished;
 
   Sealing(LivePartition partition, String signal, String tenant, InstantSource clock) {
     this.partition = partition;
@@ -51,10 +51,10 @@ final class Sealing implements Runnable {
   public void run() {
     lock.lock();
     try {
-      if (isOver) {
+      if (isFinished) {
         return;
       }
-      isOver = true;
+      isFinished = true;
       result = PartitionSealer.seal(partition, signal, tenant, UnixNanos.of(clock.instant()));
     } catch (RuntimeException e) {
       failure = e;
@@ -97,7 +97,7 @@ final class Sealing implements Runnable {
   void close() throws IOException {
     lock.lock();
     try {
-      isOver = true;
+      isFinished = true;
       partition.close();
       if (result != null) {
         result.close();

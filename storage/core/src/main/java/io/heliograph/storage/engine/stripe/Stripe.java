@@ -221,7 +221,7 @@ public final class Stripe<R extends StripeRows> {
   }
 
   /** The number of rows added to the stripe, both live and in pages. */
-  private long rowsTaken() {
+  private long totalRows() {
     return rowsInPages + rows.rowCount();
   }
 
@@ -242,13 +242,13 @@ public final class Stripe<R extends StripeRows> {
       endPartition(offset);
     }
     bounds.beginAt(offset);
-    rowsBeforeFrame = rowsTaken();
+    rowsBeforeFrame = totalRows();
   }
 
   /** Ends the frame. Writes pages and checkpoints if the size thresholds are reached. */
   public void endFrame(long offset, long receivedUnixNanos, long payloadLength) {
     applied = offset + 1;
-    if (rowsTaken() == rowsBeforeFrame) {
+    if (totalRows() == rowsBeforeFrame) {
       return;
     }
     bounds.add(receivedUnixNanos, payloadLength);
@@ -288,8 +288,8 @@ public final class Stripe<R extends StripeRows> {
     return firstUncommitted;
   }
 
-  public void checkpointIfDue(Instant now) {
-    if (isDirty && Intervals.isOver(dirtySince, config.checkpointInterval(), now)) {
+  public void checkpointIfDue(Instant current) {
+    if (isDirty && Intervals.isOver(dirtySince, config.checkpointInterval(), current)) {
       checkpoint();
     }
   }
@@ -620,9 +620,9 @@ public final class Stripe<R extends StripeRows> {
    */
   public @Nullable StripeView view() {
     while (true) {
-      StripeView now = view;
-      if (now.tryRetain()) {
-        return now;
+      StripeView current = view;
+      if (current.tryRetain()) {
+        return current;
       }
       if (isClosed) {
         return null;
