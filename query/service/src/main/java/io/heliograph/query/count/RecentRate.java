@@ -27,8 +27,8 @@ public final class RecentRate {
 
   public double perSecond(long nowNanos) {
     advance(nowNanos);
-    double passed = (double) (nowNanos - beginNanos) / WINDOW_NANOS;
-    return (current + previous * (1 - passed)) / WINDOW_SECONDS;
+    double elapsedFraction = (double) (nowNanos - beginNanos) / WINDOW_NANOS;
+    return (current + previous * (1 - elapsedFraction)) / WINDOW_SECONDS;
   }
 
   private void advance(long nowNanos) {

@@ -27,8 +27,8 @@ public final class RecentTenants<T> {
   /** Changes a tenant's counts. */
   public void count(String tenant, Consumer<T> change) {
     synchronized (counts) {
-      T known = counts.get(tenant);
-      T tenantCounts = known == null ? factory.get() : known;
+      T existing = counts.get(tenant);
+      T tenantCounts = existing == null ? factory.get() : existing;
       counts.putLast(tenant, tenantCounts);
       if (counts.size() > TENANTS_MAX) {
         counts.pollFirstEntry();
@@ -38,10 +38,10 @@ public final class RecentTenants<T> {
   }
 
   /** Reads a tenant's counts; an unknown tenant gets empty counts. */
-  public <R> R read(String tenant, Function<T, R> reading) {
+  public <R> R read(String tenant, Function<T, R> reader) {
     synchronized (counts) {
-      T known = counts.get(tenant);
-      return reading.apply(known == null ? factory.get() : known);
+      T existing = counts.get(tenant);
+      return reader.apply(existing == null ? factory.get() : existing);
     }
   }
 

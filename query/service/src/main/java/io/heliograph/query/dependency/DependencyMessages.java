@@ -57,11 +57,11 @@ final class DependencyMessages {
         .setExaminedCalls(ranking.examinedCalls());
   }
 
-  private static RankedStatement statement(StatementCalls calls, double nanosOfAll) {
+  private static RankedStatement statement(StatementCalls calls, double totalNanos) {
     return RankedStatement.newBuilder()
         .setText(calls.text())
         .setMetrics(RedMessages.metrics(calls.red(), false))
-        .setDurationShare(nanosOfAll == 0 ? 0 : calls.red().weightedNanos() / nanosOfAll)
+        .setDurationShare(totalNanos == 0 ? 0 : calls.red().weightedNanos() / totalNanos)
         .addAllServices(calls.services().stream().sorted().toList())
         .setSlowest(example(calls.slowest()))
         .build();

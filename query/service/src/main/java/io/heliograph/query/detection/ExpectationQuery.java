@@ -28,9 +28,9 @@ public record ExpectationQuery(
   public static final int LEAST_SECONDS = 10;
 
   private static final int STEPS_MAX = 11_000;
-  private static final int GOOD_STEPS = 100;
+  private static final int DEFAULT_STEPS = 100;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
-  private static final long LEAST_NANOS = LEAST_SECONDS * NANOS_PER_SECOND;
+  private static final long MIN_STEP_NANOS = LEAST_SECONDS * NANOS_PER_SECOND;
 
   /** Parses a request. Throws INVALID_ARGUMENT, naming the field, if it is invalid. */
   static ExpectationQuery of(GetExpectationRequest request) {
@@ -42,10 +42,10 @@ public record ExpectationQuery(
     if (range.getStartUnixNano() <= 0 || length <= 0) {
       throw ApiErrors.invalid("range", "unbounded or empty (expected: a start and a later end)");
     }
-    long stepNanos = request.getStepNanos() == 0 ? goodStep(length) : request.getStepNanos();
-    if (stepNanos <= 0 || stepNanos % LEAST_NANOS != 0) {
+    long stepNanos = request.getStepNanos() == 0 ? defaultStep(length) : request.getStepNanos();
+    if (stepNanos <= 0 || stepNanos % MIN_STEP_NANOS != 0) {
       throw ApiErrors.invalid(
-          "step_nanos", stepNanos + " (expected: a multiple of " + LEAST_NANOS + ", or none)");
+          "step_nanos", stepNanos + " (expected: a multiple of " + MIN_STEP_NANOS + ", or none)");
     }
     long start = range.getStartUnixNano() / stepNanos * stepNanos;
     long steps = LongMath.divide(range.getEndUnixNano() - start, stepNanos, RoundingMode.CEILING);
@@ -63,9 +63,9 @@ public record ExpectationQuery(
         (int) (stepNanos / NANOS_PER_SECOND));
   }
 
-  private static long goodStep(long lengthNanos) {
-    return LEAST_NANOS
-        * Math.max(1, LongMath.divide(lengthNanos, GOOD_STEPS * LEAST_NANOS, RoundingMode.CEILING));
+  private static long defaultStep(long lengthNanos) {
+    return MIN_STEP_NANOS
+        * Math.max(1, LongMath.divide(lengthNanos, DEFAULT_STEPS * MIN_STEP_NANOS, RoundingMode.CEILING));
   }
 
   public long endUnixSeconds() {

@@ -39,10 +39,10 @@ record IncidentFilter(long startUnixNanos, long endUnixNanos, String service, bo
     return (!isOpen || closed == 0)
         && (closed == 0 || closed >= startUnixNanos)
         && (endUnixNanos == 0 || incident.getStartUnixNano() < endUnixNanos)
-        && (service.isEmpty() || isOf(incident));
+        && (service.isEmpty() || concernsService(incident));
   }
 
-  private boolean isOf(Incident incident) {
+  private boolean concernsService(Incident incident) {
     return service.equals(incident.getRule().getLabelsOrDefault(SERVICE_LABEL, ""))
         || incident.getFindingsList().stream()
             .anyMatch(finding -> finding.getService().equals(service));

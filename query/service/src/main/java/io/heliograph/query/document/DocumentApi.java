@@ -39,7 +39,7 @@ public final class DocumentApi implements BindableService {
   private static final int MAX_DOCUMENTS = 10_000;
 
   /** Bounds how long a subscription takes to notice that its client has disconnected. */
-  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final DocumentStore store;
   private final DocumentWriter changes;
@@ -130,8 +130,8 @@ public final class DocumentApi implements BindableService {
     checkAlert(key, request.getJson());
     DocumentChange change =
         new DocumentChange(key, request.getBaseVersion(), Principal.current(), request.getJson());
-    DocumentInfo made = change(tenant, change, request.getRequestId());
-    return PutDocumentResponse.newBuilder().setInfo(made).build();
+    DocumentInfo saved = change(tenant, change, request.getRequestId());
+    return PutDocumentResponse.newBuilder().setInfo(saved).build();
   }
 
   private DeleteDocumentResponse delete(String tenant, DeleteDocumentRequest request)
@@ -139,8 +139,8 @@ public final class DocumentApi implements BindableService {
     DocumentKey key = DocumentRequests.key(request.getKey());
     DocumentChange change =
         new DocumentChange(key, request.getBaseVersion(), Principal.current(), null);
-    DocumentInfo made = change(tenant, change, request.getRequestId());
-    return DeleteDocumentResponse.newBuilder().setInfo(made).build();
+    DocumentInfo saved = change(tenant, change, request.getRequestId());
+    return DeleteDocumentResponse.newBuilder().setInfo(saved).build();
   }
 
   private void checkAlert(DocumentKey key, String json) {
@@ -165,7 +165,7 @@ public final class DocumentApi implements BindableService {
     try (DocumentSubscription subscription = store.subscribe(tenant)) {
       responses.send(DocumentInfo.getDefaultInstance());
       while (!responses.isCancelled()) {
-        for (DocumentVersion changed : subscription.next(POLL)) {
+        for (DocumentVersion changed : subscription.next(POLL_INTERVAL)) {
           if (search.finds(changed)) {
             responses.send(DocumentMessages.info(changed));
           }

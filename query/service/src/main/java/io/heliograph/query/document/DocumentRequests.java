@@ -49,8 +49,8 @@ public final class DocumentRequests {
     return DocumentKey.ofNote(id);
   }
 
-  private static void require(boolean isRight, String field, String value, String rule) {
-    if (!isRight) {
+  private static void require(boolean isValid, String field, String value, String rule) {
+    if (!isValid) {
       throw ApiErrors.invalid(field, "'" + shortened(value) + "' (expected: " + rule + ")");
     }
   }

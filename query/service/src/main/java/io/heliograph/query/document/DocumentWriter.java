@@ -27,7 +27,7 @@ final class DocumentWriter {
   DocumentVersion make(String tenant, DocumentChange change, UUID requestId)
       throws InterruptedException {
     return switch (changes.change(tenant, change, requestId)) {
-      case ChangeResult.Done(DocumentVersion made) -> made;
+      case ChangeResult.Done(DocumentVersion saved) -> saved;
       case ChangeResult.Conflict(DocumentVersion newest) ->
           throw Status.ABORTED
               .withDescription(conflict(newest, change.baseVersion()))

@@ -40,10 +40,10 @@ public final class MessageDocuments<T extends Message> {
   private final T prototype;
   private final DocumentStore documents;
   private final DocumentChanges changes;
-  private final Map<String, Map<DocumentKey, Read<T>>> read = new ConcurrentHashMap<>();
+  private final Map<String, Map<DocumentKey, ParsedVersion<T>>> read = new ConcurrentHashMap<>();
 
   /** A parsed version. The message is null if the version is unreadable. */
-  private record Read<T>(long version, @Nullable T message) {}
+  private record ParsedVersion<T>(long version, @Nullable T message) {}
 
   /**
    * @param prototype the default message, which is the value of a document that doesn't exist yet
@@ -65,7 +65,7 @@ public final class MessageDocuments<T extends Message> {
   public Map<String, T> all(String tenant) {
     List<DocumentVersion> newest =
         documents.all(tenant).filter(document -> isOfKind(document.key())).toList();
-    Map<DocumentKey, Read<T>> known = known(tenant);
+    Map<DocumentKey, ParsedVersion<T>> known = known(tenant);
     if (known.size() > newest.size()) {
       known
           .keySet()
@@ -76,7 +76,7 @@ public final class MessageDocuments<T extends Message> {
         .collect(Collectors.toMap(each -> each.getKey().key().name(), Map.Entry::getValue));
   }
 
-  private Map<DocumentKey, Read<T>> known(String tenant) {
+  private Map<DocumentKey, ParsedVersion<T>> known(String tenant) {
     return read.computeIfAbsent(tenant, name -> new ConcurrentHashMap<>());
   }
 
@@ -96,14 +96,14 @@ public final class MessageDocuments<T extends Message> {
   }
 
   private Optional<T> read(String tenant, DocumentVersion version) {
-    Read<T> result =
+    ParsedVersion<T> result =
         known(tenant)
             .compute(
                 version.key(),
                 (key, known) ->
                     known != null && known.version == version.version()
                         ? known
-                        : new Read<>(version.version(), parsed(tenant, version)));
+                        : new ParsedVersion<>(version.version(), parsed(tenant, version)));
     return Optional.ofNullable(result.message);
   }
 
@@ -168,26 +168,26 @@ public final class MessageDocuments<T extends Message> {
     }
   }
 
-  /** On a version conflict, returns false if {@code mayBeLate} and throws otherwise. */
+  /** On a version conflict, returns false if {@code toleratesConflict} and throws otherwise. */
   private boolean put(
       String tenant,
       String name,
       long base,
       String principal,
       @Nullable String json,
-      boolean mayBeLate)
+      boolean toleratesConflict)
       throws InterruptedException {
     DocumentChange change =
         new DocumentChange(new DocumentKey(kind, name, ""), base, principal, json);
-    ChangeResult verdict = changes.change(tenant, change, UUID.randomUUID());
-    if (verdict instanceof ChangeResult.Done) {
+    ChangeResult outcome = changes.change(tenant, change, UUID.randomUUID());
+    if (outcome instanceof ChangeResult.Done) {
       return true;
     }
-    if (verdict instanceof ChangeResult.Conflict && mayBeLate) {
+    if (outcome instanceof ChangeResult.Conflict && toleratesConflict) {
       return false;
     }
     throw Status.UNAVAILABLE
-        .withDescription("failed to update " + change.key() + ": " + verdict)
+        .withDescription("failed to update " + change.key() + ": " + outcome)
         .asRuntimeException();
   }
 }

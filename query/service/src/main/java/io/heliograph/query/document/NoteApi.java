@@ -64,21 +64,21 @@ public final class NoteApi implements BindableService {
     String json = StoredNote.json(NoteRequests.created(request, now));
     UUID id = DocumentRequests.requestId(request.getRequestId());
     DocumentKey key = DocumentKey.ofNote(id.toString().replace("-", ""));
-    DocumentVersion made =
+    DocumentVersion saved =
         changes.make(tenant, new DocumentChange(key, 0, Principal.current(), json), id);
-    return CreateNoteResponse.newBuilder().setNote(read(tenant, made)).build();
+    return CreateNoteResponse.newBuilder().setNote(read(tenant, saved)).build();
   }
 
   private UpdateNoteResponse update(String tenant, UpdateNoteRequest request)
       throws InterruptedException {
-    DocumentVersion made =
+    DocumentVersion saved =
         change(
             tenant,
             request.getId(),
             request.getBaseVersion(),
             Principal.current(),
             newest -> StoredNote.json(NoteRequests.updated(read(tenant, newest), request)));
-    return UpdateNoteResponse.newBuilder().setNote(read(tenant, made)).build();
+    return UpdateNoteResponse.newBuilder().setNote(read(tenant, saved)).build();
   }
 
   private DeleteNoteResponse delete(String tenant, DeleteNoteRequest request)
@@ -110,8 +110,8 @@ public final class NoteApi implements BindableService {
         DocumentChange change = new DocumentChange(key, base, principal, json.apply(newest));
         return changes.make(tenant, change, UUID.randomUUID());
       } catch (StatusRuntimeException e) {
-        boolean isLate = e.getStatus().getCode() == Status.Code.ABORTED;
-        if (!isLate || baseVersion != 0 || attempt == ATTEMPTS) {
+        boolean isConflict = e.getStatus().getCode() == Status.Code.ABORTED;
+        if (!isConflict || baseVersion != 0 || attempt == ATTEMPTS) {
           throw e;
         }
       }

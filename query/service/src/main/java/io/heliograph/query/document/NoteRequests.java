@@ -63,12 +63,12 @@ final class NoteRequests {
     return note.build();
   }
 
-  private static void checkLength(String field, String value, int least, int max) {
+  private static void checkLength(String field, String value, int min, int max) {
     int length = value.codePointCount(0, value.length());
-    if (length < least || length > max) {
+    if (length < min || length > max) {
       throw ApiErrors.invalid(
           field,
-          "invalid length: " + length + " characters (expected: " + least + " to " + max + ")");
+          "invalid length: " + length + " characters (expected: " + min + " to " + max + ")");
     }
   }
 }

@@ -60,8 +60,8 @@ public final class SecretApi implements BindableService {
     String value = value(request.getValue());
     DocumentRequests.checkWritable(tenant);
     String json = cipher.encrypt(tenant, key.name(), value);
-    DocumentVersion made = change(tenant, key, Principal.current(), json);
-    return PutSecretResponse.newBuilder().setInfo(DocumentMessages.info(made)).build();
+    DocumentVersion saved = change(tenant, key, Principal.current(), json);
+    return PutSecretResponse.newBuilder().setInfo(DocumentMessages.info(saved)).build();
   }
 
   private DeleteSecretResponse delete(String tenant, DeleteSecretRequest request)

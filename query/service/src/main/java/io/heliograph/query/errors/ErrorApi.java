@@ -79,16 +79,16 @@ public final class ErrorApi implements BindableService {
       throws InterruptedException {
     check(tenant, request);
     long now = UnixNanos.of(clock.instant());
-    ErrorGroupState wanted;
+    ErrorGroupState requestedState;
     try (SearchBudget budget = updates.begin(() -> false)) {
-      wanted = wanted(new Call(tenant, budget), request, now);
+      requestedState = requestedState(new Call(tenant, budget), request, now);
     }
     ErrorGroupState state =
         documents.change(
             tenant,
             request.getId(),
             Principal.current(),
-            before -> withEndedAlert(wanted, before, now));
+            before -> withEndedAlert(requestedState, before, now));
     return UpdateErrorGroupResponse.newBuilder().setState(state).build();
   }
 
@@ -104,7 +104,7 @@ public final class ErrorApi implements BindableService {
     }
   }
 
-  private ErrorGroupState wanted(Call call, UpdateErrorGroupRequest request, long now) {
+  private ErrorGroupState requestedState(Call call, UpdateErrorGroupRequest request, long now) {
     String id = request.getId();
     FoundExceptions found = reads.sightings(call, GroupCounts.historyOf(now));
     GroupHistory history = GroupHistory.byGroup(found.sightings().stream()).get(id);
@@ -140,10 +140,10 @@ public final class ErrorApi implements BindableService {
   }
 
   private static ErrorGroupState withEndedAlert(
-      ErrorGroupState wanted, ErrorGroupState before, long now) {
+      ErrorGroupState requestedState, ErrorGroupState before, long now) {
     return before.hasAlert()
-        ? ErrorWatch.withEndedAlert(wanted.toBuilder().setAlert(before.getAlert()).build(), now)
-        : wanted;
+        ? ErrorWatch.withEndedAlert(requestedState.toBuilder().setAlert(before.getAlert()).build(), now)
+        : requestedState;
   }
 
   private UpdateErrorNotificationsResponse updateNotifications(

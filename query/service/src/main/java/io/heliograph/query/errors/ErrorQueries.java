@@ -121,12 +121,12 @@ final class ErrorQueries {
 
   private Optional<FoundGroup> group(
       String tenant, String id, GroupCounts counts, SourceFilter sources, List<Deploy> compared) {
-    GroupHistory everywhere = counts.histories().get(id);
-    if (everywhere == null) {
+    GroupHistory fullHistory = counts.histories().get(id);
+    if (fullHistory == null) {
       return Optional.empty();
     }
     List<Occurrence> occurrences = counts.occurrences().getOrDefault(id, List.of());
-    return everywhere
+    return fullHistory
         .in(sources)
         .map(history ->
             new FoundGroup(
@@ -134,7 +134,7 @@ final class ErrorQueries {
                 history,
                 occurrences,
                 occurrences.stream().mapToLong(Occurrence::weight).sum(),
-                everywhere.current(documents.state(tenant, id)),
+                fullHistory.current(documents.state(tenant, id)),
                 compared.stream().filter(history::isNewSince).findFirst()));
   }
 
@@ -192,11 +192,11 @@ final class ErrorQueries {
             : given.endUnixNanos();
     long start = given.startUnixNanos();
     if (start == Long.MIN_VALUE) {
-      long wanted =
+      long defaultStart =
           since.isEmpty()
               ? end - DEFAULT_RANGE_NANOS
               : since.getLast().getTimeUnixNano() - STARTUP_NANOS;
-      start = Math.clamp(wanted, 0, end);
+      start = Math.clamp(defaultStart, 0, end);
     }
     return new FoundGroup.Trend(
         new TimeRange(start, end), ApiErrors.limit("steps", steps, DEFAULT_STEPS, STEPS_MAX));

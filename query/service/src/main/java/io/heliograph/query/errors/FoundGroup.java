@@ -57,11 +57,11 @@ record FoundGroup(
   boolean contains(String text) {
     Sighting last = history.last();
     Fingerprint fingerprint = history.fingerprint();
-    String wanted = text.toLowerCase(Locale.ROOT);
+    String lowerCaseText = text.toLowerCase(Locale.ROOT);
     return Stream.concat(
             Stream.of(id, fingerprint.type(), last.wrapperType(), last.message()),
             fingerprint.frames().stream())
-        .anyMatch(part -> part.toLowerCase(Locale.ROOT).contains(wanted));
+        .anyMatch(part -> part.toLowerCase(Locale.ROOT).contains(lowerCaseText));
   }
 
   ErrorGroup toMessage(Trend trend) {

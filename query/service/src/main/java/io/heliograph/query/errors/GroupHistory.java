@@ -35,8 +35,8 @@ record GroupHistory(List<Sighting> sightings) {
 
   /** Empty if the group was not seen in these sources. */
   Optional<GroupHistory> in(SourceFilter filter) {
-    List<Sighting> some = sightings.stream().filter(one -> filter.matches(one.source())).toList();
-    return some.isEmpty() ? Optional.empty() : Optional.of(new GroupHistory(some));
+    List<Sighting> matching = sightings.stream().filter(one -> filter.matches(one.source())).toList();
+    return matching.isEmpty() ? Optional.empty() : Optional.of(new GroupHistory(matching));
   }
 
   Fingerprint fingerprint() {
@@ -56,12 +56,12 @@ record GroupHistory(List<Sighting> sightings) {
    * from spans, so a new version may log an exception before its deploy time.
    */
   boolean isNewSince(Deploy deploy) {
-    List<Sighting> own =
+    List<Sighting> serviceSightings =
         sightings.stream()
             .filter(one -> one.source().service().equals(deploy.getService()))
             .toList();
-    return !own.isEmpty()
-        && own.stream()
+    return !serviceSightings.isEmpty()
+        && serviceSightings.stream()
             .allMatch(one ->
                 one.firstUnixNanos() >= deploy.getTimeUnixNano()
                     || (!deploy.getRollback()

@@ -45,7 +45,7 @@ final class Occurrences {
     }
     List<Occurrence> all = new ArrayList<>();
     byKey.forEach(
-        (key, same) -> all.addAll(key.hasTrace() && same.size() > 1 ? withoutShorter(same) : same));
+        (key, sameKey) -> all.addAll(key.hasTrace() && sameKey.size() > 1 ? withoutShorter(sameKey) : sameKey));
     Map<String, List<Occurrence>> byGroup = new HashMap<>();
     for (Occurrence one : withoutUntracedCopies(all)) {
       byGroup.computeIfAbsent(one.source().groupId(), _ -> new ArrayList<>()).add(one);
@@ -71,10 +71,10 @@ final class Occurrences {
   }
 
   /** Adds each recording of one trace to the one with the most frames that covers it. */
-  private static List<Occurrence> withoutShorter(List<Occurrence> same) {
-    same.sort(MOST_FRAMES_FIRST);
+  private static List<Occurrence> withoutShorter(List<Occurrence> sameKey) {
+    sameKey.sort(MOST_FRAMES_FIRST);
     List<Occurrence> kept = new ArrayList<>();
-    for (Occurrence one : same) {
+    for (Occurrence one : sameKey) {
       int index = 0;
       while (index < kept.size()
           && !kept.get(index).source().fingerprint().covers(one.source().fingerprint())) {

@@ -53,23 +53,23 @@ final class ItemSampler<P extends ItemPage, T>
 
   /** Reads the sample. Returns false if the budget was exhausted first. */
   boolean read(ItemSource<P> source) {
-    boolean isWhole = source.read(scans, page -> evaluate(page, wanted), this);
-    if (isWhole) {
-      noteShare(wanted, 1);
+    boolean isComplete = source.read(scans, page -> evaluate(page, wanted), this);
+    if (isComplete) {
+      recordShare(wanted, 1);
     }
-    return isWhole;
+    return isComplete;
   }
 
   /** Counts a page; empty if no item of the wanted sets is in it. Thread-safe. */
-  private Optional<Counted<P, T>> evaluate(P page, long ofSets) {
-    long[] weights = sets.weights(page, ofSets);
+  private Optional<Counted<P, T>> evaluate(P page, long setMask) {
+    long[] weights = sets.weights(page, setMask);
     long all = 0;
     for (long weight : weights) {
       all += weight;
     }
     return all == 0
         ? Optional.empty()
-        : Optional.of(new Counted<>(page, ofSets, all, count.count(page, weights, all)));
+        : Optional.of(new Counted<>(page, setMask, all, count.count(page, weights, all)));
   }
 
   @Override
@@ -85,7 +85,7 @@ final class ItemSampler<P extends ItemPage, T>
       // The page was evaluated before one of the sets had enough items.
       evaluate(page.page(), wanted).ifPresent(this::add);
     }
-    noteShare(scans.get(scan).sets() & wanted, share);
+    recordShare(scans.get(scan).sets() & wanted, share);
     wanted = incomplete();
   }
 
@@ -94,11 +94,11 @@ final class ItemSampler<P extends ItemPage, T>
     items += page.all();
   }
 
-  private void noteShare(long ofSets, double share) {
-    if ((ofSets & PackedCounts.SELECTION) != 0) {
+  private void recordShare(long setMask, double share) {
+    if ((setMask & PackedCounts.SELECTION) != 0) {
       selectionShare = share;
     }
-    if ((ofSets & PackedCounts.BASELINE) != 0) {
+    if ((setMask & PackedCounts.BASELINE) != 0) {
       baselineShare = share;
     }
   }

@@ -29,17 +29,17 @@ record ItemSets<P extends ItemPage>(ItemSet<P> selection, Optional<ItemSet<P>> b
       return List.of(new Scan(selection.range(), Filter.ALL, PackedCounts.BOTH));
     }
     ItemSet<P> other = baseline.get();
-    TimeRange one = selection.range();
-    TimeRange two = other.range();
-    if (!one.meets(two.startUnixNanos(), two.lastUnixNanos())) {
+    TimeRange first = selection.range();
+    TimeRange second = other.range();
+    if (!first.meets(second.startUnixNanos(), second.lastUnixNanos())) {
       return List.of(
-          new Scan(one, selection.candidates(), PackedCounts.SELECTION),
-          new Scan(two, other.candidates(), PackedCounts.BASELINE));
+          new Scan(first, selection.candidates(), PackedCounts.SELECTION),
+          new Scan(second, other.candidates(), PackedCounts.BASELINE));
     }
     TimeRange both =
         new TimeRange(
-            Math.min(one.startUnixNanos(), two.startUnixNanos()),
-            Math.max(one.endUnixNanos(), two.endUnixNanos()));
+            Math.min(first.startUnixNanos(), second.startUnixNanos()),
+            Math.max(first.endUnixNanos(), second.endUnixNanos()));
     Filter either = Filter.or(selection.candidates(), other.candidates());
     return List.of(new Scan(both, either, PackedCounts.BOTH));
   }
@@ -69,9 +69,9 @@ record ItemSets<P extends ItemPage>(ItemSet<P> selection, Optional<ItemSet<P>> b
     return weights;
   }
 
-  private static void add(RowSet rows, long one, long[] weights) {
+  private static void add(RowSet rows, long increment, long[] weights) {
     for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-      weights[row] += one;
+      weights[row] += increment;
     }
   }
 }

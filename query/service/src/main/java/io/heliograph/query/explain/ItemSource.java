@@ -13,7 +13,7 @@ import java.util.function.Function;
 interface ItemSource<P extends ItemPage> extends AutoCloseable {
 
   /**
-   * Reads pages of the ranges alternately, until the taker has enough of each.
+   * Reads pages of the ranges alternately, until the consumer has enough of each.
    *
    * @param evaluation called concurrently; returns empty if the page has no relevant items
    * @param consumer called on this thread

@@ -41,7 +41,7 @@ final class MergedSample {
   }
 
   /**
-   * Has all shards count the values that some pages did not keep. The first counts stay if a shard
+   * Recounts, on all shards, the values that some pages did not keep. The original counts are kept if a shard
    * cannot finish.
    */
   void recount() {

@@ -14,23 +14,22 @@ import java.util.List;
 record SampleSize(long items, double selectionShare, double baselineShare) {
 
   /**
-   * The size of the union of several shards' samples. Each is scaled down to the least share, or
-   * the items of a small shard, which is read in full, would outweigh those of a large one.
+   * The size of the union of several shards' samples. Each is scaled down to the smallest share; otherwise the items of a small shard, which is read in full, would outweigh those of a large one.
    */
   static SampleSize union(List<SampleSize> parts) {
-    SampleSize least =
+    SampleSize smallest =
         new SampleSize(
             0,
             parts.stream().mapToDouble(SampleSize::selectionShare).min().orElse(1),
             parts.stream().mapToDouble(SampleSize::baselineShare).min().orElse(1));
-    long items = parts.stream().mapToLong(part -> part.scaleTo(least).apply(part.items)).sum();
-    return new SampleSize(items, least.selectionShare, least.baselineShare);
+    long items = parts.stream().mapToLong(part -> part.scaleTo(smallest).apply(part.items)).sum();
+    return new SampleSize(items, smallest.selectionShare, smallest.baselineShare);
   }
 
   /** Converts the counts of this sample to those of a sample with lesser or equal shares. */
-  Downscale scaleTo(SampleSize least) {
+  Downscale scaleTo(SampleSize smallest) {
     return new Downscale(
-        least.selectionShare / selectionShare, least.baselineShare / baselineShare);
+        smallest.selectionShare / selectionShare, smallest.baselineShare / baselineShare);
   }
 
   /** The fraction of both sets' items that was read, in (0, 1]. An estimate if below 1. */

@@ -73,10 +73,10 @@ record ShardSample<P extends ItemPage>(ItemSets<P> sets, ItemSource<P> source)
   private ShardSession.Opened<ShardSample<?>, Count> count(SearchBudget budget) {
     try {
       FieldCount fields = new FieldCount(budget);
-      ItemSampler<P, ?> reading = new ItemSampler<>(sets, fields);
-      boolean isWhole = reading.read(source);
+      ItemSampler<P, ?> sampler = new ItemSampler<>(sets, fields);
+      boolean isWhole = sampler.read(source);
       return new ShardSession.Opened<>(
-          this, new Count(reading.size(), fields.result(), isWhole, source.warnings()));
+          this, new Count(sampler.size(), fields.result(), isWhole, source.warnings()));
     } catch (RuntimeException | Error e) {
       close();
       throw e;

@@ -140,7 +140,7 @@ public final class HostApi implements BindableService {
         .orElse(range.end);
   }
 
-  private static Comparator<HostEntry> order(String key, boolean isOfPods) {
+  private static Comparator<HostEntry> order(String key, boolean forPods) {
     if (key.equals("name")) {
       return BY_NAME;
     }
@@ -148,7 +148,7 @@ public final class HostApi implements BindableService {
     // used.
     Comparator<HostEntry> first =
         key.isEmpty()
-            ? highest(isOfPods ? HostMeasure.CPU_CORES : HostMeasure.CPU_UTILIZATION)
+            ? highest(forPods ? HostMeasure.CPU_CORES : HostMeasure.CPU_UTILIZATION)
             : highest(measure(key));
     return first.thenComparing(highest(HostMeasure.CPU_CORES)).thenComparing(BY_NAME);
   }

@@ -61,19 +61,19 @@ final class HostEntry {
   }
 
   /** Targets must be added in order of precedence. A pod that moved gets its latest node. */
-  void addTarget(Target target, String nodeOfPod, long seenUnixMillis) {
+  void addTarget(Target target, String podNode, long seenUnixMillis) {
     if (!targets.contains(target)) {
       targets.add(target);
     }
-    if (!nodeOfPod.isEmpty() && (node.isEmpty() || seenUnixMillis > lastSeenUnixMillis)) {
-      node = nodeOfPod;
+    if (!podNode.isEmpty() && (node.isEmpty() || seenUnixMillis > lastSeenUnixMillis)) {
+      node = podNode;
     }
     lastSeenUnixMillis = Math.max(lastSeenUnixMillis, seenUnixMillis);
   }
 
-  void setNodeIfUnknown(String nodeOfPod) {
+  void setNodeIfUnknown(String podNode) {
     if (node.isEmpty()) {
-      node = nodeOfPod;
+      node = podNode;
     }
   }
 
@@ -100,7 +100,7 @@ final class HostEntry {
   boolean contains(String text) {
     String lowerCase = text.toLowerCase(Locale.ROOT);
     return Stream.concat(Stream.of(name, namespace, node), services.stream())
-        .anyMatch(own -> own.toLowerCase(Locale.ROOT).contains(lowerCase));
+        .anyMatch(field -> field.toLowerCase(Locale.ROOT).contains(lowerCase));
   }
 
   Host toMessage() {

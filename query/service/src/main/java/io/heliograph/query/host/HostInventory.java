@@ -71,9 +71,9 @@ final class HostInventory {
 
   /** Kubernetes truncates a pod's name to 63 characters in its host name, and may add a domain. */
   private static boolean isHostNameOf(HostEntry pod, String host) {
-    String own = shortName(pod.name());
+    String podName = shortName(pod.name());
     String name = shortName(host);
-    return own.equals(name) || (own.length() > HOST_NAME_MAX && own.startsWith(name));
+    return podName.equals(name) || (podName.length() > HOST_NAME_MAX && podName.startsWith(name));
   }
 
   /**

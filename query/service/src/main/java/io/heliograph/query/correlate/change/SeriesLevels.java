@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 final class SeriesLevels {
 
   /** The batch size per thread. Neighbouring series share pages. */
-  private static final int SERIES_AT_ONCE = 64;
+  private static final int SERIES_PER_BATCH = 64;
 
   private final OwnedSeries owned;
   private final Filter filter;
@@ -72,25 +72,25 @@ final class SeriesLevels {
     IdentityHashMap<byte[], Metric> metrics = metrics(selected);
     OrderedParallelEvaluator<List<SelectedSeries>, List<Measured>> levels =
         new OrderedParallelEvaluator<>(
-            some -> {
-              LevelReader known = idle.poll();
+            batch -> {
+              LevelReader idleReader = idle.poll();
               LevelReader reader =
-                  known == null ? new LevelReader(scan.totalsReader(), parts) : known;
-              List<Measured> measured = measured(some, metrics, reader);
+                  idleReader == null ? new LevelReader(scan.totalsReader(), parts) : idleReader;
+              List<Measured> measured = measured(batch, metrics, reader);
               idle.add(reader);
               return measured;
             },
             Runtime.getRuntime().availableProcessors(),
             owned.call().budget()::fork);
-    levels.forEach(Lists.partition(selected, SERIES_AT_ONCE), measured -> measured.forEach(sink));
+    levels.forEach(Lists.partition(selected, SERIES_PER_BATCH), measured -> measured.forEach(sink));
   }
 
   private static List<Measured> measured(
-      List<SelectedSeries> some, IdentityHashMap<byte[], Metric> metrics, LevelReader reader) {
+      List<SelectedSeries> batch, IdentityHashMap<byte[], Metric> metrics, LevelReader reader) {
     List<Measured> measured = new ArrayList<>();
-    for (SelectedSeries series : some) {
+    for (SelectedSeries series : batch) {
       Metric metric = requireNonNull(metrics.get(series.parts().metric()), "metric");
-      if (!isMadeOfSpans(metric)) {
+      if (!isSpanMetric(metric)) {
         reader
             .read(series, metric)
             .ifPresent(level -> measured.add(new Measured(series.id(), series.parts(), level)));
@@ -100,7 +100,7 @@ final class SeriesLevels {
   }
 
   /** Changes in spans are reported by operation instead. */
-  private static boolean isMadeOfSpans(Metric metric) {
+  private static boolean isSpanMetric(Metric metric) {
     return metric.name().startsWith("traces_spanmetrics_")
         || metric.name().startsWith("traces_service_graph_");
   }

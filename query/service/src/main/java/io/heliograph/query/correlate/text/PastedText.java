@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 record PastedText(String text) {
 
   /** The longest phrase to search for, in characters. More would not narrow the result. */
-  private static final int LONGEST = 400;
+  private static final int PHRASE_LENGTH_MAX = 400;
 
   /**
    * The prefix that loggers write before the message: a time, a level, then a thread, a logger or
@@ -84,30 +84,30 @@ record PastedText(String text) {
   List<String> phrases() {
     List<String> phrases = new ArrayList<>();
     String line = text.lines().findFirst().orElse("").strip();
-    phrases.add(cut(line));
-    phrases.add(cut(EXCEPTION.matcher(line).replaceFirst("")));
+    phrases.add(truncate(line));
+    phrases.add(truncate(EXCEPTION.matcher(line).replaceFirst("")));
     Matcher head = HEAD.matcher(line);
     String message = head.find() ? line.substring(head.end()) : "";
-    phrases.add(cut(message));
+    phrases.add(truncate(message));
     for (Matcher logger = LOGGER.matcher(message);
         logger.find();
         logger = LOGGER.matcher(message)) {
       message = message.substring(logger.end());
-      phrases.add(cut(message));
+      phrases.add(truncate(message));
     }
     return phrases.stream().filter(phrase -> new PastedText(phrase).hasWord()).distinct().toList();
   }
 
   /** Truncates a long phrase, at a word boundary if possible. */
-  private static String cut(String phrase) {
-    String kept = cut(phrase, LONGEST);
+  private static String truncate(String phrase) {
+    String kept = truncate(phrase, PHRASE_LENGTH_MAX);
     while (new Tokenizer().words(Bytes.utf8(kept)).size() > Filter.Phrase.MAX_WORDS) {
-      kept = cut(kept, kept.length() * 3 / 4);
+      kept = truncate(kept, kept.length() * 3 / 4);
     }
     return kept;
   }
 
-  private static String cut(String phrase, int length) {
+  private static String truncate(String phrase, int length) {
     if (phrase.length() <= length) {
       return phrase;
     }

@@ -92,12 +92,12 @@ final class SearchedSpans extends SearchedItems {
               .spans(call, trace.traceId(), Set.copyOf(trace.matchedSpanIds()), spans::write)
               .outcome()
               .warnings());
-      for (ResourceSpans ofResource :
+      for (ResourceSpans resourceSpans :
           StoredOtlp.parse(TracesData.parser(), spans.toByteString()).getResourceSpansList()) {
-        keys.addAll(text.keysIn(ofResource.getResource().getAttributesList()));
-        for (ScopeSpans ofScope : ofResource.getScopeSpansList()) {
-          keys.addAll(text.keysIn(ofScope.getScope().getAttributesList()));
-          ofScope.getSpansList().forEach(span -> keys.addAll(keysIn(span, text)));
+        keys.addAll(text.keysIn(resourceSpans.getResource().getAttributesList()));
+        for (ScopeSpans scopeSpans : resourceSpans.getScopeSpansList()) {
+          keys.addAll(text.keysIn(scopeSpans.getScope().getAttributesList()));
+          scopeSpans.getSpansList().forEach(span -> keys.addAll(keysIn(span, text)));
         }
       }
     }

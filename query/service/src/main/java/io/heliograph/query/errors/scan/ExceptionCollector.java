@@ -31,9 +31,9 @@ final class ExceptionCollector {
   }
 
   void add(Sighting sighting) {
-    int known = sightings.size();
+    int sizeBefore = sightings.size();
     sightings.merge(sighting.source(), sighting, Sighting::plus);
-    if (sightings.size() > known) {
+    if (sightings.size() > sizeBefore) {
       budget.reserve(SIGHTING_BYTES);
     }
   }

@@ -36,7 +36,7 @@ final class GroupSampler {
       }
     }
     while (size() > EXCEPTIONS_MAX) {
-      deepen(level + 1);
+      raiseLevel(level + 1);
     }
     int size = size();
     if (size > reserved) {
@@ -47,7 +47,7 @@ final class GroupSampler {
 
   void add(GroupSample sample) {
     if (sample.level() > level) {
-      deepen(sample.level());
+      raiseLevel(sample.level());
     }
     sample.sources().forEach(recordings -> add(recordings, _ -> true));
   }
@@ -60,9 +60,9 @@ final class GroupSampler {
     return size;
   }
 
-  private void deepen(int deeper) {
-    level = deeper;
-    sources.values().forEach(kept -> kept.keySet().removeIf(key -> !key.isSampled(deeper)));
+  private void raiseLevel(int newLevel) {
+    level = newLevel;
+    sources.values().forEach(kept -> kept.keySet().removeIf(key -> !key.isSampled(newLevel)));
   }
 
   /** Returns the sample and releases the sampler's memory. The caller reserves what it keeps. */

@@ -68,20 +68,20 @@ enum SpanExceptions implements ExceptionStore<SpanRows> {
   public List<ExceptionRow> read(SpanRows spans, Fingerprinter fingerprinter) {
     SpanPage page = spans.page();
     Rows rows = new Rows(page);
-    ExceptionColumns ofEvents = new ExceptionColumns(page.attributes(Level.EVENT), fingerprinter);
-    if (!ofEvents.isEmpty()) {
+    ExceptionColumns eventColumns = new ExceptionColumns(page.attributes(Level.EVENT), fingerprinter);
+    if (!eventColumns.isEmpty()) {
       int[] spanOfEvent = ValueRows.parentsOf(page.eventCounts());
       LongColumn offsets = eventOffsets(page);
       for (int event = 0; event < spanOfEvent.length; event++) {
-        if (ofEvents.has(event) && spans.inRange().contains(spanOfEvent[event])) {
-          rows.add(ofEvents, event, spanOfEvent[event], offsets.at(event));
+        if (eventColumns.has(event) && spans.inRange().contains(spanOfEvent[event])) {
+          rows.add(eventColumns, event, spanOfEvent[event], offsets.at(event));
         }
       }
     }
-    ExceptionColumns ofSpans = new ExceptionColumns(page.attributes(Level.ITEM), fingerprinter);
-    if (!ofSpans.isEmpty()) {
-      for (int span : spans.inRange().where(ofSpans::has).toArray()) {
-        rows.add(ofSpans, span, span, Long.MAX_VALUE);
+    ExceptionColumns spanColumns = new ExceptionColumns(page.attributes(Level.ITEM), fingerprinter);
+    if (!spanColumns.isEmpty()) {
+      for (int span : spans.inRange().where(spanColumns::has).toArray()) {
+        rows.add(spanColumns, span, span, Long.MAX_VALUE);
       }
     }
     return rows.found;

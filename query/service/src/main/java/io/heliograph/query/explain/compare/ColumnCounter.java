@@ -28,7 +28,7 @@ final class ColumnCounter implements ComparedPageFields.Sink {
   private long missed;
 
   /** How many items have the field of the last column, whatever the type. */
-  private long havingField;
+  private long itemsWithField;
 
   /**
    * @param all items of each set in the page
@@ -46,16 +46,16 @@ final class ColumnCounter implements ComparedPageFields.Sink {
   public void values(
       Field field, ValueType type, int[] owners, LevelItems items, Supplier<Values> column) {
     boolean isSameField = !columns.isEmpty() && columns.getLast().field().equals(field);
-    long before = isSameField ? havingField : 0;
-    havingField = items.count(owners);
-    if (havingField == 0) {
+    long before = isSameField ? itemsWithField : 0;
+    itemsWithField = items.count(owners);
+    if (itemsWithField == 0) {
       return;
     }
     values = new ArrayList<>();
     cells = new LongCounts();
     missed = 0;
-    if (TypedValue.areBytes(type) && !Frequency.isKept(havingField, all)) {
-      missed = havingField;
+    if (TypedValue.areBytes(type) && !Frequency.isKept(itemsWithField, all)) {
+      missed = itemsWithField;
     } else {
       Values decoded = column.get();
       ValueCodes codes = new ValueCodes(decoded);
@@ -65,7 +65,7 @@ final class ColumnCounter implements ComparedPageFields.Sink {
         numbers(decoded.type(), codes, owners, items.weights());
       }
     }
-    columns.add(new ColumnCounts(field, havingField - before, values, missed, cells));
+    columns.add(new ColumnCounts(field, itemsWithField - before, values, missed, cells));
   }
 
   private void bytes(ValueCodes codes, int[] owners, long[] weights) {
@@ -88,7 +88,7 @@ final class ColumnCounter implements ComparedPageFields.Sink {
     }
   }
 
-  /** An item with several numbers counts with the first. */
+  /** For an item with several numbers, only the first is counted. */
   private void numbers(ValueType type, ValueCodes codes, int[] owners, long[] weights) {
     NumberCounts counts = new NumberCounts(type);
     int lastOwner = -1;

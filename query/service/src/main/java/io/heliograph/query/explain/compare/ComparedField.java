@@ -57,7 +57,7 @@ public record ComparedField(Field field, double difference, long items, List<Val
   private static List<ValueGroup> values(FieldTotals totals, long all) {
     LongCounts cells = new LongCounts();
     totals.cells().forEach(cells::add);
-    boolean areNumbersMany =
+    boolean hasManyNumbers =
         cells.size() > 0
             || totals.values().keySet().stream().filter(TypedValue::isFinite).count()
                 > NumberCounts.SINGLE_MAX;
@@ -65,7 +65,7 @@ public record ComparedField(Field field, double difference, long items, List<Val
     totals
         .values()
         .forEach((value, counted) -> {
-          if (areNumbersMany && value.isFinite()) {
+          if (hasManyNumbers && value.isFinite()) {
             cells.add(NumberCells.of(value.toDouble()), counted.counts());
           } else if (Frequency.isSignificant(counted.counts(), all)) {
             values.add(new ValueGroup.Single(value, counted.counts()));

@@ -111,11 +111,11 @@ final class ComparedPageFields {
   }
 
   private void show(Field field, ValueType type, int[] owners, Supplier<Values> values) {
-    LevelItems ofLevel = items();
+    LevelItems levelItems = items();
     if (!last.equals(Optional.of(field))) {
-      ofLevel.beginCount();
+      levelItems.beginCount();
       last = Optional.of(field);
     }
-    sink.values(field, type, owners, ofLevel, values);
+    sink.values(field, type, owners, levelItems, values);
   }
 }

@@ -47,11 +47,11 @@ public record CountedFields(Map<Field, FieldTotals> fields, boolean isInexact) {
     fields.forEach((field, counted) ->
         counted
             .values()
-            .forEach((value, ofValue) -> {
-              long missed = counted.missed(ofValue);
+            .forEach((value, valueTotals) -> {
+              long missed = counted.missed(valueTotals);
               if (missed != 0
                   && TypedValue.areBytes(value.type())
-                  && Frequency.isSignificant(ofValue.counts() + missed, all)) {
+                  && Frequency.isSignificant(valueTotals.counts() + missed, all)) {
                 uncertain.add(new ComparedValue(field, value));
               }
             }));

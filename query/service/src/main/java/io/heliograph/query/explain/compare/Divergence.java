@@ -39,15 +39,15 @@ final class Divergence {
     double byChance = 0;
     double all = selection + baseline;
     for (long group : ordered) {
-      double ofSelection = PackedCounts.selection(group);
-      double ofBaseline = PackedCounts.baseline(group);
-      deviation += Math.abs(ofSelection * baseline - ofBaseline * selection);
-      double share = (ofSelection + ofBaseline) / all;
+      double selectionCount = PackedCounts.selection(group);
+      double baselineCount = PackedCounts.baseline(group);
+      deviation += Math.abs(selectionCount * baseline - baselineCount * selection);
+      double share = (selectionCount + baselineCount) / all;
       byChance += meanDeviation(share * (1 - share) * selection * baseline / all);
     }
-    double most = 2 * selection * baseline;
-    double expected = byChance * all / most;
-    return expected >= 1 ? 0 : Math.max(0, (deviation / most - expected) / (1 - expected));
+    double maxDeviation = 2 * selection * baseline;
+    double expected = byChance * all / maxDeviation;
+    return expected >= 1 ? 0 : Math.max(0, (deviation / maxDeviation - expected) / (1 - expected));
   }
 
   private static double meanDeviation(double variance) {

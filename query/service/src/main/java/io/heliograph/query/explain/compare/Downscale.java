@@ -10,7 +10,7 @@ public final class Downscale {
   private final double baseline;
 
   /** The sum of the counts that {@link #next} was given. */
-  private long passed;
+  private long runningTotal;
 
   /**
    * @param selection the factor for the selection, from 0 to 1, as {@code baseline} is for the
@@ -30,13 +30,13 @@ public final class Downscale {
 
   /** Carries rounding errors over to the next call, so that many small counts keep their sum. */
   long next(long counts) {
-    long before = apply(passed);
-    passed += counts;
-    return apply(passed) - before;
+    long before = apply(runningTotal);
+    runningTotal += counts;
+    return apply(runningTotal) - before;
   }
 
   /** Starts a new sequence for {@link #next}. */
   void restart() {
-    passed = 0;
+    runningTotal = 0;
   }
 }

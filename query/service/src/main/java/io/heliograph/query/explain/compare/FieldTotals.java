@@ -21,7 +21,7 @@ public final class FieldTotals {
   private static final long VALUE_BYTES = 160;
 
   /** Above this size, rare values are evicted. The few frequent ones need less. */
-  private static final long FULL_BYTES = 1 << 20;
+  private static final long EVICTION_BYTES = 1 << 20;
 
   /** A value's totals. */
   static final class ValueTotals {
@@ -40,7 +40,7 @@ public final class FieldTotals {
   private long items;
   private long missed;
   private long sizeBytes = FIELD_BYTES;
-  private long fullBytes = FULL_BYTES;
+  private long evictionBytes = EVICTION_BYTES;
 
   FieldTotals() {}
 
@@ -58,9 +58,9 @@ public final class FieldTotals {
       totals.missed += page.missed();
     }
     page.cells().forEach(cells::add);
-    if (sizeBytes > fullBytes) {
-      forget(all);
-      fullBytes = Math.max(FULL_BYTES, 2 * sizeBytes);
+    if (sizeBytes > evictionBytes) {
+      evictRareValues(all);
+      evictionBytes = Math.max(EVICTION_BYTES, 2 * sizeBytes);
     }
   }
 
@@ -101,7 +101,7 @@ public final class FieldTotals {
    * Evicts the values that are not frequent so far. A value that becomes frequent appears again in
    * later pages, and is treated as missed in the earlier ones.
    */
-  private void forget(long all) {
+  private void evictRareValues(long all) {
     long greatest = 0;
     for (var counted = values.entrySet().iterator(); counted.hasNext(); ) {
       var value = counted.next();
@@ -174,14 +174,14 @@ public final class FieldTotals {
     FieldTotals read = new FieldTotals();
     read.items = in.varint();
     read.missed = in.varint();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       ValueTotals totals =
           read.totalsOf(
               new TypedValue(ValueType.of(in.u8()), in.varint(), Bytes.copyOf(in.byteString())));
       totals.counts = in.varint();
       totals.missed = in.varint();
     }
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       read.cells.add(in.zigzag(), in.varint());
     }
     return read;

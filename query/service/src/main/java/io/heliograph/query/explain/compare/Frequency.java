@@ -11,13 +11,13 @@ package io.heliograph.query.explain.compare;
 final class Frequency {
 
   /** A value is frequent if at least one in this many items has it. */
-  private static final long PART = 200;
+  private static final long FREQUENT_ONE_IN = 200;
 
   /** Fewer items can share a value by chance, or because they belong to one trace. */
   private static final long ITEMS_MIN = 5;
 
   /** A page keeps any value with this many items, regardless of its proportion. */
-  private static final long ITEMS_OF_PAGE = 10;
+  private static final long ALWAYS_KEPT_ITEMS = 10;
 
   private Frequency() {}
 
@@ -27,12 +27,12 @@ final class Frequency {
    * @param all the number of items in the page
    */
   static boolean isKept(long counts, long all) {
-    return isPartOfPage(PackedCounts.selection(counts), PackedCounts.selection(all))
-        || isPartOfPage(PackedCounts.baseline(counts), PackedCounts.baseline(all));
+    return isFrequentInPage(PackedCounts.selection(counts), PackedCounts.selection(all))
+        || isFrequentInPage(PackedCounts.baseline(counts), PackedCounts.baseline(all));
   }
 
-  private static boolean isPartOfPage(long count, long all) {
-    return count >= ITEMS_OF_PAGE || (count > 0 && count * PART >= all);
+  private static boolean isFrequentInPage(long count, long all) {
+    return count >= ALWAYS_KEPT_ITEMS || (count > 0 && count * FREQUENT_ONE_IN >= all);
   }
 
   /**
@@ -41,11 +41,11 @@ final class Frequency {
    * @param all the total number of items
    */
   static boolean isSignificant(long counts, long all) {
-    return isPart(PackedCounts.selection(counts), PackedCounts.selection(all))
-        || isPart(PackedCounts.baseline(counts), PackedCounts.baseline(all));
+    return isFrequent(PackedCounts.selection(counts), PackedCounts.selection(all))
+        || isFrequent(PackedCounts.baseline(counts), PackedCounts.baseline(all));
   }
 
-  private static boolean isPart(long count, long all) {
-    return count >= ITEMS_MIN && count * PART >= all;
+  private static boolean isFrequent(long count, long all) {
+    return count >= ITEMS_MIN && count * FREQUENT_ONE_IN >= all;
   }
 }

@@ -15,7 +15,7 @@ final class NumberRanges {
     1, 10, 50, 100, 200, 300, 400, 500, 600, 700, 800, 900, 950, 990, 999, 1_000
   };
 
-  private static final int ALL = 1_000;
+  private static final int THOUSANDTHS = 1_000;
 
   private NumberRanges() {}
 
@@ -28,24 +28,24 @@ final class NumberRanges {
     long[] ordered = cells.ordered();
     long total = 0;
     for (long cell : ordered) {
-      total += both(cells.get(cell));
+      total += combinedCount(cells.get(cell));
     }
     List<ValueGroup> ranges = new ArrayList<>();
     int bound = 0;
     int first = 0;
-    long passed = 0;
+    long cumulative = 0;
     long counts = 0;
     for (int i = 0; i < ordered.length; i++) {
       counts += cells.get(ordered[i]);
-      passed += both(cells.get(ordered[i]));
-      if (passed * ALL >= BOUNDS[bound] * total) {
+      cumulative += combinedCount(cells.get(ordered[i]));
+      if (cumulative * THOUSANDTHS >= BOUNDS[bound] * total) {
         long end = i + 1 < ordered.length ? ordered[i + 1] : ordered[i] + 1;
         ranges.add(
             new ValueGroup.Range(
                 NumberCells.begin(ordered[first]), NumberCells.begin(end), counts));
         first = i + 1;
         counts = 0;
-        while (bound < BOUNDS.length && passed * ALL >= BOUNDS[bound] * total) {
+        while (bound < BOUNDS.length && cumulative * THOUSANDTHS >= BOUNDS[bound] * total) {
           bound++;
         }
       }
@@ -53,7 +53,7 @@ final class NumberRanges {
     return ranges;
   }
 
-  private static long both(long counts) {
+  private static long combinedCount(long counts) {
     return PackedCounts.selection(counts) + PackedCounts.baseline(counts);
   }
 }

@@ -40,9 +40,9 @@ public final class PackedCounts {
   }
 
   /** Subtracts the counts separately for each set; a negative result becomes 0. */
-  static long minus(long counts, long less) {
+  static long minus(long counts, long subtrahend) {
     return of(
-        Math.max(0, selection(counts) - selection(less)),
-        Math.max(0, baseline(counts) - baseline(less)));
+        Math.max(0, selection(counts) - selection(subtrahend)),
+        Math.max(0, baseline(counts) - baseline(subtrahend)));
   }
 }

@@ -58,7 +58,7 @@ final class RareEntries {
     return true;
   }
 
-  /** An upper bound of the items that have any one entry that was found rare. */
+  /** An upper bound on the item count of any single entry that was found to be rare. */
   long missed() {
     return missed;
   }
