@@ -129,7 +129,7 @@ final class LogReads {
     RecordRanking ranking =
         RecordRanking.byArrival(
             source, query, from.within(), capacity, (one, other) -> other.compareArrival(one));
-    requireBudget(source);
+    requireWithinBudget(source);
     List<FoundRecord> records = ranking.records().reversed();
     return new LogTail.Arrived(
         BatchBuilder.batch(records), ranking.matched() - records.size(), List.of());
@@ -154,7 +154,7 @@ final class LogReads {
               BatchBuilder.batch(records), ranking.matched() - records.size(), List.of(warning)),
           TailPosition.at(end));
     }
-    requireBudget(source);
+    requireWithinBudget(source);
     requireObjectsRead();
     return new Backlog(
         new LogTail.Arrived(BatchBuilder.batch(records), 0, List.of()),
@@ -163,7 +163,7 @@ final class LogReads {
             : TailPosition.at(end));
   }
 
-  private static void requireBudget(RecordSource source) {
+  private static void requireWithinBudget(RecordSource source) {
     if (source.exhausted().isPresent()) {
       throw new SearchBudgetExceededException(source.exhausted().get());
     }

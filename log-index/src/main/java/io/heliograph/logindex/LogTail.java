@@ -135,11 +135,11 @@ public final class LogTail {
     while (true) {
       long visibleOffset = visibleFrames.offset();
       Arrived arrived = poll(budget);
-      long leftNanos = deadline - System.nanoTime();
+      long remainingNanos = deadline - System.nanoTime();
       if (!arrived.batch().entries().isEmpty()
           || !budget.exceeded().isEmpty()
-          || leftNanos <= 0
-          || !visibleFrames.await(visibleOffset + 1, leftNanos)) {
+          || remainingNanos <= 0
+          || !visibleFrames.await(visibleOffset + 1, remainingNanos)) {
         return arrived;
       }
     }
@@ -160,20 +160,20 @@ public final class LogTail {
 
   private Arrived arrived(SearchBudget budget) {
     try (SearchSnapshot snapshot = store.snapshot(tenant)) {
-      LogEnds now = snapshot.applied();
+      LogEnds appliedEnds = snapshot.applied();
       LogReads reads = new LogReads(snapshot, budget);
-      if (!position.needed().isWithin(now)) {
+      if (!position.needed().isWithin(appliedEnds)) {
         // A store that was rolled back or lags another server will reach the same records later.
         return Arrived.NOTHING;
       }
-      return backlogLeft > 0 ? catchUp(reads, now) : latest(reads, now);
+      return backlogLeft > 0 ? catchUp(reads, appliedEnds) : latest(reads, appliedEnds);
     }
   }
 
-  private Arrived latest(LogReads reads, LogEnds now) {
+  private Arrived latest(LogReads reads, LogEnds appliedEnds) {
     try {
-      Arrived arrived = reads.arrived(position.narrow(query, now), now, position, capacity);
-      position = TailPosition.at(now);
+      Arrived arrived = reads.arrived(position.narrow(query, appliedEnds), appliedEnds, position, capacity);
+      position = TailPosition.at(appliedEnds);
       return arrived;
     } catch (SearchBudgetExceededException e) {
       backlogLeft = (long) BACKLOG_CAPACITIES * capacity;
@@ -183,11 +183,11 @@ public final class LogTail {
   }
 
   /** Returns the next backlog records; none only if the backlog or the budget is exhausted. */
-  private Arrived catchUp(LogReads reads, LogEnds now) {
+  private Arrived catchUp(LogReads reads, LogEnds appliedEnds) {
     while (true) {
       LogReads.Backlog part;
       try {
-        part = reads.backlog(position.narrow(query, now), position, capacity, isStalled);
+        part = reads.backlog(position.narrow(query, appliedEnds), position, capacity, isStalled);
       } catch (SearchBudgetExceededException e) {
         if (isStalled) {
           // Not even the index could be read: the tail ends with this error.
@@ -201,7 +201,7 @@ public final class LogTail {
       Arrived arrived = part.arrived();
       int records = arrived.batch().entries().size();
       backlogLeft -= records;
-      if (records > 0 || !arrived.warnings().isEmpty() || now.isWithin(position.seen())) {
+      if (records > 0 || !arrived.warnings().isEmpty() || appliedEnds.isWithin(position.seen())) {
         return arrived;
       }
     }

@@ -51,9 +51,9 @@ final class StreamCounts implements Accumulator<MatchedPage, StreamCounts> {
   }
 
   private void addStream(LogStream stream) {
-    int known = streams.size();
+    int sizeBefore = streams.size();
     streams.merge(stream.resource(), stream, LogStream::plus);
-    if (streams.size() > known) {
+    if (streams.size() > sizeBefore) {
       budget.reserve(STREAM_BYTES + stream.resource().message().length());
     }
   }

@@ -61,8 +61,8 @@ public final class LoadGenerator {
       assignments.get(senderIndex).add(i);
     }
     return assignments.stream()
-        .filter(senderIndex -> !senderIndex.isEmpty())
-        .map(senderIndex -> senderIndex.stream().mapToInt(Integer::intValue).toArray())
+        .filter(indexes -> !indexes.isEmpty())
+        .map(indexes -> indexes.stream().mapToInt(Integer::intValue).toArray())
         .toList();
   }
 }

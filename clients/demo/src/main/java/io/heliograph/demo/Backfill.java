@@ -23,7 +23,7 @@ final class Backfill {
   private static final Duration STEP = Duration.ofSeconds(10);
 
   /** The backfill stops this long before now, which leaves time for in-flight work to finish. */
-  private static final Duration REST = Duration.ofSeconds(1);
+  private static final Duration END_MARGIN = Duration.ofSeconds(1);
 
   /** The maximum rate of simulated traces, regardless of the nominal rate. */
   private static final double SIMULATED_PER_SECOND_MAX = 0.4;
@@ -56,14 +56,14 @@ final class Backfill {
     try (OrderedDestination destination = new OrderedDestination(endpoint);
         Platform platform = new Platform(simulation, destination, seed, demand.share())) {
       TradingSystem system = TradingSystem.start(platform, Scenarios.of(false, false), demand);
-      long left = length.toNanos();
-      while (left > REST.toNanos() && !isStopped.getAsBoolean() && !destination.isRejected()) {
-        system.advance(Duration.ofNanos(Math.min(left - REST.toNanos() / 2, STEP.toNanos())));
-        left = unixNanos.getAsLong() - simulation.clock().now();
+      long remainingNanos = length.toNanos();
+      while (remainingNanos > END_MARGIN.toNanos() && !isStopped.getAsBoolean() && !destination.isRejected()) {
+        system.advance(Duration.ofNanos(Math.min(remainingNanos - END_MARGIN.toNanos() / 2, STEP.toNanos())));
+        remainingNanos = unixNanos.getAsLong() - simulation.clock().now();
       }
       system.stop();
       while (!system.isIdle() && simulation.clock().now() < unixNanos.getAsLong()) {
-        system.advance(REST.dividedBy(20));
+        system.advance(END_MARGIN.dividedBy(20));
       }
       return destination.spanCount();
     }

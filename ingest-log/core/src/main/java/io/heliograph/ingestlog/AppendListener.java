@@ -19,12 +19,12 @@ public interface AppendListener {
    * to {@code listener}, or else the last success.
    */
   static AppendListener ofAll(int count, AppendListener listener) {
-    AtomicInteger left = new AtomicInteger(count);
+    AtomicInteger remaining = new AtomicInteger(count);
     AtomicReference<AppendResult> worst = new AtomicReference<>();
     return result -> {
       worst.accumulateAndGet(
           result, (known, next) -> known instanceof AppendResult.Rejected ? known : next);
-      if (left.decrementAndGet() == 0) {
+      if (remaining.decrementAndGet() == 0) {
         listener.completed(worst.get());
       }
     };

@@ -44,7 +44,7 @@ public final class ConsumerLogState {
   public static ConsumerLogState decode(ByteInput in) {
     UUID incarnation = in.u8() == 0 ? null : in.uuid();
     Map<Integer, Long> times = new TreeMap<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       times.put(in.size(), in.u64());
     }
     ConsumerLogState log = new ConsumerLogState(MissingFrames.decode(in));

@@ -42,9 +42,9 @@ final class MissingFrames {
       replace(last, between(first, gap.toOffset(), first.afterUnixNanos(), gap.beforeUnixNanos()));
       return;
     }
-    List<Gap> more = new ArrayList<>(gaps);
-    more.add(between(gap, gap.toOffset(), after, gap.beforeUnixNanos()));
-    gaps = List.copyOf(more);
+    List<Gap> extended = new ArrayList<>(gaps);
+    extended.add(between(gap, gap.toOffset(), after, gap.beforeUnixNanos()));
+    gaps = List.copyOf(extended);
   }
 
   private static boolean covers(Gap known, Gap gap) {
@@ -117,7 +117,7 @@ final class MissingFrames {
 
   static MissingFrames decode(ByteInput in) {
     List<Gap> known = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       known.add(
           new Gap(
               in.size(),

@@ -20,7 +20,7 @@ public final class PayloadCompressor implements AutoCloseable {
   private static final int COMPRESSED_BYTES_MIN = 4096;
 
   /** A payload is stored compressed if that saves at least one part in this many. */
-  private static final int SAVING_FRACTION = 8;
+  private static final int MIN_SAVING_DIVISOR = 8;
 
   /** Scratch arrays beyond this size are not kept. */
   private static final int SCRATCH_BYTES_MAX = 4 << 20;
@@ -78,7 +78,7 @@ public final class PayloadCompressor implements AutoCloseable {
   }
 
   private static int maxStoredLength(int payloadLength) {
-    return payloadLength - payloadLength / SAVING_FRACTION;
+    return payloadLength - payloadLength / MIN_SAVING_DIVISOR;
   }
 
   /** Metrics are not compressed: they shrink by only 40%, at a seventh of their total CPU cost. */
@@ -87,9 +87,9 @@ public final class PayloadCompressor implements AutoCloseable {
   }
 
   private Compressor take() {
-    Compressor kept = idle.poll();
-    if (kept != null) {
-      return kept;
+    Compressor pooled = idle.poll();
+    if (pooled != null) {
+      return pooled;
     }
     Compressor compressor = new Compressor();
     compressor.context.setLevel(LEVEL);

@@ -19,9 +19,9 @@ public final class ReceivedTimeLog extends ForwardingLog {
   @Override
   public void append(IngestFrame frame, AppendListener listener) {
     // Heartbeats carry the uncorrected clock, because the servers use them to vote on the time.
-    boolean isKept = frame.kind() == FrameKind.HEARTBEAT;
+    boolean keepsOriginalTime = frame.kind() == FrameKind.HEARTBEAT;
     super.append(
-        isKept ? frame : frame.receivedAt(receivedTime.applyAsLong(frame.receivedUnixNanos())),
+        keepsOriginalTime ? frame : frame.receivedAt(receivedTime.applyAsLong(frame.receivedUnixNanos())),
         listener);
   }
 }

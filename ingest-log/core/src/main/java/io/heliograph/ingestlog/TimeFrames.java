@@ -73,9 +73,9 @@ public final class TimeFrames implements AutoCloseable {
   }
 
   private void run() {
-    Duration left = step();
-    while (!Uninterruptibles.awaitUninterruptibly(closing, left.toNanos(), TimeUnit.NANOSECONDS)) {
-      left = step();
+    Duration remaining = step();
+    while (!Uninterruptibles.awaitUninterruptibly(closing, remaining.toNanos(), TimeUnit.NANOSECONDS)) {
+      remaining = step();
     }
   }
 
@@ -85,9 +85,9 @@ public final class TimeFrames implements AutoCloseable {
    * @return the time until the next frame is due
    */
   Duration step() {
-    long left = lastNanos + INTERVAL.toNanos() - nanoTime.getAsLong();
-    if (left > 0) {
-      return Duration.ofNanos(left);
+    long remaining = lastNanos + INTERVAL.toNanos() - nanoTime.getAsLong();
+    if (remaining > 0) {
+      return Duration.ofNanos(remaining);
     }
     lastNanos = nanoTime.getAsLong();
     if (!isInFlight) {

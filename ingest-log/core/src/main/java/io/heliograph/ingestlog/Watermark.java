@@ -83,9 +83,9 @@ public final class Watermark {
     lock.lock();
     waiters.incrementAndGet();
     try {
-      long left = timeoutNanos;
-      while (offset < target && !ended && left > 0 && !isCancelled.getAsBoolean()) {
-        left = changed.awaitNanos(left);
+      long remainingNanos = timeoutNanos;
+      while (offset < target && !ended && remainingNanos > 0 && !isCancelled.getAsBoolean()) {
+        remainingNanos = changed.awaitNanos(remainingNanos);
       }
       return offset >= target;
     } finally {

@@ -26,20 +26,20 @@ final class Barriers {
 
   /** The Kafka offset of a mark written after this call started; -1 if the write failed. */
   CompletableFuture<Long> next() {
-    CompletableFuture<Long> mine;
+    CompletableFuture<Long> barrier;
     synchronized (lock) {
-      mine = next == null ? new CompletableFuture<>() : next;
+      barrier = next == null ? new CompletableFuture<>() : next;
       if (isInFlight) {
-        next = mine;
-        return mine;
+        next = barrier;
+        return barrier;
       }
       isInFlight = true;
     }
-    write(mine);
-    return mine;
+    write(barrier);
+    return barrier;
   }
 
-  private void write(CompletableFuture<Long> waited) {
+  private void write(CompletableFuture<Long> pending) {
     writeMark.accept(offset -> {
       CompletableFuture<Long> following;
       synchronized (lock) {
@@ -47,7 +47,7 @@ final class Barriers {
         next = null;
         isInFlight = following != null;
       }
-      waited.complete(offset);
+      pending.complete(offset);
       if (following != null) {
         write(following);
       }

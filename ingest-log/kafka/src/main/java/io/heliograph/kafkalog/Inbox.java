@@ -97,14 +97,14 @@ final class Inbox {
     lock.lock();
     try {
       awaitedOffset = knownEnd > offset ? knownEnd : Long.MAX_VALUE;
-      for (long left = timeoutNanos; offset >= startOffset; left = changed.awaitNanos(left)) {
+      for (long remainingNanos = timeoutNanos; offset >= startOffset; remainingNanos = changed.awaitNanos(remainingNanos)) {
         while (!records.isEmpty()) {
           Fetched first = removeFirst();
           if (first.offset() >= offset) {
             return new Found(first);
           }
         }
-        if (endOffset >= awaitedOffset || left <= 0 || takeWakeUp()) {
+        if (endOffset >= awaitedOffset || remainingNanos <= 0 || takeWakeUp()) {
           return new Nothing(Math.max(offset, endOffset));
         }
       }
@@ -135,9 +135,9 @@ final class Inbox {
   boolean takeWakeUp() {
     lock.lock();
     try {
-      boolean was = isWokenUp;
+      boolean wasWokenUp = isWokenUp;
       isWokenUp = false;
-      return was;
+      return wasWokenUp;
     } finally {
       lock.unlock();
     }

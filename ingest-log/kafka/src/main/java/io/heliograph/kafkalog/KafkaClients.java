@@ -70,7 +70,7 @@ final class KafkaClients {
           "enable.auto.commit", "false",
           "allow.auto.create.topics", "false");
 
-  private static final Set<String> ABSENT =
+  private static final Set<String> FORBIDDEN =
       Set.of("bootstrap.servers", "group.id", "transactional.id");
 
   private KafkaClients() {}
@@ -82,7 +82,7 @@ final class KafkaClients {
     for (String name : new TreeSet<>(names)) {
       if (PRODUCER_FIXED.containsKey(name)
           || CONSUMER_FIXED.containsKey(name)
-          || ABSENT.contains(name)) {
+          || FORBIDDEN.contains(name)) {
         throw new IllegalArgumentException(
             "Kafka client property " + name + " is managed by the server and cannot be set");
       }

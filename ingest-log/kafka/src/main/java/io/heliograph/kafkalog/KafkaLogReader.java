@@ -46,7 +46,7 @@ final class KafkaLogReader implements LogReader {
   private final FrameDecoder decoder = new FrameDecoder();
 
   /** The reader's own cursor, open only while the reader lags behind its inbox. */
-  private @Nullable TopicCursor own;
+  private @Nullable TopicCursor directCursor;
 
   /** A log offset, not a Kafka offset. */
   private long nextOffset;
@@ -81,7 +81,7 @@ final class KafkaLogReader implements LogReader {
       Thread.currentThread().interrupt();
       return LogEntry.Nothing.NOTHING;
     } catch (KafkaException e) {
-      closeOwn();
+      closeDirectCursor();
       throw unavailable(e);
     }
   }
@@ -97,11 +97,11 @@ final class KafkaLogReader implements LogReader {
               : deadlineNanos - System.nanoTime();
       switch (inbox.take(nextOffset - base, knownEnd, waitNanos)) {
         case Inbox.Found(Fetched record) -> {
-          closeOwn();
+          closeDirectCursor();
           return entryOf(record);
         }
         case Inbox.Nothing(long end) -> {
-          closeOwn();
+          closeDirectCursor();
           nextOffset = base + end;
           return LogEntry.Nothing.NOTHING;
         }
@@ -117,10 +117,10 @@ final class KafkaLogReader implements LogReader {
 
   /** The next entry below the Kafka offset {@code end}; null if there is none. */
   private @Nullable LogEntry fetch(long end, long deadlineNanos) {
-    TopicCursor cursor = own;
+    TopicCursor cursor = directCursor;
     if (cursor == null) {
       cursor = new TopicCursor(source.config(), source.numbering().topicTag());
-      own = cursor;
+      directCursor = cursor;
     }
     while (nextOffset - base < end) {
       cursor.seek(nextOffset - base);
@@ -199,17 +199,17 @@ final class KafkaLogReader implements LogReader {
     return nextOffset;
   }
 
-  private void closeOwn() {
-    if (own != null) {
-      own.close();
-      own = null;
+  private void closeDirectCursor() {
+    if (directCursor != null) {
+      directCursor.close();
+      directCursor = null;
     }
   }
 
   @Override
   public void close() {
     source.tail().unsubscribe(inbox);
-    closeOwn();
+    closeDirectCursor();
     decoder.close();
   }
 }

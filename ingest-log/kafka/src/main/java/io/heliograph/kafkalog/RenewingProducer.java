@@ -78,12 +78,12 @@ final class RenewingProducer implements AutoCloseable {
 
   /** Does not block. Calls {@code callback} exactly once. */
   void send(ProducerRecord<byte[], byte[]> record, Callback callback) {
-    Current now = current;
-    Exception known = now.fatal();
-    Producer<byte[], byte[]> used = now.producer();
-    if (known != null) {
-      callback.onCompletion(null, known);
-      renew(used, known);
+    Current state = current;
+    Exception fatalError = state.fatal();
+    Producer<byte[], byte[]> activeProducer = state.producer();
+    if (fatalError != null) {
+      callback.onCompletion(null, fatalError);
+      renew(activeProducer, fatalError);
       return;
     }
     // A producer in a fatal state queues the record, throws, and later fails the record again.
@@ -96,17 +96,17 @@ final class RenewingProducer implements AutoCloseable {
           if (error == null) {
             hasWritten = true;
           } else if (isFatal(error)) {
-            renew(used, error);
+            renew(activeProducer, error);
           }
         };
     try {
-      var _ = used.send(record, once);
+      var _ = activeProducer.send(record, once);
     } catch (InterruptException e) {
       once.onCompletion(null, e);
     } catch (KafkaException | IllegalStateException e) {
       // Errors that concern only one record go to the callback instead.
       once.onCompletion(null, e);
-      renew(used, e);
+      renew(activeProducer, e);
     }
   }
 

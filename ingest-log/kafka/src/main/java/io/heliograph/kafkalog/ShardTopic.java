@@ -110,9 +110,9 @@ final class ShardTopic implements ShardWriter {
         open.writer().write(RecordLayout.mark(open.numbering()), 0, _ -> {});
       }
     } catch (TopicException e) {
-      noteError(String.valueOf(e.getMessage()));
+      recordConnectError(String.valueOf(e.getMessage()));
     } catch (ExecutionException | KafkaException e) {
-      noteError(String.valueOf(TopicException.ofOpening(config, e).getMessage()));
+      recordConnectError(String.valueOf(TopicException.ofOpening(config, e).getMessage()));
     } finally {
       endFirstAttempt();
     }
@@ -141,7 +141,7 @@ final class ShardTopic implements ShardWriter {
     LOG.atInfo().addKeyValue("topic", config.topic()).log("connected to a shard's topic");
   }
 
-  private void noteError(String error) {
+  private void recordConnectError(String error) {
     if (connection == null && connectError.isEmpty()) {
       LOG.atWarn().addKeyValue("why", error).log("cannot connect to a shard's topic; retrying");
     }

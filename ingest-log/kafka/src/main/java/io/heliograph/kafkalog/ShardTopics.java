@@ -136,8 +136,8 @@ public final class ShardTopics implements AutoCloseable {
         FrameDecoder decoder = new FrameDecoder()) {
       cursor.seek(cursor.endOffset(TIMEOUT));
       long deadline = System.nanoTime() + duration.toNanos();
-      for (long left = duration.toNanos(); left > 0; left = deadline - System.nanoTime()) {
-        Fetched next = cursor.next(Duration.ofNanos(left));
+      for (long remainingNanos = duration.toNanos(); remainingNanos > 0; remainingNanos = deadline - System.nanoTime()) {
+        Fetched next = cursor.next(Duration.ofNanos(remainingNanos));
         if (next != null
             && next.record() instanceof TopicRecord.Frame record
             && record.stored().kind() == FrameKind.HEARTBEAT) {

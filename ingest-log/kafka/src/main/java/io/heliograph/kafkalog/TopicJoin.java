@@ -34,12 +34,12 @@ final class TopicJoin {
   }
 
   /**
-   * @param before the directory's bookmark; null if it had a local log or no log
+   * @param previousBookmark the directory's bookmark; null if it had a local log or no log
    * @throws TopicException if the directory may not follow the topic
    */
-  Joined join(@Nullable TopicBookmark before, Progress progress)
+  Joined join(@Nullable TopicBookmark previousBookmark, Progress progress)
       throws ExecutionException, InterruptedException {
-    OffsetMapping proposed = proposal(before, progress);
+    OffsetMapping proposed = proposal(previousBookmark, progress);
     OffsetMapping numbering = cursor.numbering(timeout).orElse(null);
     if (numbering == null) {
       writer.awaitWritten(RecordLayout.claim(proposed), timeout);
@@ -49,11 +49,11 @@ final class TopicJoin {
               .orElseThrow(
                   () -> new TopicException(config, "the first record of the topic was deleted"));
     }
-    if (before != null
-        && before.topicId().equals(topicId)
-        && before.numbering().equals(numbering)) {
-      requireIntact(before, progress);
-    } else if (!mayBegin(before, progress, numbering, proposed)) {
+    if (previousBookmark != null
+        && previousBookmark.topicId().equals(topicId)
+        && previousBookmark.numbering().equals(numbering)) {
+      requireIntact(previousBookmark, progress);
+    } else if (!mayJoin(previousBookmark, progress, numbering, proposed)) {
       throw new TopicException(
           config,
           "the topic was initialized without this server's data; either start this server first"
@@ -69,12 +69,12 @@ final class TopicJoin {
    * No other server has a local log's data, so its directory may only join a topic that continues
    * that log.
    */
-  private static boolean mayBegin(
-      @Nullable TopicBookmark before,
+  private static boolean mayJoin(
+      @Nullable TopicBookmark previousBookmark,
       Progress progress,
       OffsetMapping numbering,
       OffsetMapping proposed) {
-    boolean hadLocalLog = before == null && progress.passedOffset() > 0;
+    boolean hadLocalLog = previousBookmark == null && progress.passedOffset() > 0;
     return hadLocalLog
         ? numbering.equals(proposed)
         : progress.passedOffset() <= numbering.baseOffset();
@@ -84,25 +84,25 @@ final class TopicJoin {
    * Proposes a numbering. A local log has been read to its end, but an earlier topic may have had
    * more frames.
    */
-  private OffsetMapping proposal(@Nullable TopicBookmark before, Progress progress) {
-    if (before != null && before.topicId().equals(topicId)) {
-      return before.numbering();
+  private OffsetMapping proposal(@Nullable TopicBookmark previousBookmark, Progress progress) {
+    if (previousBookmark != null && previousBookmark.topicId().equals(topicId)) {
+      return previousBookmark.numbering();
     }
     long base = OffsetMapping.baseAbove(progress.passedOffset());
     return new OffsetMapping(
-        OffsetMapping.tagOf(topicId), base, before == null ? progress.checkpointedOffset() : base);
+        OffsetMapping.tagOf(topicId), base, previousBookmark == null ? progress.checkpointedOffset() : base);
   }
 
   /**
    * Checks that the topic has lost no records. Epochs are unique, so a record's epoch identifies
    * the leader that wrote it.
    */
-  private void requireIntact(TopicBookmark before, Progress progress) {
+  private void requireIntact(TopicBookmark previousBookmark, Progress progress) {
     long last =
-        Math.max(before.offset(), progress.passedOffset() - 1 - before.numbering().baseOffset());
+        Math.max(previousBookmark.offset(), progress.passedOffset() - 1 - previousBookmark.numbering().baseOffset());
     if (last >= cursor.endOffset(timeout)
         || (last >= cursor.startOffset(timeout)
-            && cursor.read(last, timeout).leaderEpoch() != before.leaderEpoch())) {
+            && cursor.read(last, timeout).leaderEpoch() != previousBookmark.leaderEpoch())) {
       throw new TopicException(config, Faults.lostRecords(last));
     }
   }

@@ -121,10 +121,10 @@ record TopicSettings(KafkaLogConfig config, Map<String, String> reported) {
     }
   }
 
-  private void requireAtLeast(String name, int least) {
-    long value = limit(name).orElse(least);
-    if (value < least) {
-      throw new TopicException(config, name + ": " + value + " (expected: at least " + least + ")");
+  private void requireAtLeast(String name, int minimum) {
+    long value = limit(name).orElse(minimum);
+    if (value < minimum) {
+      throw new TopicException(config, name + ": " + value + " (expected: at least " + minimum + ")");
     }
   }
 }

@@ -116,7 +116,7 @@ final class TopicTail implements AutoCloseable {
     try {
       Fetched next = cursor.next(TIMEOUT);
       if (next != null && faults.broken() == null) {
-        note(next);
+        beforeDispatch(next);
         dispatch(next);
       }
     } catch (LogTruncationException e) {
@@ -127,7 +127,7 @@ final class TopicTail implements AutoCloseable {
   }
 
   /** Makes a new leader's epoch durable before a consumer can commit one of its records. */
-  private void note(Fetched next) {
+  private void beforeDispatch(Fetched next) {
     if (next.leaderEpoch() != bookmark.leaderEpoch()
         || System.nanoTime() - bookmarkNanos > BOOKMARK_INTERVAL.toNanos()) {
       writeBookmark(next);

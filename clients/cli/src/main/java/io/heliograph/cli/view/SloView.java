@@ -172,8 +172,8 @@ public final class SloView {
 
   private static String window(Slo slo) {
     SloWindow window = slo.getWindow();
-    String preset = window.getCalendar() ? "1M" : "30d";
-    return printable(window.getDuration().isEmpty() ? preset : window.getDuration())
+    String defaultDuration = window.getCalendar() ? "1M" : "30d";
+    return printable(window.getDuration().isEmpty() ? defaultDuration : window.getDuration())
         + (window.getCalendar() ? " calendar" : " rolling");
   }
 

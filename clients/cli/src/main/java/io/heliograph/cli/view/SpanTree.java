@@ -81,28 +81,28 @@ public final class SpanTree {
       int first = firstOfCycle();
       children.computeIfPresent(
           parents[first],
-          (parent, below) -> {
-            below.removeIf(node -> node == first);
-            return below.isEmpty() ? null : below;
+          (parent, siblings) -> {
+            siblings.removeIf(node -> node == first);
+            return siblings.isEmpty() ? null : siblings;
           });
       walk(List.of(first));
     }
   }
 
   private void walk(@Nullable List<Integer> roots) {
-    Deque<Visit> open = new ArrayDeque<>();
-    push(open, roots, 0);
-    while (!open.isEmpty()) {
-      Visit visit = open.pop();
+    Deque<Visit> stack = new ArrayDeque<>();
+    push(stack, roots, 0);
+    while (!stack.isEmpty()) {
+      Visit visit = stack.pop();
       Node node = nodes.get(visit.node());
       rows.add(new Row(node.span(), node.service(), visit.depth()));
-      push(open, children.remove(visit.node()), visit.depth() + 1);
+      push(stack, children.remove(visit.node()), visit.depth() + 1);
     }
   }
 
-  private static void push(Deque<Visit> open, @Nullable List<Integer> nodes, int depth) {
+  private static void push(Deque<Visit> stack, @Nullable List<Integer> nodes, int depth) {
     if (nodes != null) {
-      nodes.reversed().forEach(node -> open.push(new Visit(node, depth)));
+      nodes.reversed().forEach(node -> stack.push(new Visit(node, depth)));
     }
   }
 

@@ -40,12 +40,12 @@ public final class Database {
 
   /** Executes one statement in a transaction of its own. */
   public void execute(Statement statement) {
-    connected(() -> send(statement));
+    withConnection(() -> send(statement));
   }
 
   /** Executes statements in one transaction, and rolls back if any of them fails. */
   public void transaction(List<Statement> statements) {
-    connected(() -> {
+    withConnection(() -> {
       send(BEGIN);
       try {
         statements.forEach(this::send);
@@ -57,7 +57,7 @@ public final class Database {
     });
   }
 
-  private void connected(Runnable body) {
+  private void withConnection(Runnable body) {
     long startUnixNanos = client.simulation().clock().now();
     if (!connections.acquire()) {
       throw DatabaseException.of(

@@ -34,15 +34,15 @@ final class Jvm {
 
   private Jvm(Service service) {
     this.service = service;
-    int kind = Math.floorMod(service.identity().instanceId().hashCode(), 7);
-    this.cycleNanos = CYCLE_NANOS_MIN + kind * CYCLE_NANOS_STEP;
+    int variant = Math.floorMod(service.identity().instanceId().hashCode(), 7);
+    this.cycleNanos = CYCLE_NANOS_MIN + variant * CYCLE_NANOS_STEP;
     this.startUnixNanos = service.simulation().clock().now();
   }
 
   static void start(Service service) {
     Jvm jvm = new Jvm(service);
     jvm.register(service.meter());
-    service.simulation().startInBackground("gc", jvm::collectForEver);
+    service.simulation().startInBackground("gc", jvm::collectForever);
   }
 
   private static Attributes pool(String name) {
@@ -93,7 +93,7 @@ final class Jvm {
     return service.simulation().clock().now() - startUnixNanos;
   }
 
-  private void collectForEver() {
+  private void collectForever() {
     while (true) {
       service.simulation().pause(cycleNanos - upNanos() % cycleNanos);
       long pauseNanos = PAUSE.sampleNanos(service.random());

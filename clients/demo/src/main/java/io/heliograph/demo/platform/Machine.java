@@ -30,11 +30,11 @@ final class Machine {
   private final double radiansPerSecond;
 
   Machine(String name, Clock clock) {
-    int kind = Math.floorMod(name.hashCode() * 3, 7);
+    int variant = Math.floorMod(name.hashCode() * 3, 7);
     this.clock = clock;
     this.startUnixNanos = clock.now();
-    this.meanLoad = 0.15 + 0.07 * kind;
-    this.radiansPerSecond = 2 * Math.PI / (170 + 40 * kind);
+    this.meanLoad = 0.15 + 0.07 * variant;
+    this.radiansPerSecond = 2 * Math.PI / (170 + 40 * variant);
   }
 
   void reportAsHost(Meter meter) {

@@ -11,7 +11,7 @@ import io.opentelemetry.api.trace.SpanKind;
  * <p>Confined to the simulation's threads.
  */
 public final class Redis {
-  private static final Latency ANSWER = Latency.ofMicros(140).withStalls(0.004, 25);
+  private static final Latency RESPONSE = Latency.ofMicros(140).withStalls(0.004, 25);
   private static final double TIMEOUT_CHANCE = 0.003;
   private static final Latency TIMEOUT = Latency.ofMillis(50).withSigma(0.01).withStalls(0, 1);
   private static final long PORT = 6_379;
@@ -43,15 +43,15 @@ public final class Redis {
 
   private void respond(String command) {
     long startUnixNanos = client.simulation().clock().now();
-    boolean isLost = client.chance(TIMEOUT_CHANCE);
-    client.work(isLost ? TIMEOUT : ANSWER);
+    boolean timesOut = client.chance(TIMEOUT_CHANCE);
+    client.work(timesOut ? TIMEOUT : RESPONSE);
     client
         .instruments()
         .databaseDuration
         .record(
             client.secondsSince(startUnixNanos),
             Attributes.of(Semconv.DB_SYSTEM_NAME, "redis", Semconv.DB_OPERATION_NAME, command));
-    if (isLost) {
+    if (timesOut) {
       throw new DeadlineException("no response to %s from %s:%d".formatted(command, HOST, PORT));
     }
   }

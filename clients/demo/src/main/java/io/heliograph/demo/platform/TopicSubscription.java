@@ -24,7 +24,7 @@ public final class TopicSubscription<T> {
   private final QueueTopic<T> topic;
   private final String group;
   private final Simulation simulation;
-  private final List<Pool> lanes;
+  private final List<Pool> partitionLocks;
   private final AtomicLong lag = new AtomicLong();
   private volatile @Nullable Member<T> member;
 
@@ -35,9 +35,9 @@ public final class TopicSubscription<T> {
     this.topic = topic;
     this.group = group;
     this.simulation = simulation;
-    this.lanes = new ArrayList<>(partitions);
+    this.partitionLocks = new ArrayList<>(partitions);
     for (int i = 0; i < partitions; i++) {
-      lanes.add(new Pool(simulation, 1, Integer.MAX_VALUE));
+      partitionLocks.add(new Pool(simulation, 1, Integer.MAX_VALUE));
     }
   }
 
@@ -70,12 +70,12 @@ public final class TopicSubscription<T> {
       throw new IllegalStateException("consumer group without a member: " + group);
     }
     receiver.service().work(FETCH);
-    Pool lane = lanes.get(message.partition());
-    lane.acquire();
+    Pool partitionLock = partitionLocks.get(message.partition());
+    partitionLock.acquire();
     try {
       process(receiver, message);
     } finally {
-      lane.release();
+      partitionLock.release();
       lag.decrementAndGet();
     }
   }

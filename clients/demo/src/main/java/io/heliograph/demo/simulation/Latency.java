@@ -13,12 +13,12 @@ import java.util.random.RandomGenerator;
  * @param stallChance the probability that a duration is multiplied by about {@code stallFactor}
  */
 public record Latency(long medianNanos, double sigma, double stallChance, double stallFactor) {
-  private static final double USUAL_SIGMA = 0.35;
-  private static final double USUAL_STALL_CHANCE = 0.004;
-  private static final double USUAL_STALL_FACTOR = 18;
+  private static final double DEFAULT_SIGMA = 0.35;
+  private static final double DEFAULT_STALL_CHANCE = 0.004;
+  private static final double DEFAULT_STALL_FACTOR = 18;
 
   public static Latency ofNanos(long medianNanos) {
-    return new Latency(medianNanos, USUAL_SIGMA, USUAL_STALL_CHANCE, USUAL_STALL_FACTOR);
+    return new Latency(medianNanos, DEFAULT_SIGMA, DEFAULT_STALL_CHANCE, DEFAULT_STALL_FACTOR);
   }
 
   public static Latency ofMicros(long medianMicros) {

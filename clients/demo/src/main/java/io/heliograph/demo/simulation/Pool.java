@@ -32,10 +32,10 @@ public final class Pool {
     if (waiters.size() >= waitingMax) {
       return false;
     }
-    Turn mine = new Turn(Thread.currentThread());
-    waiters.add(mine);
+    Turn turn = new Turn(Thread.currentThread());
+    waiters.add(turn);
     waiting.set(waiters.size());
-    simulation.yieldUntil(mine);
+    simulation.yieldUntil(turn);
     return true;
   }
 

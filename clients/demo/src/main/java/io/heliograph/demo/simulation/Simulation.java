@@ -48,9 +48,9 @@ public final class Simulation {
       clock.advanceTo(pace.reach(untilUnixNanos));
       return;
     }
-    Turn mine = new Turn(Thread.currentThread());
-    schedule(mine, untilUnixNanos);
-    yieldUntil(mine);
+    Turn ownTurn = new Turn(Thread.currentThread());
+    schedule(ownTurn, untilUnixNanos);
+    yieldUntil(ownTurn);
   }
 
   /**

@@ -38,9 +38,9 @@ public final class Task<T extends @Nullable Object> {
   /** Waits for the process to end, then returns its result or rethrows its exception. */
   public T join() {
     if (outcome == null) {
-      Turn mine = new Turn(Thread.currentThread());
-      waiting = mine;
-      simulation.yieldUntil(mine);
+      Turn turn = new Turn(Thread.currentThread());
+      waiting = turn;
+      simulation.yieldUntil(turn);
     }
     if (outcome == null) {
       throw new IllegalStateException("a waiting process was woken before the task has ended");

@@ -31,15 +31,15 @@ final class Failover<E> {
   private void attempt(
       Function<E, CompletableResultCode> export,
       int index,
-      int left,
+      int attemptsLeft,
       CompletableResultCode outcome) {
     CompletableResultCode result = export.apply(exporters.get(index));
     result.whenComplete(() -> {
       if (result.isSuccess()) {
         current.set(index);
         outcome.succeed();
-      } else if (left > 1) {
-        attempt(export, (index + 1) % exporters.size(), left - 1, outcome);
+      } else if (attemptsLeft > 1) {
+        attempt(export, (index + 1) % exporters.size(), attemptsLeft - 1, outcome);
       } else {
         outcome.failExceptionally(result.getFailureThrowable());
       }

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class OrderedDestination implements TelemetryDestination, AutoCloseable {
   private static final int BATCH_SIZE = 4_000;
-  private static final long ANSWER_SECONDS_MAX = 30;
+  private static final long RESPONSE_TIMEOUT_SECONDS = 30;
 
   private final ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor();
   private final SpanExporter spanExporter;
@@ -100,7 +100,7 @@ public final class OrderedDestination implements TelemetryDestination, AutoClose
   private void sendSpans() {
     List<SpanData> batch = spans;
     spans = new ArrayList<>(BATCH_SIZE);
-    awaitAnswer();
+    awaitResponse();
     if (!isRejected && !batch.isEmpty()) {
       inFlight = spanExporter.export(batch);
     }
@@ -109,14 +109,14 @@ public final class OrderedDestination implements TelemetryDestination, AutoClose
   private void sendLogRecords() {
     List<LogRecordData> batch = logRecords;
     logRecords = new ArrayList<>(BATCH_SIZE);
-    awaitAnswer();
+    awaitResponse();
     if (!isRejected && !batch.isEmpty()) {
       inFlight = logRecordExporter.export(batch);
     }
   }
 
-  private void awaitAnswer() {
-    isRejected |= !inFlight.join(ANSWER_SECONDS_MAX, TimeUnit.SECONDS).isSuccess();
+  private void awaitResponse() {
+    isRejected |= !inFlight.join(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).isSuccess();
   }
 
   /** Flushes pending data and closes the connection. */
@@ -124,9 +124,9 @@ public final class OrderedDestination implements TelemetryDestination, AutoClose
   public void close() {
     sendSpans();
     sendLogRecords();
-    awaitAnswer();
+    awaitResponse();
     CompletableResultCode.ofAll(List.of(spanExporter.shutdown(), logRecordExporter.shutdown()))
-        .join(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+        .join(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     requests.shutdownNow();
   }
 

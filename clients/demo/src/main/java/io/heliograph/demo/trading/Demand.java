@@ -35,10 +35,10 @@ public record Demand(double tracesPerSecond, long unixNanos, double share) {
 
   /** Returns the simulated traces per second at the given time. */
   double at(long timeUnixNanos) {
-    return tracesPerSecond * share * ofDay(timeUnixNanos) / ofDay(unixNanos);
+    return tracesPerSecond * share * timeOfDayFactor(timeUnixNanos) / timeOfDayFactor(unixNanos);
   }
 
-  private static double ofDay(long unixNanos) {
+  private static double timeOfDayFactor(long unixNanos) {
     return 1 + SWING * Math.cos(2 * Math.PI * (unixNanos % DAY_NANOS - PEAK_NANOS) / DAY_NANOS);
   }
 }

@@ -84,10 +84,10 @@ final class Ledger {
         .with(Semconv.EXECUTION_ID, execution.id())
         .with(Semconv.ORDER_ID, execution.order().id())
         .with(Semconv.ACCOUNT, execution.order().account())
-        .run(() -> postWithin(execution));
+        .run(() -> postInSpan(execution));
   }
 
-  private void postWithin(TradeExecution execution) {
+  private void postInSpan(TradeExecution execution) {
     service.work(VALIDATE);
     try {
       commit("execution " + execution.id());

@@ -70,9 +70,9 @@ final class RiskCheck {
   }
 
   private void callMarginModel(Order order) {
-    boolean isLost = service.chance(MODEL_TIMEOUT_CHANCE);
-    service.work(isLost ? MODEL_TIMEOUT : PORTFOLIO);
-    if (isLost) {
+    boolean timesOut = service.chance(MODEL_TIMEOUT_CHANCE);
+    service.work(timesOut ? MODEL_TIMEOUT : PORTFOLIO);
+    if (timesOut) {
       throw new DeadlineException("margin model did not respond for " + order.account());
     }
   }

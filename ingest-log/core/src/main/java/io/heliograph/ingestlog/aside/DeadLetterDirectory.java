@@ -37,7 +37,7 @@ public final class DeadLetterDirectory implements DeadLetterStore {
   private final Path directory;
   private final UUID incarnation;
   private final String build;
-  private final Map<Path, DeadLetterMetadata> labels = new ConcurrentHashMap<>();
+  private final Map<Path, DeadLetterMetadata> metadataByFile = new ConcurrentHashMap<>();
 
   private DeadLetterDirectory(Path directory, UUID incarnation, String build) {
     this.directory = directory;
@@ -60,7 +60,7 @@ public final class DeadLetterDirectory implements DeadLetterStore {
     }
     for (Path file : found) {
       try {
-        opened.labels.put(file, DeadLetterFile.readLabel(file));
+        opened.metadataByFile.put(file, DeadLetterFile.readLabel(file));
       } catch (IOException | StorageException e) {
         LOG.error("cannot read dead-lettered frame: {}", file, e);
       }
@@ -100,27 +100,27 @@ public final class DeadLetterDirectory implements DeadLetterStore {
    */
   public void replay(IngestLog log, List<? extends LogConsumer> consumers) {
     for (LogConsumer consumer : consumers) {
-      labels.entrySet().stream()
+      metadataByFile.entrySet().stream()
           .filter(entry -> entry.getValue().consumer().equals(consumer.name()))
           .sorted(Comparator.comparingLong(entry -> entry.getValue().position().offset()))
           .forEach(entry -> replay(entry.getKey(), entry.getValue(), consumer, log));
     }
   }
 
-  private void replay(Path file, DeadLetterMetadata label, LogConsumer consumer, IngestLog log) {
-    DeadLetterReplay frameReturn = new DeadLetterReplay(log, file);
-    if (label.build().equals(build) && !frameReturn.hasStarted()) {
+  private void replay(Path file, DeadLetterMetadata metadata, LogConsumer consumer, IngestLog log) {
+    DeadLetterReplay attempt = new DeadLetterReplay(log, file);
+    if (metadata.build().equals(build) && !attempt.hasStarted()) {
       return;
     }
-    LogPosition position = label.position();
+    LogPosition position = metadata.position();
     boolean isReplayedFromLog =
-        label.incarnation().equals(incarnation)
+        metadata.incarnation().equals(incarnation)
             && consumer.checkpointedOffset(position.partition()) <= position.offset();
     try {
-      if (isReplayedFromLog || frameReturn.run()) {
-        frameReturn.finish();
-        labels.remove(file);
-        LOG.info("retrying dead-lettered frame: {}", label.summary());
+      if (isReplayedFromLog || attempt.run()) {
+        attempt.finish();
+        metadataByFile.remove(file);
+        LOG.info("retrying dead-lettered frame: {}", metadata.summary());
       }
     } catch (IOException | StorageException e) {
       LOG.error("cannot retry dead-lettered frame: {}", file, e);
@@ -129,12 +129,12 @@ public final class DeadLetterDirectory implements DeadLetterStore {
 
   @Override
   public Optional<String> find(String consumer, LogPosition position) {
-    if (labels.isEmpty()) {
+    if (metadataByFile.isEmpty()) {
       return Optional.empty();
     }
     Path file = file(consumer, position);
-    DeadLetterMetadata label = labels.get(file);
-    return label != null && label.incarnation().equals(incarnation)
+    DeadLetterMetadata metadata = metadataByFile.get(file);
+    return metadata != null && metadata.incarnation().equals(incarnation)
         ? Optional.of(file.toString())
         : Optional.empty();
   }
@@ -146,7 +146,7 @@ public final class DeadLetterDirectory implements DeadLetterStore {
 
   @Override
   public boolean hasRoom(String consumer) {
-    return labels.values().stream().filter(label -> label.consumer().equals(consumer)).count()
+    return metadataByFile.values().stream().filter(metadata -> metadata.consumer().equals(consumer)).count()
         < FRAMES_MAX;
   }
 
@@ -156,25 +156,25 @@ public final class DeadLetterDirectory implements DeadLetterStore {
     String summary =
         "%s of tenant %s at %s was dead-lettered after an error in the %s store: %s"
             .formatted(frame, frame.tenant(), position, consumer, error);
-    DeadLetterMetadata label =
+    DeadLetterMetadata metadata =
         new DeadLetterMetadata(consumer, incarnation, position, UUID.randomUUID(), build, summary);
     try {
       DurableFiles.createDirectories(directory);
-      DeadLetterFile.write(file, label, frame, error);
+      DeadLetterFile.write(file, metadata, frame, error);
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot write dead-lettered frame: " + file, e);
     }
-    labels.put(file, label);
+    metadataByFile.put(file, metadata);
   }
 
   /** The dead-lettered frames by consumer, as one line each with the file and a summary. */
   public Map<String, List<String>> summaries() {
     Map<String, List<String>> summaries = new TreeMap<>();
-    new TreeMap<>(labels)
-        .forEach((file, label) ->
+    new TreeMap<>(metadataByFile)
+        .forEach((file, metadata) ->
             summaries
-                .computeIfAbsent(label.consumer(), consumer -> new ArrayList<>())
-                .add(file + ": " + label.summary()));
+                .computeIfAbsent(metadata.consumer(), consumer -> new ArrayList<>())
+                .add(file + ": " + metadata.summary()));
     return summaries;
   }
 

@@ -35,7 +35,7 @@ final class DeadLetterFile {
   private static final long MAGIC = 0x4645_4449_5341_4748L;
 
   private static final int VERSION = 1;
-  private static final int LABEL_AT = 16;
+  private static final int LABEL_OFFSET = 16;
   private static final int CRC_BYTES = 4;
   private static final int ERROR_LENGTH_MAX = 16 << 10;
 
@@ -43,14 +43,14 @@ final class DeadLetterFile {
 
   static void write(Path file, DeadLetterMetadata label, IngestFrame frame, Throwable error)
       throws IOException {
-    ByteOutput labelled = new ByteOutput(DeadLetterMetadata.BYTES_MAX);
-    label.encode(labelled);
+    ByteOutput labelBytes = new ByteOutput(DeadLetterMetadata.BYTES_MAX);
+    label.encode(labelBytes);
     ByteOutput out =
-        new ByteOutput(frame.payloadLength() + labelled.length() + 4 * ERROR_LENGTH_MAX);
+        new ByteOutput(frame.payloadLength() + labelBytes.length() + 4 * ERROR_LENGTH_MAX);
     out.u64(MAGIC);
     out.u32(VERSION);
-    out.u32(labelled.length());
-    out.bytes(labelled);
+    out.u32(labelBytes.length());
+    out.bytes(labelBytes);
     out.u32(Checksum.of(out.array(), 0, out.length()));
     int start = out.length();
     encode(frame, error, out);
@@ -80,7 +80,7 @@ final class DeadLetterFile {
    */
   static DeadLetterMetadata readLabel(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return label(file, in.readNBytes(LABEL_AT + DeadLetterMetadata.BYTES_MAX + CRC_BYTES));
+      return label(file, in.readNBytes(LABEL_OFFSET + DeadLetterMetadata.BYTES_MAX + CRC_BYTES));
     }
   }
 
@@ -92,7 +92,7 @@ final class DeadLetterFile {
             "wrong magic number in dead-letter file (expected: HGASIDEF)");
       }
       int version = in.u32();
-      int end = LABEL_AT + in.u32();
+      int end = LABEL_OFFSET + in.u32();
       check(bytes, 0, end);
       UnknownVersionException.check(file, version, VERSION);
       return DeadLetterMetadata.decode(in);
@@ -116,7 +116,7 @@ final class DeadLetterFile {
   static IngestFrame readFrame(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     DeadLetterMetadata label = label(file, bytes);
-    int start = LABEL_AT + new ByteInput(bytes, LABEL_AT - 4).u32() + CRC_BYTES;
+    int start = LABEL_OFFSET + new ByteInput(bytes, LABEL_OFFSET - 4).u32() + CRC_BYTES;
     try {
       check(bytes, start, bytes.length - CRC_BYTES);
       return frame(new ByteInput(bytes, start), label.returnId());

@@ -62,7 +62,7 @@ final class DeadLetterReplay {
     if (hasStarted() && isInLog(frame)) {
       return true;
     }
-    rename(name + MARK + ends());
+    rename(name + MARK + endOffsets());
     if (log.append(frame).join() instanceof AppendResult.Rejected) {
       rename(name);
       return false;
@@ -70,7 +70,7 @@ final class DeadLetterReplay {
     return true;
   }
 
-  private String ends() {
+  private String endOffsets() {
     return IntStream.range(0, log.partitions())
         .mapToObj(partition -> "-" + log.endOffset(partition))
         .collect(joining());
@@ -88,9 +88,9 @@ final class DeadLetterReplay {
   }
 
   private boolean isInLog(IngestFrame frame) {
-    String ends = file.getFileName().toString().substring(name.length() + MARK.length() + 1);
+    String endOffsets = file.getFileName().toString().substring(name.length() + MARK.length() + 1);
     int partition = 0;
-    for (String end : Splitter.on('-').split(ends)) {
+    for (String end : Splitter.on('-').split(endOffsets)) {
       if (isInLog(frame, partition++, Long.parseLong(end))) {
         return true;
       }

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class AppendQueue {
 
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition filled = lock.newCondition();
+  private final Condition notEmpty = lock.newCondition();
   private final ArrayDeque<PendingAppend> waiting = new ArrayDeque<>();
   private boolean closed;
 
@@ -26,7 +26,7 @@ final class AppendQueue {
       }
       waiting.add(append);
       if (waiting.size() == 1) {
-        filled.signal();
+        notEmpty.signal();
       }
       return true;
     } finally {
@@ -41,9 +41,9 @@ final class AppendQueue {
   List<PendingAppend> take(int bytesMax, long timeoutNanos) {
     lock.lock();
     try {
-      long left = timeoutNanos;
-      while (waiting.isEmpty() && !closed && left > 0) {
-        left = filled.awaitNanos(left);
+      long remainingNanos = timeoutNanos;
+      while (waiting.isEmpty() && !closed && remainingNanos > 0) {
+        remainingNanos = notEmpty.awaitNanos(remainingNanos);
       }
       return drain(bytesMax);
     } catch (InterruptedException e) {
@@ -70,7 +70,7 @@ final class AppendQueue {
     lock.lock();
     try {
       closed = true;
-      filled.signal();
+      notEmpty.signal();
     } finally {
       lock.unlock();
     }

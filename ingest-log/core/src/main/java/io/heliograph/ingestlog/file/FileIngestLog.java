@@ -43,7 +43,7 @@ public final class FileIngestLog implements IngestLog {
   private final AppendQueue queue = new AppendQueue();
   private final PayloadEncoder encoder;
   private final LogWriter writer;
-  private final ShippingRetention kept;
+  private final ShippingRetention shippingRetention;
   private final Thread thread;
   private final UUID incarnation;
   private final long tornBytes;
@@ -64,7 +64,7 @@ public final class FileIngestLog implements IngestLog {
             recovered.writer(),
             staging,
             Files.getFileStore(setup.directory()));
-    this.kept = new ShippingRetention(config, chain, writer::usableBytes);
+    this.shippingRetention = new ShippingRetention(config, chain, writer::usableBytes);
     this.incarnation = chain.last().header().incarnation();
     this.tornBytes = recovered.tornBytes();
     this.thread = Thread.ofPlatform().name("ingest-log").unstarted(writer);
@@ -174,7 +174,7 @@ public final class FileIngestLog implements IngestLog {
   @Override
   public void truncateBefore(int partition, long offset) {
     requirePartition(partition);
-    chain.truncateBefore(kept.dropsBefore(offset));
+    chain.truncateBefore(shippingRetention.dropsBefore(offset));
   }
 
   /**
@@ -185,7 +185,7 @@ public final class FileIngestLog implements IngestLog {
    * @param offset called from any thread; must not block
    */
   public void keepFrom(LongSupplier offset) {
-    kept.keepFrom(requireNonNull(offset, "offset"));
+    shippingRetention.keepFrom(requireNonNull(offset, "offset"));
   }
 
   /** Gives access to the durable frames in their stored form. */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class FileLogReader implements LogReader {
 
   /** A buffer that has grown beyond this size for a large payload is released after use. */
-  private static final int KEPT_BYTES_MAX = 4 << 20;
+  private static final int RETAINED_BUFFER_BYTES_MAX = 4 << 20;
 
   private final SegmentChain chain;
   private final Quarantine quarantine;
@@ -86,7 +86,7 @@ final class FileLogReader implements LogReader {
    * memory.
    */
   private void release() {
-    if (decompressed.length > KEPT_BYTES_MAX) {
+    if (decompressed.length > RETAINED_BUFFER_BYTES_MAX) {
       decompressed = new byte[0];
     }
     cursor.release();
@@ -148,7 +148,7 @@ final class FileLogReader implements LogReader {
             return missing(segmentEnd);
           }
           nextOffset = Math.max(nextOffset, segmentEnd);
-          if (!sealed || !moveOn()) {
+          if (!sealed || !moveToNextSegment()) {
             return null;
           }
           if (nextOffset < segment.baseOffset()) {
@@ -224,7 +224,7 @@ final class FileLogReader implements LogReader {
     return cursor.decompress(decompression, decompressed);
   }
 
-  private boolean moveOn() {
+  private boolean moveToNextSegment() {
     Segment next = chain.after(segment.sequence());
     if (next == null) {
       return false;

@@ -66,7 +66,7 @@ final class LogWriter implements Runnable {
 
   private Segment segment;
   private long lastSequence;
-  private int failuresInRow;
+  private int consecutiveFailures;
   private long nextAttemptNanos;
   private @Nullable Reason lastRejection;
 
@@ -141,23 +141,23 @@ final class LogWriter implements Runnable {
     if (admitted.isEmpty()) {
       return;
     }
-    SegmentWriter open = failing ? null : writable(bytesOf(admitted));
-    if (open == null) {
+    SegmentWriter activeWriter = failing ? null : writable(bytesOf(admitted));
+    if (activeWriter == null) {
       reject(admitted, Reason.FAILING);
       return;
     }
-    long first = segment.endOffset();
+    long firstOffset = segment.endOffset();
     try {
-      add(open, admitted, first);
+      add(activeWriter, admitted, firstOffset);
     } catch (IOException e) {
       onFailure(e);
       reject(admitted, Reason.FAILING);
       return;
     }
-    failuresInRow = 0;
-    keepRecent(admitted, first);
-    publish(open, admitted, first + admitted.size());
-    complete(admitted, first);
+    consecutiveFailures = 0;
+    keepRecent(admitted, firstOffset);
+    publish(activeWriter, admitted, firstOffset + admitted.size());
+    complete(admitted, firstOffset);
   }
 
   private static long bytesOf(List<PendingAppend> group) {
@@ -253,10 +253,10 @@ final class LogWriter implements Runnable {
 
   /** A segment with room for {@code bytes}; null if none could be created. */
   private @Nullable SegmentWriter writable(long bytes) {
-    SegmentWriter open = writer;
-    if (open != null
+    SegmentWriter activeWriter = writer;
+    if (activeWriter != null
         && !segment.isEmpty()
-        && open.position() + bytes > setup.config().segmentBytes()) {
+        && activeWriter.position() + bytes > setup.config().segmentBytes()) {
       segment.sealReusable();
       closeWriter();
     }
@@ -289,33 +289,33 @@ final class LogWriter implements Runnable {
     return created;
   }
 
-  private void add(SegmentWriter open, List<PendingAppend> group, long first) throws IOException {
-    long offset = first;
+  private void add(SegmentWriter activeWriter, List<PendingAppend> group, long firstOffset) throws IOException {
+    long offset = firstOffset;
     for (PendingAppend append : group) {
-      open.add(append, offset++, first);
+      activeWriter.add(append, offset++, firstOffset);
     }
-    open.flush();
+    activeWriter.flush();
     long start = setup.nanoTime().getAsLong();
-    open.force();
+    activeWriter.force();
     forceLatency.record(setup.nanoTime().getAsLong() - start);
   }
 
-  private void keepRecent(List<PendingAppend> group, long first) {
-    long offset = first;
+  private void keepRecent(List<PendingAppend> group, long firstOffset) {
+    long offset = firstOffset;
     for (PendingAppend append : group) {
       chain.recent().add(offset++, append.uncompressed(), chain.followers().count(append.kind()));
     }
   }
 
-  private void publish(SegmentWriter open, List<PendingAppend> group, long endOffset) {
+  private void publish(SegmentWriter activeWriter, List<PendingAppend> group, long endOffset) {
     Set<FrameKind> kinds = EnumSet.noneOf(FrameKind.class);
     group.forEach(append -> kinds.add(append.kind()));
-    segment.publish(open.position(), endOffset, kinds);
+    segment.publish(activeWriter.position(), endOffset, kinds);
     chain.advanceEnd(endOffset, kinds);
   }
 
-  private void complete(List<PendingAppend> group, long first) {
-    long offset = first;
+  private void complete(List<PendingAppend> group, long firstOffset) {
+    long offset = firstOffset;
     for (PendingAppend append : group) {
       respond(
           append, new AppendResult.Appended(new LogPosition(FileIngestLog.PARTITION, offset++)));
@@ -339,18 +339,18 @@ final class LogWriter implements Runnable {
   private void onFailure(IOException cause) {
     closeWriter();
     segment.seal();
-    failuresInRow++;
+    consecutiveFailures++;
     if (!failing) {
       LOG.warn("cannot write ingest log segment {}; retrying", segment.path(), cause);
     }
-    if (failuresInRow > FAILURES_TOLERATED) {
+    if (consecutiveFailures > FAILURES_TOLERATED) {
       failing = true;
       nextAttemptNanos = setup.nanoTime().getAsLong() + retryNanos();
     }
   }
 
   private long retryNanos() {
-    int doublings = Math.min(failuresInRow - FAILURES_TOLERATED - 1, Integer.SIZE);
+    int doublings = Math.min(consecutiveFailures - FAILURES_TOLERATED - 1, Integer.SIZE);
     return Math.min(RETRY_NANOS_MIN << doublings, setup.config().retryIntervalMax().toNanos());
   }
 
@@ -366,12 +366,12 @@ final class LogWriter implements Runnable {
    * write.
    */
   private void finish() {
-    SegmentWriter open = writer;
-    if (open != null && !segment.isEmpty()) {
+    SegmentWriter activeWriter = writer;
+    if (activeWriter != null && !segment.isEmpty()) {
       try {
-        open.addMark(segment.endOffset());
-        open.force();
-        open.truncateAfterLastFrame();
+        activeWriter.addMark(segment.endOffset());
+        activeWriter.force();
+        activeWriter.truncateAfterLastFrame();
       } catch (IOException e) {
         LOG.warn("cannot write ingest log segment {}", segment.path(), e);
       }

@@ -176,7 +176,7 @@ final class Recovery {
           || Files.exists(directory.resolve(SegmentLayout.fileName(last.sequence() + 1)))) {
         throw e;
       }
-      recovered = keep(newest, chain, scan);
+      recovered = openOnFullDisk(newest, chain, scan);
     }
     for (Path path : omitted) {
       Files.delete(path);
@@ -188,7 +188,7 @@ final class Recovery {
    * Opens the log on a full disk. The frames above the watermark cannot be copied, so they are
    * fsynced where they are. The writer starts a new segment when there is space.
    */
-  private Recovered keep(SegmentFile newest, Deque<Segment> chain, TailScan scan)
+  private Recovered openOnFullDisk(SegmentFile newest, Deque<Segment> chain, TailScan scan)
       throws IOException {
     LOG.warn("disk is full, opening the ingest log without a new segment: {}", directory);
     try (FileChannel channel = FileChannel.open(newest.path(), StandardOpenOption.WRITE)) {
@@ -224,15 +224,15 @@ final class Recovery {
               + next.header().incarnation()
               + ")");
     }
-    Predecessor named = next.header().predecessor();
-    if (header.sequence() > named.sequence()) {
+    Predecessor predecessorInHeader = next.header().predecessor();
+    if (header.sequence() > predecessorInHeader.sequence()) {
       omitted.add(file.path());
       return;
     }
     chain.addFirst(
-        header.sequence() == named.sequence()
-            ? sealed(file, named.endPosition(), next.baseOffset())
-            : beforeMissing(file));
+        header.sequence() == predecessorInHeader.sequence()
+            ? sealed(file, predecessorInHeader.endPosition(), next.baseOffset())
+            : recoverBeforeMissingSegment(file));
   }
 
   private static Segment sealed(SegmentFile file, long endPosition, long endOffset) {
@@ -241,7 +241,7 @@ final class Recovery {
     return segment;
   }
 
-  private Segment beforeMissing(SegmentFile file) {
+  private Segment recoverBeforeMissingSegment(SegmentFile file) {
     LOG.error("ingest log segment missing after {}", file.path());
     TailScan scan = scan(file);
     return sealed(file, scan.sizeBytes(), scan.endOffset());

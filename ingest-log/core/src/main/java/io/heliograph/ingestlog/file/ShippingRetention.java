@@ -15,7 +15,7 @@ final class ShippingRetention {
   private static final Logger LOG = LoggerFactory.getLogger(ShippingRetention.class);
 
   /** The log counts as nearly full when no more than one part in this many is left. */
-  private static final int HEADROOM_FRACTION = 8;
+  private static final int HEADROOM_DIVISOR = 8;
 
   private final FileIngestLogConfig config;
   private final SegmentChain chain;
@@ -51,7 +51,7 @@ final class ShippingRetention {
   }
 
   private boolean hasRoomFor(long keptBytes) {
-    long budgetHeadroom = Math.max(config.segmentBytes(), config.budgetBytes() / HEADROOM_FRACTION);
+    long budgetHeadroom = Math.max(config.segmentBytes(), config.budgetBytes() / HEADROOM_DIVISOR);
     long diskHeadroom = Math.max(2 * config.segmentBytes(), config.freeBytesReserve() / 2);
     return keptBytes <= config.budgetBytes() / 2
         && config.budgetBytes() - chain.bytes() > budgetHeadroom

@@ -35,7 +35,7 @@ final class TailScan {
   private final List<Corruption> corruptions = new ArrayList<>();
 
   /** Intact frames at or above the watermark. */
-  private final ArrayDeque<Found> above = new ArrayDeque<>();
+  private final ArrayDeque<IntactFrame> aboveWatermark = new ArrayDeque<>();
 
   private long watermark;
   private long lastOffsetBelow;
@@ -45,7 +45,7 @@ final class TailScan {
   private long tornFrameBytes;
 
   /** An intact frame. */
-  private record Found(long offset, long start, long end) {}
+  private record IntactFrame(long offset, long start, long end) {}
 
   /** A range of corrupt bytes, and the offsets that it may have contained. */
   record Corruption(long start, long end, long fromOffset, long toOffset) {}
@@ -96,7 +96,7 @@ final class TailScan {
   private void add(SegmentCursor cursor) {
     FrameHeader frame = cursor.frame();
     if (!frame.isMark()) {
-      above.add(new Found(frame.offset(), cursor.frameStart(), cursor.position()));
+      aboveWatermark.add(new IntactFrame(frame.offset(), cursor.frameStart(), cursor.position()));
       lastOffset = frame.offset();
     }
     raiseWatermark(frame.durableOffset());
@@ -104,8 +104,8 @@ final class TailScan {
 
   private void raiseWatermark(long durableOffset) {
     watermark = Math.max(watermark, durableOffset);
-    while (!above.isEmpty() && above.getFirst().offset() < watermark) {
-      Found below = above.removeFirst();
+    while (!aboveWatermark.isEmpty() && aboveWatermark.getFirst().offset() < watermark) {
+      IntactFrame below = aboveWatermark.removeFirst();
       lastOffsetBelow = below.offset();
       endOfLastBelow = below.end();
     }
@@ -121,7 +121,7 @@ final class TailScan {
     if (lastOffsetBelow == watermark - 1) {
       return endOfLastBelow;
     }
-    return above.isEmpty() ? sizeBytes : above.getFirst().start();
+    return aboveWatermark.isEmpty() ? sizeBytes : aboveWatermark.getFirst().start();
   }
 
   /** Holes in acknowledged data. */
@@ -158,7 +158,7 @@ final class TailScan {
 
   /** The byte position after the last intact frame, whether below or above the watermark. */
   long endPosition() {
-    return above.isEmpty() ? cutPosition() : above.getLast().end();
+    return aboveWatermark.isEmpty() ? cutPosition() : aboveWatermark.getLast().end();
   }
 
   long sizeBytes() {
@@ -167,7 +167,7 @@ final class TailScan {
 
   /** Visits the intact frames at or above the watermark, in order. */
   void forEachSurvivor(SurvivorVisitor visitor) throws java.io.IOException {
-    if (above.isEmpty()) {
+    if (aboveWatermark.isEmpty()) {
       return;
     }
     try (SegmentCursor cursor = new SegmentCursor(path, header)) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class AppliedRowDeletions {
 
   private final PageStore<?> store;
-  private final PageStoreLogState notes;
+  private final PageStoreLogState logState;
   private final Function<RowDeletion, PageEdit> edits;
   private final Outcomes<DeletedRows> outcomes = new Outcomes<>();
 
@@ -28,9 +28,9 @@ final class AppliedRowDeletions {
    * @param edits throws {@link IllegalArgumentException} if a filter is malformed
    */
   AppliedRowDeletions(
-      PageStore<?> store, PageStoreLogState notes, Function<RowDeletion, PageEdit> edits) {
+      PageStore<?> store, PageStoreLogState logState, Function<RowDeletion, PageEdit> edits) {
     this.store = store;
-    this.notes = notes;
+    this.logState = logState;
     this.edits = edits;
   }
 
@@ -44,7 +44,7 @@ final class AppliedRowDeletions {
    */
   void take(IngestFrame frame, LogPosition position) {
     PendingDeletion deletion = PendingDeletion.of(frame, position);
-    notes.deletions().add(deletion);
+    logState.deletions().add(deletion);
     store.applied(position.partition(), position.offset() + 1);
     store.checkpoint();
     begin(deletion);
@@ -52,7 +52,7 @@ final class AppliedRowDeletions {
 
   /** Restarts the pending deletions after the store was opened or rolled back. */
   void resume() {
-    List.copyOf(notes.deletions()).forEach(this::begin);
+    List.copyOf(logState.deletions()).forEach(this::begin);
   }
 
   private void begin(PendingDeletion deletion) {
@@ -72,7 +72,7 @@ final class AppliedRowDeletions {
 
   /** Removes a finished deletion. A failed one stays recorded, for a retry or the next start. */
   private void forget(PendingDeletion deletion) {
-    notes.deletions().remove(deletion);
+    logState.deletions().remove(deletion);
     store.notesChanged();
   }
 

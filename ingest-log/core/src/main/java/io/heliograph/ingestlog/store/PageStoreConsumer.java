@@ -94,7 +94,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   private final Signal signal;
   private final PageStore<R> store;
   private final Intake<R> intake;
-  private final PageStoreLogState notes;
+  private final PageStoreLogState logState;
   private final AppliedRowDeletions deletions;
   private final LongSupplier nanoTime;
   private final long publishIntervalNanos;
@@ -108,17 +108,17 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       Signal signal,
       PageStore<R> store,
       Intake<R> intake,
-      PageStoreLogState notes,
+      PageStoreLogState logState,
       LongSupplier nanoTime,
       Duration publishInterval) {
     this.signal = signal;
     this.store = store;
     this.intake = intake;
-    this.notes = notes;
+    this.logState = logState;
     this.deletions =
         new AppliedRowDeletions(
             store,
-            notes,
+            logState,
             rows ->
                 intake.deletion(
                     rows.filter(), new TimeRange(rows.startUnixNanos(), rows.endUnixNanos())));
@@ -136,11 +136,11 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       PageStoreEnvironment environment,
       Intake<R> intake) {
     try {
-      PageStoreLogState notes = new PageStoreLogState(config.retention());
+      PageStoreLogState logState = new PageStoreLogState(config.retention());
       PageStore<R> store =
-          PageStore.open(signal.label(), directory, config, environment, intake::newRows, notes);
+          PageStore.open(signal.label(), directory, config, environment, intake::newRows, logState);
       return new PageStoreConsumer<>(
-          signal, store, intake, notes, environment.nanoTime(), config.publishInterval());
+          signal, store, intake, logState, environment.nanoTime(), config.publishInterval());
     } catch (StorageException e) {
       intake.close();
       throw e;
@@ -166,12 +166,12 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
 
   /** The gaps in the store's data. Thread-safe. */
   public List<LogEntry.Gap> gaps() {
-    return notes.log().gaps();
+    return logState.log().gaps();
   }
 
   /** The gap warnings for a query over a time range. Thread-safe. */
   public List<String> gapWarnings(TimeRange range) {
-    return notes.missing(range);
+    return logState.missing(range);
   }
 
   @Override
@@ -207,7 +207,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   @Override
   public void apply(IngestFrame frame, LogPosition position) {
     change(() -> {
-      notes.log().given(position.partition(), frame.receivedUnixNanos());
+      logState.log().given(position.partition(), frame.receivedUnixNanos());
       store.received(position, frame.receivedUnixNanos());
       switch (frame.kind()) {
         case DELETION -> delete(frame, position);
@@ -215,10 +215,10 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
         case TIME ->
             SizeCutoff.in(frame, signal)
                 .ifPresent(cutoff -> store.cutOff(cutoff.tenant(), cutoff.unixNanos()));
-        default -> take(frame, position);
+        default -> addRows(frame, position);
       }
       if (nanoTime.getAsLong() - publishedNanos >= publishIntervalNanos) {
-        show(position.partition(), position.offset() + 1);
+        publishApplied(position.partition(), position.offset() + 1);
       }
     });
   }
@@ -245,7 +245,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
     store.changeLanes(position, count);
   }
 
-  private void take(IngestFrame frame, LogPosition position) {
+  private void addRows(IngestFrame frame, LogPosition position) {
     if (!store.admits(frame.tenant())) {
       // A tenant above the limit must not block the others.
       reader.rejectTenant(frame, position);
@@ -268,13 +268,13 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   @Override
   public void follow(UUID incarnation, int partition, long startOffset) {
     store.beginAt(partition, startOffset);
-    notes.log().follow(incarnation);
+    logState.log().follow(incarnation);
     store.changes().reset();
   }
 
   @Override
   public void missing(LogEntry.Gap gap) {
-    notes.log().missing(gap);
+    logState.log().missing(gap);
     store.changes().reset();
   }
 
@@ -288,7 +288,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   @Override
   public void tick(int partition, long appliedOffset) {
     change(() -> {
-      show(partition, appliedOffset);
+      publishApplied(partition, appliedOffset);
       if (store.canWrite()) {
         intake.tick(store);
       }
@@ -304,7 +304,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   @Override
   public void publish(int partition, long appliedOffset) {
     change(() -> {
-      show(partition, appliedOffset);
+      publishApplied(partition, appliedOffset);
       store.await();
     });
   }
@@ -312,13 +312,13 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   @Override
   public void checkpoint(int partition, long appliedOffset) {
     change(() -> {
-      show(partition, appliedOffset);
+      publishApplied(partition, appliedOffset);
       store.checkpoint();
     });
   }
 
   /** Publishes the applied frames. Frames of other signals also count as applied. */
-  private void show(int partition, long appliedOffset) {
+  private void publishApplied(int partition, long appliedOffset) {
     store.applied(partition, appliedOffset);
     // After a rollback the frame count may be temporarily lower.
     store.publish(ends -> visibleFrames.advance(Math.max(visibleFrames.offset(), ends.frames())));

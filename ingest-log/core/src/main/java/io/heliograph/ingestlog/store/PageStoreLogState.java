@@ -48,7 +48,7 @@ final class PageStoreLogState implements ConsumerState {
     }
     ByteInput in = new ByteInput(committed);
     log = ConsumerLogState.decode(in);
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       deletions.add(PendingDeletion.decode(in));
     }
   }

@@ -25,11 +25,11 @@ public final class PublishedFrames implements SearchableFrames {
   public void await(String tenant, LogEnds needed, Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
-      long looked = consumer.visibleFrames().offset();
-      long leftNanos = deadline - System.nanoTime();
+      long checkedOffset = consumer.visibleFrames().offset();
+      long remainingNanos = deadline - System.nanoTime();
       if (needed.isWithin(applied(tenant))
-          || leftNanos <= 0
-          || !consumer.visibleFrames().await(looked + 1, leftNanos)) {
+          || remainingNanos <= 0
+          || !consumer.visibleFrames().await(checkedOffset + 1, remainingNanos)) {
         return;
       }
     }

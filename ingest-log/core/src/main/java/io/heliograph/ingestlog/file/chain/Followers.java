@@ -49,12 +49,12 @@ public final class Followers {
    */
   void notifyDurable(long endOffset, Set<FrameKind> kinds) {
     // Frames other than export requests are rare, and most readers need them.
-    boolean isForAll = false;
+    boolean wakesAll = false;
     for (FrameKind kind : kinds) {
-      isForAll |= !kind.isExport();
+      wakesAll |= !kind.isExport();
     }
     for (Follower follower : all) {
-      if (isForAll || !Collections.disjoint(follower.kinds(), kinds)) {
+      if (wakesAll || !Collections.disjoint(follower.kinds(), kinds)) {
         follower.end().advance(endOffset);
       }
     }

@@ -54,9 +54,9 @@ public final class Excerpts {
   }
 
   private Cut find(Bookmark from, long bytesMax) {
-    long passed = from.offset();
-    Segment segment = chain.find(passed);
-    while (passed >= segment.baseOffset()) {
+    long searchedOffset = from.offset();
+    Segment segment = chain.find(searchedOffset);
+    while (searchedOffset >= segment.baseOffset()) {
       // The order matters: each value read must be at least as recent as the one before.
       Segment next = chain.after(segment.sequence());
       long endOffset = segment.endOffset();
@@ -68,7 +68,7 @@ public final class Excerpts {
       if (next == null) {
         return new Cut.Nothing(new Bookmark(from.offset(), segment.sequence(), limit));
       }
-      passed = Math.max(passed, endOffset);
+      searchedOffset = Math.max(searchedOffset, endOffset);
       segment = next;
     }
     return new Cut.Lost(Bookmark.at(segment.baseOffset()));

@@ -104,9 +104,8 @@ public final class FrameLayout {
    *
    * @return the header's length
    */
-  @SuppressWarnings("deprecation")
-  public // getBytes(int, ...) is the one way to copy ASCII without garbage
-  static int encode(long marker, FrameHeader header, byte[] target) {
+  @SuppressWarnings("deprecation") // Only getBytes(int, ...) copies ASCII without allocating.
+  public static int encode(long marker, FrameHeader header, byte[] target) {
     int length = header.headerBytes();
     Arrays.fill(target, 0, length, (byte) 0);
     LONG.set(target, 0, marker);

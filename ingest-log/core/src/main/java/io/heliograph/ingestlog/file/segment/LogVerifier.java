@@ -75,18 +75,18 @@ public final class LogVerifier {
 
   private void verifySegment(Path path) throws IOException {
     SegmentHeader header = verifyHeader(path);
-    Predecessor named = expected;
+    Predecessor expectedSegment = expected;
     long end = Files.size(path);
-    if (named != null) {
-      if (header.sequence() > named.sequence()) {
+    if (expectedSegment != null) {
+      if (header.sequence() > expectedSegment.sequence()) {
         // Left over from a failed attempt, so none of its frames is valid.
         return;
       }
-      if (header.sequence() == named.sequence()) {
-        end = named.endPosition();
+      if (header.sequence() == expectedSegment.sequence()) {
+        end = expectedSegment.endPosition();
       } else {
         corruption.accept(
-            "missing file " + directory.resolve(SegmentLayout.fileName(named.sequence())));
+            "missing file " + directory.resolve(SegmentLayout.fileName(expectedSegment.sequence())));
       }
     }
     expected = header.predecessor();

@@ -209,17 +209,17 @@ public final class SegmentCursor implements AutoCloseable {
    * The number of bytes present of an incomplete frame at {@code at}; 0 if no frame starts there.
    */
   public long tornFrameBytes(long at) {
-    long left = limit - at;
-    int index = load(at, (int) Math.min(left, FrameLayout.HEADER_BYTES_MAX));
-    if (left < Long.BYTES) {
-      return left;
+    long remaining = limit - at;
+    int index = load(at, (int) Math.min(remaining, FrameLayout.HEADER_BYTES_MAX));
+    if (remaining < Long.BYTES) {
+      return remaining;
     }
     if (index < 0 || FrameLayout.longAt(buffer, index) != marker) {
       return 0;
     }
     FrameHeader header =
-        left < FrameLayout.HEADER_BYTES_MAX ? null : FrameLayout.decode(marker, buffer, index);
-    return Math.min(left, header == null ? FrameLayout.HEADER_BYTES_MAX : header.frameBytes());
+        remaining < FrameLayout.HEADER_BYTES_MAX ? null : FrameLayout.decode(marker, buffer, index);
+    return Math.min(remaining, header == null ? FrameLayout.HEADER_BYTES_MAX : header.frameBytes());
   }
 
   /** Index in the buffer of {@code length} bytes from {@code at}; -1 if there are fewer. */
