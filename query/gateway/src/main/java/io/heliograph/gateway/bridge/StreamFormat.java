@@ -190,8 +190,8 @@ public abstract class StreamFormat {
       return HttpData.wrap(bytes.toByteArray());
     }
 
-    private void addWarnings(QueryStatistics statistics, boolean isGiven) {
-      if (isGiven && !statistics.getComplete()) {
+    private void addWarnings(QueryStatistics statistics, boolean hasStatistics) {
+      if (hasStatistics && !statistics.getComplete()) {
         notes
             .append(",\"statistics\":")
             .append(new String(MessageJson.write(statistics), StandardCharsets.UTF_8));

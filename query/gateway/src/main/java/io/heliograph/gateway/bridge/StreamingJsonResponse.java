@@ -30,7 +30,7 @@ import java.util.function.Function;
  */
 public final class StreamingJsonResponse extends OutputStream {
 
-  private static final int PIECE_BYTES = 1 << 16;
+  private static final int CHUNK_BYTES = 1 << 16;
 
   /** Closing the generator does not end the response. */
   private static final JsonFactory JSON =
@@ -46,7 +46,7 @@ public final class StreamingJsonResponse extends OutputStream {
   }
 
   private final HttpResponseWriter response;
-  private final OutputStream pieces = new BufferedOutputStream(this, PIECE_BYTES);
+  private final OutputStream buffered = new BufferedOutputStream(this, CHUNK_BYTES);
   private final JsonGenerator json;
   private final Set<String> warnings;
   private HttpStatus status = HttpStatus.OK;
@@ -59,7 +59,7 @@ public final class StreamingJsonResponse extends OutputStream {
     this.response = response;
     this.warnings = warnings;
     try {
-      this.json = JSON.createGenerator(pieces);
+      this.json = JSON.createGenerator(buffered);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -134,12 +134,12 @@ public final class StreamingJsonResponse extends OutputStream {
     }
   }
 
-  /** Sends the rest. */
+  /** Sends the buffered output and ends the response. */
   void end() throws IOException {
     json.close();
-    boolean isWhole = !isStarted;
-    pieces.flush();
-    if (!isWhole && !warnings.isEmpty()) {
+    boolean isUnsent = !isStarted;
+    buffered.flush();
+    if (!isUnsent && !warnings.isEmpty()) {
       send(IncompleteHeader.of(warnings));
     }
     response.close();

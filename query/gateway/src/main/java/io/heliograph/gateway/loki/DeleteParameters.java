@@ -37,12 +37,12 @@ final class DeleteParameters {
   /**
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT that names the parameter
    */
-  static DeleteLogRecordsRequest parse(QueryParams given, Instant now) {
-    given.names().forEach(name -> check(name, given.getAll(name)));
-    String query = required(given, LokiParameters.QUERY);
+  static DeleteLogRecordsRequest parse(QueryParams parameters, Instant now) {
+    parameters.names().forEach(name -> check(name, parameters.getAll(name)));
+    String query = required(parameters, LokiParameters.QUERY);
     long nowNanos = unixNanos(now);
-    long start = time(START, required(given, START), nowNanos);
-    long end = given.contains(END) ? time(END, required(given, END), nowNanos) : nowNanos;
+    long start = time(START, required(parameters, START), nowNanos);
+    long end = parameters.contains(END) ? time(END, required(parameters, END), nowNanos) : nowNanos;
     if (start > end) {
       throw ApiErrors.invalid(END, "before the start (expected: start <= end)");
     }
@@ -66,8 +66,8 @@ final class DeleteParameters {
     }
   }
 
-  private static String required(QueryParams given, String name) {
-    String text = given.get(name, "");
+  private static String required(QueryParams parameters, String name) {
+    String text = parameters.get(name, "");
     if (text.isBlank()) {
       throw ApiErrors.invalid(name, "missing or empty (expected: a value)");
     }

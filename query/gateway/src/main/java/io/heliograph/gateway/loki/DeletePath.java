@@ -47,16 +47,16 @@ final class DeletePath implements HttpService {
 
   /** Includes form parameters, because ignoring an {@code end} there would delete too much. */
   private HttpResponse toResponse(ServiceRequestContext context, String form) {
-    QueryParams given =
+    QueryParams parameters =
         QueryParams.fromQueryString(form).toBuilder().add(context.queryParams()).build();
-    return ApiCalls.respond(channel, context, calls -> delete(calls, given), GrpcErrors::text);
+    return ApiCalls.respond(channel, context, calls -> delete(calls, parameters), GrpcErrors::text);
   }
 
-  private HttpResponse delete(ApiCalls calls, QueryParams given) {
+  private HttpResponse delete(ApiCalls calls, QueryParams parameters) {
     DeleteLogRecordsResponse deleted =
         calls.unary(
             AdminServiceGrpc.getDeleteLogRecordsMethod(),
-            DeleteParameters.parse(given, clock.instant()));
+            DeleteParameters.parse(parameters, clock.instant()));
     return HttpResponse.of(
         ResponseHeaders.builder(HttpStatus.NO_CONTENT)
             .add(IncompleteHeader.of(deleted.getWarningsList()))

@@ -16,11 +16,11 @@ enum DetectedFieldType {
   BYTES,
   STRING;
 
-  private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]{1,18}");
+  private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,18}");
 
-  private boolean has(String value) {
+  private boolean accepts(String value) {
     return switch (this) {
-      case INT -> WHOLE.matcher(value).matches();
+      case INT -> INTEGER.matcher(value).matches();
       case FLOAT -> Decimal.parse(value).isPresent();
       case BOOLEAN -> value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false");
       case DURATION -> GoDuration.nanos(value).isPresent();
@@ -32,7 +32,7 @@ enum DetectedFieldType {
   /** The narrowest type of more than half of the values, so that a few bad values are ignored. */
   static DetectedFieldType of(Collection<String> values) {
     for (DetectedFieldType type : values()) {
-      if (2 * values.stream().filter(type::has).count() > values.size()) {
+      if (2 * values.stream().filter(type::accepts).count() > values.size()) {
         return type;
       }
     }

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 final class DetectedLabels {
 
   /** Labels that are always listed, regardless of their values. */
-  private static final Set<String> ALWAYS = Set.of("cluster", "namespace", "instance", "pod");
+  private static final Set<String> ALWAYS_LISTED = Set.of("cluster", "namespace", "instance", "pod");
 
-  private static final Set<String> BITS = Set.of("0", "1");
+  private static final Set<String> FLAG_VALUES = Set.of("0", "1");
   private static final Pattern UUID =
       Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
 
@@ -39,7 +39,7 @@ final class DetectedLabels {
         out -> {
           out.writeArrayFieldStart("detectedLabels");
           for (Map.Entry<String, Set<String>> label : values.entrySet()) {
-            if (ALWAYS.contains(label.getKey()) || isSignificant(label.getValue())) {
+            if (ALWAYS_LISTED.contains(label.getKey()) || isSignificant(label.getValue())) {
               out.writeStartObject();
               out.writeStringField("label", label.getKey());
               out.writeNumberField("cardinality", label.getValue().size());
@@ -52,7 +52,7 @@ final class DetectedLabels {
 
   /** Whether the values are 0/1 flags, or include something other than numbers and UUIDs. */
   private static boolean isSignificant(Set<String> values) {
-    return BITS.containsAll(values) || !values.stream().allMatch(DetectedLabels::isId);
+    return FLAG_VALUES.containsAll(values) || !values.stream().allMatch(DetectedLabels::isId);
   }
 
   private static boolean isId(String value) {

@@ -14,8 +14,8 @@ import java.util.List;
 /** Detects the fields of a query's latest lines, whether or not the query parses them. */
 final class FieldPaths {
 
-  private static final int LINES_PRESET = 100;
-  private static final int FIELDS_PRESET = 1_000;
+  private static final int DEFAULT_LINE_LIMIT = 100;
+  private static final int DEFAULT_FIELD_LIMIT = 1_000;
 
   private static final String JSON = "| json";
 
@@ -26,7 +26,7 @@ final class FieldPaths {
   private FieldPaths() {}
 
   static HttpResponse fields(ApiCalls calls, LokiParameters parameters) {
-    int limit = parameters.count("limit", parameters.count("field_limit", FIELDS_PRESET));
+    int limit = parameters.count("limit", parameters.count("field_limit", DEFAULT_FIELD_LIMIT));
     DetectedFields fields = read(calls, parameters);
     return LokiJson.result(
         calls.warnings(),
@@ -38,7 +38,7 @@ final class FieldPaths {
   }
 
   static HttpResponse values(ApiCalls calls, LokiParameters parameters) {
-    int limit = parameters.count("limit", FIELDS_PRESET);
+    int limit = parameters.count("limit", DEFAULT_FIELD_LIMIT);
     List<String> values = read(calls, parameters).values(parameters.text("name"), limit);
     return LokiJson.result(
         calls.warnings(),
@@ -54,7 +54,7 @@ final class FieldPaths {
     QueryLogsRequest.Builder request =
         QueryLogsRequest.newBuilder()
             .setRange(parameters.range())
-            .setLimit(parameters.count("line_limit", LINES_PRESET));
+            .setLimit(parameters.count("line_limit", DEFAULT_LINE_LIMIT));
     DetectedFields fields = new DetectedFields();
     List<QueriedLine> lines = lines(calls, request.setQuery(query + " " + JSON));
     boolean isAllJson = true;

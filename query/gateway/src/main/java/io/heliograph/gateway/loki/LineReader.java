@@ -16,7 +16,7 @@ import java.util.Iterator;
 final class LineReader {
 
   /** The batch size when lines may be skipped. */
-  private static final int PART_LINES = 1_000;
+  private static final int BATCH_LINES = 1_000;
 
   private final ApiCalls calls;
   private final QueryLogsRequest request;
@@ -24,7 +24,7 @@ final class LineReader {
   private final LineStreams streams;
 
   /** The remaining range, in which the next line may be. */
-  private final TimeRange.Builder due;
+  private final TimeRange.Builder remainingRange;
 
   private LineReader(
       ApiCalls calls, QueryLogsRequest request, long intervalNanos, LineStreams streams) {
@@ -32,7 +32,7 @@ final class LineReader {
     this.request = request;
     this.intervalNanos = intervalNanos;
     this.streams = streams;
-    this.due = request.getRange().toBuilder();
+    this.remainingRange = request.getRange().toBuilder();
   }
 
   /**
@@ -43,24 +43,24 @@ final class LineReader {
    */
   static void read(
       ApiCalls calls, QueryLogsRequest request, long intervalNanos, LineStreams streams) {
-    int atOnce = intervalNanos == 0 ? request.getLimit() : PART_LINES;
+    int batchSize = intervalNanos == 0 ? request.getLimit() : BATCH_LINES;
     LineReader reader = new LineReader(calls, request, intervalNanos, streams);
     int read;
     do {
-      read = reader.readPart(atOnce);
-    } while (read == atOnce && reader.isMoreWanted());
+      read = reader.readBatch(batchSize);
+    } while (read == batchSize && reader.isMoreWanted());
   }
 
   private boolean isMoreWanted() {
-    return streams.size() < request.getLimit() && due.getStartUnixNano() < due.getEndUnixNano();
+    return streams.size() < request.getLimit() && remainingRange.getStartUnixNano() < remainingRange.getEndUnixNano();
   }
 
   /** Reads one batch and returns the number of lines received. */
-  private int readPart(int lines) {
+  private int readBatch(int lines) {
     Iterator<QueryLogsResponse> parts =
         calls.stream(
             LogServiceGrpc.getQueryLogsMethod(),
-            request.toBuilder().setRange(due).setLimit(lines).build());
+            request.toBuilder().setRange(remainingRange).setLimit(lines).build());
     int read = 0;
     while (parts.hasNext()) {
       QueryLogsResponse part = parts.next();
@@ -73,14 +73,14 @@ final class LineReader {
 
   private void take(QueryLogsResponse part, QueriedLine line) {
     long time = line.getTimeUnixNano();
-    if (!isMoreWanted() || time < due.getStartUnixNano() || time >= due.getEndUnixNano()) {
+    if (!isMoreWanted() || time < remainingRange.getStartUnixNano() || time >= remainingRange.getEndUnixNano()) {
       return;
     }
     streams.add(part.getStreams(line.getStreamIndex()).getLabelsMap(), line);
     if (request.getOrder() == Order.ORDER_OLDEST) {
-      due.setStartUnixNano(time + Math.min(intervalNanos, Long.MAX_VALUE - time));
+      remainingRange.setStartUnixNano(time + Math.min(intervalNanos, Long.MAX_VALUE - time));
     } else {
-      due.setEndUnixNano(time - intervalNanos + 1);
+      remainingRange.setEndUnixNano(time - intervalNanos + 1);
     }
   }
 }

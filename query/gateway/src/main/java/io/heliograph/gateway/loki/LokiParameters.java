@@ -73,9 +73,9 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
     throw ApiErrors.invalid(QUERY, "is a metric query (expected: a log query)");
   }
 
-  /** A non-negative integer; {@code preset} if absent or 0. */
-  int count(String name, int preset) {
-    return value(name, text -> count(name, text)).filter(count -> count > 0).orElse(preset);
+  /** A non-negative integer; {@code defaultValue} if absent or 0. */
+  int count(String name, int defaultValue) {
+    return value(name, text -> count(name, text)).filter(count -> count > 0).orElse(defaultValue);
   }
 
   private static int count(String name, String text) {
@@ -154,11 +154,11 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
   /**
    * From {@code start} to {@code end}.
    *
-   * @param preset the default length of the range
+   * @param defaultValue the default length of the range
    */
-  TimeRange range(Duration preset) {
+  TimeRange range(Duration defaultValue) {
     long end = Math.max(0, time("end"));
-    long length = duration("since").orElse(preset.toNanos());
+    long length = duration("since").orElse(defaultValue.toNanos());
     long start = text("start").isEmpty() ? Math.min(end, nowUnixNanos()) - length : time("start");
     if (start > end) {
       throw ApiErrors.invalid("end", "before the start (expected: start <= end)");

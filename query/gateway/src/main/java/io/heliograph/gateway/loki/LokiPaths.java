@@ -44,7 +44,7 @@ public final class LokiPaths {
 
   /** A route handler, which builds a response from API calls. */
   @FunctionalInterface
-  private interface Path {
+  private interface RouteHandler {
     HttpResponse handle(ApiCalls calls, LokiParameters parameters);
   }
 
@@ -88,11 +88,11 @@ public final class LokiPaths {
             text(HttpStatus.NOT_FOUND, "no pending deletion to cancel: deletions are synchronous"));
   }
 
-  private void add(ServerBuilder builder, String name, Path path) {
+  private void add(ServerBuilder builder, String name, RouteHandler path) {
     builder.route().path(API + name).methods(METHODS).build(service(path));
   }
 
-  private HttpService service(Path path) {
+  private HttpService service(RouteHandler path) {
     return (context, request) ->
         request.method() == HttpMethod.POST
             ? HttpResponse.of(
@@ -103,7 +103,7 @@ public final class LokiPaths {
             : respond(path, context, QueryParams.of());
   }
 
-  private HttpResponse respond(Path path, ServiceRequestContext context, QueryParams posted) {
+  private HttpResponse respond(RouteHandler path, ServiceRequestContext context, QueryParams posted) {
     CacheBypass.readForm(context, posted);
     LokiParameters parameters = parameters(context, posted);
     return ApiCalls.respond(

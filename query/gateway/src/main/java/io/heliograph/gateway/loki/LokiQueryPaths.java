@@ -22,7 +22,7 @@ final class LokiQueryPaths {
   /** The encoding flag that separates each line's own labels from the stream labels. */
   static final String CATEGORIZED = "categorize-labels";
 
-  private static final int LINES_PRESET = 100;
+  private static final int DEFAULT_LINE_LIMIT = 100;
 
   private LokiQueryPaths() {}
 
@@ -84,7 +84,7 @@ final class LokiQueryPaths {
         request
             .setQuery(parameters.text(LokiParameters.QUERY))
             .setOrder(parameters.isForward() ? Order.ORDER_OLDEST : Order.ORDER_NEWEST)
-            .setLimit(parameters.count("limit", LINES_PRESET))
+            .setLimit(parameters.count("limit", DEFAULT_LINE_LIMIT))
             .build(),
         parameters.duration("interval").orElse(0L),
         streams);

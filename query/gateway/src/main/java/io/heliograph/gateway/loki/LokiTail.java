@@ -24,7 +24,7 @@ final class LokiTail {
   private final WebSocketWriter out;
 
   /** The stored lines already sent, without their stream index. */
-  private final Set<QueriedLine> earlier = new HashSet<>();
+  private final Set<QueriedLine> alreadySent = new HashSet<>();
 
   LokiTail(ApiCalls calls, TailRequest request, WebSocketWriter out) {
     this.calls = calls;
@@ -38,13 +38,13 @@ final class LokiTail {
         calls.stream(LogServiceGrpc.getTailLogLinesMethod(), request.later());
     // The first message confirms the subscription: no later line is missed.
     arriving.next();
-    sendEarlier();
+    sendStoredLines();
     while (arriving.hasNext()) {
-      sendArrived(arriving.next());
+      sendNewLines(arriving.next());
     }
   }
 
-  private void sendEarlier() {
+  private void sendStoredLines() {
     List<QueryLogsResponse> parts = new ArrayList<>();
     calls.stream(LogServiceGrpc.getQueryLogsMethod(), request.earlier())
         .forEachRemaining(parts::add);
@@ -52,7 +52,7 @@ final class LokiTail {
     for (QueryLogsResponse part : parts.reversed()) {
       for (QueriedLine line : part.getLinesList().reversed()) {
         streams.add(part.getStreams(line.getStreamIndex()).getLabelsMap(), line);
-        earlier.add(withoutStream(line));
+        alreadySent.add(withoutStream(line));
       }
     }
     send(streams, 0, List.of());
@@ -63,10 +63,10 @@ final class LokiTail {
   }
 
   /** Skips duplicates: lines that arrived while the stored ones were read are in both results. */
-  private void sendArrived(TailLogLinesResponse arrived) {
+  private void sendNewLines(TailLogLinesResponse arrived) {
     LineStreams streams = new LineStreams(request.isCategorized());
     for (QueriedLine line : arrived.getLinesList()) {
-      if (!earlier.remove(withoutStream(line))) {
+      if (!alreadySent.remove(withoutStream(line))) {
         streams.add(arrived.getStreams(line.getStreamIndex()).getLabelsMap(), line);
       }
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class StreamPaths {
 
   /** The default lookback for labels. */
-  private static final Duration LABELS_PRESET = Duration.ofHours(6);
+  private static final Duration DEFAULT_LABELS_LOOKBACK = Duration.ofHours(6);
 
   private StreamPaths() {}
 
@@ -36,19 +36,19 @@ final class StreamPaths {
   }
 
   static HttpResponse labels(ApiCalls calls, LokiParameters parameters) {
-    ListLogStreamsResponse streams = described(calls, parameters);
+    ListLogStreamsResponse streams = selectedStreams(calls, parameters);
     return texts(streams, labelSets(streams).flatMap(labels -> labels.keySet().stream()));
   }
 
   static HttpResponse values(ApiCalls calls, LokiParameters parameters) {
     String name = parameters.text("name");
-    ListLogStreamsResponse streams = described(calls, parameters);
+    ListLogStreamsResponse streams = selectedStreams(calls, parameters);
     return texts(
         streams, labelSets(streams).flatMap(labels -> Stream.ofNullable(labels.get(name))));
   }
 
-  private static ListLogStreamsResponse described(ApiCalls calls, LokiParameters parameters) {
-    return streams(calls, parameters.text(LokiParameters.QUERY), parameters.range(LABELS_PRESET));
+  private static ListLogStreamsResponse selectedStreams(ApiCalls calls, LokiParameters parameters) {
+    return streams(calls, parameters.text(LokiParameters.QUERY), parameters.range(DEFAULT_LABELS_LOOKBACK));
   }
 
   private static Stream<Map<String, String>> labelSets(ListLogStreamsResponse streams) {

@@ -16,7 +16,7 @@ import io.heliograph.query.call.ApiErrors;
  */
 record TailRequest(QueryLogsRequest earlier, TailLogLinesRequest later, boolean isCategorized) {
 
-  private static final int LINES_PRESET = 100;
+  private static final int DEFAULT_LINE_LIMIT = 100;
   private static final long DELAY_SECONDS_MAX = 5;
 
   static TailRequest of(LokiParameters parameters) {
@@ -30,7 +30,7 @@ record TailRequest(QueryLogsRequest earlier, TailLogLinesRequest later, boolean 
         QueryLogsRequest.newBuilder()
             .setQuery(query)
             .setRange(parameters.range())
-            .setLimit(parameters.count("limit", LINES_PRESET))
+            .setLimit(parameters.count("limit", DEFAULT_LINE_LIMIT))
             .build(),
         TailLogLinesRequest.newBuilder().setQuery(query).setGatherNanos(delay).build(),
         parameters.isCategorized());

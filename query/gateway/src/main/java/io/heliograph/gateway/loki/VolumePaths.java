@@ -10,7 +10,7 @@ import java.util.List;
 /** Reports log volume in bytes, by stream labels. */
 final class VolumePaths {
 
-  private static final int SERIES_PRESET = 100;
+  private static final int DEFAULT_SERIES_LIMIT = 100;
 
   /** The maximum number of steps. Each needs its own query. */
   private static final int PARTS_MAX = 1_000;
@@ -20,14 +20,14 @@ final class VolumePaths {
   /** One value for the whole range. */
   static HttpResponse volume(ApiCalls calls, LokiParameters parameters) {
     return read(calls, parameters, List.of(parameters.range()))
-        .vector(parameters.count("limit", SERIES_PRESET));
+        .vector(parameters.count("limit", DEFAULT_SERIES_LIMIT));
   }
 
   /** A value for each step of the range. */
   static HttpResponse volumes(ApiCalls calls, LokiParameters parameters) {
     TimeRange range = parameters.range();
     return read(calls, parameters, parts(range, parameters.step(range)))
-        .matrix(parameters.count("limit", SERIES_PRESET));
+        .matrix(parameters.count("limit", DEFAULT_SERIES_LIMIT));
   }
 
   /** Splits a range at multiples of the step, so that different ranges have the same parts. */
@@ -40,8 +40,8 @@ final class VolumePaths {
     List<TimeRange> parts = new ArrayList<>();
     long from = range.getStartUnixNano();
     while (from < end) {
-      long left = step - from % step;
-      long to = left < end - from ? from + left : end;
+      long untilNextStep = step - from % step;
+      long to = untilNextStep < end - from ? from + untilNextStep : end;
       parts.add(TimeRange.newBuilder().setStartUnixNano(from).setEndUnixNano(to).build());
       from = to;
     }

@@ -31,7 +31,7 @@ final class ChunkedJson extends OutputStream {
   private final List<HttpData> chunks = new ArrayList<>();
   private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
 
-  /** The response with a body; to be called once. */
+  /** Writes the body and returns the response. Call it only once. */
   HttpResponse response(JsonResponseWriter.Part body) {
     try (JsonGenerator out = JSON.createGenerator(this)) {
       body.write(out);
@@ -49,7 +49,7 @@ final class ChunkedJson extends OutputStream {
         Stream.concat(Stream.of(headers), chunks.stream()).toArray(HttpObject[]::new));
   }
 
-  /** Inserts chunks after all that the body's generator has written so far. */
+  /** Inserts chunks after the output that the body's generator has written so far. */
   void insert(JsonGenerator out, List<HttpData> encoded) throws IOException {
     out.flush();
     for (HttpData chunk : encoded) {

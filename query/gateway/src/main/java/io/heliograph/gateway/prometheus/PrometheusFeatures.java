@@ -29,9 +29,9 @@ final class PrometheusFeatures {
                 + " fill_right group_left group_right ignoring negative_offset offset on"
                 + " per_query_lookback_delta per_step_stats smoothed subqueries without"),
         "promql_functions",
-        able(PromqlFunction.all().stream().map(PromqlFunction::name)),
+        enabled(PromqlFunction.all().stream().map(PromqlFunction::name)),
         "promql_operators",
-        able(
+        enabled(
             Stream.of(
                     Stream.of(BinaryOperator.values()).map(BinaryOperator::text),
                     Stream.of(Aggregator.values()).map(Aggregator::text),
@@ -42,10 +42,10 @@ final class PrometheusFeatures {
   }
 
   private static Map<String, Boolean> named(String names) {
-    return able(Stream.of(names.split(" ")));
+    return enabled(Stream.of(names.split(" ")));
   }
 
-  private static Map<String, Boolean> able(Stream<String> names) {
+  private static Map<String, Boolean> enabled(Stream<String> names) {
     return names.collect(Collectors.toMap(name -> name, name -> true));
   }
 }

@@ -20,8 +20,8 @@ public final class PrometheusPaths {
   private static final String ROOT = "/prometheus";
   private static final String API = ROOT + "/api/v1";
 
-  private static final Set<HttpMethod> BY_GET = Set.of(HttpMethod.GET);
-  private static final Set<HttpMethod> BY_FORM = Set.of(HttpMethod.GET, HttpMethod.POST);
+  private static final Set<HttpMethod> GET_ONLY = Set.of(HttpMethod.GET);
+  private static final Set<HttpMethod> GET_OR_POST = Set.of(HttpMethod.GET, HttpMethod.POST);
 
   /** The Prometheus version whose language and API are implemented. Clients check it. */
   private static final Map<String, String> BUILD =
@@ -34,7 +34,7 @@ public final class PrometheusPaths {
           "goVersion", "");
 
   /** Fixed responses: this server scrapes nothing and has no Prometheus flags. */
-  private static final Map<String, Object> CONSTANT =
+  private static final Map<String, Object> FIXED_RESPONSES =
       Map.of(
           "/targets",
           Map.of(
@@ -73,23 +73,23 @@ public final class PrometheusPaths {
 
   /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
-    add(builder, BY_FORM, "/query", queries::query);
-    add(builder, BY_FORM, "/query_range", queries::queryRange);
-    add(builder, BY_FORM, "/query_exemplars", queries::exemplars);
-    add(builder, BY_FORM, "/series", queries::series);
-    add(builder, BY_FORM, "/labels", queries::labels);
-    add(builder, BY_GET, "/label/{name}/values", queries::values);
-    add(builder, BY_GET, "/metadata", queries::metadata);
-    add(builder, BY_FORM, "/format_query", PrometheusQueryPaths::format);
-    add(builder, BY_FORM, "/parse_query", PrometheusQueryPaths::parse);
-    add(builder, BY_GET, "/status/tsdb", queries::storeStatus);
-    add(builder, BY_GET, "/status/runtimeinfo", queries::runtime);
-    add(builder, BY_GET, "/status/walreplay", queries::replay);
-    add(builder, BY_GET, "/rules", rules::groups);
-    add(builder, BY_GET, "/alerts", rules::alerts);
-    add(builder, BY_GET, "/alertmanagers", rules::alertmanagers);
-    CONSTANT.forEach((path, data) ->
-        add(builder, BY_GET, path, (context, parameters) -> PrometheusCalls.tree(data)));
+    add(builder, GET_OR_POST, "/query", queries::query);
+    add(builder, GET_OR_POST, "/query_range", queries::queryRange);
+    add(builder, GET_OR_POST, "/query_exemplars", queries::exemplars);
+    add(builder, GET_OR_POST, "/series", queries::series);
+    add(builder, GET_OR_POST, "/labels", queries::labels);
+    add(builder, GET_ONLY, "/label/{name}/values", queries::values);
+    add(builder, GET_ONLY, "/metadata", queries::metadata);
+    add(builder, GET_OR_POST, "/format_query", PrometheusQueryPaths::format);
+    add(builder, GET_OR_POST, "/parse_query", PrometheusQueryPaths::parse);
+    add(builder, GET_ONLY, "/status/tsdb", queries::storeStatus);
+    add(builder, GET_ONLY, "/status/runtimeinfo", queries::runtime);
+    add(builder, GET_ONLY, "/status/walreplay", queries::replay);
+    add(builder, GET_ONLY, "/rules", rules::groups);
+    add(builder, GET_ONLY, "/alerts", rules::alerts);
+    add(builder, GET_ONLY, "/alertmanagers", rules::alertmanagers);
+    FIXED_RESPONSES.forEach((path, data) ->
+        add(builder, GET_ONLY, path, (context, parameters) -> PrometheusCalls.tree(data)));
     builder.route().post(API + "/read").build(samples::remoteRead);
     builder.route().get(ROOT + "/federate").build(samples::federate);
     builder.route().post(ROOT + "/-/reload").put(ROOT + "/-/reload").build(rules::reload);

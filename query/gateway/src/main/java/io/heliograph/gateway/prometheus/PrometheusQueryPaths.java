@@ -53,7 +53,7 @@ final class PrometheusQueryPaths {
   HttpResponse query(ServiceRequestContext context, PrometheusParameters parameters) {
     QueryRequest.Builder request = QueryRequest.newBuilder();
     parameters.time("time").ifPresent(request::setStartUnixNano);
-    return evaluated(context, parameters, request, false);
+    return evaluate(context, parameters, request, false);
   }
 
   HttpResponse queryRange(ServiceRequestContext context, PrometheusParameters parameters) {
@@ -62,10 +62,10 @@ final class PrometheusQueryPaths {
             .setStartUnixNano(parameters.requiredTime("start"))
             .setEndUnixNano(parameters.requiredTime("end"))
             .setStepNanos(Math.max(0, parameters.requiredDuration("step")));
-    return evaluated(context, parameters, request, true);
+    return evaluate(context, parameters, request, true);
   }
 
-  private HttpResponse evaluated(
+  private HttpResponse evaluate(
       ServiceRequestContext context,
       PrometheusParameters parameters,
       QueryRequest.Builder request,

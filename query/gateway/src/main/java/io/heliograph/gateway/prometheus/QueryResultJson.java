@@ -24,7 +24,7 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  private static final String SUMS = "true";
+  private static final String TOTALS = "true";
   private static final String EACH_STEP = "all";
 
   HttpResponse write(QueryResponse response) {
@@ -33,7 +33,7 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
     if (isTruncated) {
       warnings.add(PrometheusJson.TRUNCATED);
     }
-    if (!statistics.isEmpty() && !statistics.equals(SUMS) && !statistics.equals(EACH_STEP)) {
+    if (!statistics.isEmpty() && !statistics.equals(TOTALS) && !statistics.equals(EACH_STEP)) {
       warnings.add("stats: '" + statistics + "' is treated as true (expected: true or all)");
     }
     List<QueriedSeries> series =
@@ -87,8 +87,8 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
   }
 
   /** Timings that aren't measured separately are missing, such as the time for sorting. */
-  private void writeStatistics(JsonGenerator out, EvaluationStatistics counted) throws IOException {
-    String seconds = GoNumbers.sample(counted.getEvaluationNanos() / 1e9);
+  private void writeStatistics(JsonGenerator out, EvaluationStatistics evaluation) throws IOException {
+    String seconds = GoNumbers.sample(evaluation.getEvaluationNanos() / 1e9);
     out.writeStartObject();
     out.writeObjectFieldStart("timings");
     for (String time : new String[] {"evalTotalTime", "execTotalTime"}) {
@@ -99,19 +99,19 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
     out.writeObjectFieldStart("samples");
     if (statistics.equals(EACH_STEP)) {
       out.writeArrayFieldStart("totalQueryableSamplesPerStep");
-      for (int step = 0; step < counted.getStepTimesUnixNanoCount(); step++) {
+      for (int step = 0; step < evaluation.getStepTimesUnixNanoCount(); step++) {
         out.writeStartArray();
-        out.writeNumber(seconds(counted.getStepTimesUnixNano(step)));
-        out.writeNumber(counted.getStepSampleCounts(step));
+        out.writeNumber(seconds(evaluation.getStepTimesUnixNano(step)));
+        out.writeNumber(evaluation.getStepSampleCounts(step));
         out.writeEndArray();
       }
       out.writeEndArray();
     }
-    out.writeNumberField("totalQueryableSamples", counted.getSampleCount());
-    out.writeNumberField("peakSamples", counted.getPeakSampleCount());
+    out.writeNumberField("totalQueryableSamples", evaluation.getSampleCount());
+    out.writeNumberField("peakSamples", evaluation.getPeakSampleCount());
     out.writeEndObject();
     if (statistics.equals(EACH_STEP)) {
-      writeParts(out, counted.getPartsList());
+      writeParts(out, evaluation.getPartsList());
     }
     out.writeEndObject();
   }

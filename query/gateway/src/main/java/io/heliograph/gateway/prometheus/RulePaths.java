@@ -79,10 +79,10 @@ final class RulePaths {
   HttpResponse reload(ServiceRequestContext context, HttpRequest request) {
     return HttpResponse.of(
         CompletableFuture.supplyAsync(
-            this::reloaded, task -> Thread.ofVirtual().name("rules-reload").start(task)));
+            this::reloadBlocking, task -> Thread.ofVirtual().name("rules-reload").start(task)));
   }
 
-  private HttpResponse reloaded() {
+  private HttpResponse reloadBlocking() {
     try {
       rules.reload();
       return HttpResponse.of(HttpStatus.OK);

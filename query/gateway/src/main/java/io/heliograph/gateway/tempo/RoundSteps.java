@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 final class RoundSteps {
 
   /** The maximum number of points, so that charts stay readable. */
-  private static final int VALUES = 240;
+  private static final int POINTS_MAX = 240;
 
   /** Round step lengths. */
   private static final int[] STEP_SECONDS = {
@@ -18,7 +18,7 @@ final class RoundSteps {
   /** The shortest step that suits a range, in nanoseconds. */
   static long of(long rangeNanos) {
     for (int step : STEP_SECONDS) {
-      if (rangeNanos / SECONDS.toNanos(step) <= VALUES) {
+      if (rangeNanos / SECONDS.toNanos(step) <= POINTS_MAX) {
         return SECONDS.toNanos(step);
       }
     }

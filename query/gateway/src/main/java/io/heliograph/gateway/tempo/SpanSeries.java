@@ -52,11 +52,11 @@ final class SpanSeries {
             .setMetrics(TempoSearch.metrics(found.getStatistics(), true))
             .setStatus(status(found.getStatistics()))
             .setMessage(message(found.getStatistics()));
-    int left = exemplars;
+    int remainingExemplars = exemplars;
     for (TraceMetricSeries series : found.getSeriesList()) {
-      int share = Math.min(left, Math.ceilDiv(exemplars, found.getSeriesCount()));
+      int share = Math.min(remainingExemplars, Math.ceilDiv(exemplars, found.getSeriesCount()));
       TimeSeries message = series(series, options, share);
-      left -= message.getExemplarsCount();
+      remainingExemplars -= message.getExemplarsCount();
       response.addSeries(message);
     }
     return response.build();

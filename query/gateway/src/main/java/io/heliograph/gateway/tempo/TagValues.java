@@ -99,8 +99,8 @@ final class TagValues {
       case EVENT_NAME -> intrinsic("event_name", request);
       case INSTRUMENTATION_NAME -> intrinsic("scope_name", request);
       case INSTRUMENTATION_VERSION -> intrinsic("scope_version", request);
-      case ROOT_NAME -> ofRoots(TraceSummary::getRootOperation, request);
-      case ROOT_SERVICE -> ofRoots(TraceSummary::getRootService, request);
+      case ROOT_NAME -> rootSpanValues(TraceSummary::getRootOperation, request);
+      case ROOT_SERVICE -> rootSpanValues(TraceSummary::getRootService, request);
       case DURATION,
           ID,
           PARENT_ID,
@@ -123,11 +123,11 @@ final class TagValues {
   }
 
   private Stream<TagValue> values(
-      SearchTagValuesRequest request, ListAttributeValuesRequest.Builder of) {
+      SearchTagValuesRequest request, ListAttributeValuesRequest.Builder builder) {
     return calls
         .unary(
             TraceServiceGrpc.getListAttributeValuesMethod(),
-            of.setRange(range(request)).setQuery(request.getQuery()).setLimit(VALUES_MAX).build(),
+            builder.setRange(range(request)).setQuery(request.getQuery()).setLimit(VALUES_MAX).build(),
             ListAttributeValuesResponse::getStatistics)
         .getValuesList()
         .stream()
@@ -140,7 +140,7 @@ final class TagValues {
   }
 
   /** The values of the newest traces' root spans, ignoring the query's conditions. */
-  private Stream<TagValue> ofRoots(
+  private Stream<TagValue> rootSpanValues(
       Function<TraceSummary, String> text, SearchTagValuesRequest request) {
     return calls
         .unary(

@@ -18,11 +18,11 @@ import java.util.Set;
 final class TempoJson {
 
   private static final JsonFormat.Printer PRINTER =
-      JsonFormat.printer().omittingInsignificantWhitespace().includingDefaultValueFields(always());
+      JsonFormat.printer().omittingInsignificantWhitespace().includingDefaultValueFields(alwaysPrintedFields());
 
   private TempoJson() {}
 
-  private static Set<FieldDescriptor> always() {
+  private static Set<FieldDescriptor> alwaysPrintedFields() {
     Set<FieldDescriptor> fields = new HashSet<>();
     List<Descriptor> messages = Sample.getDescriptor().getFile().getMessageTypes();
     for (Descriptor message : messages) {

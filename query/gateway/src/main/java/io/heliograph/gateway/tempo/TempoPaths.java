@@ -62,7 +62,7 @@ public final class TempoPaths {
 
   /** A route handler, which builds a response from API calls. */
   @FunctionalInterface
-  private interface Path {
+  private interface RouteHandler {
     Message handle(ApiCalls calls, TempoParameters parameters);
   }
 
@@ -131,7 +131,7 @@ public final class TempoPaths {
             new TagValues(calls, clock.instant()).typed(TempoRequests.tagValues(parameters)));
   }
 
-  private void add(ServerBuilder builder, String path, Path work) {
+  private void add(ServerBuilder builder, String path, RouteHandler work) {
     builder
         .route()
         .get(ROOT + path)

@@ -26,7 +26,7 @@ final class TempoSearch {
   private static final int SPANS_PER_SET_MAX = 1_000;
 
   private final ApiCalls calls;
-  private final TempoSearchResults found = new TempoSearchResults();
+  private final TempoSearchResults results = new TempoSearchResults();
 
   TempoSearch(ApiCalls calls) {
     this.calls = calls;
@@ -46,7 +46,7 @@ final class TempoSearch {
    */
   void search(SearchRequest request, Consumer<SearchResponse> parts) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_TRACES, TRACES_MAX);
-    int missing = limit;
+    int remaining = limit;
     SearchTracesRequest.Builder next = call(request).setLimit(Math.min(limit, TRACES_PER_CALL));
     boolean isLast;
     do {
@@ -55,16 +55,16 @@ final class TempoSearch {
               TraceServiceGrpc.getSearchTracesMethod(),
               next.build(),
               SearchTracesResponse::getStatistics);
-      int count = Math.min(page.getTracesCount(), missing);
-      missing -= count;
-      if (missing == limit) {
+      int count = Math.min(page.getTracesCount(), remaining);
+      remaining -= count;
+      if (remaining == limit) {
         calls.requireWhole();
       }
       isLast =
-          missing == 0 || page.getNextCursor().isEmpty() || !page.getStatistics().getComplete();
+          remaining == 0 || page.getNextCursor().isEmpty() || !page.getStatistics().getComplete();
       SearchResponse.Builder part =
           SearchResponse.newBuilder().setMetrics(metrics(page.getStatistics(), isLast));
-      page.getTracesList().subList(0, count).forEach(trace -> part.addTraces(found.trace(trace)));
+      page.getTracesList().subList(0, count).forEach(trace -> part.addTraces(results.trace(trace)));
       parts.accept(part.build());
       next.setCursor(page.getNextCursor());
     } while (!isLast);

@@ -37,21 +37,21 @@ final class TempoTraceStream {
 
   private final HttpResponseWriter body = HttpResponse.streaming();
   private final CompletableFuture<HttpResponse> response;
-  private final TraceFormat form;
+  private final TraceFormat format;
 
   /** Flags an incomplete trace: as a header, or as a trailer if parts were already sent. */
   private HttpHeaders incomplete = HttpHeaders.of();
 
-  private TempoTraceStream(CompletableFuture<HttpResponse> response, TraceFormat form) {
+  private TempoTraceStream(CompletableFuture<HttpResponse> response, TraceFormat format) {
     this.response = response;
-    this.form = form;
+    this.format = format;
   }
 
   static HttpResponse start(
-      Channel channel, ServiceRequestContext request, String traceId, TraceFormat form) {
+      Channel channel, ServiceRequestContext request, String traceId, TraceFormat format) {
     CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     ApiCalls.start(
-        channel, request, calls -> new TempoTraceStream(response, form).run(calls, traceId));
+        channel, request, calls -> new TempoTraceStream(response, format).run(calls, traceId));
     return HttpResponse.of(response);
   }
 
@@ -76,7 +76,7 @@ final class TempoTraceStream {
     try {
       return !parts.hasNext();
     } catch (StatusRuntimeException e) {
-      if (form.hasEnvelope() && e.getStatus().getCode() == Status.Code.NOT_FOUND) {
+      if (format.hasEnvelope() && e.getStatus().getCode() == Status.Code.NOT_FOUND) {
         return true;
       }
       throw e;
@@ -86,7 +86,7 @@ final class TempoTraceStream {
   private GetTraceResponse sendAllButLast(Iterator<GetTraceResponse> parts) {
     GetTraceResponse part = parts.next();
     while (parts.hasNext()) {
-      write(form.part(part.getResourceSpansList()));
+      write(format.part(part.getResourceSpansList()));
       part = parts.next();
     }
     return part;
@@ -94,21 +94,21 @@ final class TempoTraceStream {
 
   private void end(GetTraceResponse last) {
     QueryStatistics statistics = last.getStatistics();
-    String missing = String.join("; ", statistics.getWarningsList());
+    String warnings = String.join("; ", statistics.getWarningsList());
     TraceByIDResponse.Builder envelope =
         TraceByIDResponse.newBuilder()
             .setMetrics(
                 TraceByIDMetrics.newBuilder().setInspectedBytes(statistics.getBytesDecoded()));
     if (!statistics.getComplete()) {
-      if (!form.hasEnvelope() && !response.isDone() && last.getResourceSpansCount() == 0) {
+      if (!format.hasEnvelope() && !response.isDone() && last.getResourceSpansCount() == 0) {
         throw ApiCalls.nothingOf(statistics.getWarningsList());
       }
       incomplete = IncompleteHeader.of(statistics.getWarningsList());
-      envelope.setStatus(PartialStatus.PARTIAL).setMessage(missing);
+      envelope.setStatus(PartialStatus.PARTIAL).setMessage(warnings);
     }
     boolean areHeadersSent = response.isDone();
-    write(form.part(last.getResourceSpansList()));
-    write(form.end(envelope.build()));
+    write(format.part(last.getResourceSpansList()));
+    write(format.end(envelope.build()));
     if (areHeadersSent && !incomplete.isEmpty()) {
       body.write(incomplete);
     }
@@ -119,7 +119,7 @@ final class TempoTraceStream {
     if (!response.isDone()) {
       body.write(
           ResponseHeaders.builder(HttpStatus.OK)
-              .contentType(form.mediaType())
+              .contentType(format.mediaType())
               .add(incomplete)
               .build());
       response.complete(body);

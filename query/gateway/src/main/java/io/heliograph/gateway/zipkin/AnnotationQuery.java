@@ -60,13 +60,13 @@ final class AnnotationQuery {
                         ? SpanFilters.allOf(List.of(tag, notFalse(name)))
                         : tag,
                     SpanFilters.field("event_name", COMPARISON_EQUAL, SpanFilters.text(name))),
-                made(name, ""))
+                intrinsicFilters(name, ""))
             .toList());
   }
 
   /** Excludes an error attribute that is false, which does not become a tag. */
   private static Filter notFalse(String name) {
-    return SpanFilters.not(SpanFilters.anywhere(name, COMPARISON_EQUAL, truth(false)));
+    return SpanFilters.not(SpanFilters.anywhere(name, COMPARISON_EQUAL, bool(false)));
   }
 
   private static Filter tagged(String key, String value) {
@@ -74,7 +74,7 @@ final class AnnotationQuery {
         Stream.concat(
                 values(value).stream()
                     .map(constant -> SpanFilters.anywhere(key, COMPARISON_EQUAL, constant)),
-                made(key, value))
+                intrinsicFilters(key, value))
             .toList());
   }
 
@@ -83,7 +83,7 @@ final class AnnotationQuery {
     List<AnyValue> values = new ArrayList<>();
     values.add(SpanFilters.text(text));
     if (text.equals("true") || text.equals("false")) {
-      values.add(truth(text.equals("true")));
+      values.add(bool(text.equals("true")));
     } else if (INTEGER.matcher(text).matches()) {
       values.add(SpanFilters.number(Long.parseLong(text)));
     } else if (DECIMAL.matcher(text).matches()) {
@@ -92,8 +92,8 @@ final class AnnotationQuery {
     return values;
   }
 
-  private static AnyValue truth(boolean truth) {
-    return AnyValue.newBuilder().setBoolValue(truth).build();
+  private static AnyValue bool(boolean bool) {
+    return AnyValue.newBuilder().setBoolValue(bool).build();
   }
 
   /**
@@ -101,7 +101,7 @@ final class AnnotationQuery {
    *
    * @param value empty for any
    */
-  private static Stream<Filter> made(String key, String value) {
+  private static Stream<Filter> intrinsicFilters(String key, String value) {
     return switch (key) {
       case ZipkinStatus.ERROR_TAG ->
           value.isEmpty()

@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 final class Dependencies {
 
-  /** A second or two of work. */
+  /** The maximum number of spans to read, which takes one or two seconds. */
   static final int READ_SPANS_MAX = 20_000;
 
   private static final int LINKS_MAX = 10_000;
@@ -97,13 +97,13 @@ final class Dependencies {
     for (TraceSummary trace : traces) {
       Optional<Iterator<GetTraceResponse>> parts = reader.open(trace.getTraceId());
       if (parts.isPresent()) {
-        List<CallSpan> ofTrace =
+        List<CallSpan> traceSpans =
             spans.computeIfAbsent(
                 ZipkinParameters.shortId(trace.getTraceId()), id -> new ArrayList<>());
-        reader.read(parts.get(), span -> ofTrace.add(CallSpan.of(span)));
+        reader.read(parts.get(), span -> traceSpans.add(CallSpan.of(span)));
       }
     }
-    spans.values().forEach(ofTrace -> ZipkinCallTree.walk(ofTrace, this::link));
+    spans.values().forEach(traceSpans -> ZipkinCallTree.walk(traceSpans, this::link));
   }
 
   private void link(ZipkinCallTree.Node node) {
@@ -134,13 +134,13 @@ final class Dependencies {
 
   private void linkClient(ZipkinCallTree.Node node) {
     CallSpan span = node.span();
-    Optional<String> above = callerName(node);
+    Optional<String> caller = callerName(node);
     // A client below another service's span: the server's span between them is missing.
-    above
+    caller
         .filter(name -> !name.equals(span.service()))
         .ifPresent(name -> links.add(name, span.service(), 1, 0));
     links.add(
-        span.service().isEmpty() ? above.orElse("") : span.service(),
+        span.service().isEmpty() ? caller.orElse("") : span.service(),
         span.remoteService(),
         1,
         errorCount(node));
@@ -149,12 +149,12 @@ final class Dependencies {
   /** Returns 1 if the span failed, or its parent is a client span that failed. */
   private static int errorCount(ZipkinCallTree.Node node) {
     CallSpan span = node.span();
-    boolean isFailedAbove =
+    boolean hasCallerFailed =
         node.caller()
-            .filter(above -> above.kind() == ZipkinKind.CLIENT)
-            .filter(above -> above.id().equals(span.parentId()))
+            .filter(caller -> caller.kind() == ZipkinKind.CLIENT)
+            .filter(caller -> caller.id().equals(span.parentId()))
             .filter(CallSpan::isFailed)
             .isPresent();
-    return span.isFailed() || isFailedAbove ? 1 : 0;
+    return span.isFailed() || hasCallerFailed ? 1 : 0;
   }
 }

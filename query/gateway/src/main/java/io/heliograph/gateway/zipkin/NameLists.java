@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 final class NameLists {
 
   /** The API's name for a service that has none. */
-  private static final String NAMELESS = "unknown_service";
+  private static final String UNKNOWN_SERVICE = "unknown_service";
 
   /** The API's maximum. */
   private static final int VALUES_MAX = 1_000;
@@ -54,7 +54,7 @@ final class NameLists {
 
   Stream<String> services() {
     return spelledServices()
-        .filter(name -> !name.equals(NAMELESS) || isSent(name))
+        .filter(name -> !name.equals(UNKNOWN_SERVICE) || isSent(name))
         .map(NameLists::lowerCase);
   }
 

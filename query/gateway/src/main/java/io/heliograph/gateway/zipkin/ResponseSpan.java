@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  */
 final class ResponseSpan {
 
-  private static final AnyValue NOT_TRUE = AnyValue.newBuilder().setBoolValue(false).build();
+  private static final AnyValue FALSE = AnyValue.newBuilder().setBoolValue(false).build();
   private static final long NANOS_PER_MICRO = 1_000;
   private static final int SHORT_ID_DIGITS = 16;
   private static final String SHORT_ID = "0".repeat(SHORT_ID_DIGITS);
@@ -77,9 +77,9 @@ final class ResponseSpan {
 
   /** Visits the spans of a resource. */
   static void forEach(ResourceSpans spans, Visitor visitor) throws IOException {
-    for (ScopeSpans ofScope : spans.getScopeSpansList()) {
-      for (Span span : ofScope.getSpansList()) {
-        visitor.span(new ResponseSpan(spans.getResource(), ofScope.getScope(), span));
+    for (ScopeSpans scopeSpans : spans.getScopeSpansList()) {
+      for (Span span : scopeSpans.getSpansList()) {
+        visitor.span(new ResponseSpan(spans.getResource(), scopeSpans.getScope(), span));
       }
     }
   }
@@ -126,16 +126,16 @@ final class ResponseSpan {
 
   /** Drops an {@code error} attribute that is false, because Zipkin would show it as a failure. */
   private void tagStatus(SpanAttributes attributes) {
-    attributes.left().remove(ERROR_TAG, NOT_TRUE);
+    attributes.left().remove(ERROR_TAG, FALSE);
     if (attributes.hasText(CODE_TAG) || attributes.hasText(ERROR_TAG)) {
       return;
     }
-    Map<String, String> made =
+    Map<String, String> statusTags =
         ZipkinStatus.tags(span.getStatus().getCodeValue(), span.getStatus().getMessage());
-    if (made.containsKey(ERROR_TAG)) {
+    if (statusTags.containsKey(ERROR_TAG)) {
       attributes.left().remove(ERROR_TAG);
     }
-    tags.putAll(made);
+    tags.putAll(statusTags);
   }
 
   /** 16 digits if no more are needed, else 32. */

@@ -47,9 +47,9 @@ final class SpanAttributes {
   }
 
   /** Removes and returns a string; empty if it is absent or invalid. */
-  String takeText(String key, Predicate<String> isProper) {
+  String takeText(String key, Predicate<String> isValid) {
     AnyValue value =
-        take(key, found -> found.hasStringValue() && isProper.test(found.getStringValue()));
+        take(key, found -> found.hasStringValue() && isValid.test(found.getStringValue()));
     return value == null ? "" : value.getStringValue();
   }
 
@@ -59,12 +59,12 @@ final class SpanAttributes {
     return value == null ? 0 : (int) value.getIntValue();
   }
 
-  private @Nullable AnyValue take(String key, Predicate<AnyValue> isProper) {
+  private @Nullable AnyValue take(String key, Predicate<AnyValue> isValid) {
     AnyValue own = left.remove(ZipkinKeys.OWN + key);
     if (own != null) {
       return own;
     }
     AnyValue value = left.get(key);
-    return value != null && isProper.test(value) ? left.remove(key) : null;
+    return value != null && isValid.test(value) ? left.remove(key) : null;
   }
 }

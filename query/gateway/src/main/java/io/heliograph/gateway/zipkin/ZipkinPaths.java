@@ -50,7 +50,7 @@ public final class ZipkinPaths {
 
   /** A route handler, which writes a response from API calls. */
   @FunctionalInterface
-  private interface Path {
+  private interface RouteHandler {
     void handle(ApiCalls calls, ZipkinParameters parameters, StreamingJsonResponse response)
         throws IOException;
   }
@@ -115,11 +115,11 @@ public final class ZipkinPaths {
         .build();
   }
 
-  private void add(ServerBuilder builder, String path, Path handler) {
+  private void add(ServerBuilder builder, String path, RouteHandler handler) {
     builder.route().path(path).methods(HttpMethod.GET).build(service(handler));
   }
 
-  private HttpService service(Path path) {
+  private HttpService service(RouteHandler path) {
     return (context, request) -> {
       ZipkinParameters parameters =
           new ZipkinParameters(

@@ -18,7 +18,7 @@ import java.util.Optional;
 final class ZipkinTraceReader {
 
   /** The page size of a search. */
-  private static final int FOUND_AT_ONCE = 1_000;
+  private static final int PAGE_SIZE = 1_000;
 
   private final ApiCalls calls;
 
@@ -36,8 +36,8 @@ final class ZipkinTraceReader {
   /** Visits matching traces, newest first, until {@code limit} of them have counted. */
   void find(SearchTracesRequest search, long limit, Visitor visitor) throws IOException {
     SearchTracesRequest.Builder next =
-        search.toBuilder().setLimit((int) Math.min(limit, FOUND_AT_ONCE));
-    long left = limit;
+        search.toBuilder().setLimit((int) Math.min(limit, PAGE_SIZE));
+    long remaining = limit;
     do {
       SearchTracesResponse found =
           calls.unary(
@@ -45,11 +45,11 @@ final class ZipkinTraceReader {
               next.build(),
               SearchTracesResponse::getStatistics);
       Iterator<TraceSummary> traces = found.getTracesList().iterator();
-      while (left > 0 && traces.hasNext()) {
-        left -= visitor.trace(traces.next()) ? 1 : 0;
+      while (remaining > 0 && traces.hasNext()) {
+        remaining -= visitor.trace(traces.next()) ? 1 : 0;
       }
       next.setCursor(found.getNextCursor());
-    } while (left > 0 && !next.getCursor().isEmpty());
+    } while (remaining > 0 && !next.getCursor().isEmpty());
   }
 
   /** The parts of a trace, to be read to their end; empty if there is no such trace. */

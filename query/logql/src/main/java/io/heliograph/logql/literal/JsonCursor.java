@@ -32,7 +32,7 @@ public final class JsonCursor {
   private int at;
   private int end;
   private int depth;
-  private boolean isCorrupt;
+  private boolean isMalformed;
 
   /** Whether the cursor is before the first member of the innermost object or array. */
   private boolean isFirst;
@@ -46,14 +46,14 @@ public final class JsonCursor {
     at = from;
     end = to;
     depth = 0;
-    isCorrupt = false;
+    isMalformed = false;
     isFirst = false;
   }
 
   /** Whether the document was read to its end and is well formed. Trailing text is an error. */
   public boolean isComplete() {
     toNext();
-    return !isCorrupt && at == end;
+    return !isMalformed && at == end;
   }
 
   /** The start of the last key or scalar, after its opening quote if it has one. */
@@ -101,8 +101,8 @@ public final class JsonCursor {
     return at < end ? text[at] : -1;
   }
 
-  private void corruption() {
-    isCorrupt = true;
+  private void markMalformed() {
+    isMalformed = true;
     at = end;
   }
 
@@ -111,7 +111,7 @@ public final class JsonCursor {
     at++;
     isFirst = true;
     if (++depth > DEPTH_MAX) {
-      corruption();
+      markMalformed();
     }
   }
 
@@ -123,11 +123,11 @@ public final class JsonCursor {
       return false;
     }
     if (toNext() != '"' || !string()) {
-      corruption();
+      markMalformed();
       return false;
     }
     if (toNext() != ':') {
-      corruption();
+      markMalformed();
       return false;
     }
     at++;
@@ -150,15 +150,15 @@ public final class JsonCursor {
     if (!isFirst && next == ',') {
       at++;
     } else if (!isFirst || next < 0) {
-      corruption();
+      markMalformed();
     }
     isFirst = false;
-    return !isCorrupt;
+    return !isMalformed;
   }
 
   /** Consumes a string, number, boolean or null. Returns false if it is malformed. */
   public boolean scalar() {
-    boolean isRight =
+    boolean isValid =
         switch (kind()) {
           case STRING -> string();
           case NUMBER -> number();
@@ -166,10 +166,10 @@ public final class JsonCursor {
           case NULL -> word("null");
           default -> false;
         };
-    if (!isRight) {
-      corruption();
+    if (!isValid) {
+      markMalformed();
     }
-    return isRight;
+    return isValid;
   }
 
   private boolean string() {
@@ -194,18 +194,18 @@ public final class JsonCursor {
   private boolean number() {
     start = at;
     at += text[at] == '-' ? 1 : 0;
-    boolean isRight = digits();
-    if (isRight && at < end && text[at] == '.') {
+    boolean isValid = digits();
+    if (isValid && at < end && text[at] == '.') {
       at++;
-      isRight = digits();
+      isValid = digits();
     }
-    if (isRight && at < end && (text[at] | 0x20) == 'e') {
+    if (isValid && at < end && (text[at] | 0x20) == 'e') {
       at++;
       at += at < end && (text[at] == '-' || text[at] == '+') ? 1 : 0;
-      isRight = digits();
+      isValid = digits();
     }
     stop = at;
-    return isRight;
+    return isValid;
   }
 
   private boolean digits() {

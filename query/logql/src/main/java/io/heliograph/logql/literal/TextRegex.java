@@ -105,7 +105,7 @@ public final class TextRegex {
    */
   public TextPredicate test(SearchBudget budget) {
     reserve(pattern.pattern(), budget);
-    return automaton.map(regex -> test(regex, budget)).orElseGet(this::simulation);
+    return automaton.map(regex -> test(regex, budget)).orElseGet(this::re2Predicate);
   }
 
   private static TextPredicate test(Regex regex, SearchBudget budget) {
@@ -115,18 +115,18 @@ public final class TextRegex {
     return regex
         .requiredText()
         .map(Requirement.Text::search)
-        .map(search -> behind(search, regex.isContainment(), test))
+        .map(search -> withPrefilter(search, regex.isContainment(), test))
         .orElse(test);
   }
 
   /** Adds a prefilter that rejects input without the substring that every match contains. */
-  private static TextPredicate behind(
+  private static TextPredicate withPrefilter(
       ByteSearch required, boolean isContainment, TextPredicate test) {
     return (text, from, to) ->
         required.find(text, from, to) >= 0 && (isContainment || test.matches(text, from, to));
   }
 
-  private TextPredicate simulation() {
+  private TextPredicate re2Predicate() {
     return (text, from, to) -> {
       byte[] part = Arrays.copyOfRange(text, from, to);
       return isWhole ? pattern.matches(part) : pattern.matcher(part).find();

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 final class LogSeries implements SeriesSource {
 
   private final Map<String, RangeAggregation> aggregations;
-  private final IdentityHashMap<RangeAggregation, SharedScan> readings = new IdentityHashMap<>();
+  private final IdentityHashMap<RangeAggregation, SharedScan> scans = new IdentityHashMap<>();
   private final MetricSearch search;
   private final MetricSource source;
   private final PipelineExecution execution;
@@ -54,13 +54,13 @@ final class LogSeries implements SeriesSource {
     byStart.sort(Comparator.comparingLong(one -> WindowTimes.of(one, search.steps()).start()));
     for (RangeAggregation aggregation : byStart) {
       WindowTimes times = WindowTimes.of(aggregation, search.steps());
-      SharedScan reading = last.get(aggregation.query().matchers());
-      if (reading == null || !reading.reaches(times.start())) {
-        reading = new SharedScan(times.start());
-        last.put(aggregation.query().matchers(), reading);
+      SharedScan scan = last.get(aggregation.query().matchers());
+      if (scan == null || !scan.reaches(times.start())) {
+        scan = new SharedScan(times.start());
+        last.put(aggregation.query().matchers(), scan);
       }
-      reading.add(aggregation, times.end());
-      readings.put(aggregation, reading);
+      scan.add(aggregation, times.end());
+      scans.put(aggregation, scan);
     }
   }
 
@@ -78,8 +78,8 @@ final class LogSeries implements SeriesSource {
             .findFirst()
             .orElseThrow();
     RangeAggregation aggregation = requireNonNull(aggregations.get(name));
-    SharedScan reading = requireNonNull(readings.get(aggregation));
-    RangeResult result = reading.result(aggregation, search, source, execution);
+    SharedScan scan = requireNonNull(scans.get(aggregation));
+    RangeResult result = scan.result(aggregation, search, source, execution);
     result.unwrapWarning().ifPresent(warnings::add);
     result.forEach(sink);
   }

@@ -79,14 +79,14 @@ final class Pushdown {
     Expr series = aggregation.expression().bare();
     if (series instanceof Expr.VectorSelector selector) {
       RangeAggregation range = query.aggregation(selector);
-      if (range.grouping().isEmpty() && isSame(aggregation.aggregator(), range.operation())) {
+      if (range.grouping().isEmpty() && canPushDown(aggregation.aggregator(), range.operation())) {
         return of(range.grouped(aggregation.grouping().orElse(Grouping.NONE)), series.location());
       }
     }
     return of(series);
   }
 
-  private static boolean isSame(Aggregator aggregator, RangeOperation operation) {
+  private static boolean canPushDown(Aggregator aggregator, RangeOperation operation) {
     return switch (operation) {
       case COUNT_OVER_TIME, RATE, BYTES_OVER_TIME, BYTES_RATE, SUM_OVER_TIME ->
           aggregator == Aggregator.SUM;

@@ -44,8 +44,8 @@ final class QuantileValues implements PartialAggregate {
     size += that.size;
   }
 
-  private void makeRoom(int more) {
-    int needed = Math.addExact(size, more);
+  private void makeRoom(int additional) {
+    int needed = Math.addExact(size, additional);
     if (needed > keys.length) {
       keys = Arrays.copyOf(keys, Math.max(needed, size + size / 2));
     }

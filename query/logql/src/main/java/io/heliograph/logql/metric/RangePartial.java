@@ -34,7 +34,7 @@ final class RangePartial {
   private static final int SLICE_BYTES = 16;
 
   /** Memory is reserved in chunks of this size, because threads share the budget. */
-  private static final int PORTION_BYTES = 16 << 10;
+  private static final int RESERVATION_CHUNK_BYTES = 16 << 10;
 
   private final RangeAggregation aggregation;
   private final int seriesMax;
@@ -207,7 +207,7 @@ final class RangePartial {
 
   private void grow(long bytes) {
     sizeBytes += bytes;
-    memory.growTo(sizeBytes / PORTION_BYTES * PORTION_BYTES);
+    memory.growTo(sizeBytes / RESERVATION_CHUNK_BYTES * RESERVATION_CHUNK_BYTES);
   }
 
   private void checkSeriesLimit(int count) {

@@ -104,11 +104,11 @@ public final class RangeScan {
   public ScanResult run(LogSource source, PipelineExecution execution) {
     ScanPartial merged =
         source.aggregate(
-            request(pipelines.stream().map(same -> same.getFirst().query()).toList()),
+            request(pipelines.stream().map(group -> group.getFirst().query()).toList()),
             () ->
                 new ScanPartial(
                     pipelines.stream()
-                        .map(same -> new PipelinePartial(same, search, execution))
+                        .map(group -> new PipelinePartial(group, search, execution))
                         .toList()));
     return new ScanResult(
         merged.pipelines().stream().flatMap(pipeline -> pipeline.partials().stream()).toList());

@@ -15,11 +15,11 @@ record ScanPartial(List<PipelinePartial> pipelines) implements LineAccumulator<S
 
   @Override
   public int add(LinePage page, RowSet rows) {
-    int most = 0;
+    int maxRows = 0;
     for (PipelinePartial pipeline : pipelines) {
-      most = Math.max(most, pipeline.add(page, rows));
+      maxRows = Math.max(maxRows, pipeline.add(page, rows));
     }
-    return most;
+    return maxRows;
   }
 
   @Override

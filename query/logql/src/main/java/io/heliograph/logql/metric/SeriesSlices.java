@@ -62,10 +62,10 @@ final class SeriesSlices {
     int mine = 0;
     int theirs = 0;
     while (mine < size || theirs < other.size) {
-      boolean isInSlice =
+      boolean takesMine =
           theirs == other.size || (mine < size && slices[mine] <= other.slices[theirs]);
-      long slice = isInSlice ? slices[mine] : other.slices[theirs];
-      PartialAggregate aggregate = isInSlice ? aggregates[mine++] : other.aggregates[theirs++];
+      long slice = takesMine ? slices[mine] : other.slices[theirs];
+      PartialAggregate aggregate = takesMine ? aggregates[mine++] : other.aggregates[theirs++];
       if (count > 0 && mergedSlices[count - 1] == slice) {
         merged[count - 1].merge(aggregate);
       } else {

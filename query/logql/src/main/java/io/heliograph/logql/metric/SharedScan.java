@@ -66,9 +66,9 @@ final class SharedScan {
   private void read(MetricSearch search, MetricSource source, PipelineExecution execution) {
     Map<Boolean, List<RangeAggregation>> byIsOrdered =
         aggregations.stream().collect(Collectors.partitioningBy(one -> one.query().hasDistinct()));
-    for (List<RangeAggregation> same :
+    for (List<RangeAggregation> group :
         RangeScan.byPipeline(requireNonNull(byIsOrdered.get(true)))) {
-      readInOrder(same, search, source, execution);
+      readInOrder(group, search, source, execution);
     }
     List<RangeAggregation> unordered = requireNonNull(byIsOrdered.get(false));
     if (!unordered.isEmpty()) {
@@ -79,16 +79,16 @@ final class SharedScan {
 
   /** {@code distinct} keeps the first of equal lines, so it needs them in time order. */
   private void readInOrder(
-      List<RangeAggregation> same,
+      List<RangeAggregation> group,
       MetricSearch search,
       MetricSource source,
       PipelineExecution execution) {
-    LogQuery query = same.getFirst().query();
-    var groupings = same.stream().map(RangeAggregation::grouping).toList();
+    LogQuery query = group.getFirst().query();
+    var groupings = group.stream().map(RangeAggregation::grouping).toList();
     Pipeline pipeline = Pipeline.ofValues(query, groupings, execution);
     List<SeriesLabels> series = groupings.stream().map(pipeline::series).toList();
     List<RangePartial> results =
-        same.stream().map(one -> new RangePartial(one, search, execution.budget())).toList();
+        group.stream().map(one -> new RangePartial(one, search, execution.budget())).toList();
     long[] read = {0};
     source.read(
         new LineScan(query, start, end, false),
@@ -102,12 +102,12 @@ final class SharedScan {
           }
           return true;
         });
-    keep(same, results);
+    keep(group, results);
   }
 
-  private void keep(List<RangeAggregation> same, List<RangePartial> results) {
-    for (int i = 0; i < same.size(); i++) {
-      partials.put(same.get(i), results.get(i));
+  private void keep(List<RangeAggregation> group, List<RangePartial> results) {
+    for (int i = 0; i < group.size(); i++) {
+      partials.put(group.get(i), results.get(i));
     }
   }
 }

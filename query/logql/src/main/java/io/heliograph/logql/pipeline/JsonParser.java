@@ -36,11 +36,11 @@ final class JsonParser implements Action {
   private void object(CurrentLine line, int length) {
     cursor.enter();
     while (cursor.nextKey()) {
-      int whole = names.appendJsonKey(length, line.text(), cursor.start(), cursor.stop());
+      int nameLength = names.appendJsonKey(length, line.text(), cursor.start(), cursor.stop());
       switch (cursor.kind()) {
-        case OBJECT -> object(line, whole);
-        case STRING -> scalar(line, whole, true);
-        case NUMBER, BOOLEAN -> scalar(line, whole, false);
+        case OBJECT -> object(line, nameLength);
+        case STRING -> scalar(line, nameLength, true);
+        case NUMBER, BOOLEAN -> scalar(line, nameLength, false);
         default -> cursor.skip();
       }
     }

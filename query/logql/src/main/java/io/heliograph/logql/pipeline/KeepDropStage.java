@@ -12,38 +12,38 @@ final class KeepDropStage implements Action {
 
   private record Conditional(String label, LabelPredicate test) {}
 
-  private final boolean isKept;
+  private final boolean isKeepStage;
 
   /** The labels that are selected without a condition. */
-  private final Set<String> always = new HashSet<>();
+  private final Set<String> unconditional = new HashSet<>();
 
   private final List<Conditional> conditional = new ArrayList<>();
 
-  /** The labels to drop from the current line; begins with those of {@link #always}. */
+  /** The labels to drop from the current line; begins with those of {@link #unconditional}. */
   private final List<String> dropped = new ArrayList<>();
 
-  KeepDropStage(List<Choice> choices, boolean isKept, SearchBudget budget) {
-    this.isKept = isKept;
+  KeepDropStage(List<Choice> choices, boolean isKeepStage, SearchBudget budget) {
+    this.isKeepStage = isKeepStage;
     for (Choice choice : choices) {
       if (choice.condition().isPresent()) {
         conditional.add(
             new Conditional(choice.label(), LabelPredicate.of(choice.condition().get(), budget)));
       } else {
-        always.add(choice.label());
+        unconditional.add(choice.label());
       }
     }
-    dropped.addAll(always);
+    dropped.addAll(unconditional);
   }
 
   @Override
   public boolean apply(CurrentLine line) {
-    if (!isKept) {
+    if (!isKeepStage) {
       drop(line.labels);
       return true;
     }
-    Set<String> selected = always;
+    Set<String> selected = unconditional;
     if (!conditional.isEmpty()) {
-      selected = new HashSet<>(always);
+      selected = new HashSet<>(unconditional);
       for (Conditional each : conditional) {
         if (each.test.matches(line.labels)) {
           selected.add(each.label);
@@ -56,7 +56,7 @@ final class KeepDropStage implements Action {
 
   /** All conditions see the labels as they were before the stage. */
   private void drop(LineLabels labels) {
-    while (dropped.size() > always.size()) {
+    while (dropped.size() > unconditional.size()) {
       dropped.removeLast();
     }
     for (Conditional each : conditional) {

@@ -16,8 +16,8 @@ interface LabelPredicate {
 
   static LabelPredicate of(LabelCondition condition, SearchBudget budget) {
     return switch (condition) {
-      case LabelCondition.All(List<LabelCondition> parts) -> until(false, parts, budget);
-      case LabelCondition.Any(List<LabelCondition> parts) -> until(true, parts, budget);
+      case LabelCondition.All(List<LabelCondition> parts) -> shortCircuit(false, parts, budget);
+      case LabelCondition.Any(List<LabelCondition> parts) -> shortCircuit(true, parts, budget);
 
       case LabelCondition.Text(LabelMatcher matcher) -> of(matcher, budget);
       case LabelCondition.Quantity quantity -> of(quantity);
@@ -26,7 +26,7 @@ interface LabelPredicate {
   }
 
   /** Tests the parts in order; the first one with the {@code decisive} result decides. */
-  private static LabelPredicate until(
+  private static LabelPredicate shortCircuit(
       boolean decisive, List<LabelCondition> parts, SearchBudget budget) {
     LabelPredicate[] tests =
         parts.stream().map(part -> of(part, budget)).toArray(LabelPredicate[]::new);

@@ -22,7 +22,7 @@ public final class LabelsCodec {
   /** Decodes the output of {@link #write}. */
   public static Labels read(ByteInput in) {
     Map<String, String> labels = new HashMap<>();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       labels.put(in.string(), in.string());
     }
     return Labels.of(labels);

@@ -31,7 +31,7 @@ final class LineLabels {
     final TextValue value;
 
     /** Whether {@link #value} is set. */
-    boolean isGiven;
+    boolean hasValue;
 
     /** Whether the stored label is removed or replaced. */
     boolean isRemoved;
@@ -73,12 +73,12 @@ final class LineLabels {
   }
 
   /** Resets the labels for the next line. */
-  void begin(Labels ofStream, Labels ofLine) {
-    stream = ofStream;
-    metadata = ofLine;
+  void begin(Labels streamLabels, Labels lineMetadata) {
+    stream = streamLabels;
+    metadata = lineMetadata;
     for (int i = 0; i < changed.size(); i++) {
       Slot slot = changed.get(i);
-      slot.isGiven = false;
+      slot.hasValue = false;
       slot.isRemoved = false;
       slot.isChanged = false;
     }
@@ -103,11 +103,11 @@ final class LineLabels {
       unchanged.set(error);
     } else if (name.equals(Stage.ERROR_DETAILS)) {
       unchanged.set(details);
-    } else if (slot != null && slot.isGiven) {
+    } else if (slot != null && slot.hasValue) {
       return slot.value;
     } else {
-      boolean isLeft = (slot == null || !slot.isRemoved) && (kept == null || kept.contains(name));
-      unchanged.set(isLeft ? stored(name) : "");
+      boolean isRetained = (slot == null || !slot.isRemoved) && (kept == null || kept.contains(name));
+      unchanged.set(isRetained ? stored(name) : "");
     }
     return unchanged;
   }
@@ -152,11 +152,11 @@ final class LineLabels {
       return;
     }
     boolean isTaken = isOfErrors(name) || !stored(name).isEmpty();
-    String free = isTaken ? name + SUFFIX : name;
-    if (!isTaken || stored(free).isEmpty()) {
-      Slot slot = change(free);
-      if (!slot.isGiven) {
-        slot.isGiven = true;
+    String uniqueName = isTaken ? name + SUFFIX : name;
+    if (!isTaken || stored(uniqueName).isEmpty()) {
+      Slot slot = change(uniqueName);
+      if (!slot.hasValue) {
+        slot.hasValue = true;
         slot.value.set(text, from, to, isQuoted);
       }
     }
@@ -171,7 +171,7 @@ final class LineLabels {
     remove(name);
     if (!value.isEmpty()) {
       Slot slot = change(name);
-      slot.isGiven = true;
+      slot.hasValue = true;
       slot.value.set(value);
     }
   }
@@ -185,7 +185,7 @@ final class LineLabels {
     }
     Slot slot = changed.isEmpty() ? null : slots.get(name);
     if (slot != null) {
-      slot.isGiven = false;
+      slot.hasValue = false;
     }
     if (!stored(name).isEmpty()) {
       change(name).isRemoved = true;
@@ -196,7 +196,7 @@ final class LineLabels {
   void keep(Set<String> names) {
     for (int i = 0; i < changed.size(); i++) {
       Slot slot = changed.get(i);
-      slot.isGiven &= names.contains(slot.name);
+      slot.hasValue &= names.contains(slot.name);
     }
     Set<String> before = kept;
     if (before == null) {
@@ -229,10 +229,10 @@ final class LineLabels {
 
   /** The remaining stream labels. */
   Labels stream() {
-    return left(stream);
+    return retained(stream);
   }
 
-  private Labels left(Labels labels) {
+  private Labels retained(Labels labels) {
     Set<String> removed = new HashSet<>();
     for (Slot slot : changed) {
       if (slot.isRemoved) {
@@ -247,24 +247,24 @@ final class LineLabels {
   Labels metadata() {
     Map<String, String> own = metadata.toMap();
     if (own.keySet().stream().allMatch(name -> stream.get(name).isEmpty())) {
-      return left(metadata);
+      return retained(metadata);
     }
     Map<String, String> renamed = new TreeMap<>();
     own.forEach((name, value) -> {
-      String free = stream.get(name).isEmpty() ? name : name + SUFFIX;
-      boolean isFree = stream.get(free).isEmpty() && metadata.get(free).isEmpty();
-      if (free.equals(name) || isFree) {
-        renamed.put(free, value);
+      String uniqueName = stream.get(name).isEmpty() ? name : name + SUFFIX;
+      boolean isFree = stream.get(uniqueName).isEmpty() && metadata.get(uniqueName).isEmpty();
+      if (uniqueName.equals(name) || isFree) {
+        renamed.put(uniqueName, value);
       }
     });
-    return left(Labels.of(renamed));
+    return retained(Labels.of(renamed));
   }
 
   /** The labels set by stages. */
   Map<String, String> given() {
     Map<String, String> values = new TreeMap<>();
     for (Slot slot : changed) {
-      if (slot.isGiven) {
+      if (slot.hasValue) {
         values.put(slot.name, slot.value.text());
       }
     }

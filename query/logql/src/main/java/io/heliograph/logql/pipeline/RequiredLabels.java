@@ -19,7 +19,7 @@ final class RequiredLabels {
   private static final int SUFFIXES_MAX = 2;
 
   private final Set<String> names = new HashSet<>();
-  private boolean areAll;
+  private boolean needsAll;
 
   private RequiredLabels() {}
 
@@ -32,7 +32,7 @@ final class RequiredLabels {
     query.labelMatchers().forEach(matcher -> wanted.names.add(matcher.name()));
     groupings.forEach(grouping -> wanted.add(grouping, query.stages()));
     query.stages().forEach(wanted::add);
-    return wanted.areAll ? Optional.empty() : Optional.of(wanted.withOriginals());
+    return wanted.needsAll ? Optional.empty() : Optional.of(wanted.withOriginals());
   }
 
   private Set<String> withOriginals() {
@@ -55,7 +55,7 @@ final class RequiredLabels {
       finalKeep(stages)
           .ifPresentOrElse(
               keep -> keep.choices().forEach(choice -> names.add(choice.label())),
-              () -> areAll = true);
+              () -> needsAll = true);
     }
   }
 
@@ -101,7 +101,7 @@ final class RequiredLabels {
   }
 
   private void addTemplate(String template) {
-    LineTemplate.parse(template).labels().ifPresentOrElse(names::addAll, () -> areAll = true);
+    LineTemplate.parse(template).labels().ifPresentOrElse(names::addAll, () -> needsAll = true);
   }
 
   private void add(LabelCondition condition) {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 public final class SeriesLabels {
 
   /** Maximum number of cached series. Further ones are rebuilt for each line. */
-  private static final int KNOWN_MAX = 10_000;
+  private static final int CACHED_SERIES_MAX = 10_000;
 
   private final LineLabels line;
 
@@ -55,7 +55,7 @@ public final class SeriesLabels {
     if (isWithout) {
       Labels stream = line.stream();
       Labels known = byStream.get(stream);
-      return known == null ? remembered(byStream, stream, stream.without(names)) : known;
+      return known == null ? cache(byStream, stream, stream.without(names)) : known;
     }
     values.clear();
     for (int i = 0; i < names.size(); i++) {
@@ -66,17 +66,17 @@ public final class SeriesLabels {
       values.add(line.get(Stage.ERROR_DETAILS));
     }
     Labels labels = byValues.get(values);
-    return labels == null ? remembered(byValues, new ArrayList<>(values), labelled()) : labels;
+    return labels == null ? cache(byValues, new ArrayList<>(values), buildLabels()) : labels;
   }
 
-  private static <T> Labels remembered(Map<T, Labels> known, T key, Labels labels) {
-    if (known.size() < KNOWN_MAX) {
+  private static <T> Labels cache(Map<T, Labels> known, T key, Labels labels) {
+    if (known.size() < CACHED_SERIES_MAX) {
       known.put(key, labels);
     }
     return labels;
   }
 
-  private Labels labelled() {
+  private Labels buildLabels() {
     Map<String, String> labels = new TreeMap<>();
     for (int i = 0; i < names.size(); i++) {
       labels.put(names.get(i), values.get(i));

@@ -48,15 +48,15 @@ record Fields(Message message) {
     values.forEach((name, value) -> {
       FieldDescriptor field = message.getDescriptorForType().findFieldByName((String) name);
       if (value instanceof List<?> elements) {
-        elements.forEach(each -> message.addRepeatedField(field, built(message, field, each)));
+        elements.forEach(each -> message.addRepeatedField(field, toFieldValue(message, field, each)));
       } else {
-        message.setField(field, built(message, field, value));
+        message.setField(field, toFieldValue(message, field, value));
       }
     });
     return message.build();
   }
 
-  private static Object built(Message.Builder owner, FieldDescriptor field, Object value) {
+  private static Object toFieldValue(Message.Builder owner, FieldDescriptor field, Object value) {
     return value instanceof Map<?, ?> members
         ? build(owner.newBuilderForField(field), members)
         : value;

@@ -36,18 +36,18 @@ public record JaegerServices(Channel channel) {
   }
 
   @SuppressWarnings("unchecked") // generated services use only protobuf messages
-  private ServerServiceDefinition bind(JaegerApiVersion dialect, ServiceDescriptor service) {
+  private ServerServiceDefinition bind(JaegerApiVersion apiVersion, ServiceDescriptor service) {
     ServerServiceDefinition.Builder bound = ServerServiceDefinition.builder(service);
     for (MethodDescriptor<?, ?> each : service.getMethods()) {
       MethodDescriptor<Message, Message> method = (MethodDescriptor<Message, Message>) each;
-      bound.addMethod(method, handler(dialect, method));
+      bound.addMethod(method, handler(apiVersion, method));
     }
     return bound.build();
   }
 
   /** A unary call is a stream with one message. */
   private ServerCallHandler<Message, Message> handler(
-      JaegerApiVersion dialect, MethodDescriptor<Message, Message> method) {
+      JaegerApiVersion apiVersion, MethodDescriptor<Message, Message> method) {
     Consumer<JaegerCall> work = JaegerCall.method(String.valueOf(method.getBareMethodName()));
     var responses = (MethodDescriptor.PrototypeMarshaller<Message>) method.getResponseMarshaller();
     Message empty = requireNonNull(responses.getMessagePrototype(), "prototype");
@@ -58,6 +58,6 @@ public record JaegerServices(Channel channel) {
             (calls, result) ->
                 work.accept(
                     new JaegerCall(
-                        dialect, new StoredTraces(calls), new Fields(request), empty, result))));
+                        apiVersion, new StoredTraces(calls), new Fields(request), empty, result))));
   }
 }

@@ -27,12 +27,12 @@ final class SpanMessages {
 
   static List<Span> of(TracesData trace) {
     List<Span> spans = new ArrayList<>();
-    for (ResourceSpans ofResource : trace.getResourceSpansList()) {
-      Process process = process(ofResource.getResource());
-      for (ScopeSpans ofScope : ofResource.getScopeSpansList()) {
-        ofScope
+    for (ResourceSpans resourceSpans : trace.getResourceSpansList()) {
+      Process process = process(resourceSpans.getResource());
+      for (ScopeSpans scopeSpans : resourceSpans.getScopeSpansList()) {
+        scopeSpans
             .getSpansList()
-            .forEach(sent -> spans.add(span(new JaegerSpan(sent, ofScope.getScope()), process)));
+            .forEach(sent -> spans.add(span(new JaegerSpan(sent, scopeSpans.getScope()), process)));
       }
     }
     return spans;

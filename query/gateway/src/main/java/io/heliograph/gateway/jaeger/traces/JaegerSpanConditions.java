@@ -45,7 +45,7 @@ final class JaegerSpanConditions {
           "status",
           Set.of("unset", "ok", "error"));
 
-  private static final Pattern TRUTH = Pattern.compile("(?i)true|false");
+  private static final Pattern BOOLEAN = Pattern.compile("(?i)true|false");
   private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
   private static final Pattern DECIMAL =
       Pattern.compile("-?(?:0|[1-9][0-9]*)(?:\\.[0-9]+)?(?:[eE][+-]?[0-9]+)?");
@@ -65,7 +65,7 @@ final class JaegerSpanConditions {
    */
   static Filter attribute(String key, AnyValue requested) {
     String text = AttributeText.of(requested);
-    if (key.equals("error") && TRUTH.matcher(text).matches()) {
+    if (key.equals("error") && BOOLEAN.matcher(text).matches()) {
       Filter failed = field("status", "error");
       return Boolean.parseBoolean(text) ? failed : SpanFilters.not(failed);
     }
@@ -73,12 +73,12 @@ final class JaegerSpanConditions {
     for (AnyValue value : equivalentValues(requested, text)) {
       alternatives.add(SpanFilters.anywhere(key, COMPARISON_EQUAL, value));
       if (key.length() > RESOURCE_PREFIX.length() && key.startsWith(RESOURCE_PREFIX)) {
-        String ofResource = key.substring(RESOURCE_PREFIX.length());
+        String resourceKey = key.substring(RESOURCE_PREFIX.length());
         alternatives.add(
-            SpanFilters.attribute(ofResource, ATTRIBUTE_LEVEL_RESOURCE, COMPARISON_EQUAL, value));
+            SpanFilters.attribute(resourceKey, ATTRIBUTE_LEVEL_RESOURCE, COMPARISON_EQUAL, value));
       }
     }
-    shown(key, text).ifPresent(alternatives::add);
+    fieldFilter(key, text).ifPresent(alternatives::add);
     return SpanFilters.anyOf(alternatives);
   }
 
@@ -97,7 +97,7 @@ final class JaegerSpanConditions {
   /** Parses a boolean or a number. */
   private static Optional<AnyValue> scalar(String text) {
     AnyValue.Builder value = AnyValue.newBuilder();
-    if (TRUTH.matcher(text).matches()) {
+    if (BOOLEAN.matcher(text).matches()) {
       return Optional.of(value.setBoolValue(Boolean.parseBoolean(text)).build());
     }
     if (INTEGER.matcher(text).matches()) {
@@ -108,7 +108,7 @@ final class JaegerSpanConditions {
         : Optional.empty();
   }
 
-  private static Optional<Filter> shown(String key, String text) {
+  private static Optional<Filter> fieldFilter(String key, String text) {
     String field = FIELDS.get(key);
     if (field == null) {
       return Optional.empty();

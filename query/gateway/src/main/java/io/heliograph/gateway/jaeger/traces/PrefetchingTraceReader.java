@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 public final class PrefetchingTraceReader extends AbstractIterator<TraceChunks> {
 
   /** The number of prefetched traces. Each buffers at most a few messages. */
-  private static final int AHEAD = 4;
+  private static final int PREFETCH_COUNT = 4;
 
   private final ApiCalls calls;
   private final Iterator<String> traceIds;
   private final Queue<Iterator<GetTraceResponse>> inFlight = new ArrayDeque<>();
 
   private boolean isAnyRead;
-  private @Nullable StatusRuntimeException unreadable;
+  private @Nullable StatusRuntimeException lastFailure;
 
   PrefetchingTraceReader(ApiCalls calls, List<String> traceIds) {
     this.calls = calls;
@@ -41,17 +41,17 @@ public final class PrefetchingTraceReader extends AbstractIterator<TraceChunks> 
    */
   @Override
   protected @Nullable TraceChunks computeNext() {
-    begin();
+    prefetch();
     while (!inFlight.isEmpty()) {
       Optional<TraceChunks> trace = readable(inFlight.remove());
-      begin();
+      prefetch();
       if (trace.isPresent()) {
         isAnyRead = true;
         return trace.get();
       }
     }
-    if (!isAnyRead && unreadable != null) {
-      throw unreadable;
+    if (!isAnyRead && lastFailure != null) {
+      throw lastFailure;
     }
     return endOfData();
   }
@@ -61,8 +61,8 @@ public final class PrefetchingTraceReader extends AbstractIterator<TraceChunks> 
     return Status.NOT_FOUND.withDescription("No traces found").asRuntimeException();
   }
 
-  private void begin() {
-    while (inFlight.size() < AHEAD && traceIds.hasNext()) {
+  private void prefetch() {
+    while (inFlight.size() < PREFETCH_COUNT && traceIds.hasNext()) {
       GetTraceRequest request = GetTraceRequest.newBuilder().setTraceId(traceIds.next()).build();
       inFlight.add(calls.stream(TraceServiceGrpc.getGetTraceMethod(), request));
     }
@@ -74,7 +74,7 @@ public final class PrefetchingTraceReader extends AbstractIterator<TraceChunks> 
       if (first.getResourceSpansCount() > 0) {
         return Optional.of(new TraceChunks(first, parts));
       }
-      unreadable = ApiCalls.nothingOf(first.getStatistics().getWarningsList());
+      lastFailure = ApiCalls.nothingOf(first.getStatistics().getWarningsList());
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
         throw e;

@@ -63,8 +63,8 @@ public final class JaegerMetricPaths {
         "/latencies",
         "latencies",
         (parameters, windows) -> {
-          double share = share(parameters);
-          return window -> window.quantileNanos(share) / NANOS_PER_MILLI;
+          double quantile = quantile(parameters);
+          return window -> window.quantileNanos(quantile) / NANOS_PER_MILLI;
         });
   }
 
@@ -82,12 +82,12 @@ public final class JaegerMetricPaths {
                 }));
   }
 
-  private static double share(JaegerParameters parameters) {
+  private static double quantile(JaegerParameters parameters) {
     String text = parameters.text("quantile");
     try {
-      double share = Double.parseDouble(text);
-      if (share >= 0 && share <= 1) {
-        return share;
+      double quantile = Double.parseDouble(text);
+      if (quantile >= 0 && quantile <= 1) {
+        return quantile;
       }
     } catch (NumberFormatException e) {
       // Reported below, like a value out of range.
@@ -111,8 +111,8 @@ public final class JaegerMetricPaths {
     return new JaegerSpanWindows(start, step, (int) length, (int) count);
   }
 
-  private static long positive(JaegerParameters parameters, String name, long otherwise) {
-    long nanos = parameters.nanos(name, NANOS_PER_MILLI).orElse(otherwise);
+  private static long positive(JaegerParameters parameters, String name, long defaultNanos) {
+    long nanos = parameters.nanos(name, NANOS_PER_MILLI).orElse(defaultNanos);
     if (nanos <= 0) {
       throw ApiErrors.invalid(name, nanos / NANOS_PER_MILLI + " (expected: milliseconds)");
     }

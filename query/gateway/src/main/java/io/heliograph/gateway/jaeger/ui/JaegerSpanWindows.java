@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Windows of time that begin one step apart, and last some steps each. Immutable.
+ * Overlapping time windows that start one step apart and are each a whole number of steps long. Immutable.
  *
  * @param startUnixNanos the start time of the first window
  * @param length the length of a window in steps
@@ -57,7 +57,7 @@ record JaegerSpanWindows(long startUnixNanos, long stepNanos, int length, int co
                   .addAll(steps(operation)));
     }
     Map<String, SpanWindow> windows = new TreeMap<>();
-    steps.forEach((operation, ofOperation) -> windows.put(operation, new SpanWindow(ofOperation)));
+    steps.forEach((operation, operationSteps) -> windows.put(operation, new SpanWindow(operationSteps)));
     return windows;
   }
 

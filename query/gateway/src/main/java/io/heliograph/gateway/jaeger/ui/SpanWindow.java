@@ -25,8 +25,8 @@ final class SpanWindow {
   private long zeroCount;
   private long spanCount;
   private long errorCount;
-  private int entered;
-  private int left;
+  private int addedSteps;
+  private int removedSteps;
 
   /**
    * @param steps several may have the same number
@@ -42,11 +42,11 @@ final class SpanWindow {
    * @param to its end step, exclusive
    */
   void moveTo(int from, int to) {
-    while (entered < steps.size() && steps.get(entered).number() < to) {
-      add(steps.get(entered++).metrics(), 1);
+    while (addedSteps < steps.size() && steps.get(addedSteps).number() < to) {
+      add(steps.get(addedSteps++).metrics(), 1);
     }
-    while (left < entered && steps.get(left).number() < from) {
-      add(steps.get(left++).metrics(), -1);
+    while (removedSteps < addedSteps && steps.get(removedSteps).number() < from) {
+      add(steps.get(removedSteps++).metrics(), -1);
     }
   }
 
@@ -72,18 +72,18 @@ final class SpanWindow {
   /**
    * A duration quantile in nanoseconds, accurate to 4.5%; NaN without spans. Needs histograms.
    *
-   * @param share 0 to 1
+   * @param quantile 0 to 1
    */
-  double quantileNanos(double share) {
+  double quantileNanos(double quantile) {
     if (spanCount == 0) {
       return Double.NaN;
     }
-    long wanted = Math.max(1, (long) Math.ceil(share * spanCount));
-    long below = zeroCount;
+    long rank = Math.max(1, (long) Math.ceil(quantile * spanCount));
+    long cumulativeCount = zeroCount;
     int bucket = BUCKET_MIN - 1;
-    while (below < wanted) {
+    while (cumulativeCount < rank) {
       bucket++;
-      below += counts[bucket - BUCKET_MIN];
+      cumulativeCount += counts[bucket - BUCKET_MIN];
     }
     return bucket < BUCKET_MIN ? 0 : Math.pow(2, (bucket + 0.5) / 8);
   }

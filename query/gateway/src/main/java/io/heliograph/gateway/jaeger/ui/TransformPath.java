@@ -88,15 +88,15 @@ final class TransformPath implements HttpService {
   /** The spans of each trace, each span with its resource and scope. */
   private static Collection<List<TracesData>> byTrace(TracesData file) {
     Map<ByteString, List<TracesData>> traces = new LinkedHashMap<>();
-    for (ResourceSpans ofResource : file.getResourceSpansList()) {
-      for (ScopeSpans ofScope : ofResource.getScopeSpansList()) {
-        for (Span written : ofScope.getSpansList()) {
-          Span span = withIds(written);
+    for (ResourceSpans resourceSpans : file.getResourceSpansList()) {
+      for (ScopeSpans scopeSpans : resourceSpans.getScopeSpansList()) {
+        for (Span parsedSpan : scopeSpans.getSpansList()) {
+          Span span = withIds(parsedSpan);
           TracesData.Builder one = TracesData.newBuilder();
           one.addResourceSpansBuilder()
-              .setResource(ofResource.getResource())
+              .setResource(resourceSpans.getResource())
               .addScopeSpansBuilder()
-              .setScope(ofScope.getScope())
+              .setScope(scopeSpans.getScope())
               .addSpans(span);
           traces.computeIfAbsent(span.getTraceId(), id -> new ArrayList<>()).add(one.build());
         }
@@ -105,13 +105,13 @@ final class TransformPath implements HttpService {
     return traces.values();
   }
 
-  private static Span withIds(Span written) {
+  private static Span withIds(Span parsedSpan) {
     Span.Builder span =
-        written.toBuilder()
-            .setTraceId(id(written.getTraceId(), TRACE_ID_BYTES))
-            .setSpanId(id(written.getSpanId(), SPAN_ID_BYTES));
-    if (!written.getParentSpanId().isEmpty()) {
-      span.setParentSpanId(id(written.getParentSpanId(), SPAN_ID_BYTES));
+        parsedSpan.toBuilder()
+            .setTraceId(id(parsedSpan.getTraceId(), TRACE_ID_BYTES))
+            .setSpanId(id(parsedSpan.getSpanId(), SPAN_ID_BYTES));
+    if (!parsedSpan.getParentSpanId().isEmpty()) {
+      span.setParentSpanId(id(parsedSpan.getParentSpanId(), SPAN_ID_BYTES));
     }
     for (Span.Link.Builder link : span.getLinksBuilderList()) {
       link.setTraceId(id(link.getTraceId(), TRACE_ID_BYTES));

@@ -58,10 +58,10 @@ final class UiTraceJson {
   private void writeSpans(ResourceSpans spans) throws IOException {
     String process =
         processes.computeIfAbsent(spans.getResource(), added -> "p" + (processes.size() + 1));
-    for (ScopeSpans ofScope : spans.getScopeSpansList()) {
-      for (Span span : ofScope.getSpansList()) {
+    for (ScopeSpans scopeSpans : spans.getScopeSpansList()) {
+      for (Span span : scopeSpans.getSpansList()) {
         traceId = span.getTraceId();
-        writeSpan(new JaegerSpan(span, ofScope.getScope()), process);
+        writeSpan(new JaegerSpan(span, scopeSpans.getScope()), process);
       }
     }
   }
