@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class AccessCommand implements Callable<Integer> {
 
-  /** The data that each server receives per turn. A warm server ingests each signal in one or two seconds. */
-  private static final DataSetSize TURN = new DataSetSize(6_000, 200_000, 20_000, 15);
+  /** The data that each server receives per round. A warm server ingests each signal in one or two seconds. */
+  private static final DataSetSize ROUND = new DataSetSize(6_000, 200_000, 20_000, 15);
 
   private static final Duration PHASE = Duration.ofSeconds(115);
   private static final Duration QUICK_PHASE = Duration.ofSeconds(4);
@@ -36,7 +36,7 @@ final class AccessCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    DataSet data = options.dataSet(TURN);
+    DataSet data = options.dataSet(ROUND);
     RunEnvironment runEnvironment = options.runEnvironment(data.origin());
     AccessBench bench =
         new AccessBench(

@@ -23,11 +23,11 @@ final class AllCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     for (String command : COMMANDS) {
-      List<String> words = new ArrayList<>(List.of(command));
+      List<String> arguments = new ArrayList<>(List.of(command));
       if (isQuick) {
-        words.add("--quick");
+        arguments.add("--quick");
       }
-      int status = Bench.commandLine().execute(words.toArray(String[]::new));
+      int status = Bench.commandLine().execute(arguments.toArray(String[]::new));
       if (status != 0) {
         return status;
       }

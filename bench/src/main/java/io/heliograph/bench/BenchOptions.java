@@ -134,9 +134,9 @@ final class BenchOptions {
 
   /** Captures the environment of a run that starts now. */
   RunEnvironment runEnvironment(String data) throws IOException, InterruptedException {
-    List<String> words =
+    List<String> arguments =
         command == null ? List.of() : command.root().commandLine().getParseResult().originalArgs();
-    return RunEnvironment.now("./heliograph bench " + String.join(" ", words), data);
+    return RunEnvironment.now("./heliograph bench " + String.join(" ", arguments), data);
   }
 
   /** Returns a result's name. A partial result's name includes the measured signals. */

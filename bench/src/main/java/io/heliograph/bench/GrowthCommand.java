@@ -79,9 +79,9 @@ final class GrowthCommand implements Callable<Integer> {
             options.isQuick() ? QUICK_READS : READS);
     List<Section> sections = new ArrayList<>(bench.run(signals));
     String name = BenchOptions.resultName("growth", signals);
-    String picture = name + ".svg";
-    options.writePicture(picture, picture(sections));
-    sections.add(new Section("Chart", List.of(), List.of("![Growth](" + picture + ")")));
+    String chart = name + ".svg";
+    options.writePicture(chart, chart(sections));
+    sections.add(new Section("Chart", List.of(), List.of("![Growth](" + chart + ")")));
     options.write(name, "How cost grows with the number of items", runEnvironment, sections);
     return 0;
   }
@@ -94,7 +94,7 @@ final class GrowthCommand implements Callable<Integer> {
   }
 
   /** Charts the figures whose limits matter, omitting medians and the counts of missing data. */
-  private static String picture(List<Section> sections) {
+  private static String chart(List<Section> sections) {
     List<Section> drawn =
         sections.stream()
             .map(section ->

@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class KafkaCommand implements Callable<Integer> {
 
-  /** The data for one turn. A server ingests each signal in a few seconds. */
-  private static final DataSetSize TURN = new DataSetSize(12_000, 400_000, 20_000, 25);
+  /** The data for one round. A server ingests each signal in a few seconds. */
+  private static final DataSetSize ROUND = new DataSetSize(12_000, 400_000, 20_000, 25);
 
   private static final Duration PARTITION = Duration.ofSeconds(16);
   private static final Duration QUICK_PARTITION = Duration.ofSeconds(4);
@@ -50,7 +50,7 @@ final class KafkaCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    DataSet data = options.dataSet(TURN);
+    DataSet data = options.dataSet(ROUND);
     RunEnvironment runEnvironment = options.runEnvironment(data.origin());
     List<Section> sections = new ArrayList<>();
     try (Brokers brokers = Brokers.start(options.workDirectory("kafka-brokers"))) {

@@ -56,27 +56,27 @@ final class CauseScores {
     Stream.of(Stream.of("all"), distinct(RecordedFault::day), distinct(RecordedFault::kind))
         .flatMap(Function.identity())
         .forEach(group -> {
-          List<Trial> own =
+          List<Trial> groupTrials =
               trials.stream()
                   .filter(trial ->
                       List.of("all", trial.fault.day(), trial.fault.kind()).contains(group))
                   .toList();
-          figures.add(Figure.of("faults", group, own.size(), "faults"));
+          figures.add(Figure.of("faults", group, groupTrials.size(), "faults"));
           figures.add(
-              Figure.of("first", group, hits(own, trial -> names(trial.given), 1), "faults"));
+              Figure.of("first", group, hits(groupTrials, trial -> names(trial.given), 1), "faults"));
           figures.add(
-              Figure.of("first three", group, hits(own, trial -> names(trial.given), 3), "faults"));
+              Figure.of("first three", group, hits(groupTrials, trial -> names(trial.given), 3), "faults"));
           figures.add(
               Figure.of(
                   "default baseline: first",
                   group,
-                  hits(own, trial -> names(trial.byDefault), 1),
+                  hits(groupTrials, trial -> names(trial.byDefault), 1),
                   "faults"));
           figures.add(
               Figure.of(
                   "default baseline: first three",
                   group,
-                  hits(own, trial -> names(trial.byDefault), 3),
+                  hits(groupTrials, trial -> names(trial.byDefault), 3),
                   "faults"));
         });
     List<String> missed =
@@ -143,20 +143,20 @@ final class CauseScores {
     List<Figure> figures = new ArrayList<>();
     distinct(RecordedFault::day)
         .forEach(day -> {
-          List<Trial> held =
+          List<Trial> heldOut =
               trials.stream().filter(trial -> trial.fault.day().equals(day)).toList();
-          Reranking fitted = fit(trials.stream().filter(trial -> !held.contains(trial)).toList());
-          figures.add(Figure.of("faults", day, held.size(), "faults"));
+          Reranking fitted = fit(trials.stream().filter(trial -> !heldOut.contains(trial)).toList());
+          figures.add(Figure.of("faults", day, heldOut.size(), "faults"));
           figures.add(
-              Figure.of("first, server's weights", day, hits(held, Reranking.SERVER, 1), "faults"));
+              Figure.of("first, server's weights", day, hits(heldOut, Reranking.SERVER, 1), "faults"));
           figures.add(
               Figure.of(
-                  "first, weights fitted to the other days", day, hits(held, fitted, 1), "faults"));
+                  "first, weights fitted to the other days", day, hits(heldOut, fitted, 1), "faults"));
           figures.add(
               Figure.of(
                   "first, worst single change of a weight",
                   day,
-                  variants(Reranking.SERVER).mapToInt(one -> hits(held, one, 1)).min().orElse(0),
+                  variants(Reranking.SERVER).mapToInt(one -> hits(heldOut, one, 1)).min().orElse(0),
                   "faults"));
         });
     return new Section(

@@ -19,7 +19,7 @@ record RecordedFault(String day, String name, String root, String kind, String c
     return !root.isEmpty();
   }
 
-  /** A fault in code that was injected again had not been removed in between. */
+  /** Whether this repeats an earlier code fault, which was not removed between the injections. */
   boolean continues(RecordedFault earlier) {
     return root.equals(earlier.root)
         && kind.equals(earlier.kind)

@@ -86,13 +86,13 @@ final class RecordingReplay {
       export(
           Signal.TRACES,
           spans,
-          (some, shift) -> traces(some, pieceStart + shift, injection + shift));
+          (batch, shift) -> traces(batch, pieceStart + shift, injection + shift));
       List<LogRow> logs =
           day.logs().get(piece.recording()).stream()
               .filter(row -> has(piece, row.millis() / 1e3))
               .sorted(Comparator.comparingLong(LogRow::millis))
               .toList();
-      export(Signal.LOGS, logs, (some, shift) -> logs(some, injection + shift));
+      export(Signal.LOGS, logs, (batch, shift) -> logs(batch, injection + shift));
       spanCount += (long) copies * spans.size();
       recordCount += (long) copies * logs.size();
       start += piece.seconds() * NANOS_PER_SECOND;
@@ -134,12 +134,12 @@ final class RecordingReplay {
   private static TracesData traces(List<SpanRow> rows, long copy, long injectionUnixNanos) {
     TracesData.Builder data = TracesData.newBuilder();
     byService(rows, SpanRow::service)
-        .forEach((service, own) ->
+        .forEach((service, serviceRows) ->
             data.addResourceSpansBuilder()
                 .setResource(resource(service))
                 .addScopeSpansBuilder()
                 .addAllSpans(
-                    own.stream().map(row -> span(row, copy, injectionUnixNanos)).toList()));
+                    serviceRows.stream().map(row -> span(row, copy, injectionUnixNanos)).toList()));
     return data.build();
   }
 
@@ -168,12 +168,12 @@ final class RecordingReplay {
   private static LogsData logs(List<LogRow> rows, long injectionUnixNanos) {
     LogsData.Builder data = LogsData.newBuilder();
     byService(rows, LogRow::service)
-        .forEach((service, own) ->
+        .forEach((service, serviceRows) ->
             data.addResourceLogsBuilder()
                 .setResource(resource(service))
                 .addScopeLogsBuilder()
                 .addAllLogRecords(
-                    own.stream().map(row -> record(row, injectionUnixNanos)).toList()));
+                    serviceRows.stream().map(row -> record(row, injectionUnixNanos)).toList()));
     return data.build();
   }
 
@@ -201,10 +201,10 @@ final class RecordingReplay {
   /** Each request has all copies of its rows, so that the data arrives in time order. */
   private <T> void export(Signal signal, List<T> rows, BiFunction<List<T>, Long, Message> shifted)
       throws IOException, InterruptedException {
-    for (List<T> some : Lists.partition(rows, Math.ceilDiv(REQUEST_ITEMS, copies))) {
-      Message.Builder request = shifted.apply(some, 0L).toBuilder();
+    for (List<T> batch : Lists.partition(rows, Math.ceilDiv(REQUEST_ITEMS, copies))) {
+      Message.Builder request = shifted.apply(batch, 0L).toBuilder();
       for (int copy = 1; copy < copies; copy++) {
-        request.mergeFrom(shifted.apply(some, copy * COPY_SHIFT_NANOS));
+        request.mergeFrom(shifted.apply(batch, copy * COPY_SHIFT_NANOS));
       }
       export(signal, request.build());
     }

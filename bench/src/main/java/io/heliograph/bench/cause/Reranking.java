@@ -20,7 +20,7 @@ record Reranking(Map<Kind, Double> weights) {
   static final Reranking SERVER = new Reranking(Map.of());
 
   /** The server's weight of all evidence after a suspect's strongest. */
-  private static final double FURTHER = 0.5;
+  private static final double SECONDARY_WEIGHT = 0.5;
 
   Reranking with(Kind kind, double weight) {
     Map<Kind, Double> all = new HashMap<>(weights);
@@ -46,6 +46,6 @@ record Reranking(Map<Kind, Double> weights) {
     }
     double first = events.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
     return first
-        + FURTHER * (events.values().stream().mapToDouble(Double::doubleValue).sum() - first);
+        + SECONDARY_WEIGHT * (events.values().stream().mapToDouble(Double::doubleValue).sum() - first);
   }
 }

@@ -15,7 +15,7 @@ import java.util.OptionalInt;
 public record DataSetSize(
     int traces, int logRecords, int series, int pointsOfSeries, OptionalInt requestItems) {
 
-  private static final int SPANS_OF_TRACE = 29;
+  private static final int SPANS_PER_TRACE = 29;
   private static final int REQUEST_ITEMS_MAX = 512;
 
   /** Pods in otlpload's fleet. */
@@ -48,6 +48,6 @@ public record DataSetSize(
   static DataSetSize ofItems(int items) {
     int series = Math.max(20, items / 4);
     return new DataSetSize(
-        Math.max(1, items / SPANS_OF_TRACE), items, series, Math.max(1, items / series));
+        Math.max(1, items / SPANS_PER_TRACE), items, series, Math.max(1, items / series));
   }
 }

@@ -61,8 +61,8 @@ public final class History implements Requests {
   public Requests part(int from, long items) {
     int passEnd = from + file.size() - from % file.size();
     int end = from;
-    for (long left = items; left > 0 && end < passEnd; end++) {
-      left -= items(end);
+    for (long remaining = items; remaining > 0 && end < passEnd; end++) {
+      remaining -= items(end);
     }
     return new Part(this, from, end - from);
   }

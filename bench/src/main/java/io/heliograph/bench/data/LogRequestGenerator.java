@@ -12,7 +12,7 @@ import java.util.List;
 /** Generates the fleet's log records, most with a trace context. Confined to one thread. */
 final class LogRequestGenerator {
 
-  private static final double WITH_TRACE = 0.6;
+  private static final double TRACE_CONTEXT_PROBABILITY = 0.6;
 
   /** The messages that are logged; {@code %s} stands for an ID, {@code %d} for a number. */
   private static final List<String> TEMPLATES =
@@ -30,38 +30,38 @@ final class LogRequestGenerator {
           "settlement batch %s completed with %d instructions",
           "garbage collection %s paused for %d ms");
 
-  private final RandomValues dice;
+  private final RandomValues random;
   private final List<Pod> fleet;
   private final PodBatches<LogRecord> batches;
 
-  LogRequestGenerator(RandomValues dice, List<Pod> fleet, int batchItems, RequestSink sink) {
-    this.dice = dice;
+  LogRequestGenerator(RandomValues random, List<Pod> fleet, int batchItems, RequestSink sink) {
+    this.random = random;
     this.fleet = fleet;
     this.batches = new PodBatches<>(batchItems, LogRequestGenerator::request, sink);
   }
 
   /** Generates a record at {@code timeUnixNanos}, and sends the batch if it is full. */
   void logRecord(long timeUnixNanos) throws IOException {
-    Pod pod = dice.of(fleet);
-    String text = String.format(dice.of(TEMPLATES), dice.hex(10), dice.below(100_000));
+    Pod pod = random.of(fleet);
+    String text = String.format(random.of(TEMPLATES), random.hex(10), random.below(100_000));
     LogRecord.Builder logRecord =
         LogRecord.newBuilder()
             .setTimeUnixNano(timeUnixNanos)
             .setObservedTimeUnixNano(timeUnixNanos + 50_000)
             .setBody(AnyValue.newBuilder().setStringValue(text))
-            .addAttributes(Attributes.of("thread.name", "worker-" + dice.below(32)))
+            .addAttributes(Attributes.of("thread.name", "worker-" + random.below(32)))
             .addAttributes(Attributes.of("code.function.name", "io.trading.Service.handle"))
-            .addAttributes(Attributes.of("code.line.number", 40 + dice.below(400)))
-            .addAttributes(Attributes.of("trading.account", "ACC-" + dice.below(5_000)));
+            .addAttributes(Attributes.of("code.line.number", 40 + random.below(400)))
+            .addAttributes(Attributes.of("trading.account", "ACC-" + random.below(5_000)));
     severity(logRecord);
-    if (dice.chance(WITH_TRACE)) {
-      logRecord.setTraceId(dice.traceId()).setSpanId(dice.spanId()).setFlags(1);
+    if (random.chance(TRACE_CONTEXT_PROBABILITY)) {
+      logRecord.setTraceId(random.traceId()).setSpanId(random.spanId()).setFlags(1);
     }
     batches.add(pod, logRecord.build());
   }
 
   private void severity(LogRecord.Builder logRecord) {
-    double draw = dice.fraction();
+    double draw = random.fraction();
     if (draw < 0.02) {
       logRecord.setSeverityNumber(SeverityNumber.SEVERITY_NUMBER_ERROR).setSeverityText("ERROR");
     } else if (draw < 0.08) {

@@ -20,14 +20,14 @@ import java.util.List;
  */
 final class MetricRequestGenerator {
 
-  private static final int SERIES_OF_METRIC = 10;
+  private static final int SERIES_PER_METRIC = 10;
   private static final List<Double> BOUNDS = List.of(0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0);
 
-  private final RandomValues dice;
+  private final RandomValues random;
   private final List<Pod> fleet;
   private final RequestSink sink;
-  private final int metricsOfPod;
-  private final int metricsOfRequest;
+  private final int metricsPerPod;
+  private final int metricsPerRequest;
   private final long startUnixNanos;
   private final long[] counters;
 
@@ -36,21 +36,21 @@ final class MetricRequestGenerator {
    * @param startUnixNanos the start time of the cumulative series
    */
   MetricRequestGenerator(
-      RandomValues dice, List<Pod> fleet, DataSetSize size, long startUnixNanos, RequestSink sink) {
-    this.dice = dice;
+      RandomValues random, List<Pod> fleet, DataSetSize size, long startUnixNanos, RequestSink sink) {
+    this.random = random;
     this.fleet = fleet;
     this.sink = sink;
-    this.metricsOfPod = Math.max(1, size.series() / fleet.size() / SERIES_OF_METRIC);
-    this.metricsOfRequest =
-        Math.max(1, size.requestItems().orElse(size.series()) / SERIES_OF_METRIC);
+    this.metricsPerPod = Math.max(1, size.series() / fleet.size() / SERIES_PER_METRIC);
+    this.metricsPerRequest =
+        Math.max(1, size.requestItems().orElse(size.series()) / SERIES_PER_METRIC);
     this.startUnixNanos = startUnixNanos;
-    this.counters = new long[fleet.size() * metricsOfPod * SERIES_OF_METRIC];
+    this.counters = new long[fleet.size() * metricsPerPod * SERIES_PER_METRIC];
   }
 
   /** Sends one data point per series. Each request contains the points of one pod. */
   void collect(long timeUnixNanos) throws IOException {
     for (int pod = 0; pod < fleet.size(); pod++) {
-      for (int first = 0; first < metricsOfPod; first += metricsOfRequest) {
+      for (int first = 0; first < metricsPerPod; first += metricsPerRequest) {
         sink.accept(request(pod, first, timeUnixNanos));
       }
     }
@@ -58,7 +58,7 @@ final class MetricRequestGenerator {
 
   private ExportMetricsServiceRequest request(int pod, int firstMetric, long timeUnixNanos) {
     ScopeMetrics.Builder scope = ScopeMetrics.newBuilder().setScope(fleet.get(pod).scope());
-    int end = Math.min(metricsOfPod, firstMetric + metricsOfRequest);
+    int end = Math.min(metricsPerPod, firstMetric + metricsPerRequest);
     for (int metric = firstMetric; metric < end; metric++) {
       scope.addMetrics(metric(pod, metric, timeUnixNanos));
     }
@@ -81,10 +81,10 @@ final class MetricRequestGenerator {
 
   private Metric gauge(Metric.Builder metric, int number, long timeUnixNanos) {
     Gauge.Builder gauge = Gauge.newBuilder();
-    for (int series = 0; series < SERIES_OF_METRIC; series++) {
+    for (int series = 0; series < SERIES_PER_METRIC; series++) {
       gauge.addDataPoints(
           number(timeUnixNanos, series)
-              .setAsDouble(Math.round(1_000 * (series + dice.fraction())) / 1_000.0));
+              .setAsDouble(Math.round(1_000 * (series + random.fraction())) / 1_000.0));
     }
     return metric.setName("trading.level." + number).setUnit("1").setGauge(gauge).build();
   }
@@ -94,7 +94,7 @@ final class MetricRequestGenerator {
         Sum.newBuilder()
             .setIsMonotonic(true)
             .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE);
-    for (int series = 0; series < SERIES_OF_METRIC; series++) {
+    for (int series = 0; series < SERIES_PER_METRIC; series++) {
       sum.addDataPoints(number(timeUnixNanos, series).setAsInt(increase(pod, number, series, 100)));
     }
     return metric.setName("trading.events." + number).setUnit("{event}").setSum(sum).build();
@@ -111,7 +111,7 @@ final class MetricRequestGenerator {
     Histogram.Builder histogram =
         Histogram.newBuilder()
             .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE);
-    for (int series = 0; series < SERIES_OF_METRIC; series++) {
+    for (int series = 0; series < SERIES_PER_METRIC; series++) {
       long count = increase(pod, number, series, 40);
       HistogramDataPoint.Builder point =
           HistogramDataPoint.newBuilder()
@@ -134,8 +134,8 @@ final class MetricRequestGenerator {
   }
 
   private long increase(int pod, int metric, int series, int max) {
-    int counter = (pod * metricsOfPod + metric) * SERIES_OF_METRIC + series;
-    counters[counter] += dice.below(max);
+    int counter = (pod * metricsPerPod + metric) * SERIES_PER_METRIC + series;
+    counters[counter] += random.below(max);
     return counters[counter];
   }
 

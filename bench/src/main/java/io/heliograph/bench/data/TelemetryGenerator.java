@@ -45,47 +45,47 @@ public final class TelemetryGenerator {
 
   /** Generates the requests of one signal. */
   void generate(Signal signal, DataSetSize size, RequestSink sink) throws IOException {
-    RandomValues dice = new RandomValues(seed + signal.code());
+    RandomValues random = new RandomValues(seed + signal.code());
     List<Pod> fleet = Pod.fleet(new RandomValues(seed));
     int batchItems = size.requestItems().orElse(PodBatches.DEFAULT_ITEMS);
     switch (signal) {
       case TRACES ->
-          traces(new TraceRequestGenerator(dice, fleet, batchItems, sink), size.traces());
-      case LOGS -> logs(new LogRequestGenerator(dice, fleet, batchItems, sink), size.logRecords());
+          traces(new TraceRequestGenerator(random, fleet, batchItems, sink), size.traces());
+      case LOGS -> logs(new LogRequestGenerator(random, fleet, batchItems, sink), size.logRecords());
       case METRICS ->
           metrics(
-              new MetricRequestGenerator(dice, fleet, size, startUnixNanos, sink),
+              new MetricRequestGenerator(random, fleet, size, startUnixNanos, sink),
               size.pointsOfSeries());
     }
   }
 
   /** Generates the requests of one trace. */
   void generateTrace(int spans, RequestSink sink) throws IOException {
-    RandomValues dice = new RandomValues(seed);
-    TraceRequestGenerator traceGenerator =
+    RandomValues random = new RandomValues(seed);
+    TraceRequestGenerator requestGenerator =
         new TraceRequestGenerator(
-            dice, Pod.fleet(new RandomValues(seed)), PodBatches.DEFAULT_ITEMS, sink);
-    traceGenerator.trace(dice.traceId(), startUnixNanos, spans);
-    traceGenerator.finish();
+            random, Pod.fleet(new RandomValues(seed)), PodBatches.DEFAULT_ITEMS, sink);
+    requestGenerator.trace(random.traceId(), startUnixNanos, spans);
+    requestGenerator.finish();
   }
 
-  private void traces(TraceRequestGenerator traceGenerator, int count) throws IOException {
+  private void traces(TraceRequestGenerator requestGenerator, int count) throws IOException {
     for (int i = 0; i < count; i++) {
-      traceGenerator.trace(timeOf(i, count));
+      requestGenerator.trace(timeOf(i, count));
     }
-    traceGenerator.finish();
+    requestGenerator.finish();
   }
 
-  private void logs(LogRequestGenerator traceGenerator, int count) throws IOException {
+  private void logs(LogRequestGenerator requestGenerator, int count) throws IOException {
     for (int i = 0; i < count; i++) {
-      traceGenerator.logRecord(timeOf(i, count));
+      requestGenerator.logRecord(timeOf(i, count));
     }
-    traceGenerator.finish();
+    requestGenerator.finish();
   }
 
-  private void metrics(MetricRequestGenerator traceGenerator, int collections) throws IOException {
+  private void metrics(MetricRequestGenerator requestGenerator, int collections) throws IOException {
     for (int i = 0; i < collections; i++) {
-      traceGenerator.collect(timeOf(i, collections));
+      requestGenerator.collect(timeOf(i, collections));
     }
   }
 

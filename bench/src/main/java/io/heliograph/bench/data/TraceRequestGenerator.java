@@ -30,20 +30,20 @@ final class TraceRequestGenerator {
   private static final List<String> SYMBOLS =
       List.of("VOD.L", "BP.L", "HSBA.L", "AZN.L", "RIO.L", "GSK.L", "ULVR.L", "BARC.L");
 
-  private final RandomValues dice;
+  private final RandomValues random;
   private final List<Pod> fleet;
   private final PodBatches<Span> batches;
 
-  TraceRequestGenerator(RandomValues dice, List<Pod> fleet, int batchItems, RequestSink sink) {
-    this.dice = dice;
+  TraceRequestGenerator(RandomValues random, List<Pod> fleet, int batchItems, RequestSink sink) {
+    this.random = random;
     this.fleet = fleet;
     this.batches = new PodBatches<>(batchItems, TraceRequestGenerator::request, sink);
   }
 
   /** Generates a trace that starts at {@code startUnixNanos}, and sends any full batches. */
   void trace(long startUnixNanos) throws IOException {
-    ByteString traceId = dice.traceId();
-    int spans = (int) Math.clamp(dice.logNormal(MEDIAN_SPANS, 0.9), 1, TRACE_SPANS_MAX);
+    ByteString traceId = random.traceId();
+    int spans = (int) Math.clamp(random.logNormal(MEDIAN_SPANS, 0.9), 1, TRACE_SPANS_MAX);
     trace(traceId, startUnixNanos, spans);
   }
 
@@ -53,11 +53,11 @@ final class TraceRequestGenerator {
   void trace(ByteString traceId, long startUnixNanos, int spans) throws IOException {
     List<ByteString> parents = new ArrayList<>();
     for (int i = 0; i < spans; i++) {
-      ByteString spanId = dice.spanId();
-      Pod pod = dice.of(fleet);
+      ByteString spanId = random.spanId();
+      Pod pod = random.of(fleet);
       Span.Builder span = span(startUnixNanos + i * 20_000L).setTraceId(traceId).setSpanId(spanId);
       if (!parents.isEmpty()) {
-        span.setParentSpanId(parents.get(dice.below(parents.size())));
+        span.setParentSpanId(parents.get(random.below(parents.size())));
       }
       if (parents.size() > TRACE_SPANS_MAX) {
         parents.subList(1, parents.size()).clear();
@@ -68,33 +68,33 @@ final class TraceRequestGenerator {
   }
 
   private Span.Builder span(long startUnixNanos) {
-    long duration = (long) dice.logNormal(MEDIAN_NANOS, 1.2);
+    long duration = (long) random.logNormal(MEDIAN_NANOS, 1.2);
     Span.Builder span =
         Span.newBuilder()
             .setFlags(0x101)
             .setStartTimeUnixNano(startUnixNanos)
             .setEndTimeUnixNano(startUnixNanos + duration);
-    switch (dice.below(4)) {
+    switch (random.below(4)) {
       case 0 -> http(span, Span.SpanKind.SPAN_KIND_SERVER);
       case 1 -> http(span, Span.SpanKind.SPAN_KIND_CLIENT);
       case 2 -> database(span);
       default -> messaging(span);
     }
-    span.addAttributes(Attributes.of("thread.id", 20 + dice.below(60)))
-        .addAttributes(Attributes.of("trading.symbol", dice.of(SYMBOLS)))
-        .addAttributes(Attributes.of("trading.account", "ACC-" + dice.below(5_000)))
-        .addAttributes(Attributes.of("trading.order.id", "ORD-" + dice.hex(10)));
-    return dice.chance(0.01) ? failed(span) : span;
+    span.addAttributes(Attributes.of("thread.id", 20 + random.below(60)))
+        .addAttributes(Attributes.of("trading.symbol", random.of(SYMBOLS)))
+        .addAttributes(Attributes.of("trading.account", "ACC-" + random.below(5_000)))
+        .addAttributes(Attributes.of("trading.order.id", "ORD-" + random.hex(10)));
+    return random.chance(0.01) ? failed(span) : span;
   }
 
   private void http(Span.Builder span, Span.SpanKind kind) {
-    String route = dice.of(ROUTES);
+    String route = random.of(ROUTES);
     span.setKind(kind)
         .setName("POST " + route)
         .addAttributes(Attributes.of("http.request.method", "POST"))
         .addAttributes(Attributes.of("http.response.status_code", 200))
         .addAttributes(Attributes.of("http.route", route))
-        .addAttributes(Attributes.of("url.path", route + "/" + dice.hex(6)))
+        .addAttributes(Attributes.of("url.path", route + "/" + random.hex(6)))
         .addAttributes(Attributes.of("url.scheme", "https"))
         .addAttributes(Attributes.of("server.address", "api.trading.example"))
         .addAttributes(Attributes.of("server.port", 8443))
@@ -106,9 +106,9 @@ final class TraceRequestGenerator {
         .setName("SELECT trading")
         .addAttributes(Attributes.of("db.system.name", "postgresql"))
         .addAttributes(Attributes.of("db.namespace", "trading"))
-        .addAttributes(Attributes.of("db.query.text", dice.of(STATEMENTS)))
-        .addAttributes(Attributes.of("db.response.returned_rows", dice.below(50)))
-        .addAttributes(Attributes.of("server.address", "pg-" + dice.below(4)))
+        .addAttributes(Attributes.of("db.query.text", random.of(STATEMENTS)))
+        .addAttributes(Attributes.of("db.response.returned_rows", random.below(50)))
+        .addAttributes(Attributes.of("server.address", "pg-" + random.below(4)))
         .addAttributes(Attributes.of("server.port", 5432));
   }
 
@@ -118,9 +118,9 @@ final class TraceRequestGenerator {
         .addAttributes(Attributes.of("messaging.system", "kafka"))
         .addAttributes(Attributes.of("messaging.operation.type", "send"))
         .addAttributes(Attributes.of("messaging.destination.name", "order-events"))
-        .addAttributes(Attributes.of("messaging.destination.partition.id", "" + dice.below(32)))
-        .addAttributes(Attributes.of("messaging.kafka.offset", dice.below(1 << 30)))
-        .addAttributes(Attributes.of("messaging.message.body.size", 200 + dice.below(900)));
+        .addAttributes(Attributes.of("messaging.destination.partition.id", "" + random.below(32)))
+        .addAttributes(Attributes.of("messaging.kafka.offset", random.below(1 << 30)))
+        .addAttributes(Attributes.of("messaging.message.body.size", 200 + random.below(900)));
   }
 
   private static Span.Builder failed(Span.Builder span) {

@@ -52,7 +52,7 @@ public final class Traffic {
 
   private final class Endless implements Requests {
     private final int firstPass;
-    private final AtomicIntegerArray taken = new AtomicIntegerArray(file.size());
+    private final AtomicIntegerArray retrievals = new AtomicIntegerArray(file.size());
 
     Endless(int firstPass) {
       this.firstPass = firstPass;
@@ -70,7 +70,7 @@ public final class Traffic {
 
     @Override
     public byte[] request(int index) {
-      int pass = firstPass + taken.getAndIncrement(index);
+      int pass = firstPass + retrievals.getAndIncrement(index);
       started.accumulateAndGet(pass + 1, Math::max);
       byte[] request = file.request(index);
       RequestRewriter.ofPass(pass, shiftNanos(pass), false).apply(file.signal(), request);

@@ -39,11 +39,11 @@ final class DurationSamples {
     double growth = Math.exp(1 / scale);
     double odds = Math.exp((bucket + 1 - median) / scale);
     double above = 1;
-    for (int left = calls; left > 0; bucket++, odds *= growth) {
+    for (int remaining = calls; remaining > 0; bucket++, odds *= growth) {
       double beyond = bucket == LAST ? 0 : 1 / (1 + odds);
-      int longer = random.binomial(left, beyond / above);
-      counts[bucket - FIRST] += left - longer;
-      left = longer;
+      int longer = random.binomial(remaining, beyond / above);
+      counts[bucket - FIRST] += remaining - longer;
+      remaining = longer;
       above = beyond;
     }
     return this;
@@ -59,8 +59,8 @@ final class DurationSamples {
     while (end > first && counts[end - 1] == 0) {
       end--;
     }
-    DurationCounts taken = DurationCounts.of(FIRST + first, Arrays.copyOfRange(counts, first, end));
+    DurationCounts histogram = DurationCounts.of(FIRST + first, Arrays.copyOfRange(counts, first, end));
     Arrays.fill(counts, first, end, 0);
-    return taken;
+    return histogram;
   }
 }

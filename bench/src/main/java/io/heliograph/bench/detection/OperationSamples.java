@@ -41,11 +41,11 @@ final class OperationSamples {
     private double size;
     private int stepsLeft;
 
-    void advance(double least, double range, Distributions random) {
+    void advance(double minSize, double range, Distributions random) {
       if (stepsLeft-- <= 0) {
         size = 0;
         if (random.uniform() < 0.001) {
-          size = least + range * random.uniform();
+          size = minSize + range * random.uniform();
           stepsLeft = 1 + random.below(2);
         }
       }

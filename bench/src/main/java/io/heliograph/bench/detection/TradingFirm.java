@@ -95,11 +95,11 @@ final class TradingFirm {
     int slow = random.binomial(calls, slowdown.share());
     List<Step.Counts> parts = new ArrayList<>();
     parts.add(part(service, 0, slow, median + Math.log(slowdown.factor())));
-    int left = calls - slow;
+    int remainingCalls = calls - slow;
     for (int others = Math.max(1, slowdown.instances() - 1); others > 0; others--) {
-      int own = random.binomial(left, 1.0 / others);
-      parts.add(part(service, others, own, median));
-      left -= own;
+      int instanceCalls = random.binomial(remainingCalls, 1.0 / others);
+      parts.add(part(service, others, instanceCalls, median));
+      remainingCalls -= instanceCalls;
     }
     Step.Counts total =
         parts.stream()

@@ -20,41 +20,41 @@ record DetectionScore(int events, int found, int falseMarks, double weeks) {
   private static final double WEEK_SECONDS = 604_800;
 
   /** The initial fraction of a series that is used only for training. */
-  private static final double LEARNED_PART = 0.15;
+  private static final double TRAINING_FRACTION = 0.15;
 
   /** The maximum gap, in steps, across which two intervals are merged. */
   private static final int EVENT_GAP = 4;
 
   private static final int MARK_GAP = 6;
-  private static final int EARLY = 1;
-  private static final int LATE = 2;
+  private static final int EARLY_STEPS = 1;
+  private static final int LATE_STEPS = 2;
 
   /** An interval of steps, with both ends inclusive. */
-  private record Stretch(int first, int last) {}
+  private record Interval(int first, int last) {}
 
   static DetectionScore of(LabelledSeries series, boolean[] isMarked) {
-    int from = (int) (LEARNED_PART * isMarked.length);
-    List<Stretch> events = stretches(series.isWrong(), from, EVENT_GAP);
-    List<Stretch> marks = stretches(isMarked, from, MARK_GAP);
+    int from = (int) (TRAINING_FRACTION * isMarked.length);
+    List<Interval> events = intervals(series.isWrong(), from, EVENT_GAP);
+    List<Interval> marks = intervals(isMarked, from, MARK_GAP);
     long found = events.stream().filter(event -> marks.stream().anyMatch(beganIn(event))).count();
-    Predicate<Stretch> isTrue =
+    Predicate<Interval> matchesEvent =
         mark -> events.stream().anyMatch(event -> beganIn(event).test(mark));
-    long falseMarks = marks.stream().filter(isTrue.negate()).count();
+    long falseMarks = marks.stream().filter(matchesEvent.negate()).count();
     double weeks = (isMarked.length - from) * series.stepSeconds() / WEEK_SECONDS;
     return new DetectionScore(events.size(), (int) found, (int) falseMarks, weeks);
   }
 
-  private static Predicate<Stretch> beganIn(Stretch event) {
-    return mark -> mark.first >= event.first - EARLY && mark.first <= event.last + LATE;
+  private static Predicate<Interval> beganIn(Interval event) {
+    return mark -> mark.first >= event.first - EARLY_STEPS && mark.first <= event.last + LATE_STEPS;
   }
 
-  private static List<Stretch> stretches(boolean[] isIn, int from, int gap) {
-    List<Stretch> all = new ArrayList<>();
+  private static List<Interval> intervals(boolean[] isIn, int from, int gap) {
+    List<Interval> all = new ArrayList<>();
     for (int i = from; i < isIn.length; i++) {
       if (isIn[i]) {
         boolean isSame = !all.isEmpty() && i - all.getLast().last <= gap;
         int first = isSame ? all.removeLast().first : i;
-        all.add(new Stretch(first, i));
+        all.add(new Interval(first, i));
       }
     }
     return all;

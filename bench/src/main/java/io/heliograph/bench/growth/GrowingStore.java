@@ -39,26 +39,26 @@ final class GrowingStore {
   private final int reads;
   private int requests;
   private long items;
-  private double bytesOfItem;
+  private double bytesPerItem;
 
   /**
    * @param history the requests that fill the store
    * @param directory an existing directory for the server
    * @param reads the number of reads of each kind
-   * @param bytesOfItem the estimated disk space per item, used until it is measured
+   * @param bytesPerItem the estimated disk space per item, used until it is measured
    */
   GrowingStore(
-      ServerCommandLine server, History history, Path directory, int reads, double bytesOfItem) {
+      ServerCommandLine server, History history, Path directory, int reads, double bytesPerItem) {
     this.server = server;
     this.history = history;
     this.directory = directory;
     this.reads = reads;
-    this.bytesOfItem = bytesOfItem;
+    this.bytesPerItem = bytesPerItem;
   }
 
   /** Returns whether there is enough disk space. A partition may exist twice while being sealed. */
   boolean hasRoomFor(RequestItemCount size) throws IOException {
-    double needed = RESERVED_BYTES + 2 * bytesOfItem * (size.items() - items);
+    double needed = RESERVED_BYTES + 2 * bytesPerItem * (size.items() - items);
     return Files.getFileStore(directory).getUsableSpace() > needed;
   }
 
@@ -74,14 +74,14 @@ final class GrowingStore {
             .all(client, running.process(), items);
       }
       double peak = running.process().peakResidentMegabytes();
-      double own = running.process().anonymousMegabytes();
+      double anonymous = running.process().anonymousMegabytes();
       figures.add(Figure.of(subject, "peak RSS, with mapped files", peak, "MB"));
-      figures.add(Figure.of(subject, "RSS without files", own, "MB"));
+      figures.add(Figure.of(subject, "RSS without files", anonymous, "MB"));
       running.process().stop();
       files = running.store(history.signal());
     }
-    bytesOfItem = (double) DirectoryTree.sizeBytes(files) / items;
-    figures.add(Figure.of(subject, "disk per item", bytesOfItem, "B"));
+    bytesPerItem = (double) DirectoryTree.sizeBytes(files) / items;
+    figures.add(Figure.of(subject, "disk per item", bytesPerItem, "B"));
     if (PageCache.evict(files)) {
       startCold(subject, figures);
     }
@@ -92,7 +92,7 @@ final class GrowingStore {
     CpuTime before = running.process().cpuTime();
     CpuTime compilingBefore = running.process().threadTimes().compiling();
     long startNanos = System.nanoTime();
-    long old = items;
+    long itemsBefore = items;
     try (GrpcTarget target = running.grpcTarget(CONNECTIONS)) {
       while (items < size.items()) {
         var part = history.part(requests, size.items() - items);
@@ -106,7 +106,7 @@ final class GrowingStore {
     double cpuMicros = running.process().cpuTime().minus(before).nanos() / NANOS_PER_MICRO;
     CpuTime compiling = running.process().threadTimes().compiling().minus(compilingBefore);
     String subject = size.toString();
-    long added = items - old;
+    long added = items - itemsBefore;
     figures.add(Figure.of(subject, "added since the previous size", (double) added, "items"));
     figures.add(Figure.of(subject, "found and durable", added / seconds, "items/s"));
     figures.add(Figure.of(subject, "CPU per item", cpuMicros / added, "µs"));

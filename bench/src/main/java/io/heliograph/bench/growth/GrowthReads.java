@@ -107,14 +107,14 @@ final class GrowthReads {
 
   /** Runs the search twice and measures the second run, because the first warms up the JIT. */
   private void regex(LogReadBench reads, MeasuredProcess server, double textBytes) {
-    boolean isWhole = reads.without(REGEX);
+    boolean isComplete = reads.without(REGEX);
     CpuTime before = server.cpuTime();
     long startNanos = System.nanoTime();
-    isWhole &= reads.without(REGEX);
+    isComplete &= reads.without(REGEX);
     long elapsedNanos = System.nanoTime() - startNanos;
     long cpuNanos = server.cpuTime().minus(before).nanos();
-    double seconds = isWhole ? elapsedNanos / NANOS_PER_SECOND : Double.NaN;
-    double rate = isWhole ? textBytes / BYTES_PER_MB / (cpuNanos / NANOS_PER_SECOND) : Double.NaN;
+    double seconds = isComplete ? elapsedNanos / NANOS_PER_SECOND : Double.NaN;
+    double rate = isComplete ? textBytes / BYTES_PER_MB / (cpuNanos / NANOS_PER_SECOND) : Double.NaN;
     figures.add(Figure.of(subject, "regex over all bodies", seconds, "s"));
     figures.add(Figure.of(subject, "regex throughput per core", rate, "MB/s").withTarget(">= 300"));
   }

@@ -115,12 +115,12 @@ public final class ManyPartitionsBench {
       batches.add(() -> make(archived, spans, passRequests, first, end));
     }
     try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {
-      int made = 0;
+      int created = 0;
       for (Future<Integer> batch : writers.invokeAll(batches)) {
-        made += batch.get();
+        created += batch.get();
       }
       checkState(
-          made == spans.size() / passRequests, "partitions: %s (expected: one a pass)", made);
+          created == spans.size() / passRequests, "partitions: %s (expected: one a pass)", created);
     } catch (ExecutionException e) {
       throw new IOException("cannot make the partitions", e);
     }

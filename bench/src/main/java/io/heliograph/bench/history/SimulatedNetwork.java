@@ -24,7 +24,7 @@ final class SimulatedNetwork implements ObjectStore {
           .formatted(LATENCY.toMillis(), BYTES_PER_SECOND / 1_000_000);
 
   /** The bytes that one stream may transfer before the link switches to another stream. */
-  private static final int TURN_BYTES = 256 << 10;
+  private static final int CHUNK_BYTES = 256 << 10;
 
   private final ObjectStore store;
 
@@ -41,20 +41,20 @@ final class SimulatedNetwork implements ObjectStore {
     return new FilterInputStream(store.read(key, offset, length)) {
       @Override
       public int read() throws IOException {
-        carry(1);
+        transfer(1);
         return super.read();
       }
 
       @Override
       public int read(byte[] target, int targetOffset, int max) throws IOException {
-        int count = super.read(target, targetOffset, Math.min(max, TURN_BYTES));
-        carry(Math.max(count, 0));
+        int count = super.read(target, targetOffset, Math.min(max, CHUNK_BYTES));
+        transfer(Math.max(count, 0));
         return count;
       }
     };
   }
 
-  private void carry(int bytes) {
+  private void transfer(int bytes) {
     long nanos = bytes * 1_000_000_000L / BYTES_PER_SECOND;
     long now = System.nanoTime();
     waitUntil(freeNanos.updateAndGet(free -> Math.max(free, now) + nanos));

@@ -67,15 +67,15 @@ public final class AccessBench {
 
   /** Starts the TLS server. Its query port is plaintext, as it only detects the end of a turn. */
   private ComparedServer startSecured() throws IOException, InterruptedException {
-    TestCa authority = TestCa.create("bench");
-    Path trusted = authority.write(work, "ca");
-    TestCertificate.PemFiles own = authority.server().write(work, "server");
+    TestCa ca = TestCa.create("bench");
+    Path trusted = ca.write(work, "ca");
+    TestCertificate.PemFiles serverPem = ca.server().write(work, "server");
     String adminToken = UUID.randomUUID().toString();
     List<String> settings = new ArrayList<>(ServerUnderTest.LONG_TIMEOUTS);
     settings.addAll(
         List.of(
-            "--set=tls.certificate-file=" + own.certificate(),
-            "--set=tls.key-file=" + own.key(),
+            "--set=tls.certificate-file=" + serverPem.certificate(),
+            "--set=tls.key-file=" + serverPem.key(),
             "--set=tls.plain-ports=query",
             "--set=auth.enabled=true",
             "--set=auth.admin-token-file=" + Files.writeString(work.resolve("token"), adminToken)));

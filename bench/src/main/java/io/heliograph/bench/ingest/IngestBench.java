@@ -103,27 +103,27 @@ public final class IngestBench {
       running.flush();
       CpuTime flushed = running.process().cpuTime().minus(cpuBefore);
 
-      IngestFigures add = new IngestFigures(HELIOGRAPH, figures);
-      add.rates(report);
-      add.found(report.items() / appliedSeconds);
-      add.cpu(settled, flushed, report.items(), file.signal());
-      add.compiling(compiling, report.items());
-      add.acks(report, "highest rate");
-      add.memory(running.process().peakResidentMegabytes());
+      IngestFigures ingestFigures = new IngestFigures(HELIOGRAPH, figures);
+      ingestFigures.rates(report);
+      ingestFigures.found(report.items() / appliedSeconds);
+      ingestFigures.cpu(settled, flushed, report.items(), file.signal());
+      ingestFigures.compiling(compiling, report.items());
+      ingestFigures.acks(report, "highest rate");
+      ingestFigures.memory(running.process().peakResidentMegabytes());
       try (HeliographClient client = running.client()) {
         figures.addAll(new Reads(client, options.reads()).of(file));
       }
       if (file.signal() == Signal.METRICS) {
         new Dashboard(running.prometheusApi()).measure(HELIOGRAPH, file, figures);
       }
-      add.disk(running.stopAndMeasure(file.signal()), report.items(), file.signal());
+      ingestFigures.disk(running.stopAndMeasure(file.signal()), report.items(), file.signal());
     }
   }
 
   private void settle(long ackedNanos) throws InterruptedException {
-    long leftNanos = options.settle().toNanos() - (System.nanoTime() - ackedNanos);
-    if (leftNanos > 0) {
-      TimeUnit.NANOSECONDS.sleep(leftNanos);
+    long remainingNanos = options.settle().toNanos() - (System.nanoTime() - ackedNanos);
+    if (remainingNanos > 0) {
+      TimeUnit.NANOSECONDS.sleep(remainingNanos);
     }
   }
 
@@ -132,22 +132,22 @@ public final class IngestBench {
     try (ServerUnderTest running = ServerUnderTest.start(server, directory);
         OtlpTarget target = options.target(running);
         HeliographClient client = running.client()) {
-      IngestFigures add = new IngestFigures(HELIOGRAPH, figures);
-      double itemsPerSecond = STEADY_SHARE * highestWarmRate(traffic, running, target, add);
+      IngestFigures ingestFigures = new IngestFigures(HELIOGRAPH, figures);
+      double itemsPerSecond = STEADY_SHARE * highestWarmRate(traffic, running, target, ingestFigures);
       Freshness freshness = Freshness.start(traffic.signal(), target, client);
       LoadReport report;
       try (freshness) {
         report = load(traffic, target, itemsPerSecond, options.freshness());
       }
-      add.steady(report);
-      add.acks(report, "steady rate");
-      add.freshness(freshness.foundNanos());
+      ingestFigures.steady(report);
+      ingestFigures.acks(report, "steady rate");
+      ingestFigures.freshness(freshness.foundNanos());
     }
   }
 
   /** Returns the rate, in items per second, that the store sustains after JIT warm-up. */
   private double highestWarmRate(
-      Traffic traffic, ServerUnderTest running, OtlpTarget target, IngestFigures add)
+      Traffic traffic, ServerUnderTest running, OtlpTarget target, IngestFigures ingestFigures)
       throws IOException, InterruptedException {
     Duration round = options.freshness().dividedBy(2);
     WarmUp.run(running.process(), round, () -> highestLoad(traffic, running, target, round));
@@ -155,7 +155,7 @@ public final class IngestBench {
     long startNanos = System.nanoTime();
     long items = highestLoad(traffic, running, target, round.multipliedBy(WARM_ROUNDS));
     double rate = items / ((System.nanoTime() - startNanos) / 1e9);
-    add.warm(running.process().cpuTime().minus(cpuBefore), items, rate, traffic.signal());
+    ingestFigures.warm(running.process().cpuTime().minus(cpuBefore), items, rate, traffic.signal());
     return rate;
   }
 

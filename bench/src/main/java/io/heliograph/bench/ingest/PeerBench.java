@@ -43,16 +43,16 @@ final class PeerBench {
       CpuTime before = process.cpuTime();
       LoadReport report = LoadGenerator.run(file, target, LoadOptions.once(options.senders()));
       TimeUnit.NANOSECONDS.sleep(options.settle().toNanos());
-      IngestFigures add = new IngestFigures(peer.title(), figures);
-      add.rates(report);
-      add.cpu(process.cpuTime().minus(before), report.items());
-      add.acks(report, "highest rate");
-      add.memory(process.peakResidentMegabytes());
+      IngestFigures ingestFigures = new IngestFigures(peer.title(), figures);
+      ingestFigures.rates(report);
+      ingestFigures.cpu(process.cpuTime().minus(before), report.items());
+      ingestFigures.acks(report, "highest rate");
+      ingestFigures.memory(process.peakResidentMegabytes());
       if (peer == PeerProgram.PROMETHEUS) {
         new Dashboard("http://127.0.0.1:" + port + "/api/v1").measure(peer.title(), file, figures);
       }
       process.stop();
-      add.disk(DirectoryTree.sizeBytes(dataOf(peer)), report.items(), file.signal());
+      ingestFigures.disk(DirectoryTree.sizeBytes(dataOf(peer)), report.items(), file.signal());
     }
   }
 
@@ -60,10 +60,10 @@ final class PeerBench {
    * Returns the CPU time per item in microseconds, after a first pass that creates the peer's
    * series and streams. Returns empty and adds a note if the peer is not installed.
    *
-   * @param least the minimum measurement time; only whole passes are sent
+   * @param minDuration the minimum measurement time; only whole passes are sent
    */
   OptionalDouble warmItemMicros(
-      PeerProgram peer, Traffic traffic, Duration least, List<String> notes)
+      PeerProgram peer, Traffic traffic, Duration minDuration, List<String> notes)
       throws IOException, InterruptedException {
     if (isSkipped(peer, notes)) {
       return OptionalDouble.empty();
@@ -80,7 +80,7 @@ final class PeerBench {
       long items = 0;
       do {
         items += LoadGenerator.run(traffic.next(), target, pass).items();
-      } while (System.nanoTime() - startNanos < least.toNanos());
+      } while (System.nanoTime() - startNanos < minDuration.toNanos());
       TimeUnit.NANOSECONDS.sleep(options.settle().toNanos());
       return OptionalDouble.of(process.cpuTime().minus(before).nanos() / 1e3 / items);
     }

@@ -108,9 +108,9 @@ public final class WarmCostBench {
     return new Section(signal, figures, notes);
   }
 
-  private void send(ComparedServer server, Traffic traffic, Duration least)
+  private void send(ComparedServer server, Traffic traffic, Duration minDuration)
       throws IOException, InterruptedException {
-    var _ = ComparedServer.takeTurns(List.of(server), List.of(traffic), options.senders(), least);
+    var _ = ComparedServer.takeTurns(List.of(server), List.of(traffic), options.senders(), minDuration);
   }
 
   private static List<Figure> figuresOf(Count count) {

@@ -104,10 +104,10 @@ public final class KafkaServerBench {
     }
   }
 
-  private ComparedServer start(String directory, List<String> more)
+  private ComparedServer start(String directory, List<String> extraSettings)
       throws IOException, InterruptedException {
     List<String> settings = new ArrayList<>(ServerUnderTest.LONG_TIMEOUTS);
-    settings.addAll(more);
+    settings.addAll(extraSettings);
     return new ComparedServer(ServerUnderTest.start(command, work.resolve(directory), settings));
   }
 

@@ -45,7 +45,7 @@ public final class LanesBench {
   private static final Filter ERRORS = Filter.equal(Field.intrinsic("status"), Value.of("error"));
 
   /** For each lane count, the warm-up replays one in this many of the backlog's frames. */
-  private static final int WARM_UP_PART = 6;
+  private static final int WARM_UP_DIVISOR = 6;
 
   private static final int TRACES_READ = 400;
   private static final int SEARCHES = 40;
@@ -67,20 +67,20 @@ public final class LanesBench {
   private final MemoryBudget memory = new MemoryBudget(256L << 20);
 
   /** The time and memory that this process has used. */
-  private record Used(long wallNanos, long cpuNanos, long allocatedBytes) {
+  private record ResourceUsage(long wallNanos, long cpuNanos, long allocatedBytes) {
 
-    static Used now() {
-      return new Used(
+    static ResourceUsage now() {
+      return new ResourceUsage(
           System.nanoTime(),
           ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime(),
           ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes());
     }
 
-    static Used by(Runnable work) {
-      Used before = now();
+    static ResourceUsage by(Runnable work) {
+      ResourceUsage before = now();
       work.run();
-      Used after = now();
-      return new Used(
+      ResourceUsage after = now();
+      return new ResourceUsage(
           after.wallNanos - before.wallNanos,
           after.cpuNanos - before.cpuNanos,
           after.allocatedBytes - before.allocatedBytes);
@@ -106,7 +106,7 @@ public final class LanesBench {
     for (SpanBacklog backlog : backlogs) {
       try (IngestLog log = backlog.openLog();
           ReplayedStore store = new ReplayedStore(work.resolve("warm-up-" + backlog.lanes()))) {
-        store.replay(log, log.endOffset(0) / WARM_UP_PART);
+        store.replay(log, log.endOffset(0) / WARM_UP_DIVISOR);
       }
     }
     List<Figure> ofStore = new ArrayList<>();
@@ -145,17 +145,17 @@ public final class LanesBench {
 
   private List<Figure> replayInStore(SpanBacklog backlog) throws IOException {
     System.err.println("lanes: the store with " + backlog.lanes());
-    Used used;
+    ResourceUsage usage;
     try (IngestLog log = backlog.openLog();
         ReplayedStore store = new ReplayedStore(storeOf(backlog))) {
-      used = Used.by(() -> store.replay(log, log.endOffset(0)));
+      usage = ResourceUsage.by(() -> store.replay(log, log.endOffset(0)));
     }
-    System.err.println("lanes: " + used);
+    System.err.println("lanes: " + usage);
     double spans = (double) backlog.spans();
     return List.of(
-        figure(backlog, "replayed", spans * 1e9 / used.wallNanos(), "spans/s"),
-        figure(backlog, "CPU per span", used.cpuNanos() / 1e3 / spans, "µs"),
-        figure(backlog, "allocation per span", used.allocatedBytes() / spans, "B"),
+        figure(backlog, "replayed", spans * 1e9 / usage.wallNanos(), "spans/s"),
+        figure(backlog, "CPU per span", usage.cpuNanos() / 1e3 / spans, "µs"),
+        figure(backlog, "allocation per span", usage.allocatedBytes() / spans, "B"),
         figure(backlog, "disk per span", DirectoryTree.sizeBytes(storeOf(backlog)) / spans, "B"));
   }
 
@@ -163,14 +163,14 @@ public final class LanesBench {
     List<TraceId> traces = traceIds.stream().map(TraceId::ofHex).toList();
     long now = UnixNanos.of(Instant.now());
     TimeRange latest = new TimeRange(now - DataSet.SPAN.toNanos(), now);
-    SpanScan whole = new SpanScan(latest, ERRORS, SpanScan.Extent.TRACES);
+    SpanScan wholeTraces = new SpanScan(latest, ERRORS, SpanScan.Extent.TRACES);
     TraceSearch newest = new TraceSearch(TimeRange.ALL, ERRORS, TraceOrder.NEWEST, 20, "");
     List<Read> reads =
         List.of(
             new Read(
                 "whole traces with an error",
                 1,
-                (store, number, budget) -> store.scan(TENANT, whole, budget, rows -> {})),
+                (store, number, budget) -> store.scan(TENANT, wholeTraces, budget, rows -> {})),
             new Read(
                 "newest 20 traces with an error",
                 SEARCHES,
@@ -209,8 +209,8 @@ public final class LanesBench {
     for (int round = 0; round < READ_ROUNDS; round++) {
       for (int i = 0; i < millis.length; i++) {
         TraceStore store = stores.get(i).store();
-        Used used = Used.by(() -> execute(read, store));
-        millis[i] += round == 0 ? 0 : used.cpuNanos() / 1e6 / read.times() / (READ_ROUNDS - 1);
+        ResourceUsage usage = ResourceUsage.by(() -> execute(read, store));
+        millis[i] += round == 0 ? 0 : usage.cpuNanos() / 1e6 / read.times() / (READ_ROUNDS - 1);
       }
     }
     return millis;

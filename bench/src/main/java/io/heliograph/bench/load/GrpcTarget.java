@@ -43,9 +43,9 @@ public final class GrpcTarget implements OtlpTarget {
   /**
    * Creates a target that uses TLS and a bearer token.
    *
-   * @param authority the PEM file of the CA that issued the server's certificate
+   * @param caFile the PEM file of the CA that issued the server's certificate
    */
-  public static GrpcTarget secured(int port, int connections, Path authority, String token)
+  public static GrpcTarget secured(int port, int connections, Path caFile, String token)
       throws IOException {
     Metadata headers = new Metadata();
     headers.put(
@@ -53,7 +53,7 @@ public final class GrpcTarget implements OtlpTarget {
     return new GrpcTarget(
         port,
         connections,
-        TlsChannelCredentials.newBuilder().trustManager(authority.toFile()).build(),
+        TlsChannelCredentials.newBuilder().trustManager(caFile.toFile()).build(),
         headers);
   }
 

@@ -42,7 +42,7 @@ public final class RuleFile {
   private final Problems problems;
   private final List<RuleGroup> groups = new ArrayList<>();
   private final Set<String> groupKeys = new HashSet<>();
-  private final List<KubernetesObject> others = new ArrayList<>();
+  private final List<KubernetesObject> skippedObjects = new ArrayList<>();
 
   private RuleFile(String file, Options options) {
     this.file = file;
@@ -69,7 +69,7 @@ public final class RuleFile {
     }
     RuleFile reader = new RuleFile(file.toString(), options);
     List<RuleGroup> groups = reader.groups(text);
-    for (KubernetesObject other : reader.others) {
+    for (KubernetesObject other : reader.skippedObjects) {
       omitted.accept(
           "%s: %s: %s %s is skipped"
               .formatted(file, other.fields().position(), other.kind(), other.name()));
@@ -93,8 +93,8 @@ public final class RuleFile {
       problems.report("", e);
     }
     problems.requireNone();
-    if (groups.isEmpty() && !others.isEmpty()) {
-      KubernetesObject first = others.getFirst();
+    if (groups.isEmpty() && !skippedObjects.isEmpty()) {
+      KubernetesObject first = skippedObjects.getFirst();
       problems.report(
           first.fields().position("kind"), "kind: " + first.kind() + " (expected: PrometheusRule)");
       problems.requireNone();
@@ -112,7 +112,7 @@ public final class RuleFile {
         // The operator writes one file per object, so two objects may use the same group name.
         addGroups(file + "#" + object.name(), object.fields().mapping("spec"), OPERATOR_FIELDS);
       } else {
-        others.add(object);
+        skippedObjects.add(object);
       }
     }
   }

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class LeasedResults implements ResultWriter {
 
   /** Well above the time that the cluster can be without a leader. */
-  private static final Duration KEPT = Duration.ofMinutes(2);
+  private static final Duration BUFFER_RETENTION = Duration.ofMinutes(2);
 
   /** Limits the buffer to some tens of megabytes. */
   private static final int SAMPLES_MAX = 100_000;
@@ -59,13 +59,13 @@ final class LeasedResults implements ResultWriter {
       }
     }
     if (!samples.isEmpty()) {
-      keep(List.copyOf(samples));
+      buffer(List.copyOf(samples));
     }
     return Optional.empty();
   }
 
-  private void keep(List<RuleSample> samples) {
-    long oldest = samples.getFirst().unixMillis() - KEPT.toMillis();
+  private void buffer(List<RuleSample> samples) {
+    long oldest = samples.getFirst().unixMillis() - BUFFER_RETENTION.toMillis();
     synchronized (lock) {
       unwritten.addLast(samples);
       unwrittenSamples += samples.size();
@@ -85,13 +85,13 @@ final class LeasedResults implements ResultWriter {
     if (!lease.isHeld()) {
       return;
     }
-    List<List<RuleSample>> kept;
+    List<List<RuleSample>> buffered;
     synchronized (lock) {
-      kept = List.copyOf(unwritten);
+      buffered = List.copyOf(unwritten);
       unwritten.clear();
       unwrittenSamples = 0;
     }
-    for (List<RuleSample> samples : kept) {
+    for (List<RuleSample> samples : buffered) {
       if (!isStored(samples.getFirst()) && write(samples).isPresent()) {
         return;
       }

@@ -25,17 +25,17 @@ import java.util.Optional;
 final class LiveBaselines {
 
   /** A series is dropped after this long without a value. */
-  private static final long ENDED_MILLIS = Duration.ofDays(1).toMillis();
+  private static final long IDLE_MILLIS_MAX = Duration.ofDays(1).toMillis();
 
   private final AlertQueries queries;
   private final String text;
   private final AnomalyCondition condition;
-  private final Map<Labels, Followed> series = new HashMap<>();
+  private final Map<Labels, TrackedSeries> series = new HashMap<>();
 
   /** The end of the trained data; 0 before the first evaluation. */
   private long learnedUnixMillis;
 
-  private static final class Followed {
+  private static final class TrackedSeries {
     final GaugeModel model = new GaugeModel(BaselineTraining.STEP_SECONDS);
     long lastUnixMillis;
   }
@@ -75,14 +75,14 @@ final class LiveBaselines {
    */
   private Optional<BaselineRange> baseline(Labels labels, long unixMillis) {
     return Optional.ofNullable(series.get(labels))
-        .flatMap(own -> own.model.baseline(unixMillis / 1_000))
+        .flatMap(exactMatch -> exactMatch.model.baseline(unixMillis / 1_000))
         .or(() ->
             series.entrySet().stream()
                 .filter(
                     other -> contains(labels, other.getKey()) || contains(other.getKey(), labels))
                 .sorted(
                     Comparator.comparingLong(
-                            (Map.Entry<Labels, Followed> other) -> -other.getValue().lastUnixMillis)
+                            (Map.Entry<Labels, TrackedSeries> other) -> -other.getValue().lastUnixMillis)
                         .thenComparing(Map.Entry::getKey))
                 .flatMap(other -> other.getValue().model.baseline(unixMillis / 1_000).stream())
                 .findFirst());
@@ -95,15 +95,15 @@ final class LiveBaselines {
   private void learn(List<ValueSeries> values, long unixMillis) {
     for (ValueSeries one : values) {
       long last = one.unixMillis()[one.unixMillis().length - 1];
-      if (last > unixMillis - ENDED_MILLIS) {
-        Followed followed = series.computeIfAbsent(one.labels(), labels -> new Followed());
+      if (last > unixMillis - IDLE_MILLIS_MAX) {
+        TrackedSeries tracked = series.computeIfAbsent(one.labels(), labels -> new TrackedSeries());
         for (int i = 0; i < one.values().length; i++) {
-          followed.model.learn(one.unixMillis()[i] / 1_000, one.values()[i]);
+          tracked.model.learn(one.unixMillis()[i] / 1_000, one.values()[i]);
         }
-        followed.lastUnixMillis = last;
+        tracked.lastUnixMillis = last;
       }
     }
-    series.values().removeIf(one -> one.lastUnixMillis <= unixMillis - ENDED_MILLIS);
+    series.values().removeIf(one -> one.lastUnixMillis <= unixMillis - IDLE_MILLIS_MAX);
     learnedUnixMillis = unixMillis - 1;
   }
 }

@@ -26,7 +26,7 @@ public final class LogOutage {
   private static final int CONFIRMATIONS = 3;
 
   /** After an outage of this length, missing data may be the reason that a rule has no result. */
-  private static final Duration SUSPECT = Duration.ofSeconds(5);
+  private static final Duration MISSING_DATA_THRESHOLD = Duration.ofSeconds(5);
 
   /** After an outage, exporters need time to retry. */
   private static final Duration CATCH_UP = Duration.ofMinutes(1);
@@ -107,6 +107,6 @@ public final class LogOutage {
   synchronized boolean isDataMissing() {
     return ongoing.isPresent()
         || hasEndedWithin(CATCH_UP)
-        || lease.logUnavailableFor().compareTo(SUSPECT) >= 0;
+        || lease.logUnavailableFor().compareTo(MISSING_DATA_THRESHOLD) >= 0;
   }
 }

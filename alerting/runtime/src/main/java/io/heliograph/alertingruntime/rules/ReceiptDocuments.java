@@ -41,10 +41,10 @@ public final class ReceiptDocuments implements AutoCloseable {
   public static final String KIND = "alert-receipt";
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final Duration PRUNING = Duration.ofHours(1);
+  private static final Duration PRUNE_INTERVAL = Duration.ofHours(1);
 
   /** Longer than the longest rule interval, which is one day. */
-  private static final Duration KEPT = Duration.ofDays(7);
+  private static final Duration RETENTION = Duration.ofDays(7);
 
   /** A fifth of a tenant's document limit. */
   private static final int RECEIPTS_MAX = 2_000;
@@ -59,7 +59,7 @@ public final class ReceiptDocuments implements AutoCloseable {
   private volatile boolean isClosing;
 
   /** This field and the next are confined to the thread. */
-  private Instant pruned = Instant.EPOCH;
+  private Instant lastPrunedAt = Instant.EPOCH;
 
   private boolean isFailing;
 
@@ -119,14 +119,14 @@ public final class ReceiptDocuments implements AutoCloseable {
         var _ = work.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         work.drainPermits();
         isLast = isClosing;
-        look();
+        writeAndPrune();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void look() throws InterruptedException {
+  private void writeAndPrune() throws InterruptedException {
     try {
       for (Map.Entry<Name, Waiting> each : Map.copyOf(waiting).entrySet()) {
         if (each.getValue().epoch == lease.epoch()) {
@@ -135,10 +135,10 @@ public final class ReceiptDocuments implements AutoCloseable {
         waiting.remove(each.getKey(), each.getValue());
       }
       Instant now = clock.instant();
-      if (lease.isHeld() && !isClosing && Intervals.isOver(pruned, PRUNING, now)) {
-        pruned = now;
+      if (lease.isHeld() && !isClosing && Intervals.isOver(lastPrunedAt, PRUNE_INTERVAL, now)) {
+        lastPrunedAt = now;
         for (String tenant : documents.tenants()) {
-          prune(tenant, now.minus(KEPT));
+          prune(tenant, now.minus(RETENTION));
         }
       }
       isFailing = false;
@@ -152,18 +152,18 @@ public final class ReceiptDocuments implements AutoCloseable {
 
   private void write(Name name, @Nullable String json) throws InterruptedException {
     long base = documents.newest(name.tenant, name.key).map(DocumentVersion::version).orElse(0L);
-    ChangeResult verdict =
+    ChangeResult result =
         changes.change(
             name.tenant, new DocumentChange(name.key, base, "", json), UUID.randomUUID());
-    if (verdict instanceof ChangeResult.Conflict) {
+    if (result instanceof ChangeResult.Conflict) {
       // An earlier attempt was applied late.
-      throw Status.ABORTED.withDescription(name.key + ": " + verdict).asRuntimeException();
+      throw Status.ABORTED.withDescription(name.key + ": " + result).asRuntimeException();
     }
-    if (!(verdict instanceof ChangeResult.Done)) {
+    if (!(result instanceof ChangeResult.Done)) {
       log.warn(
           "storing a notification receipt failed; another server may send a duplicate: {}: {}",
           name.tenant,
-          verdict);
+          result);
     }
   }
 

@@ -92,8 +92,8 @@ final class RulePreviews {
       RuleExpression expression, Duration interval, TimeRange range) {
     long start = range.startUnixNanos() / NANOS_PER_MILLI;
     long end = range.endUnixNanos() / NANOS_PER_MILLI;
-    long least = interval.toMillis();
-    long step = least * Math.max(1, Math.ceilDiv(end - start, least * STEPS_MAX));
+    long intervalMillis = interval.toMillis();
+    long step = intervalMillis * Math.max(1, Math.ceilDiv(end - start, intervalMillis * STEPS_MAX));
     // Windows end with the range, so that the preview has all data that the live rule has seen.
     long first =
         expression.language() == Language.PROMQL

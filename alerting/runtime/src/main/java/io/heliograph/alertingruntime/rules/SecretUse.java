@@ -72,9 +72,9 @@ record SecretUse(String url, List<String> credentials, String tokenEndpoint) {
    * query.
    */
   boolean changesDestination(String name, UnaryOperator<String> values) {
-    Optional<String> own = origin(values.apply(name));
+    Optional<String> secretOrigin = origin(values.apply(name));
     String rest = url.startsWith(reference(name)) ? url.substring(reference(name).length()) : "";
-    return own.isPresent() && !(url.startsWith(reference(name)) && rest.matches("(?s)([/?].*)?"));
+    return secretOrigin.isPresent() && !(url.startsWith(reference(name)) && rest.matches("(?s)([/?].*)?"));
   }
 
   /**

@@ -157,12 +157,12 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
         AlertListener alerts = new IncidentAlerts(tenant, incidents, pages, tenantNotifier);
         yield open(tenant, files, common, ports(series, results, alerts), tenantNotifier);
       }
-      case Deployment.Cluster several -> {
+      case Deployment.Cluster cluster -> {
         OutageReceipts receipts =
-            new OutageReceipts(several.receipts().of(tenant), several.lease(), several.outage());
+            new OutageReceipts(cluster.receipts().of(tenant), cluster.lease(), cluster.outage());
         lateWrites.add(receipts::flush);
-        SharedAlerts alerts = new SharedAlerts(tenant, several, receipts, notifier, pages);
-        LeasedResults leased = new LeasedResults(results, series, several.lease());
+        SharedAlerts alerts = new SharedAlerts(tenant, cluster, receipts, notifier, pages);
+        LeasedResults leased = new LeasedResults(results, series, cluster.lease());
         lateWrites.add(leased::writeMissed);
         yield open(
             tenant, files, common.shared(), ports(series, leased, alerts), alerts.notifier());
@@ -210,10 +210,10 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   private void repeat() {
     run(periodicTasks);
     long now = dependencies.clock.millis();
-    if (dependencies.servers instanceof Deployment.Cluster several) {
-      several.outage().check(now).ifPresent(outage -> notifyOutage(outage, now));
+    if (dependencies.servers instanceof Deployment.Cluster cluster) {
+      cluster.outage().check(now).ifPresent(outage -> notifyOutage(outage, now));
       shardOutages
-          .check(dependencies.stores.shards().unready(), several.outage().epoch() != 0, now)
+          .check(dependencies.stores.shards().unready(), cluster.outage().epoch() != 0, now)
           .forEach(outage -> notifyOutage(outage, now));
     }
     tenants.values().forEach(tenant -> tenant.notifier().repeat(now));

@@ -64,13 +64,13 @@ final class WindowedQuery {
     this.threshold = expression.condition().map(Threshold.class::cast);
     this.interval = interval;
     this.shape =
-        isOfSpans()
+        isTraceql()
             ? QueryShape.ofTraceql(expression.text(), interval)
             : QueryShape.ofLogql(expression.text());
     this.groups = new KnownGroups(shape.kind() == QueryShape.Kind.GROUPED_COUNT);
   }
 
-  private boolean isOfSpans() {
+  private boolean isTraceql() {
     return expression.language() == Language.TRACEQL;
   }
 
@@ -96,11 +96,11 @@ final class WindowedQuery {
   /** An evaluation has an alert if any window since the previous evaluation has one. */
   private List<ValueSeries> ofAnyWindow(
       Call call, EvaluationSteps evaluations, Collection<String> warnings) {
-    boolean isDelayed = isOfSpans() || shape.windowMillis() < interval.toMillis() + OVERLAP_MILLIS;
+    boolean isDelayed = isTraceql() || shape.windowMillis() < interval.toMillis() + OVERLAP_MILLIS;
     long delay = isDelayed ? EXPORT_DELAY_MILLIS : 0;
     EvaluationSteps windows = covering(earlier(evaluations, delay));
     List<ValueSeries> values;
-    if (isOfSpans()) {
+    if (isTraceql()) {
       AlertQueries.SpanSeries spans = spans(call, windows, seenFrames, warnings);
       seenFrames = Optional.of(spans.seen());
       values = spans.series();
@@ -181,7 +181,7 @@ final class WindowedQuery {
 
   private List<ValueSeries> values(
       Call call, EvaluationSteps windows, Collection<String> warnings) {
-    return isOfSpans()
+    return isTraceql()
         ? spans(call, windows, Optional.empty(), warnings).series()
         : queries.logql(call, expression.text(), windows, warnings);
   }

@@ -18,14 +18,14 @@ public final class EntryOperations {
   private static final List<String> ENTRY_KINDS = List.of("SPAN_KIND_SERVER", "SPAN_KIND_CONSUMER");
 
   /** Services that have ever had an entry operation. */
-  private final SortedSet<String> entered = new TreeSet<>();
+  private final SortedSet<String> servicesWithEntries = new TreeSet<>();
 
   private final ServiceVersions versions = new ServiceVersions();
 
   public Step step(SeenStep seen) {
     for (Step.Counts counts : seen.counts()) {
       if (ENTRY_KINDS.contains(counts.operation().kind())) {
-        entered.add(counts.operation().service());
+        servicesWithEntries.add(counts.operation().service());
       }
     }
     return new Step(
@@ -40,7 +40,7 @@ public final class EntryOperations {
   private boolean isModelled(Operation operation) {
     return ENTRY_KINDS.contains(operation.kind())
         || operation.role() != Operation.Role.SPANS
-        || !entered.contains(operation.service());
+        || !servicesWithEntries.contains(operation.service());
   }
 
   public ServiceVersions versions() {
@@ -48,8 +48,8 @@ public final class EntryOperations {
   }
 
   public void encode(ByteOutput out) {
-    out.varint(entered.size());
-    entered.forEach(service -> out.string(service));
+    out.varint(servicesWithEntries.size());
+    servicesWithEntries.forEach(service -> out.string(service));
     versions.encode(out);
   }
 
@@ -59,7 +59,7 @@ public final class EntryOperations {
   public static EntryOperations decode(ByteInput in, boolean hasVersionChanges) {
     EntryOperations decoded = new EntryOperations();
     for (int remaining = in.count(); remaining > 0; remaining--) {
-      decoded.entered.add(in.string());
+      decoded.servicesWithEntries.add(in.string());
     }
     decoded.versions.decode(in, hasVersionChanges);
     return decoded;
