@@ -11,7 +11,7 @@ import io.heliograph.wire.trace.SpanView;
 final class DurationSums {
 
   /** Bounds double from half a millisecond to 16.384 s. */
-  private static final long LEAST_BOUND_NANOS = 500_000;
+  private static final long FIRST_BOUND_NANOS = 500_000;
 
   static final int BOUNDS = 16;
 
@@ -25,11 +25,11 @@ final class DurationSums {
 
   /** The upper bound of a bucket, in seconds. */
   static double boundSeconds(int bucket) {
-    return (LEAST_BOUND_NANOS << bucket) / 1e9;
+    return (FIRST_BOUND_NANOS << bucket) / 1e9;
   }
 
   private static int bucketOf(long nanos) {
-    long bounds = (nanos - 1) / LEAST_BOUND_NANOS;
+    long bounds = (nanos - 1) / FIRST_BOUND_NANOS;
     return bounds <= 0 ? 0 : Math.min(BOUNDS, Long.SIZE - Long.numberOfLeadingZeros(bounds));
   }
 

@@ -40,8 +40,8 @@ final class ErrorIntake implements LogVisitor {
   private long receivedUnixNanos;
 
   /** Begins a request. */
-  ErrorIntake into(TenantSteps ofTenant, long received) {
-    steps = ofTenant;
+  ErrorIntake into(TenantSteps tenantSteps, long received) {
+    steps = tenantSteps;
     receivedUnixNanos = received;
     return this;
   }

@@ -26,12 +26,12 @@ final class KeyedSums<T> {
 
   private static final byte[] EMPTY_KEY = new byte[0];
 
-  private final Supplier<T> begin;
+  private final Supplier<T> factory;
   private final BytesDictionary keys = new BytesDictionary();
   private final List<T> sums = new ArrayList<>();
 
-  KeyedSums(Supplier<T> begin) {
-    this.begin = begin;
+  KeyedSums(Supplier<T> factory) {
+    this.factory = factory;
   }
 
   /**
@@ -47,7 +47,7 @@ final class KeyedSums<T> {
               ? keys.add(key.bytes(), 0, key.length())
               : keys.add(EMPTY_KEY, 0, 0);
       if (number == sums.size()) {
-        sums.add(begin.get());
+        sums.add(factory.get());
       }
     }
     return sums.get(number);
@@ -134,7 +134,7 @@ final class KeyedSums<T> {
   }
 
   void decode(ByteInput in, Function<ByteInput, T> decoding) {
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       byte[] key = in.byteString();
       var _ = keys.add(key, 0, key.length);
       sums.add(decoding.apply(in));

@@ -84,10 +84,10 @@ final class KnownKeys {
   }
 
   void decode(ByteInput in, int version) {
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       hashes.add(in.u64());
     }
-    for (int left = version == 1 ? 0 : in.count(); left > 0; left--) {
+    for (int remaining = version == 1 ? 0 : in.count(); remaining > 0; remaining--) {
       counts.put(in.u64(), in.size());
     }
   }

@@ -4,13 +4,13 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 
 /**
- * A count of durations with the sum of their logarithms, which give their geometric mean. Confined
+ * The count of durations and the sum of their logarithms, which together give the geometric mean. Confined
  * to one thread.
  */
 final class LogSums {
 
   /** Shorter durations count as one microsecond, because zero has no logarithm. */
-  private static final long LEAST_NANOS = 1_000;
+  private static final long NANOS_MIN = 1_000;
 
   private static final double QUANTUM = 0x1p-20;
 
@@ -25,7 +25,7 @@ final class LogSums {
    * multiple of 2<sup>-20</sup>, so that sums are exact in any order and on any number of shards.
    */
   static double logMillis(long nanos) {
-    return quantized(StrictMath.log(Math.max(LEAST_NANOS, nanos) / 1e6));
+    return quantized(StrictMath.log(Math.max(NANOS_MIN, nanos) / 1e6));
   }
 
   private static double quantized(double value) {

@@ -48,7 +48,7 @@ final class OperationSums {
     return logMillis;
   }
 
-  /** Empty for spans that are counted from storage, or by an earlier version. */
+  /** Excludes spans that were counted from storage or by an earlier version. */
   ExponentialSums exponential() {
     return exponential;
   }

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class PeerAliases {
 
   /** Above this number, the oldest alias is dropped. */
-  private static final int MAX = 10_000;
+  private static final int ALIASES_MAX = 10_000;
 
   private final LinkedHashMap<CallRoute, Bytes> services = new LinkedHashMap<>();
 
   void learn(CallRoute caller, Bytes service) {
     if (caller.peer().length() > 0 && services.put(caller, service) == null) {
-      if (services.size() > MAX) {
+      if (services.size() > ALIASES_MAX) {
         var _ = services.pollFirstEntry();
       }
     }
@@ -51,7 +51,7 @@ final class PeerAliases {
   }
 
   void decode(ByteInput in) {
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       services.put(CallRoute.decode(in), Bytes.copyOf(in.byteString()));
     }
   }

@@ -79,7 +79,7 @@ final class PointWriter {
     }
   }
 
-  /** Follows the other attributes. */
+  /** Must be written after the other attributes. */
   void statusAttribute(int tag, int status) {
     attribute(tag, "status_code", STATUSES[status]);
   }

@@ -35,9 +35,9 @@ final class ServiceCalls {
     }
     for (CallEnd end : request.ends()) {
       if (end.isCaller()) {
-        takeCaller(end);
+        addCaller(end);
       } else if (!end.isRedundant()) {
-        takeCallee(end);
+        addCallee(end);
       }
     }
     waiting.trim(this::countUnpaired);
@@ -65,7 +65,7 @@ final class ServiceCalls {
     }
   }
 
-  private void takeCaller(CallEnd caller) {
+  private void addCaller(CallEnd caller) {
     if (caller.route().connection() == Connection.DATABASE) {
       countUnpaired(caller);
       return;
@@ -82,7 +82,7 @@ final class ServiceCalls {
     }
   }
 
-  private void takeCallee(CallEnd callee) {
+  private void addCallee(CallEnd callee) {
     if (callee.parent() == CallEnd.NO_PARENT) {
       countUnpaired(callee);
       return;

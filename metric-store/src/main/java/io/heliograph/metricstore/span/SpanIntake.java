@@ -37,13 +37,13 @@ final class SpanIntake implements TraceVisitor {
   private @Nullable OutcomeSums instanceSums;
 
   /** Begins a request. */
-  SpanIntake into(TenantSteps ofTenant, long received) {
-    steps = ofTenant;
+  SpanIntake into(TenantSteps tenantSteps, long received) {
+    steps = tenantSteps;
     receivedUnixNanos = received;
     latestEndUnixNanos = 0;
     tooLate = 0;
     calls.clear();
-    var _ = errors.into(ofTenant, received);
+    var _ = errors.into(tenantSteps, received);
     return this;
   }
 

@@ -54,7 +54,7 @@ public final class SpanShares {
     return shares.build();
   }
 
-  /** Leaves each added point one exemplar: the slowest span, as in {@link DurationSums#compare}. */
+  /** Keeps one exemplar per summed point: the slowest span, as in {@link DurationSums#compare}. */
   public static SeriesPoints withSlowestExemplars(SeriesPoints sums) {
     if (!sums.hasExemplars()) {
       return sums;

@@ -38,7 +38,7 @@ public final class SpanSteps {
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** A tenant's state is dropped after this long without spans. */
-  private static final long QUIET_NANOS = Duration.ofDays(7).toNanos();
+  private static final long IDLE_NANOS = Duration.ofDays(7).toNanos();
 
   /** A time frame that is older than the log's time by more than this is from a corrected clock. */
   private static final long TIME_DELAY_SECONDS = 60;
@@ -94,7 +94,7 @@ public final class SpanSteps {
       version = in.size("version of the span metric steps", VERSION);
     }
     steps.second = in.varint();
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       String tenant = Bytes.copyOf(in.byteString()).utf8();
       TenantSteps ofTenant = TenantSteps.decode(in, version);
       steps.tenants.put(tenant, ofTenant);
@@ -145,7 +145,7 @@ public final class SpanSteps {
     tenants
         .entrySet()
         .removeIf(known -> {
-          boolean isIdle = logUnixNanos - known.getValue().lastSpansUnixNanos() > QUIET_NANOS;
+          boolean isIdle = logUnixNanos - known.getValue().lastSpansUnixNanos() > IDLE_NANOS;
           return isIdle && closedEnds.remove(known.getKey()) != null;
         });
   }

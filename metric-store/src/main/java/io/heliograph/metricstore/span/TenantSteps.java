@@ -17,9 +17,9 @@ final class TenantSteps {
   private static final long LATENESS_NANOS = Duration.ofMinutes(5).toNanos();
 
   /** Known keys are reset at this interval of the log's time, to free unused ones. */
-  private static final long KNOWN_NANOS = Duration.ofHours(2).toNanos();
+  private static final long KEY_RESET_NANOS = Duration.ofHours(2).toNanos();
 
-  /** The furthest ahead of the spans that a log record opens a step. */
+  /** How far ahead of the latest span a log record may open a step. */
   private static final long RECORD_LEAD_NANOS = Duration.ofHours(1).toNanos();
 
   /** The first version of the state with the sums of {@link FeatureMetrics}. */
@@ -66,12 +66,12 @@ final class TenantSteps {
   /** Advances to a new log time. */
   void pass(long unixNanos) {
     if (unixNanos < logUnixNanos) {
-      setBack(unixNanos);
+      rewind(unixNanos);
     }
     if (clockUnixNanos > 0 && unixNanos > logUnixNanos) {
       clockUnixNanos += unixNanos - logUnixNanos;
     }
-    if (Math.floorDiv(unixNanos, KNOWN_NANOS) != Math.floorDiv(logUnixNanos, KNOWN_NANOS)) {
+    if (Math.floorDiv(unixNanos, KEY_RESET_NANOS) != Math.floorDiv(logUnixNanos, KEY_RESET_NANOS)) {
       known.clear();
       knownInstances.clear();
       knownPatterns.clear();
@@ -80,11 +80,11 @@ final class TenantSteps {
   }
 
   /** Reopens the steps after the current one, which a clock that was ahead had closed. */
-  private void setBack(long unixNanos) {
+  private void rewind(long unixNanos) {
     clockUnixNanos = Math.min(clockUnixNanos, unixNanos);
     lastSpansUnixNanos = Math.min(lastSpansUnixNanos, unixNanos);
     // The current step may have been written, and a second point would replace the first.
-    closedEndUnixNanos = Math.min(closedEndUnixNanos, begin(unixNanos) + SpanSteps.STEP_NANOS);
+    closedEndUnixNanos = Math.min(closedEndUnixNanos, stepStart(unixNanos) + SpanSteps.STEP_NANOS);
     latest = null;
   }
 
@@ -113,7 +113,7 @@ final class TenantSteps {
         && endUnixNanos < same.endUnixNanos()) {
       return same;
     }
-    long start = begin(endUnixNanos);
+    long start = stepStart(endUnixNanos);
     if (start < closedEndUnixNanos) {
       if (closedEndUnixNanos - endUnixNanos > LATENESS_NANOS) {
         return null;
@@ -133,7 +133,7 @@ final class TenantSteps {
     return step(unixNanos - clockUnixNanos > RECORD_LEAD_NANOS ? clockUnixNanos : unixNanos);
   }
 
-  private static long begin(long unixNanos) {
+  private static long stepStart(long unixNanos) {
     return Math.floorDiv(unixNanos, SpanSteps.STEP_NANOS) * SpanSteps.STEP_NANOS;
   }
 
@@ -141,11 +141,11 @@ final class TenantSteps {
    * Passes the steps whose grace period is over to the consumer, oldest first, and removes them.
    */
   void close(Consumer<OpenStep> closed) {
-    if (begin(clockUnixNanos) != callsUnixNanos) {
-      callsUnixNanos = begin(clockUnixNanos);
+    if (stepStart(clockUnixNanos) != callsUnixNanos) {
+      callsUnixNanos = stepStart(clockUnixNanos);
       calls.pass();
     }
-    long end = begin(clockUnixNanos - GRACE_NANOS);
+    long end = stepStart(clockUnixNanos - GRACE_NANOS);
     while (!open.isEmpty() && open.firstKey() < end) {
       closed.accept(open.firstEntry().getValue());
       var _ = open.pollFirstEntry();
@@ -186,7 +186,7 @@ final class TenantSteps {
       steps.knownInstances.decode(in, version);
       steps.knownPatterns.decode(in, version);
     }
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       OpenStep step = OpenStep.decode(in, version >= WITH_FEATURES);
       steps.open.put(step.startUnixNanos(), step);
     }

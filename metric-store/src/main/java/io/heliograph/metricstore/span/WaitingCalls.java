@@ -17,7 +17,7 @@ final class WaitingCalls {
   /** The maximum number of unpaired ends, of about 130 bytes each. */
   static final int UNPAIRED_MAX = 250_000;
 
-  /** The maximum size of each table of spans that are kept for a relative that is rare. */
+  /** The maximum size of {@link #consumed} and of {@link #children}, whose entries rarely match. */
   private static final int KEPT_MAX = 50_000;
 
   private final WaitingEnds callers = new WaitingEnds(CallEnd::span);
@@ -47,9 +47,9 @@ final class WaitingCalls {
   }
 
   /** Enforces the limits, and passes the unpaired ends that expire early to the consumer. */
-  void trim(Consumer<CallEnd> alone) {
+  void trim(Consumer<CallEnd> onUnpaired) {
     while (callers.size() + callees.size() > UNPAIRED_MAX) {
-      (callers.size() >= callees.size() ? callers : callees).removeOldest().forEach(alone);
+      (callers.size() >= callees.size() ? callers : callees).removeOldest().forEach(onUnpaired);
     }
     for (WaitingEnds kept : List.of(consumed, children)) {
       while (kept.size() > KEPT_MAX) {
@@ -64,9 +64,9 @@ final class WaitingCalls {
   }
 
   /** Advances by ten seconds, and passes the unpaired ends that expire to the consumer. */
-  void pass(Consumer<CallEnd> alone) {
-    callers.pass(alone);
-    callees.pass(alone);
+  void pass(Consumer<CallEnd> onUnpaired) {
+    callers.pass(onUnpaired);
+    callees.pass(onUnpaired);
     consumed.pass(_ -> {});
     children.pass(_ -> {});
   }
@@ -82,7 +82,7 @@ final class WaitingCalls {
   void decodeVersion1(ByteInput in) {
     for (int interval = 0; interval < 2; interval++) {
       pass(_ -> {});
-      for (int left = in.count(); left > 0; left--) {
+      for (int remaining = in.count(); remaining > 0; remaining--) {
         CallEnd end = CallEnd.decodeVersion1(in);
         (end.isCaller() ? callers : callees).add(end);
       }

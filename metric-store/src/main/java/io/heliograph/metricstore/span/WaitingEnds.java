@@ -87,10 +87,10 @@ final class WaitingEnds {
 
   /** Begins the next interval, and passes the expired ends to the consumer. */
   void pass(Consumer<CallEnd> expired) {
-    Map<Long, List<CallEnd>> gone = older;
+    Map<Long, List<CallEnd>> expiring = older;
     older = newer;
     newer = new LinkedHashMap<>();
-    for (List<CallEnd> ends : gone.values()) {
+    for (List<CallEnd> ends : expiring.values()) {
       size -= ends.size();
       ends.forEach(expired);
     }
@@ -118,7 +118,7 @@ final class WaitingEnds {
     List<CallRoute> routes = new ArrayList<>();
     for (int interval = 0; interval < 2; interval++) {
       pass(_ -> {});
-      for (int left = in.count(); left > 0; left--) {
+      for (int remaining = in.count(); remaining > 0; remaining--) {
         int route = in.size("route", routes.size());
         if (route == routes.size()) {
           routes.add(CallRoute.decode(in));

@@ -100,7 +100,7 @@ public final class BlockCatalog implements AutoCloseable {
       DurableFiles.createDirectories(directory);
       ManifestFile manifestFile = new ManifestFile(directory);
       Manifest manifest = read(directory, manifestFile);
-      warnOfSmallerHeap(manifest.log().series(), capacity);
+      warnIfHeapShrank(manifest.log().series(), capacity);
       BlockCatalog catalog = new BlockCatalog(directory, manifestFile, manifest, objects, capacity);
       catalog.tenants.putAll(BlockLoader.load(directory, manifest, objects));
       try {
@@ -116,7 +116,7 @@ public final class BlockCatalog implements AutoCloseable {
   }
 
   /** Committed series must be loaded whatever the limit is, and an OOM exit would not say why. */
-  private static void warnOfSmallerHeap(SeriesBudget budget, SeriesCapacity own) {
+  private static void warnIfHeapShrank(SeriesBudget budget, SeriesCapacity own) {
     if (!budget.servers().isEmpty() && budget.announced().ofHeap() > 2L * own.ofHeap()) {
       LOG.warn(
           "the metric store last ran with a much larger heap. If this start runs out of memory,"
@@ -163,15 +163,15 @@ public final class BlockCatalog implements AutoCloseable {
   }
 
   private void deleteLeftovers(Manifest manifest) throws IOException {
-    Set<Path> named = new HashSet<>();
+    Set<Path> listed = new HashSet<>();
     for (BlockEntry entry : manifest.blocks()) {
-      named.add(TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName()));
+      listed.add(TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName()));
     }
     List<Path> leftovers = new ArrayList<>();
     try (DirectoryStream<Path> subdirectories = Files.newDirectoryStream(directory)) {
       for (Path subdirectory : subdirectories) {
         if (Files.isDirectory(subdirectory)) {
-          addLeftovers(subdirectory, named, leftovers);
+          addLeftovers(subdirectory, listed, leftovers);
         }
       }
     }
@@ -180,14 +180,14 @@ public final class BlockCatalog implements AutoCloseable {
     }
   }
 
-  private static void addLeftovers(Path subdirectory, Set<Path> named, List<Path> leftovers)
+  private static void addLeftovers(Path subdirectory, Set<Path> listed, List<Path> leftovers)
       throws IOException {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(subdirectory)) {
       for (Path file : files) {
         String name = file.getFileName().toString();
         boolean isStoreFile =
             BlockEntry.isBlockFile(name) || name.endsWith(DurableFiles.TEMPORARY_SUFFIX);
-        if (isStoreFile && !named.contains(file)) {
+        if (isStoreFile && !listed.contains(file)) {
           leftovers.add(file);
         }
       }
@@ -240,7 +240,7 @@ public final class BlockCatalog implements AutoCloseable {
     return weight > seriesOfHeap() * 3L / 2;
   }
 
-  /** The last window of the log's time for whose start all merges are complete; 0 if none. */
+  /** The last window of the log's time whose due merges are all complete; 0 if none. */
   long settledWindow() {
     return settledWindow;
   }

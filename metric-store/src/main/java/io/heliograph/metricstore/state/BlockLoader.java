@@ -77,7 +77,7 @@ final class BlockLoader {
     }
     List<BlockEntry> inOrder =
         manifest.blocks().stream()
-            .map(this::asOfNow)
+            .map(this::reopenIfUncommitted)
             .sorted(Comparator.comparingLong(BlockEntry::sequence))
             .toList();
     for (BlockEntry entry : inOrder) {
@@ -99,7 +99,7 @@ final class BlockLoader {
   }
 
   /** Reopens a range that ends after the committed position: its last frames will be replayed. */
-  private BlockEntry asOfNow(BlockEntry entry) {
+  private BlockEntry reopenIfUncommitted(BlockEntry entry) {
     FrameRange frames = entry.frames();
     long end = manifest.log().positions().getOrDefault(frames.partition(), 0L);
     return frames.to() > end ? entry.of(frames.endingAt(Long.MAX_VALUE)) : entry;

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record BlockSeries(OpenBlock block, Optional<Generation> generation) {
 
-  private static final int AT_ONCE = 1 << 12;
+  private static final int BATCH_SERIES = 1 << 12;
 
   /** Receives a series with the time range of its points in the block. */
   @FunctionalInterface
@@ -54,10 +54,10 @@ public record BlockSeries(OpenBlock block, Optional<Generation> generation) {
   /** Visits the series whose definition is known. Returns false if the visitor stopped early. */
   public boolean forEach(Visitor visitor) {
     BlockIndex rows = block.reader().index();
-    for (int from = 0; from < rows.seriesCount(); from += AT_ONCE) {
+    for (int from = 0; from < rows.seriesCount(); from += BATCH_SERIES) {
       lock();
       try {
-        if (!forEach(rows, from, Math.min(from + AT_ONCE, rows.seriesCount()), visitor)) {
+        if (!forEach(rows, from, Math.min(from + BATCH_SERIES, rows.seriesCount()), visitor)) {
           return false;
         }
       } finally {

@@ -23,7 +23,7 @@ final class BlockSnapshot implements StoreSnapshot {
   private final Path directory;
   private final FileLinks links;
   private final Set<Path> linked = new HashSet<>();
-  private final Set<Path> named = new HashSet<>();
+  private final Set<Path> listed = new HashSet<>();
 
   BlockSnapshot(Path directory, FileLinks links) {
     this.directory = directory;
@@ -32,14 +32,14 @@ final class BlockSnapshot implements StoreSnapshot {
 
   @Override
   public void prepare() throws IOException {
-    named.clear();
+    listed.clear();
     links.linkIfPresent(new ManifestFile(directory).path());
     for (BlockEntry entry : new ManifestFile(links.linkOf(directory)).read().blocks()) {
       Path block = TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName());
       if (entry.isCorrupt()) {
         throw new CorruptFileException(block, 0, "corrupt block quarantined");
       }
-      named.add(block);
+      listed.add(block);
       if (linked.contains(block) && Files.exists(block) && !links.isCurrent(block)) {
         // A stub has replaced the block, and this manifest may rely on that.
         linked.remove(block);
@@ -48,7 +48,7 @@ final class BlockSnapshot implements StoreSnapshot {
         linked.add(block);
       }
     }
-    for (Path block : named) {
+    for (Path block : listed) {
       if (!linked.contains(block)) {
         throw new NoSuchFileException(block.toString());
       }
@@ -58,7 +58,7 @@ final class BlockSnapshot implements StoreSnapshot {
   @Override
   public void finish() throws IOException {
     for (Path block : linked) {
-      if (!named.contains(block)) {
+      if (!listed.contains(block)) {
         links.discard(block);
       }
     }

@@ -59,22 +59,22 @@ final class ExpiredBlocks {
     dropOld(tenant, candidates, logUnixNanos);
   }
 
-  private long leastTime(Tenant tenant, long logUnixNanos) {
+  private long expiryTime(Tenant tenant, long logUnixNanos) {
     return guard.limit(logUnixNanos) - retention.ageOf(tenant.name()).toNanos();
   }
 
   private Predicate<OpenBlock> isOld(Tenant tenant, long logUnixNanos) {
-    long leastTime = leastTime(tenant, logUnixNanos);
-    return block -> block.entry().greatestTimeUnixNanos() < leastTime;
+    long expiryTime = expiryTime(tenant, logUnixNanos);
+    return block -> block.entry().greatestTimeUnixNanos() < expiryTime;
   }
 
   /** Drops the candidates and quarantined blocks whose points have all expired at a given time. */
   void dropOld(Tenant tenant, List<OpenBlock> candidates, long logUnixNanos) {
-    long leastTime = leastTime(tenant, logUnixNanos);
+    long expiryTime = expiryTime(tenant, logUnixNanos);
     List<OpenBlock> old = candidates.stream().filter(isOld(tenant, logUnixNanos)).toList();
     List<BlockEntry> corrupt =
         tenant.view().corrupt().stream()
-            .filter(entry -> entry.greatestTimeUnixNanos() < leastTime)
+            .filter(entry -> entry.greatestTimeUnixNanos() < expiryTime)
             .toList();
     if (!old.isEmpty() || !corrupt.isEmpty()) {
       catalog.commit(tenant, view -> view.withReplaced(old, List.of()).withoutCorrupt(corrupt));
@@ -145,15 +145,15 @@ final class ExpiredBlocks {
 
   /** Whether a size limit is exceeded if the increments of open generations count too. */
   boolean isOverBudgetWithIncrements() {
-    long ofAll = 0;
+    long totalBytes = 0;
     for (Tenant tenant : catalog.tenants()) {
       long bytes = tenant.view().blocks().mapToLong(block -> block.entry().sizeBytes()).sum();
       if (bytes > retention.sizeBytesOf(tenant.name())) {
         return true;
       }
-      ofAll += bytes;
+      totalBytes += bytes;
     }
-    return ofAll > retention.sizeBytes();
+    return totalBytes > retention.sizeBytes();
   }
 
   /** Selects the oldest blocks to drop until the tenants' remaining blocks fit the limit. */

@@ -26,14 +26,14 @@ public record OpenBlock(BlockEntry entry, BlockReader reader) {
    */
   static BlockReader open(Path directory, BlockEntry entry, RemoteObjects objects) {
     BlockReader reader = openAny(directory, entry, objects);
-    if (reader.remote().isPresent() ? isCopy(reader.summary(), entry) : isNamed(reader, entry)) {
+    if (reader.remote().isPresent() ? isCopy(reader.summary(), entry) : matchesEntry(reader, entry)) {
       return reader;
     }
     reader.release();
     throw new CorruptFileException(reader.path(), 0, "header does not match the manifest");
   }
 
-  private static boolean isNamed(BlockReader reader, BlockEntry entry) {
+  private static boolean matchesEntry(BlockReader reader, BlockEntry entry) {
     OpenBlock found =
         of(entry.tenant(), entry.file(), reader, entry.frames())
             .of(entry.generation(), entry.rank());
@@ -42,14 +42,14 @@ public record OpenBlock(BlockEntry entry, BlockReader reader) {
 
   /** Whether a sealed block can be a copy of an entry's block, possibly without deleted points. */
   static boolean isCopy(BlockSummary copy, BlockEntry entry) {
-    long least = copy.leastTimeUnixNanos();
-    long greatest = copy.greatestTimeUnixNanos();
+    long minTime = copy.leastTimeUnixNanos();
+    long maxTime = copy.greatestTimeUnixNanos();
     return entry.kind() == BlockKind.SEALED
         && (copy.pointCount() == entry.pointCount()
-            ? least == entry.leastTimeUnixNanos() && greatest == entry.greatestTimeUnixNanos()
+            ? minTime == entry.leastTimeUnixNanos() && maxTime == entry.greatestTimeUnixNanos()
             : copy.pointCount() < entry.pointCount()
-                && least >= entry.leastTimeUnixNanos()
-                && greatest <= entry.greatestTimeUnixNanos());
+                && minTime >= entry.leastTimeUnixNanos()
+                && maxTime <= entry.greatestTimeUnixNanos());
   }
 
   /** Opens a block file even if its header does not match the manifest. */

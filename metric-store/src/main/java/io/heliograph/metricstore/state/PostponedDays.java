@@ -23,7 +23,7 @@ final class PostponedDays {
   private static final Logger LOG = LoggerFactory.getLogger(PostponedDays.class);
 
   /** Limits failures per run, because each may wait for a timeout and delays sealing. */
-  private static final int FAILURES_OF_A_RUN_MAX = 3;
+  private static final int FAILURES_PER_RUN_MAX = 3;
 
   private final BlockCatalog catalog;
   private final BlockMerges merges;
@@ -58,7 +58,7 @@ final class PostponedDays {
       Optional<Tenant> tenant = catalog.tenant(day.getKey().tenant());
       if (tenant.isEmpty() || blocks(tenant.get(), day.getKey()).isEmpty()) {
         catalog.resume(day.getKey());
-      } else if (failures < FAILURES_OF_A_RUN_MAX) {
+      } else if (failures < FAILURES_PER_RUN_MAX) {
         attempt(tenant.get(), day.getKey(), window, deletionsWindow);
       }
     }
@@ -102,9 +102,9 @@ final class PostponedDays {
     for (long window = firstWindow(day); window <= last; window++) {
       applyDeletions(tenant, day, window - 1);
       expired.dropOld(tenant, sealedBy(tenant, day, window, last).blocks(), Windows.begin(window));
-      DayBlocks then = sealedBy(tenant, day, window, last);
-      if (then.isWorthMerging(window)) {
-        merges.mergeDay(tenant, then, window - 1);
+      DayBlocks sealedBlocks = sealedBy(tenant, day, window, last);
+      if (sealedBlocks.isWorthMerging(window)) {
+        merges.mergeDay(tenant, sealedBlocks, window - 1);
       }
       catalog.postpone(day, window + 1);
     }

@@ -33,7 +33,7 @@ public final class AppliedLog {
    * @param end offset after the last frame
    * @param reason the warning on results until that offset is reached
    */
-  private record Awaited(long end, String reason) {}
+  private record Backlog(long end, String reason) {}
 
   private final int maxTenants;
   private final Retention retention;
@@ -45,7 +45,7 @@ public final class AppliedLog {
   /** By partition, the offset at which the store started, if it had no log before. */
   private final Map<Integer, Long> firstOffsets = new ConcurrentHashMap<>();
 
-  private final Map<Integer, Awaited> awaited = new ConcurrentHashMap<>();
+  private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
   private volatile ConsumerLogState log;
   private volatile SpanSteps spans;
   private volatile SeriesBudget series;
@@ -165,9 +165,9 @@ public final class AppliedLog {
   public void advance(int partition, long end) {
     hasChanges |= end > offset(partition);
     offsets.merge(partition, end, Math::max);
-    Awaited waited = awaited.get(partition);
-    if (waited != null && end >= waited.end) {
-      awaited.remove(partition, waited);
+    Backlog backlog = backlogs.get(partition);
+    if (backlog != null && end >= backlog.end) {
+      backlogs.remove(partition, backlog);
     }
   }
 
@@ -214,7 +214,7 @@ public final class AppliedLog {
   /** Flags results as incomplete until an offset is reached. */
   public void await(int partition, long end, String reason) {
     if (end > offset(partition)) {
-      awaited.put(partition, new Awaited(end, reason));
+      backlogs.put(partition, new Backlog(end, reason));
     }
   }
 
@@ -224,7 +224,7 @@ public final class AppliedLog {
    */
   public List<String> gapWarnings(long startUnixNanos, long endUnixNanos) {
     List<String> gapWarnings = new ArrayList<>(log.missing(startUnixNanos, endUnixNanos));
-    awaited.values().forEach(waited -> gapWarnings.add(waited.reason));
+    backlogs.values().forEach(backlog -> gapWarnings.add(backlog.reason));
     return gapWarnings;
   }
 }

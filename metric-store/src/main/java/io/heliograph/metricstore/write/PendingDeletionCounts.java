@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 final class PendingDeletionCounts {
 
   /** Limits failures per run, because each may wait for a timeout and delays compaction. */
-  private static final int FAILURES_OF_A_RUN_MAX = 3;
+  private static final int FAILURES_PER_RUN_MAX = 3;
 
   private record Waiting(SeriesCount count, Consumer<DeletedSeries> outcome) {}
 
@@ -41,7 +41,7 @@ final class PendingDeletionCounts {
   void run() {
     hasUntried = false;
     int failures = 0;
-    for (int left = waiting.size(); left > 0 && failures < FAILURES_OF_A_RUN_MAX; left--) {
+    for (int remaining = waiting.size(); remaining > 0 && failures < FAILURES_PER_RUN_MAX; remaining--) {
       Waiting next = waiting.remove();
       next.count().countEvicted();
       if (next.count().isDone()) {

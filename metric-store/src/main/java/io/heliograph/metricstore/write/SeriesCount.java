@@ -52,16 +52,16 @@ public final class SeriesCount {
    * Counts a block's series now.
    *
    * @param earlier earlier deletions that are not yet applied to the block
-   * @param hit receives the numbers of the affected series
+   * @param affected receives the numbers of the affected series
    */
-  void add(BlockSeries block, List<PointDeletion> earlier, IntConsumer hit) {
+  void add(BlockSeries block, List<PointDeletion> earlier, IntConsumer affected) {
     DeletedPoints before = block.deletedBy(earlier);
     DeletedPoints now = block.deletedBy(List.of(deletion));
     boolean ignored =
         block.forEach((index, series, first, last) -> {
           if (now.hits(series, first, last) && !before.hasAll(series, first, last)) {
             distinct.add(index, series);
-            hit.accept(series);
+            affected.accept(series);
           }
           return true;
         });
@@ -86,7 +86,7 @@ public final class SeriesCount {
 
   /** Returns false if the block must be retried. */
   private boolean count(Evicted block) {
-    BlockSeries series = asOfNow(block.series());
+    BlockSeries series = refresh(block.series());
     BlockReader reader = series.block().reader();
     try {
       add(series, block.earlier(), number -> {});
@@ -103,14 +103,14 @@ public final class SeriesCount {
   }
 
   /** Looks the block up again, because its stub may refer to another object by now. */
-  private BlockSeries asOfNow(BlockSeries then) {
-    if (!then.block().reader().isClosed()) {
-      return then;
+  private BlockSeries refresh(BlockSeries original) {
+    if (!original.block().reader().isClosed()) {
+      return original;
     }
     return tenant.view().series().stream()
-        .filter(now -> now.block().entry().file() == then.block().entry().file())
+        .filter(now -> now.block().entry().file() == original.block().entry().file())
         .findAny()
-        .orElse(then);
+        .orElse(original);
   }
 
   /** The count so far. */

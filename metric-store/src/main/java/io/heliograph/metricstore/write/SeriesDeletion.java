@@ -26,7 +26,7 @@ public final class SeriesDeletion {
   private final PointDeletion deletion;
 
   /** The series that lose points, by unsealed generation. */
-  private final Map<Generation, BitSet> hit = new HashMap<>();
+  private final Map<Generation, BitSet> affected = new HashMap<>();
 
   public SeriesDeletion(Tenant tenant, PointDeletion deletion) {
     this.tenant = tenant;
@@ -54,7 +54,7 @@ public final class SeriesDeletion {
   }
 
   private SeriesCount find(TenantView view) {
-    hit.clear();
+    affected.clear();
     SeriesCount count = new SeriesCount(tenant, deletion);
     view.corrupt().stream()
         .filter(entry -> entry.overlaps(deletion.startUnixNanos(), deletion.endUnixNanos()))
@@ -86,27 +86,27 @@ public final class SeriesDeletion {
     BitSet ofGeneration =
         block
             .generation()
-            .map(generation -> hit.computeIfAbsent(generation, absent -> new BitSet()))
+            .map(generation -> affected.computeIfAbsent(generation, absent -> new BitSet()))
             .orElseGet(BitSet::new);
     count.add(block, view.deletionsOf(block.block()), ofGeneration::set);
   }
 
   /** Shrinks the series' time ranges, so that they are not listed for times without points. */
   private boolean retime(TenantView view) {
-    hit.forEach((generation, series) -> {
-      long[] least = new long[series.length()];
-      long[] greatest = new long[series.length()];
-      Arrays.fill(least, Long.MAX_VALUE);
-      Arrays.fill(greatest, Long.MIN_VALUE);
+    affected.forEach((generation, series) -> {
+      long[] minTimes = new long[series.length()];
+      long[] maxTimes = new long[series.length()];
+      Arrays.fill(minTimes, Long.MAX_VALUE);
+      Arrays.fill(maxTimes, Long.MIN_VALUE);
       for (BlockSeries block : view.series()) {
         if (block.generation().filter(generation::equals).isPresent()) {
-          widen(series, block, block.deletedBy(view.deletionsOf(block.block())), least, greatest);
+          widen(series, block, block.deletedBy(view.deletionsOf(block.block())), minTimes, maxTimes);
         }
       }
       generation.retime(
           series,
-          least,
-          greatest,
+          minTimes,
+          maxTimes,
           () ->
               tenant.view().generations().stream()
                   .filter(each -> each.generation() == generation)
@@ -116,12 +116,12 @@ public final class SeriesDeletion {
   }
 
   private static void widen(
-      BitSet ofThese, BlockSeries block, DeletedPoints deleted, long[] least, long[] greatest) {
+      BitSet selected, BlockSeries block, DeletedPoints deleted, long[] minTimes, long[] maxTimes) {
     boolean ignored =
         block.forEach((index, series, first, last) -> {
-          if (ofThese.get(series) && !deleted.hasAll(series, first, last)) {
-            least[series] = Math.min(least[series], first);
-            greatest[series] = Math.max(greatest[series], last);
+          if (selected.get(series) && !deleted.hasAll(series, first, last)) {
+            minTimes[series] = Math.min(minTimes[series], first);
+            maxTimes[series] = Math.max(maxTimes[series], last);
           }
           return true;
         });

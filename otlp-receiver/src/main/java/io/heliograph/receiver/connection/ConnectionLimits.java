@@ -16,10 +16,10 @@ public record ConnectionLimits(
   private static final int MAX_CONNECTIONS = 10_000;
 
   /** A client needs only one round trip. */
-  private static final Duration MOST_FOR_FIRST_BYTES = Duration.ofSeconds(10);
+  private static final Duration FIRST_BYTES_TIMEOUT_MAX = Duration.ofSeconds(10);
 
   /**
-   * The idle timeout in request timeouts. Keeps the connection of an exporter that sends about once
+   * The idle timeout, as a multiple of the request timeout. Keeps the connection of an exporter that sends about once
    * per request timeout.
    */
   private static final int IDLE_REQUEST_TIMEOUTS = 3;
@@ -50,7 +50,7 @@ public record ConnectionLimits(
    */
   public static ConnectionLimits forRequestTimeout(Duration requestTimeout) {
     Duration firstBytes =
-        requestTimeout.compareTo(MOST_FOR_FIRST_BYTES) < 0 ? requestTimeout : MOST_FOR_FIRST_BYTES;
+        requestTimeout.compareTo(FIRST_BYTES_TIMEOUT_MAX) < 0 ? requestTimeout : FIRST_BYTES_TIMEOUT_MAX;
     return new ConnectionLimits(
         MAX_CONNECTIONS, firstBytes, requestTimeout.multipliedBy(IDLE_REQUEST_TIMEOUTS));
   }

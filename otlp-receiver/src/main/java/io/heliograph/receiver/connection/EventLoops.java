@@ -38,11 +38,11 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup {
   /**
    * Starts event loops with custom threads.
    *
-   * @param change wraps the default thread factory
+   * @param decorator wraps the default thread factory
    */
   public static EventLoopGroup start(
-      int threads, String name, UnaryOperator<ThreadFactory> change) {
-    return new EventLoops(threads, change.apply(new DefaultThreadFactory(name, true)));
+      int threads, String name, UnaryOperator<ThreadFactory> decorator) {
+    return new EventLoops(threads, decorator.apply(new DefaultThreadFactory(name, true)));
   }
 
   private static IoHandlerFactory ioHandlers() {

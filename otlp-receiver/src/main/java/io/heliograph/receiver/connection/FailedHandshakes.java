@@ -27,7 +27,7 @@ public final class FailedHandshakes {
 
   /** Installs the handler. Called for each new connection. */
   public void watch(ChannelPipeline pipeline) {
-    pipeline.addFirst(new AfterTls(new Watch()));
+    pipeline.addFirst(new AfterTls(new HandshakeHandler()));
   }
 
   private void report(Channel channel, Throwable cause) {
@@ -48,7 +48,7 @@ public final class FailedHandshakes {
     }
   }
 
-  private final class Watch extends ChannelInboundHandlerAdapter {
+  private final class HandshakeHandler extends ChannelInboundHandlerAdapter {
 
     private boolean hasFailed;
 

@@ -23,15 +23,15 @@ public final class FirstBytesDeadline extends ChannelInboundHandlerAdapter {
   /** The length of HTTP/2's connection preface. A client may then idle before its first call. */
   public static final int HTTP2_BYTES = 24;
 
-  private final int leastBytes;
+  private final int minBytes;
   private final Duration timeout;
   private @Nullable ScheduledFuture<?> deadline;
 
   /**
-   * @param leastBytes the number of bytes that must arrive within {@code timeout}
+   * @param minBytes the number of bytes that must arrive within {@code timeout}
    */
-  public FirstBytesDeadline(int leastBytes, Duration timeout) {
-    this.leastBytes = leastBytes;
+  public FirstBytesDeadline(int minBytes, Duration timeout) {
+    this.minBytes = minBytes;
     this.timeout = timeout;
   }
 
@@ -43,7 +43,7 @@ public final class FirstBytesDeadline extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    context.pipeline().addAfter(context.name(), null, new AfterTls(new Count()));
+    context.pipeline().addAfter(context.name(), null, new AfterTls(new ByteCounter()));
     if (context.channel().isRegistered()) {
       start(context);
     }
@@ -77,7 +77,7 @@ public final class FirstBytesDeadline extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private final class Count extends ChannelInboundHandlerAdapter {
+  private final class ByteCounter extends ChannelInboundHandlerAdapter {
 
     private long receivedBytes;
 
@@ -85,7 +85,7 @@ public final class FirstBytesDeadline extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
       if (message instanceof ByteBuf bytes) {
         receivedBytes += bytes.readableBytes();
-        if (receivedBytes >= leastBytes) {
+        if (receivedBytes >= minBytes) {
           context.pipeline().remove(FirstBytesDeadline.this).remove(this);
         }
       }

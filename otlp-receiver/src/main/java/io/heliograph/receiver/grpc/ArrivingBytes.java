@@ -30,12 +30,12 @@ final class ArrivingBytes extends ServerStreamTracer {
     this.memory = memory;
   }
 
-  /** Counts the messages of the methods of {@code ofPackage}; other messages are small. */
-  static Factory tracers(InFlightBytes inFlight, String ofPackage) {
+  /** Counts the messages of the methods of {@code packagePrefix}; other messages are small. */
+  static Factory tracers(InFlightBytes inFlight, String packagePrefix) {
     return new Factory() {
       @Override
       public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
-        return fullMethodName.startsWith(ofPackage)
+        return fullMethodName.startsWith(packagePrefix)
             ? new ArrivingBytes(new RequestMemory(inFlight))
             : new ServerStreamTracer() {};
       }

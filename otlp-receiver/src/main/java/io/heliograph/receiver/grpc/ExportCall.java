@@ -40,7 +40,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
   private final Signal signal;
   private final String tenant;
   private final Ingestion ingestion;
-  private final RequestTimeouts arrivals;
+  private final RequestTimeouts timeouts;
   private final Executor workers;
   private final long startNanos = System.nanoTime();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -52,21 +52,21 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
       Signal signal,
       String tenant,
       Ingestion ingestion,
-      RequestTimeouts arrivals,
+      RequestTimeouts timeouts,
       Executor workers) {
     this.call = call;
     this.signal = signal;
     this.tenant = tenant;
     this.ingestion = ingestion;
-    this.arrivals = arrivals;
+    this.timeouts = timeouts;
     this.workers = workers;
   }
 
   /** Starts receiving the request. */
   ExportCall start() {
-    arrivals.add(this);
-    ArrivingBytes.current().setCallbacks(this::rejectOverloaded, this::noteTooLarge);
-    ingestion.inFlight().line().enter(() -> call.request(2), arrivals.timer());
+    timeouts.add(this);
+    ArrivingBytes.current().setCallbacks(this::rejectOverloaded, this::recordTooLarge);
+    ingestion.inFlight().line().enter(() -> call.request(2), timeouts.timer());
     return this;
   }
 
@@ -81,18 +81,18 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
   }
 
   private void rejectOverloaded() {
-    ingestion.rejectOverloaded(nothing(), this::respond);
+    ingestion.rejectOverloaded(emptyRequest(), this::respond);
   }
 
   /** Records an oversized request, to which grpc-java has already responded. */
-  private void noteTooLarge() {
+  private void recordTooLarge() {
     if (closed.compareAndSet(false, true)) {
-      ingestion.rejectTooLarge(nothing(), outcome -> {});
+      ingestion.rejectTooLarge(emptyRequest(), outcome -> {});
     }
   }
 
   /** An empty request, for reporting a rejection before the message was read. */
-  private IngestRequest nothing() {
+  private IngestRequest emptyRequest() {
     RequestBuffer empty = new RequestBuffer(ingestion.inFlight(), ingestion.limits().maxBytes());
     return new IngestRequest(signal, tenant, empty, PeerNames.of(call), "grpc");
   }
@@ -110,7 +110,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
 
   @Override
   public void onHalfClose() {
-    arrivals.remove(this);
+    timeouts.remove(this);
     RawRequest message = request;
     if (closed.get()) {
       return;
@@ -152,7 +152,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
   }
 
   private void end() {
-    arrivals.remove(this);
+    timeouts.remove(this);
     closed.set(true);
     RawRequest message = request;
     if (message != null && !isForwarded) {

@@ -52,7 +52,7 @@ public final class GrpcIngestServer implements AutoCloseable {
   private static final int FLOW_CONTROL_WINDOW_BYTES = 1 << 20;
 
   private static final Duration MAX_CONNECTION_AGE_GRACE = Duration.ofSeconds(30);
-  private static final Duration LEAST_KEEPALIVE_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration MIN_KEEPALIVE_INTERVAL = Duration.ofSeconds(10);
 
   /** The interval of keepalive pings. NATs drop idle connections after a few minutes. */
   private static final Duration KEEPALIVE = Duration.ofMinutes(1);
@@ -107,20 +107,20 @@ public final class GrpcIngestServer implements AutoCloseable {
             .maxConnectionAgeGrace(MAX_CONNECTION_AGE_GRACE.toSeconds(), TimeUnit.SECONDS)
             .maxConnectionIdle(connections.idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
             .keepAliveTime(KEEPALIVE.toSeconds(), TimeUnit.SECONDS)
-            .permitKeepAliveTime(LEAST_KEEPALIVE_INTERVAL.toSeconds(), TimeUnit.SECONDS)
+            .permitKeepAliveTime(MIN_KEEPALIVE_INTERVAL.toSeconds(), TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
             .addService(health.getHealthService())
             .addService(ProtoReflectionServiceV1.newInstance())
             .addService(alphaReflection());
     guard.protect(builder);
-    RequestTimeouts arrivals = RequestTimeouts.start(timer, ingestion.limits().timeout());
+    RequestTimeouts timeouts = RequestTimeouts.start(timer, ingestion.limits().timeout());
     for (Signal signal : Signal.values()) {
       builder.addService(
           exportService(
               signal,
               ingestion,
               (call, tenant) ->
-                  new ExportCall(call, signal, tenant, ingestion, arrivals, workers).start()));
+                  new ExportCall(call, signal, tenant, ingestion, timeouts, workers).start()));
     }
     Server server = builder.build().start();
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
@@ -141,7 +141,7 @@ public final class GrpcIngestServer implements AutoCloseable {
   }
 
   private static ServerServiceDefinition exportService(
-      Signal signal, Ingestion ingestion, Calls calls) {
+      Signal signal, Ingestion ingestion, CallFactory calls) {
     ServiceDescriptor generated = generated(signal);
     MethodDescriptor<?, ?> export = generated.getMethods().iterator().next();
     MethodDescriptor<RawRequest, byte[]> raw =
@@ -172,12 +172,12 @@ public final class GrpcIngestServer implements AutoCloseable {
     };
   }
 
-  private interface Calls {
+  private interface CallFactory {
     ServerCall.Listener<RawRequest> start(ServerCall<RawRequest, byte[]> call, String tenant);
   }
 
   private static ServerCall.Listener<RawRequest> start(
-      ServerCall<RawRequest, byte[]> call, Metadata headers, Calls calls) {
+      ServerCall<RawRequest, byte[]> call, Metadata headers, CallFactory calls) {
     Optional<String> header = Optional.ofNullable(headers.get(TENANT));
     Optional<String> tenant = Tenants.ofHeader(header);
     if (tenant.isEmpty()) {

@@ -33,11 +33,11 @@ final class RequestTimeouts {
    * @param timeout the time in which a request must arrive completely
    */
   static RequestTimeouts start(ScheduledExecutorService timer, Duration timeout) {
-    RequestTimeouts watch = new RequestTimeouts(timer, timeout);
-    long everyNanos = Math.max(1, timeout.toNanos() / CHECKS_PER_TIMEOUT);
+    RequestTimeouts timeouts = new RequestTimeouts(timer, timeout);
+    long intervalNanos = Math.max(1, timeout.toNanos() / CHECKS_PER_TIMEOUT);
     var _ =
-        timer.scheduleWithFixedDelay(watch::check, everyNanos, everyNanos, TimeUnit.NANOSECONDS);
-    return watch;
+        timer.scheduleWithFixedDelay(timeouts::check, intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
+    return timeouts;
   }
 
   ScheduledExecutorService timer() {

@@ -24,7 +24,7 @@ final class BodyCollector implements Subscriber<HttpObject> {
   /** The grace period after which a body must meet the minimum average rate. */
   private static final long GRACE_NANOS = 5_000_000_000L;
 
-  private static final long LEAST_BYTES_PER_SECOND = 1_024;
+  private static final long MIN_BYTES_PER_SECOND = 1_024;
 
   /** The outcome of collecting the body. */
   enum Result {
@@ -56,7 +56,7 @@ final class BodyCollector implements Subscriber<HttpObject> {
 
   /** Whether a body that has been arriving for {@code nanos} is too slow. */
   boolean isTooSlow(long nanos, RequestLimits limits) {
-    long expected = (nanos - GRACE_NANOS) / 1_000_000_000L * LEAST_BYTES_PER_SECOND;
+    long expected = (nanos - GRACE_NANOS) / 1_000_000_000L * MIN_BYTES_PER_SECOND;
     return nanos > limits.timeout().toNanos() || (nanos > GRACE_NANOS && arrivedBytes < expected);
   }
 
@@ -78,12 +78,12 @@ final class BodyCollector implements Subscriber<HttpObject> {
   }
 
   @Override
-  public void onSubscribe(Subscription given) {
-    subscription = given;
+  public void onSubscribe(Subscription newSubscription) {
+    subscription = newSubscription;
     if (isCancelled) {
-      given.cancel();
+      newSubscription.cancel();
     } else {
-      given.request(1);
+      newSubscription.request(1);
     }
   }
 
@@ -92,7 +92,7 @@ final class BodyCollector implements Subscriber<HttpObject> {
     if (object instanceof HttpData data) {
       arrivedBytes += data.length();
       if (!result.isDone()) {
-        keep(data.array());
+        bufferChunk(data.array());
       }
     }
     if (subscription != null && !isCancelled) {
@@ -100,8 +100,8 @@ final class BodyCollector implements Subscriber<HttpObject> {
     }
   }
 
-  private void keep(byte[] piece) {
-    Fill fill = buffer.append(piece, 0, piece.length);
+  private void bufferChunk(byte[] chunk) {
+    Fill fill = buffer.append(chunk, 0, chunk.length);
     if (fill != Fill.COMPLETE) {
       reject(fill == Fill.TOO_LARGE ? Result.TOO_LARGE : Result.OVERLOADED);
     }

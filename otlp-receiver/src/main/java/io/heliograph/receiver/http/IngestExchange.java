@@ -80,12 +80,12 @@ public final class IngestExchange {
               context.eventLoop().withoutContext());
     }
     long checkMillis = Math.min(SLOWNESS_CHECK_MILLIS, ingestion.limits().timeout().toMillis());
-    ScheduledFuture<?> watch =
+    ScheduledFuture<?> speedCheck =
         context
             .eventLoop()
             .withoutContext()
             .scheduleAtFixedRate(this::checkSpeed, checkMillis, checkMillis, TimeUnit.MILLISECONDS);
-    var _ = request.whenComplete().handle((ended, failure) -> watch.cancel(false));
+    var _ = request.whenComplete().handle((ended, failure) -> speedCheck.cancel(false));
     var _ = collector.result().thenAccept(result -> workers.execute(() -> handle(result)));
     return HttpResponse.of(response);
   }

@@ -206,7 +206,7 @@ public final class JsonInput {
 
   /** Reads an unsigned 64-bit integer, which may be written as a string. */
   long unsigned64() throws IOException {
-    BigInteger value = wide("an integer from 0 to 18446744073709551615");
+    BigInteger value = bigInteger("an integer from 0 to 18446744073709551615");
     if (value.signum() < 0 || value.compareTo(MAX_UINT64) > 0) {
       throw unexpected("an integer from 0 to 18446744073709551615");
     }
@@ -215,7 +215,7 @@ public final class JsonInput {
 
   /** Reads a signed 64-bit integer, which may be written as a string. */
   public long signed64() throws IOException {
-    BigInteger value = wide("a 64-bit integer");
+    BigInteger value = bigInteger("a 64-bit integer");
     if (value.bitLength() > 63) {
       throw unexpected("a 64-bit integer");
     }
@@ -223,15 +223,15 @@ public final class JsonInput {
   }
 
   /** Reads an integer within a range, which may be written as a string. */
-  public long integer(long least, long max) throws IOException {
-    BigInteger value = wide("an integer from " + least + " to " + max);
-    if (value.bitLength() > 63 || value.longValue() < least || value.longValue() > max) {
-      throw unexpected("an integer from " + least + " to " + max);
+  public long integer(long min, long max) throws IOException {
+    BigInteger value = bigInteger("an integer from " + min + " to " + max);
+    if (value.bitLength() > 63 || value.longValue() < min || value.longValue() > max) {
+      throw unexpected("an integer from " + min + " to " + max);
     }
     return value.longValue();
   }
 
-  private BigInteger wide(String expected) throws IOException {
+  private BigInteger bigInteger(String expected) throws IOException {
     switch (parser.currentToken()) {
       case VALUE_NUMBER_INT -> {
         return parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
@@ -243,7 +243,7 @@ public final class JsonInput {
         try {
           return text.length() <= 20 && text.matches("-?[0-9]+")
               ? new BigInteger(text)
-              : whole(text);
+              : parseExactInteger(text);
         } catch (NumberFormatException | ArithmeticException e) {
           throw unexpected(expected);
         }
@@ -256,7 +256,7 @@ public final class JsonInput {
    * Parses an integer such as 1.5e3. Limits the exponent, because a few characters could expand to
    * gigabytes.
    */
-  private static BigInteger whole(String text) {
+  private static BigInteger parseExactInteger(String text) {
     BigDecimal number = new BigDecimal(text.length() > MAX_NUMBER_CHARS ? "x" : text);
     if (Math.abs((long) number.scale()) > MAX_NUMBER_CHARS) {
       throw new ArithmeticException("too many digits for a 64-bit integer");
@@ -284,8 +284,8 @@ public final class JsonInput {
     String found = parser.currentToken() == null ? "the end" : parser.getText();
     String shown = found.length() > 60 ? found.substring(0, 60) + "…" : found;
     String where = at(parser.currentTokenLocation());
-    String instead = " (expected: " + expected + ")";
+    String expectation = " (expected: " + expected + ")";
     return new QuotingException(
-        path() + where + ": " + shown + instead, "wrong value" + where + instead);
+        path() + where + ": " + shown + expectation, "wrong value" + where + expectation);
   }
 }

@@ -177,12 +177,12 @@ final class OtlpJson {
       case INT32 -> out.varint(tag, int32());
       case UINT32 -> out.varint(tag, json.integer(0, 0xFFFF_FFFFL));
       case FIXED32 -> out.fixed32(tag, (int) json.integer(0, 0xFFFF_FFFFL));
-      case ENUM -> out.varint(tag, json.isText() ? named(field.getEnumType()) : int32());
+      case ENUM -> out.varint(tag, json.isText() ? enumNumber(field.getEnumType()) : int32());
       default -> throw new IllegalStateException("OTLP has no field of type " + field.getType());
     }
   }
 
-  private long named(EnumDescriptor type) throws IOException {
+  private long enumNumber(EnumDescriptor type) throws IOException {
     EnumValueDescriptor value = type.findValueByName(json.text());
     if (value == null) {
       throw json.unexpected("the number or the name of a value of " + type.getName());

@@ -16,7 +16,7 @@ public final class InFlightBytes {
    * A request may exceed the limit while all others together use at most the limit divided by this.
    * A maximum-size request thus succeeds with any limit, and two never exceed the limit together.
    */
-  private static final int OTHERS_PART = 8;
+  private static final int OTHERS_DIVISOR = 8;
 
   private final long limitBytes;
   private final AtomicLong reservedBytes = new AtomicLong();
@@ -35,7 +35,7 @@ public final class InFlightBytes {
     long before;
     do {
       before = reservedBytes.get();
-      if (bytes > limitBytes - before && !mayPassLimit(own, before - own)) {
+      if (bytes > limitBytes - before && !mayExceedLimit(own, before - own)) {
         return false;
       }
     } while (!reservedBytes.compareAndSet(before, before + bytes));
@@ -46,14 +46,14 @@ public final class InFlightBytes {
    * A request that is larger than all others together may also exceed the limit. Otherwise
    * concurrent large requests could all be rejected just before completion, indefinitely.
    */
-  private boolean mayPassLimit(long own, long others) {
-    return others <= limitBytes / OTHERS_PART || own > others;
+  private boolean mayExceedLimit(long own, long others) {
+    return others <= limitBytes / OTHERS_DIVISOR || own > others;
   }
 
   /** Releases bytes that {@link #tryReserve} reserved. */
   void release(long bytes) {
-    long left = reservedBytes.addAndGet(-bytes);
-    assert left >= 0 : "released more than was reserved: " + left;
+    long remaining = reservedBytes.addAndGet(-bytes);
+    assert remaining >= 0 : "released more than was reserved: " + remaining;
     line.next();
   }
 

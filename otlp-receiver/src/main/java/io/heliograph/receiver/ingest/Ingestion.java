@@ -71,24 +71,24 @@ public final class Ingestion {
     if (rejectIfLimited(request, callback)) {
       return;
     }
-    Completion once = new Completion(request, callback);
+    Completion completion = new Completion(request, callback);
     boolean isRedacted = redacts(request.tenant(), request.signal());
     RequestCheck check;
     try {
       if (isRedacted) {
-        once.redact();
+        completion.redact();
       }
-      RequestBuffer buffer = once.request.buffer();
+      RequestBuffer buffer = completion.request.buffer();
       check = RequestCheck.of(request.signal(), buffer.bytes(), buffer.length());
     } catch (MalformedOtlpException e) {
-      once.give(new IngestOutcome.Malformed("body", "not OTLP protobuf: " + e.getMessage()));
+      completion.complete(new IngestOutcome.Malformed("body", "not OTLP protobuf: " + e.getMessage()));
       return;
     } catch (FullException e) {
       boolean isTooLarge = e.fill() == RequestBuffer.Fill.TOO_LARGE;
-      once.give(isTooLarge ? new IngestOutcome.TooLarge(limits.maxBytes()) : overloaded());
+      completion.complete(isTooLarge ? new IngestOutcome.TooLarge(limits.maxBytes()) : overloaded());
       return;
     }
-    append(once.request, check, isRedacted ? omitted.redacted() : omitted, once);
+    append(completion.request, check, isRedacted ? omitted.redacted() : omitted, completion);
   }
 
   /** Whether such requests are redacted. If so, responses must not quote from them. */
@@ -97,48 +97,48 @@ public final class Ingestion {
   }
 
   private void append(
-      IngestRequest request, RequestCheck check, DroppedItems omitted, Completion once) {
+      IngestRequest request, RequestCheck check, DroppedItems omitted, Completion completion) {
     RequestBuffer buffer = request.buffer();
     IngestOutcome.Accepted accepted = check.outcome(omitted);
     if (check.accepted() == 0) {
-      once.give(accepted);
+      completion.complete(accepted);
       return;
     }
-    if (!once.admit(new RateLimit.Amount(once.sizeBytes, check.accepted()))) {
+    if (!completion.admit(new RateLimit.Amount(completion.sizeBytes, check.accepted()))) {
       return;
     }
     if (request.signal() == Signal.TRACES) {
-      once.sampleTraceId = RequestCheck.firstTraceId(buffer.bytes(), buffer.length());
+      completion.sampleTraceId = RequestCheck.firstTraceId(buffer.bytes(), buffer.length());
     }
     if (buffer.length() > log.payloadBytesMax()) {
-      appendParts(request, check, omitted, once);
+      appendParts(request, check, omitted, completion);
       return;
     }
     log.append(
-        request.frame(buffer, once.receivedUnixNanos, check.isFullyValid()),
-        result -> once.give(outcome(result, accepted)));
+        request.frame(buffer, completion.receivedUnixNanos, check.isFullyValid()),
+        result -> completion.complete(outcome(result, accepted)));
   }
 
   private void appendParts(
-      IngestRequest request, RequestCheck check, DroppedItems omitted, Completion once) {
+      IngestRequest request, RequestCheck check, DroppedItems omitted, Completion completion) {
     RequestParts parts;
     try {
-      parts = new RequestParts(request, check, once.receivedUnixNanos, log.payloadBytesMax());
+      parts = new RequestParts(request, check, completion.receivedUnixNanos, log.payloadBytesMax());
     } catch (FullException e) {
-      once.give(overloaded());
+      completion.complete(overloaded());
       return;
     }
     IngestOutcome.Accepted accepted = parts.check().outcome(omitted);
     if (parts.check().accepted() == 0) {
       parts.close();
-      once.give(accepted);
+      completion.complete(accepted);
       return;
     }
     parts.append(
         log,
         result -> {
           parts.close();
-          once.give(outcome(result, accepted));
+          completion.complete(outcome(result, accepted));
         });
   }
 
@@ -156,29 +156,29 @@ public final class Ingestion {
     Optional<IngestOutcome.Limited> limited =
         policy.rates().tryTake(request.tenant(), RateLimit.Amount.NOTHING);
     if (limited.isPresent()) {
-      new Completion(request, callback).give(limited.get());
+      new Completion(request, callback).complete(limited.get());
     }
     return limited.isPresent();
   }
 
   /** Rejects a request that exceeds the size limit. */
   public void rejectTooLarge(IngestRequest request, Consumer<IngestOutcome> callback) {
-    new Completion(request, callback).give(new IngestOutcome.TooLarge(limits.maxBytes()));
+    new Completion(request, callback).complete(new IngestOutcome.TooLarge(limits.maxBytes()));
   }
 
   /** Rejects a request that cannot be decoded into OTLP protobuf. */
   public void rejectMalformed(
       IngestRequest request, String field, String description, Consumer<IngestOutcome> callback) {
-    new Completion(request, callback).give(new IngestOutcome.Malformed(field, description));
+    new Completion(request, callback).complete(new IngestOutcome.Malformed(field, description));
   }
 
   /** Rejects a request because too many bytes are in flight. */
   public void rejectOverloaded(IngestRequest request, Consumer<IngestOutcome> callback) {
-    new Completion(request, callback).give(overloaded());
+    new Completion(request, callback).complete(overloaded());
   }
 
   private IngestOutcome overloaded() {
-    return rejectedForNow("too many bytes in flight (otlp.max-in-flight-size)");
+    return retryableRejection("too many bytes in flight (otlp.max-in-flight-size)");
   }
 
   /**
@@ -186,10 +186,10 @@ public final class Ingestion {
    */
   public void rejectUnfinished(IngestRequest request, Consumer<IngestOutcome> callback) {
     new Completion(request, callback)
-        .give(rejectedForNow("the request body was incomplete or arrived too slowly"));
+        .complete(retryableRejection("the request body was incomplete or arrived too slowly"));
   }
 
-  private IngestOutcome rejectedForNow(String reason) {
+  private IngestOutcome retryableRejection(String reason) {
     return new IngestOutcome.Rejected(reason, retryDelay.forUtilisation(inFlight.utilisation()));
   }
 
@@ -246,14 +246,14 @@ public final class Ingestion {
     boolean admit(RateLimit.Amount amount) {
       Optional<IngestOutcome.Limited> limited = policy.rates().tryTake(request.tenant(), amount);
       if (limited.isPresent()) {
-        give(limited.get());
+        complete(limited.get());
         return false;
       }
       taken = amount;
       return true;
     }
 
-    void give(IngestOutcome outcome) {
+    void complete(IngestOutcome outcome) {
       if (outcome instanceof IngestOutcome.Rejected) {
         policy.rates().refund(request.tenant(), taken);
       } else if (outcome instanceof IngestOutcome.Accepted accepted && accepted.accepted() > 0) {

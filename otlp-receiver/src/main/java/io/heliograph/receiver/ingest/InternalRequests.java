@@ -48,10 +48,10 @@ public final class InternalRequests {
   }
 
   private static List<byte[]> cut(Signal signal, byte[] request, int bytesMax) {
-    try (RequestBuffer whole =
+    try (RequestBuffer unsplit =
         new RequestBuffer(new InFlightBytes(Long.MAX_VALUE), request.length)) {
-      FullException.check(whole.append(request, 0, request.length));
-      RequestSplitter splitter = new RequestSplitter(signal, whole, bytesMax);
+      FullException.check(unsplit.append(request, 0, request.length));
+      RequestSplitter splitter = new RequestSplitter(signal, unsplit, bytesMax);
       List<byte[]> parts = new ArrayList<>();
       for (RequestBuffer part : splitter.cut()) {
         parts.add(Arrays.copyOf(part.bytes(), part.length()));

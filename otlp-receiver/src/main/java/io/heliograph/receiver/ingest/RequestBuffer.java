@@ -13,7 +13,7 @@ import java.util.Arrays;
  */
 public final class RequestBuffer implements AutoCloseable {
 
-  private static final int FIRST_BYTES = 8 << 10;
+  private static final int INITIAL_CAPACITY = 8 << 10;
 
   private final RequestMemory memory;
   private final int maxBytes;
@@ -92,7 +92,7 @@ public final class RequestBuffer implements AutoCloseable {
         if (length == maxBytes) {
           return Fill.TOO_LARGE;
         }
-        if (!grow((int) Math.min(maxBytes, Math.max(FIRST_BYTES, 2L * length)))) {
+        if (!grow((int) Math.min(maxBytes, Math.max(INITIAL_CAPACITY, 2L * length)))) {
           return Fill.OVERLOADED;
         }
         bytes[length++] = (byte) next;
