@@ -67,20 +67,20 @@ public final class LanesBench {
   private final MemoryBudget memory = new MemoryBudget(256L << 20);
 
   /** The time and memory that this process has used. */
-  private record ResourceUsage(long wallNanos, long cpuNanos, long allocatedBytes) {
+  private record Used(long wallNanos, long cpuNanos, long allocatedBytes) {
 
-    static ResourceUsage now() {
-      return new ResourceUsage(
+    static Used now() {
+      return new Used(
           System.nanoTime(),
           ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime(),
           ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes());
     }
 
-    static ResourceUsage by(Runnable work) {
-      ResourceUsage before = now();
+    static Used by(Runnable work) {
+      Used before = now();
       work.run();
-      ResourceUsage after = now();
-      return new ResourceUsage(
+      Used after = now();
+      return new Used(
           after.wallNanos - before.wallNanos,
           after.cpuNanos - before.cpuNanos,
           after.allocatedBytes - before.allocatedBytes);
@@ -145,10 +145,10 @@ public final class LanesBench {
 
   private List<Figure> replayInStore(SpanBacklog backlog) throws IOException {
     System.err.println("lanes: the store with " + backlog.lanes());
-    ResourceUsage usage;
+    Used usage;
     try (IngestLog log = backlog.openLog();
         ReplayedStore store = new ReplayedStore(storeOf(backlog))) {
-      usage = ResourceUsage.by(() -> store.replay(log, log.endOffset(0)));
+      usage = Used.by(() -> store.replay(log, log.endOffset(0)));
     }
     System.err.println("lanes: " + usage);
     double spans = (double) backlog.spans();
@@ -209,7 +209,7 @@ public final class LanesBench {
     for (int round = 0; round < READ_ROUNDS; round++) {
       for (int i = 0; i < millis.length; i++) {
         TraceStore store = stores.get(i).store();
-        ResourceUsage usage = ResourceUsage.by(() -> execute(read, store));
+        Used usage = Used.by(() -> execute(read, store));
         millis[i] += round == 0 ? 0 : usage.cpuNanos() / 1e6 / read.times() / (READ_ROUNDS - 1);
       }
     }
