@@ -58,7 +58,7 @@ public final class Snapshots implements AutoCloseable {
     Map<String, Long> link(FileLinks links) throws IOException, InterruptedException;
   }
 
-  private record OpenSnapshot(SnapshotList list, AtomicLong usedNanos) {}
+  private record OpenSnapshot(SnapshotList list, AtomicLong lastUsedNanos) {}
 
   private final Path root;
   private final Source source;
@@ -190,7 +190,7 @@ public final class Snapshots implements AutoCloseable {
     if (snapshot == null) {
       return Optional.empty();
     }
-    snapshot.usedNanos().set(nanoTime.getAsLong());
+    snapshot.lastUsedNanos().set(nanoTime.getAsLong());
     Path path = directory(id).resolve(entry(snapshot.list(), file, offset, length).name());
     ByteBuffer chunk = ByteBuffer.allocate(length);
     try (FileChannel channel = FileChannel.open(path)) {
@@ -236,7 +236,7 @@ public final class Snapshots implements AutoCloseable {
   /** Deletes idle snapshots. Called periodically. */
   void expire() {
     openSnapshots.forEach((id, snapshot) -> {
-      if (nanoTime.getAsLong() - snapshot.usedNanos().get() > SILENCE_MAX.toNanos()) {
+      if (nanoTime.getAsLong() - snapshot.lastUsedNanos().get() > SILENCE_MAX.toNanos()) {
         LOG.warn(
             "snapshot expired after {} without a request: id={}",
             HumanUnits.duration(SILENCE_MAX),

@@ -88,11 +88,11 @@ final class LaneStripes<R extends StripeRows> implements Stripe.Owner {
    *
    * @param canWrite false to postpone the checkpoints
    */
-  void work(Instant currentShortages, boolean canWrite) {
+  void work(Instant now, boolean canWrite) {
     flushIfMemoryIsLow();
     for (Stripe<R> stripe : stripes) {
       if (canWrite) {
-        stripe.checkpointIfDue(currentShortages);
+        stripe.checkpointIfDue(now);
       }
       stripe.collectSealed();
     }

@@ -68,10 +68,10 @@ final class ComparisonPredicates {
   }
 
   /** Matches a value if any of the predicates does. */
-  record AnyOf(List<ValuePredicate> predicates) implements ValuePredicate {
+  record AnyOf(List<ValuePredicate> tests) implements ValuePredicate {
     @Override
     public boolean text(byte[] data, int offset, int length) {
-      for (ValuePredicate test : predicates) {
+      for (ValuePredicate test : tests) {
         if (test.text(data, offset, length)) {
           return true;
         }
@@ -81,29 +81,29 @@ final class ComparisonPredicates {
 
     @Override
     public boolean binary(byte[] data, int offset, int length) {
-      return predicates.stream().anyMatch(test -> test.binary(data, offset, length));
+      return tests.stream().anyMatch(test -> test.binary(data, offset, length));
     }
 
     @Override
     public boolean integer(long value) {
-      return predicates.stream().anyMatch(test -> test.integer(value));
+      return tests.stream().anyMatch(test -> test.integer(value));
     }
 
     @Override
     public RowSet integers(LongColumn column) {
       RowSet found = RowSet.none(column.count());
-      predicates.forEach(test -> found.or(test.integers(column)));
+      tests.forEach(test -> found.or(test.integers(column)));
       return found;
     }
 
     @Override
     public boolean real(double value) {
-      return predicates.stream().anyMatch(test -> test.real(value));
+      return tests.stream().anyMatch(test -> test.real(value));
     }
 
     @Override
     public boolean bool(boolean value) {
-      return predicates.stream().anyMatch(test -> test.bool(value));
+      return tests.stream().anyMatch(test -> test.bool(value));
     }
   }
 

@@ -16,7 +16,7 @@ final class PhrasePredicate implements ValuePredicate, Tokenizer.TokenSink {
   private final List<Bytes> words;
   private final boolean lastIsPrefix;
   private final WordSearch search;
-  private final long found;
+  private final long lastWordBit;
   private long state;
   private boolean matched;
 
@@ -25,7 +25,7 @@ final class PhrasePredicate implements ValuePredicate, Tokenizer.TokenSink {
     this.words = words;
     this.lastIsPrefix = lastIsPrefix;
     this.search = WordSearch.of(words);
-    this.found = 1L << (words.size() - 1);
+    this.lastWordBit = 1L << (words.size() - 1);
   }
 
   @Override
@@ -48,21 +48,21 @@ final class PhrasePredicate implements ValuePredicate, Tokenizer.TokenSink {
 
   @Override
   public void token(byte[] buffer, int offset, int length) {
-    long here = 0;
+    long matchingWords = 0;
     for (int i = 0; i < words.size(); i++) {
       if (matches(i, buffer, offset, length)) {
-        here |= 1L << i;
+        matchingWords |= 1L << i;
       }
     }
-    long moved = (state << 1) | 1;
-    state = moved & here;
-    matched |= (state & found) != 0;
+    long advanced = (state << 1) | 1;
+    state = advanced & matchingWords;
+    matched |= (state & lastWordBit) != 0;
   }
 
   private boolean matches(int i, byte[] buffer, int offset, int length) {
     Bytes word = words.get(i);
-    boolean mayGoOn = lastIsPrefix && i == words.size() - 1;
-    return mayGoOn
+    boolean isPrefix = lastIsPrefix && i == words.size() - 1;
+    return isPrefix
         ? length >= word.length() && word.contentEquals(buffer, offset, word.length())
         : word.contentEquals(buffer, offset, length);
   }

@@ -36,11 +36,11 @@ public final class SharedPageFilter {
    *     limit is exceeded
    */
   public RowSet evaluate(ColumnResolver page, SearchBudget budget) {
-    PageFilter mine = Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter));
+    PageFilter borrowed = Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter));
     try {
-      return mine.evaluate(page, budget);
+      return borrowed.evaluate(page, budget);
     } finally {
-      idle.push(mine);
+      idle.push(borrowed);
     }
   }
 }

@@ -33,7 +33,7 @@ public final class TerminalSequence {
   /** A control sequence consists of parameters and one final character. */
   private static int endOfControl(byte[] text, int from, int to) {
     int at = endOfParameters(text, from, to);
-    return at < to && isLast(text[at]) ? at + 1 : at;
+    return at < to && isFinalByte(text[at]) ? at + 1 : at;
   }
 
   private static int endOfParameters(byte[] text, int from, int to) {
@@ -44,7 +44,7 @@ public final class TerminalSequence {
     return at;
   }
 
-  private static boolean isLast(byte letter) {
+  private static boolean isFinalByte(byte letter) {
     return letter >= '@' && letter <= '~';
   }
 
@@ -61,7 +61,7 @@ public final class TerminalSequence {
     if (at == to) {
       return to;
     }
-    return isLast(text[at]) ? at + 1 : 0;
+    return isFinalByte(text[at]) ? at + 1 : 0;
   }
 
   /**

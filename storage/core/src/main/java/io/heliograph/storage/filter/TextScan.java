@@ -10,7 +10,7 @@ import java.util.List;
 final class TextScan {
 
   /** The number of bytes scanned between timeout checks. */
-  private static final int CLOCK_INTERVAL = 1 << 20;
+  private static final int CHECK_INTERVAL_BYTES = 1 << 20;
 
   /** A condition on a byte string. */
   interface BytesPredicate {
@@ -24,9 +24,9 @@ final class TextScan {
   /** The entries that match. */
   static RowSet entries(BytesColumn column, BytesPredicate test, SearchBudget budget) {
     RowSet found = RowSet.none(column.entryCount());
-    int clockedAt = 0;
+    int lastCheckOffset = 0;
     for (int entry = 0; entry < column.entryCount(); entry++) {
-      clockedAt = clock(clockedAt, column.start(entry), budget);
+      lastCheckOffset = checkTimeIfDue(lastCheckOffset, column.start(entry), budget);
       if (test.matches(column.data(), column.start(entry), column.length(entry))) {
         found.add(entry);
       }
@@ -34,9 +34,9 @@ final class TextScan {
     return found;
   }
 
-  private static int clock(int clockedAt, int at, SearchBudget budget) {
-    if (at - clockedAt < CLOCK_INTERVAL) {
-      return clockedAt;
+  private static int checkTimeIfDue(int lastCheckOffset, int at, SearchBudget budget) {
+    if (at - lastCheckOffset < CHECK_INTERVAL_BYTES) {
+      return lastCheckOffset;
     }
     budget.checkTime();
     return at;
@@ -50,10 +50,10 @@ final class TextScan {
       ByteSearch wanted, BytesColumn column, BytesPredicate test, SearchBudget budget) {
     RowSet found = RowSet.none(column.entryCount());
     int entry = 0;
-    int clockedAt = 0;
+    int lastCheckOffset = 0;
     int at = column.entryCount() == 0 ? -1 : next(wanted, column, 0, budget);
     while (at >= 0) {
-      clockedAt = clock(clockedAt, at, budget);
+      lastCheckOffset = checkTimeIfDue(lastCheckOffset, at, budget);
       while (column.end(entry) <= at) {
         entry++;
       }
@@ -86,8 +86,8 @@ final class TextScan {
 
   private static int next(ByteSearch wanted, BytesColumn column, int from, SearchBudget budget) {
     int end = column.end(column.entryCount() - 1);
-    for (int at = from; at < end; at += CLOCK_INTERVAL) {
-      int to = Math.min(end, at + CLOCK_INTERVAL + wanted.length() - 1);
+    for (int at = from; at < end; at += CHECK_INTERVAL_BYTES) {
+      int to = Math.min(end, at + CHECK_INTERVAL_BYTES + wanted.length() - 1);
       int found = wanted.find(column.data(), at, to);
       if (found >= 0) {
         return found;

@@ -99,11 +99,11 @@ public final class Tokenizer {
   /** The words of a string. */
   public List<Bytes> words(Bytes text) {
     List<Bytes> words = new ArrayList<>();
-    tokenize(text.unsafeArray(), 0, text.length(), into(words));
+    tokenize(text.unsafeArray(), 0, text.length(), collectingSink(words));
     return words;
   }
 
-  private static TokenSink into(List<Bytes> words) {
+  private static TokenSink collectingSink(List<Bytes> words) {
     return (buffer, offset, length) -> words.add(Bytes.copyOf(buffer, offset, length));
   }
 
@@ -116,7 +116,7 @@ public final class Tokenizer {
       return List.of(words(text));
     }
     List<Bytes> written = new ArrayList<>();
-    tokenizeAsWritten(text.unsafeArray(), 0, text.length(), into(written));
+    tokenizeAsWritten(text.unsafeArray(), 0, text.length(), collectingSink(written));
     return List.of(words(text), written);
   }
 

@@ -46,8 +46,8 @@ public final class VisibleText {
 
   /** Whether any of eight bytes is hidden or starts a non-ASCII character. */
   private static boolean isSpecial(byte[] text, int at) {
-    long eight = (long) LONGS.get(text, at);
-    return (hidden(eight) | (eight & (eight << 1) & HIGH_BITS)) != 0;
+    long word = (long) LONGS.get(text, at);
+    return (hidden(word) | (word & (word << 1) & HIGH_BITS)) != 0;
   }
 
   private static boolean isPlainByBytes(byte[] text, int from, int to) {
@@ -62,9 +62,9 @@ public final class VisibleText {
   }
 
   /** Non-zero if any of eight bytes is zero or an escape. */
-  private static long hidden(long eight) {
-    long escapes = eight ^ ESCAPES;
-    return (((eight - LOW_BITS) & ~eight) | ((escapes - LOW_BITS) & ~escapes)) & HIGH_BITS;
+  private static long hidden(long word) {
+    long escapes = word ^ ESCAPES;
+    return (((word - LOW_BITS) & ~word) | ((escapes - LOW_BITS) & ~escapes)) & HIGH_BITS;
   }
 
   private static boolean isHidden(byte letter) {
@@ -104,7 +104,7 @@ public final class VisibleText {
     while (at < to) {
       if (text[at] == TerminalSequence.ESCAPE && TerminalSequence.isWithinText(text, at, to)) {
         at = TerminalSequence.end(text, at, to);
-      } else if (text[at] == 0 && isOfUtf16(text, at, from, to)) {
+      } else if (text[at] == 0 && isUtf16Padding(text, at, from, to)) {
         at++;
       } else {
         shown[length++] = text[at++];
@@ -119,7 +119,7 @@ public final class VisibleText {
   }
 
   /** Whether the zero byte is part of an alternating pattern, as in UTF-16. */
-  private static boolean isOfUtf16(byte[] text, int at, int from, int to) {
+  private static boolean isUtf16Padding(byte[] text, int at, int from, int to) {
     return (at - 2 >= from && text[at - 2] == 0) || (at + 2 < to && text[at + 2] == 0);
   }
 

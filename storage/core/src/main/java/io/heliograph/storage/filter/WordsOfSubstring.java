@@ -22,13 +22,13 @@ final class WordsOfSubstring {
     int hidden = VisibleText.firstHidden(text, 0, text.length);
     int at = 0;
     // The substring may start inside a colour code, and a word may continue after the code.
-    int certain = TerminalSequence.endOfRest(text, hidden);
+    int escapeEnd = TerminalSequence.endOfRest(text, hidden);
     while (at < hidden) {
       int end = Tokenizer.wordEnd(text, at, hidden);
       if (end == at) {
         at++;
       } else {
-        if ((at > certain || certain == 0)
+        if ((at > escapeEnd || escapeEnd == 0)
             && isWhole(text, at, end)
             && VisibleText.isPlain(text, at, end)) {
           words.addAll(tokenizer.words(Bytes.copyOf(text, at, end - at)));

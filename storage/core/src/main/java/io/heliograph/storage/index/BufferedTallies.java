@@ -50,19 +50,19 @@ final class BufferedTallies {
   SortedSetDocValues keys() {
     PageCursor cursor = new PageCursor(pagesWithKeys);
     return new SortedSetDocValues() {
-      private Iterator<Bytes> left = Collections.emptyIterator();
+      private Iterator<Bytes> remainingKeys = Collections.emptyIterator();
 
       @Override
       public boolean advanceExact(int target) {
-        boolean isThere = cursor.moveTo(target);
-        left = rowsByKey(target).keySet().iterator();
-        return isThere;
+        boolean exists = cursor.moveTo(target);
+        remainingKeys = rowsByKey(target).keySet().iterator();
+        return exists;
       }
 
       @Override
       public int advance(int target) {
         int page = cursor.advance(target);
-        left = rowsByKey(page).keySet().iterator();
+        remainingKeys = rowsByKey(page).keySet().iterator();
         return page;
       }
 
@@ -88,7 +88,7 @@ final class BufferedTallies {
 
       @Override
       public long nextOrd() {
-        return requireNonNull(ordinals.get(left.next()));
+        return requireNonNull(ordinals.get(remainingKeys.next()));
       }
 
       @Override

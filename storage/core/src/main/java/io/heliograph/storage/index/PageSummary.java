@@ -40,16 +40,16 @@ public record PageSummary(
       case Candidates.All ignored -> true;
       case Candidates.None ignored -> false;
       case Candidates.Term term -> hasTerm.test(term);
-      case Candidates.Range range -> ranges.stream().allMatch(own -> canOverlap(own, range));
+      case Candidates.Range range -> ranges.stream().allMatch(pageRange -> canOverlap(pageRange, range));
       case Candidates.WithoutRange(String name) ->
-          ranges.stream().noneMatch(own -> own.name().equals(name));
+          ranges.stream().noneMatch(pageRange -> pageRange.name().equals(name));
       case Candidates.AllOf all -> all.parts().stream().allMatch(part -> canMatch(part, hasTerm));
       case Candidates.AnyOf any -> any.parts().stream().anyMatch(part -> canMatch(part, hasTerm));
     };
   }
 
-  private static boolean canOverlap(PageRange own, Candidates.Range range) {
-    return !own.name().equals(range.name())
-        || (own.min() <= range.max() && own.max() >= range.min());
+  private static boolean canOverlap(PageRange pageRange, Candidates.Range range) {
+    return !pageRange.name().equals(range.name())
+        || (pageRange.min() <= range.max() && pageRange.max() >= range.min());
   }
 }

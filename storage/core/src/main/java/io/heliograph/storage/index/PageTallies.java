@@ -74,7 +74,7 @@ public final class PageTallies {
       BytesRef encoded = rows.binaryValue();
       ByteArrayDataInput counts =
           new ByteArrayDataInput(encoded.bytes, encoded.offset, encoded.length);
-      for (int left = ords.docValueCount(); left > 0; left--) {
+      for (int remaining = ords.docValueCount(); remaining > 0; remaining--) {
         rowsByKey.put(key(segment, ords, ords.nextOrd()), counts.readVLong());
       }
     }

@@ -64,9 +64,9 @@ public final class PageTerms {
   }
 
   private void grow() {
-    int[] smaller = table;
-    table = new int[2 * smaller.length];
-    for (int hash : smaller) {
+    int[] oldTable = table;
+    table = new int[2 * oldTable.length];
+    for (int hash : oldTable) {
       if (hash != 0) {
         int slot = slot(hash);
         while (table[slot] != 0) {

@@ -31,9 +31,9 @@ final class SegmentCandidates {
 
   /** The pages that can contain a match, excluding removed pages. */
   static BitSet of(LeafReader segment, Candidates candidates) throws IOException {
-    BitSet every = new BitSet();
-    every.set(0, segment.maxDoc());
-    BitSet pages = new SegmentCandidates(segment).among(every, candidates);
+    BitSet allPages = new BitSet();
+    allPages.set(0, segment.maxDoc());
+    BitSet pages = new SegmentCandidates(segment).among(allPages, candidates);
     Bits present = segment.getLiveDocs();
     if (present != null) {
       for (int page = pages.nextSetBit(0); page >= 0; page = pages.nextSetBit(page + 1)) {
@@ -56,15 +56,15 @@ final class SegmentCandidates {
     switch (candidates) {
       case Candidates.All ignored -> found.or(pages);
       case Candidates.None ignored -> {}
-      case Candidates.Term term -> addHaving(pages, term, found);
-      case Candidates.Range range -> addMeeting(pages, range, found);
+      case Candidates.Term term -> addWithTerm(pages, term, found);
+      case Candidates.Range range -> addOverlapping(pages, range, found);
       case Candidates.WithoutRange(String name) -> addWithout(pages, name, found);
       case Candidates.AllOf all -> {
-        BitSet left = pages;
+        BitSet remaining = pages;
         for (Candidates part : all.parts()) {
-          left = among(left, part);
+          remaining = among(remaining, part);
         }
-        found.or(left);
+        found.or(remaining);
       }
       case Candidates.AnyOf any -> {
         for (Candidates part : any.parts()) {
@@ -74,10 +74,10 @@ final class SegmentCandidates {
     }
   }
 
-  private void addHaving(BitSet pages, Candidates.Term term, BitSet found) throws IOException {
+  private void addWithTerm(BitSet pages, Candidates.Term term, BitSet found) throws IOException {
     if (terms.seekExact(PagePostingsFormat.term(TermHash.of(term.field(), term.term())))) {
-      PostingsEnum having = terms.postings(null, PostingsEnum.NONE);
-      for (int page = having.nextDoc(); page != NO_MORE_DOCS; page = having.nextDoc()) {
+      PostingsEnum postings = terms.postings(null, PostingsEnum.NONE);
+      for (int page = postings.nextDoc(); page != NO_MORE_DOCS; page = postings.nextDoc()) {
         if (pages.get(page)) {
           found.set(page);
         }
@@ -85,7 +85,7 @@ final class SegmentCandidates {
     }
   }
 
-  private void addMeeting(BitSet pages, Candidates.Range range, BitSet found) throws IOException {
+  private void addOverlapping(BitSet pages, Candidates.Range range, BitSet found) throws IOException {
     NumericDocValues min = DocValues.getNumeric(segment, PageFields.rangeMin(range.name()));
     NumericDocValues max = DocValues.getNumeric(segment, PageFields.rangeMax(range.name()));
     for (int page = pages.nextSetBit(0); page >= 0; page = pages.nextSetBit(page + 1)) {

@@ -41,7 +41,7 @@ final class TallySum {
     if (keys.advanceExact(page)) {
       BytesRef encoded = rows.binaryValue();
       pageRows.reset(encoded.bytes, encoded.offset, encoded.length);
-      for (int left = keys.docValueCount(); left > 0; left--) {
+      for (int remaining = keys.docValueCount(); remaining > 0; remaining--) {
         rowsByKey[(int) keys.nextOrd()] += pageRows.readVLong();
       }
     }

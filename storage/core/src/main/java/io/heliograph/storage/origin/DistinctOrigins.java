@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** Numbers the distinct resources or scopes of a page. Confined to the thread of its builder. */
 final class DistinctOrigins {
 
-  private final BytesDictionary known = new BytesDictionary();
+  private final BytesDictionary dictionary = new BytesDictionary();
   private final OriginEntry entry = new OriginEntry();
   private final LongColumnBuilder absent;
   private final Consumer<OriginEntry> addNew;
@@ -21,13 +21,13 @@ final class DistinctOrigins {
   DistinctOrigins(PageBuilder page, ColumnKey absent, Consumer<OriginEntry> addNew) {
     this.absent = page.longs(absent);
     this.addNew = addNew;
-    page.onClear(known::clear);
+    page.onClear(dictionary::clear);
   }
 
   /** The row of a resource or scope, added if new. */
   int row(byte[] encoded, int length) {
-    int before = known.size();
-    int row = known.add(encoded, 0, length);
+    int before = dictionary.size();
+    int row = dictionary.add(encoded, 0, length);
     if (row == before) {
       entry.wrap(encoded, length);
       if (!entry.message().isPresent()) {

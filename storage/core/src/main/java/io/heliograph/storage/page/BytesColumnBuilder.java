@@ -21,7 +21,7 @@ public final class BytesColumnBuilder extends ColumnBuilder {
   private static final int INITIAL = 16;
 
   /** The number of values after which the builder decides whether a dictionary is worthwhile. */
-  private static final int TRIAL = 512;
+  private static final int SAMPLE_SIZE = 512;
 
   private static final int PLAIN_PAGES = 15;
 
@@ -88,7 +88,7 @@ public final class BytesColumnBuilder extends ColumnBuilder {
       ids = Arrays.copyOf(ids, Growth.size(count, count + 1));
     }
     ids[count++] = entry;
-    if (count == TRIAL && hashing && !dictionaryForced && entries.size() > TRIAL * 3 / 4) {
+    if (count == SAMPLE_SIZE && hashing && !dictionaryForced && entries.size() > SAMPLE_SIZE * 3 / 4) {
       hashing = false;
       plainPagesLeft = PLAIN_PAGES + 1;
     }

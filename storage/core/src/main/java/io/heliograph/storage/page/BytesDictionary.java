@@ -38,9 +38,9 @@ public final class BytesDictionary {
   /** The number of {@code source[offset, offset + length)}, added if new. */
   public int add(byte[] source, int offset, int length) {
     int hash = hash(source, offset, length);
-    int known = find(hash, source, offset, length);
-    if (known >= 0) {
-      return known;
+    int existing = find(hash, source, offset, length);
+    if (existing >= 0) {
+      return existing;
     }
     numbers.add(hash, size);
     return append(source, offset, length);

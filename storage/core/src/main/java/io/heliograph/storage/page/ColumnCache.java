@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the decompressed columns and the directories of pages that queries read repeatedly.
+ * Caches the decompressed columns and the directories of pages that queries read repeatedly.
  *
  * <p>A column is admitted on its second read, so a single scan leaves nothing behind. A full cache
  * admits nothing instead of evicting, so a repeated scan of more data than fits still hits for the
- * part that fits. Entries leave when they are idle, when their file is closed, or when the garbage
+ * part that fits. Entries are removed when they are idle, when their file is closed, or when the garbage
  * collector needs their memory.
  *
  * <p>Keys hold the opened file of one partition, in which a page never changes. Entries therefore

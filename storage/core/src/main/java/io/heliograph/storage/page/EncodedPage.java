@@ -181,29 +181,29 @@ public final class EncodedPage implements PageReader {
     if (length > READ_AHEAD_MAX) {
       return ColumnsAhead.NONE;
     }
-    Deque<Column> left = new ArrayDeque<>(columns.columnCount());
+    Deque<Column> pending = new ArrayDeque<>(columns.columnCount());
     for (int position = 0; position < columns.columnCount(); position++) {
       Column column = columns.column(position);
       if (values[position] == null && !cache.contains(key(column))) {
-        left.add(column);
+        pending.add(column);
       }
     }
-    if (left.isEmpty()) {
+    if (pending.isEmpty()) {
       return ColumnsAhead.NONE;
     }
-    Prefetch whole = new Prefetch(read(0, length), new AtomicReferenceArray<>(values.length));
-    prefetch = whole;
-    return () -> !left.isEmpty() && decodeAhead(left.removeLast(), whole);
+    Prefetch prefetched = new Prefetch(read(0, length), new AtomicReferenceArray<>(values.length));
+    prefetch = prefetched;
+    return () -> !pending.isEmpty() && decodeAhead(pending.removeLast(), prefetched);
   }
 
   /** Runs on any thread. Stops at corruption, which the reader detects if it needs the column. */
-  private boolean decodeAhead(Column column, Prefetch whole) {
+  private boolean decodeAhead(Column column, Prefetch prefetched) {
     try {
       int position = column.place();
-      if (whole.decoded().get(position) == null && column.entry().rawBytes() <= READ_AHEAD_MAX) {
-        whole
+      if (prefetched.decoded().get(position) == null && column.entry().rawBytes() <= READ_AHEAD_MAX) {
+        prefetched
             .decoded()
-            .compareAndSet(position, null, decode(column, whole.page(), column.offset()));
+            .compareAndSet(position, null, decode(column, prefetched.page(), column.offset()));
       }
       return true;
     } catch (CorruptFileException e) {

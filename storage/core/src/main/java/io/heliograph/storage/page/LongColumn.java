@@ -118,22 +118,22 @@ public final class LongColumn {
     stored.scan(visitor);
   }
 
-  /** The positions whose values are in {@code [least, greatest]}. */
-  public RowSet between(long least, long greatest) {
+  /** The positions whose values are in {@code [min, max]}. */
+  public RowSet between(long min, long max) {
     RowSet positions = RowSet.none(count);
-    if (least <= greatest) {
+    if (min <= max) {
       stored.scan(
           new StoredIntegers.Visitor() {
             @Override
             public void run(long value, int from, int to) {
-              if (value >= least && value <= greatest) {
+              if (value >= min && value <= max) {
                 positions.add(from, to);
               }
             }
 
             @Override
             public void block(long[] block, int size, int first) {
-              RowSet.findBetween(least, greatest, block, size, positions, first);
+              RowSet.findBetween(min, max, block, size, positions, first);
             }
           });
     }

@@ -111,13 +111,13 @@ final class PageDirectory {
   }
 
   /** The column at a position. */
-  Column column(int place) {
-    Column known = columns[place];
-    if (known == null) {
-      known = read(place);
-      columns[place] = known;
+  Column column(int position) {
+    Column cached = columns[position];
+    if (cached == null) {
+      cached = read(position);
+      columns[position] = cached;
     }
-    return known;
+    return cached;
   }
 
   /** The column of this name, or null. */
@@ -127,30 +127,30 @@ final class PageDirectory {
     }
     byte[] name = key.name().unsafeArray();
     int tag = tag(key.family(), name, 0, name.length);
-    for (int place = 0; place < tags.length; place++) {
-      if (tags[place] == tag && column(place).entry().key().equals(key)) {
-        return column(place);
+    for (int position = 0; position < tags.length; position++) {
+      if (tags[position] == tag && column(position).entry().key().equals(key)) {
+        return column(position);
       }
     }
     return null;
   }
 
   private Map<ColumnKey, Column> names() {
-    Map<ColumnKey, Column> known = names;
-    if (known == null) {
-      known = HashMap.newHashMap(columnCount());
-      for (int place = 0; place < columnCount(); place++) {
-        Column column = column(place);
-        known.putIfAbsent(column.entry().key(), column);
+    Map<ColumnKey, Column> cached = names;
+    if (cached == null) {
+      cached = HashMap.newHashMap(columnCount());
+      for (int position = 0; position < columnCount(); position++) {
+        Column column = column(position);
+        cached.putIfAbsent(column.entry().key(), column);
       }
-      names = known;
+      names = cached;
     }
-    return known;
+    return cached;
   }
 
-  private Column read(int place) {
+  private Column read(int position) {
     byte[] array = content.array();
-    ByteInput in = new ByteInput(array, entries[place], array.length - entries[place]);
+    ByteInput in = new ByteInput(array, entries[position], array.length - entries[position]);
     int family = in.size();
     int nameLength = in.size();
     ColumnKey key = new ColumnKey(family, Bytes.copyOf(array, in.skip(nameLength), nameLength));
@@ -163,6 +163,6 @@ final class PageDirectory {
     long min = in.zigzag();
     ColumnEntry entry =
         new ColumnEntry(key, kind, count, stored, raw, distinct, min, min + in.varint());
-    return new Column(entry, place, encoding, offsets[place], in.u32());
+    return new Column(entry, position, encoding, offsets[position], in.u32());
   }
 }

@@ -14,20 +14,20 @@ final class Pin {
 
   /** Retains the arrays; returns false if they were already retired. */
   boolean tryRetain() {
-    int now = readers.get();
-    while (now != RETIRED) {
-      int seen = readers.compareAndExchange(now, now + 1);
-      if (seen == now) {
+    int count = readers.get();
+    while (count != RETIRED) {
+      int seen = readers.compareAndExchange(count, count + 1);
+      if (seen == count) {
         return true;
       }
-      now = seen;
+      count = seen;
     }
     return false;
   }
 
   void release() {
-    int now = readers.decrementAndGet();
-    assert now >= 0 : "page released more often than retained";
+    int count = readers.decrementAndGet();
+    assert count >= 0 : "page released more often than retained";
   }
 
   /** Prevents further retains; returns false and does nothing if there is a reader. */

@@ -14,7 +14,7 @@ import java.util.function.IntPredicate;
 public final class RowSet {
 
   /** A set with fewer than one in this many rows is sparse. */
-  private static final int SPARSE = 16;
+  private static final int SPARSE_DIVISOR = 16;
 
   private final long[] words;
   private final int size;
@@ -64,15 +64,15 @@ public final class RowSet {
   }
 
   /**
-   * Like {@link #findIn}, for the numbers in {@code [least, greatest]}, which must not be empty.
+   * Like {@link #findIn}, for the numbers in {@code [min, max]}, which must not be empty.
    */
   static void findBetween(
-      long least, long greatest, long[] numbers, int count, RowSet positions, int first) {
-    long width = greatest - least + Long.MIN_VALUE;
+      long min, long max, long[] numbers, int count, RowSet positions, int first) {
+    long width = max - min + Long.MIN_VALUE;
     for (int from = 0; from < count; from += Long.SIZE) {
       long word = 0;
       for (int i = Math.min(count, from + Long.SIZE) - 1; i >= from; i--) {
-        word = (word << 1) | (numbers[i] - least + Long.MIN_VALUE <= width ? 1 : 0);
+        word = (word << 1) | (numbers[i] - min + Long.MIN_VALUE <= width ? 1 : 0);
       }
       positions.words[(first + from) >>> 6] = word;
     }
@@ -154,8 +154,8 @@ public final class RowSet {
     }
     int found = 0;
     for (int index = 0; index < words.length; index++) {
-      for (long left = words[index]; left != 0; left &= left - 1) {
-        rows[found++] = (index << 6) + Long.numberOfTrailingZeros(left);
+      for (long remaining = words[index]; remaining != 0; remaining &= remaining - 1) {
+        rows[found++] = (index << 6) + Long.numberOfTrailingZeros(remaining);
       }
     }
     return rows;
@@ -165,7 +165,7 @@ public final class RowSet {
    * Whether the set is so small that checking its rows individually is cheaper than a full scan.
    */
   public boolean isSparse() {
-    return count() < size / SPARSE;
+    return count() < size / SPARSE_DIVISOR;
   }
 
   /** The rows of this set for which a condition holds. */
@@ -173,9 +173,9 @@ public final class RowSet {
     RowSet chosen = none(size);
     for (int index = 0; index < words.length; index++) {
       long chosenHere = 0;
-      for (long left = words[index]; left != 0; left &= left - 1) {
-        int row = (index << 6) + Long.numberOfTrailingZeros(left);
-        chosenHere |= condition.test(row) ? Long.lowestOneBit(left) : 0;
+      for (long remaining = words[index]; remaining != 0; remaining &= remaining - 1) {
+        int row = (index << 6) + Long.numberOfTrailingZeros(remaining);
+        chosenHere |= condition.test(row) ? Long.lowestOneBit(remaining) : 0;
       }
       chosen.words[index] = chosenHere;
     }

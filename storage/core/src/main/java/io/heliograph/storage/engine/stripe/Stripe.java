@@ -288,8 +288,8 @@ public final class Stripe<R extends StripeRows> {
     return firstUncommitted;
   }
 
-  public void checkpointIfDue(Instant current) {
-    if (isDirty && Intervals.isOver(dirtySince, config.checkpointInterval(), current)) {
+  public void checkpointIfDue(Instant now) {
+    if (isDirty && Intervals.isOver(dirtySince, config.checkpointInterval(), now)) {
       checkpoint();
     }
   }

@@ -22,9 +22,9 @@ public final class DoubleCodec {
   private DoubleCodec() {}
 
   public static ColumnEncoding encode(long[] bits, int count, SectionWriter out) {
-    long[] whole = out.scratch(count);
-    if (toWholeNumbers(bits, count, whole)) {
-      out.integers(whole, count);
+    long[] wholeNumbers = out.scratch(count);
+    if (toWholeNumbers(bits, count, wholeNumbers)) {
+      out.integers(wholeNumbers, count);
       return ColumnEncoding.of(WHOLE);
     }
     long[] distinct = Arrays.copyOf(bits, count);
@@ -37,10 +37,10 @@ public final class DoubleCodec {
     return ColumnEncoding.of(PLANES);
   }
 
-  private static boolean toWholeNumbers(long[] bits, int count, long[] whole) {
+  private static boolean toWholeNumbers(long[] bits, int count, long[] wholeNumbers) {
     for (int i = 0; i < count; i++) {
-      whole[i] = (long) Double.longBitsToDouble(bits[i]);
-      if (Double.doubleToRawLongBits((double) whole[i]) != bits[i]) {
+      wholeNumbers[i] = (long) Double.longBitsToDouble(bits[i]);
+      if (Double.doubleToRawLongBits((double) wholeNumbers[i]) != bits[i]) {
         return false;
       }
     }
@@ -103,11 +103,11 @@ public final class DoubleCodec {
     return bits;
   }
 
-  private static long[] toBits(long[] whole) {
-    for (int i = 0; i < whole.length; i++) {
-      whole[i] = Double.doubleToRawLongBits((double) whole[i]);
+  private static long[] toBits(long[] wholeNumbers) {
+    for (int i = 0; i < wholeNumbers.length; i++) {
+      wholeNumbers[i] = Double.doubleToRawLongBits((double) wholeNumbers[i]);
     }
-    return whole;
+    return wholeNumbers;
   }
 
   private static long[] readDictionary(SectionReader in, int distinctCount, int count) {

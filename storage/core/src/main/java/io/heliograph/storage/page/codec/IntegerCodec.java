@@ -19,14 +19,14 @@ final class IntegerCodec {
    * A sequence begins with a code:
    *
    *   CONSTANT  zigzag value
-   *   FRAME     zigzag least, varint step, blocks of (varint base, u8 width, packed)
-   *   DELTA     zigzag least, varint step, varint first, blocks of (zigzag base, u8 width, packed)
+   *   FRAME     zigzag min, varint step, blocks of (varint base, u8 width, packed)
+   *   DELTA     zigzag min, varint step, varint first, blocks of (zigzag base, u8 width, packed)
    *   RUNS      varint runs, sequence of run values, sequence of run lengths
    *
-   * FRAME and DELTA first replace each value v by (v - least) / step, where step is the greatest
+   * FRAME and DELTA first replace each value v by (v - min) / step, where step is the greatest
    * common divisor of the differences: clocks that tick in microseconds lose three digits this way.
    * Differences are taken modulo 2^64, so that every range of values works; when the range is above
-   * 2^63 step stays 1, because division would be signed. Blocks are of 256 values, so that an
+   * 2^63 step stays 1, because division would be signed. Blocks have 256 values, so that an
    * outlier makes only its own block wide. All widths are known before anything is written, hence
    * the choice is exact.
    */
@@ -143,8 +143,8 @@ final class IntegerCodec {
     long length = 0;
     for (int from = 0; from < count; from += BLOCK) {
       int size = Math.min(BLOCK, count - from);
-      long base = leastUnsigned(scaled, from, size);
-      int width = BitPacking.width(greatestAbove(scaled, from, size, base));
+      long base = minimumUnsigned(scaled, from, size);
+      int width = BitPacking.width(differenceBits(scaled, from, size, base));
       length += 1 + ByteOutput.varintLength(base) + BitPacking.sizeBytes(size, width);
     }
     return length;
@@ -154,8 +154,8 @@ final class IntegerCodec {
     long length = ByteOutput.varintLength(scaled[0]);
     for (int from = 0; from < count - 1; from += BLOCK) {
       int size = Math.min(BLOCK, count - 1 - from);
-      long base = least(deltas, from, size);
-      int width = BitPacking.width(greatestAbove(deltas, from, size, base));
+      long base = minimum(deltas, from, size);
+      int width = BitPacking.width(differenceBits(deltas, from, size, base));
       length += 1 + ByteOutput.varintLength(ZigZag.encode(base));
       length += BitPacking.sizeBytes(size, width);
     }
@@ -165,7 +165,7 @@ final class IntegerCodec {
   private void writeFrames(int count, ByteOutput out) {
     for (int from = 0; from < count; from += BLOCK) {
       int size = Math.min(BLOCK, count - from);
-      long base = leastUnsigned(scaled, from, size);
+      long base = minimumUnsigned(scaled, from, size);
       out.varint(base);
       writeBlock(scaled, from, size, base, out);
     }
@@ -174,14 +174,14 @@ final class IntegerCodec {
   private void writeDeltas(int count, ByteOutput out) {
     for (int from = 0; from < count; from += BLOCK) {
       int size = Math.min(BLOCK, count - from);
-      long base = least(deltas, from, size);
+      long base = minimum(deltas, from, size);
       out.zigzag(base);
       writeBlock(deltas, from, size, base, out);
     }
   }
 
   private static void writeBlock(long[] values, int from, int size, long base, ByteOutput out) {
-    int width = BitPacking.width(greatestAbove(values, from, size, base));
+    int width = BitPacking.width(differenceBits(values, from, size, base));
     for (int i = from; i < from + size; i++) {
       values[i] -= base;
     }
@@ -189,26 +189,26 @@ final class IntegerCodec {
     BitPacking.pack(values, from, size, width, out);
   }
 
-  private static long least(long[] values, int from, int size) {
-    long least = values[from];
+  private static long minimum(long[] values, int from, int size) {
+    long minimum = values[from];
     for (int i = from + 1; i < from + size; i++) {
-      least = Math.min(least, values[i]);
+      minimum = Math.min(minimum, values[i]);
     }
-    return least;
+    return minimum;
   }
 
-  private static long leastUnsigned(long[] values, int from, int size) {
-    long least = values[from];
+  private static long minimumUnsigned(long[] values, int from, int size) {
+    long minimum = values[from];
     for (int i = from + 1; i < from + size; i++) {
-      if (Long.compareUnsigned(values[i], least) < 0) {
-        least = values[i];
+      if (Long.compareUnsigned(values[i], minimum) < 0) {
+        minimum = values[i];
       }
     }
-    return least;
+    return minimum;
   }
 
   /** A number with as many bits as the greatest unsigned difference from {@code base}. */
-  private static long greatestAbove(long[] values, int from, int size, long base) {
+  private static long differenceBits(long[] values, int from, int size, long base) {
     long bits = 0;
     for (int i = from; i < from + size; i++) {
       bits |= values[i] - base;
