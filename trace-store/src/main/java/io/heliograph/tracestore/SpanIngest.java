@@ -30,16 +30,16 @@ import java.util.function.LongSupplier;
 final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
 
   /** The objects that the stripes of a lane share. */
-  private record Tools(PageFlusher cutter, ChunkPool chunks) {}
+  private record LaneResources(PageFlusher cutter, ChunkPool chunks) {}
 
   private final TraceStoreConfig config;
   private final LongSupplier nanoTime;
   private final SpanRouter router = new SpanRouter();
 
   /** Keyed by lane index. */
-  private final Map<Integer, Tools> tools = new HashMap<>();
+  private final Map<Integer, LaneResources> resourcesByLane = new HashMap<>();
 
-  private long quietCutNanos;
+  private long lastIdleCheckNanos;
 
   /**
    * @param nanoTime monotonic clock, used to detect idle traces
@@ -47,17 +47,17 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   SpanIngest(TraceStoreConfig config, LongSupplier nanoTime) {
     this.config = config;
     this.nanoTime = nanoTime;
-    this.quietCutNanos = nanoTime.getAsLong();
+    this.lastIdleCheckNanos = nanoTime.getAsLong();
   }
 
   @Override
   public LiveSpans newRows(Lane lane) {
-    Tools ofLane =
-        tools.computeIfAbsent(
+    LaneResources resources =
+        resourcesByLane.computeIfAbsent(
             lane.index(),
             index ->
-                new Tools(new PageFlusher(config.pageSpans()), new ChunkPool(config.liveBytes())));
-    return new LiveSpans(ofLane.cutter(), ofLane.chunks());
+                new LaneResources(new PageFlusher(config.pageSpans()), new ChunkPool(config.liveBytes())));
+    return new LiveSpans(resources.cutter(), resources.chunks());
   }
 
   @Override
@@ -112,10 +112,10 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   @Override
   public void tick(PageStore<LiveSpans> store) {
     long now = nanoTime.getAsLong();
-    if (now - quietCutNanos < config.quietTime().toNanos() / 4) {
+    if (now - lastIdleCheckNanos < config.quietTime().toNanos() / 4) {
       return;
     }
-    quietCutNanos = now;
+    lastIdleCheckNanos = now;
     long since = quietSince(now);
     store.forEachStripe(stripe -> {
       if (stripe.rows().rowCount() >= config.pageSpans()
@@ -127,6 +127,6 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
 
   @Override
   public void close() {
-    tools.values().forEach(ofLane -> ofLane.cutter().close());
+    resourcesByLane.values().forEach(resources -> resources.cutter().close());
   }
 }

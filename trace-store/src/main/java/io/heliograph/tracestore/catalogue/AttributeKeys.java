@@ -41,7 +41,7 @@ public final class AttributeKeys {
     return new Listing<>(sorted(keys), reads.outcome());
   }
 
-  /** Unites the keys of several shards. */
+  /** Merges the keys of several shards. */
   public static List<AttributeKey> merge(Stream<AttributeKey> found, SearchBudget budget) {
     KeyTypes keys = new KeyTypes(budget);
     found.forEach(

@@ -42,7 +42,7 @@ final class PagesInRange {
     Candidates candidates =
         Candidates.allOf(List.of(CandidateDerivation.derive(bound, SpanFields.INSTANCE), needed));
     PageFilter compiled = PageFilter.compile(bound);
-    Consumer<ScannedPage> show =
+    Consumer<ScannedPage> pageVisitor =
         scanned -> {
           SpanPage page = new SpanPage(scanned.open());
           RowSet spans = compiled.evaluate(new SpanResolver(page), reads.budget());
@@ -54,6 +54,6 @@ final class PagesInRange {
             visitor.page(page, spans, isInRange && bound.equals(Filter.ALL));
           }
         };
-    reads.run(() -> reads.forEachPage(candidates, range, show));
+    reads.run(() -> reads.forEachPage(candidates, range, pageVisitor));
   }
 }

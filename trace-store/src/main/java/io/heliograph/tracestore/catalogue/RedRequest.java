@@ -52,7 +52,7 @@ public sealed interface RedRequest {
       name.ifPresent(text -> pages.add(new Candidates.Term(SpanFields.NAME_TERMS, text)));
       services.ifPresent(
           all -> pages.add(Candidates.anyOf(all.stream().map(ByOperation::ofService).toList())));
-      Predicate<RedKey.Spans> isOfOrigin =
+      Predicate<RedKey.Spans> matchesOrigin =
           key ->
               allows(service, key.service())
                   && allows(choice.environment(), key.environment())
@@ -63,13 +63,13 @@ public sealed interface RedRequest {
               steps,
               key ->
                   Optional.of((RedKey.Spans) key)
-                      .filter(spans -> isOfOrigin.test(spans) && allows(name, spans.name()))
+                      .filter(spans -> matchesOrigin.test(spans) && allows(name, spans.name()))
                       .filter(spans -> only.isEmpty() || only.get().contains(Operation.of(spans)))
                       .map(spans ->
                           new RedKey.Spans("", spans.service(), spans.name(), spans.kind())),
               choice.filter(),
               Candidates.allOf(pages),
-              overflow -> (needsAllNames || name.isPresent()) && isOfOrigin.test(overflow));
+              overflow -> (needsAllNames || name.isPresent()) && matchesOrigin.test(overflow));
       return RedSums.read(reads, query, Set.of());
     }
 

@@ -23,8 +23,8 @@ import java.util.function.LongConsumer;
  */
 final class ServiceGraph {
 
-  private record Named(String environment, GraphNode from, GraphNode peer) {
-    Named(RedKey.Calls calls) {
+  private record CallerAndPeer(String environment, GraphNode from, GraphNode peer) {
+    CallerAndPeer(RedKey.Calls calls) {
       this(calls.environment(), calls.from(), calls.peer());
     }
   }
@@ -38,7 +38,7 @@ final class ServiceGraph {
 
   private record Pair(GraphNode from, GraphNode to) {}
 
-  private final Map<Named, Callee> aliases = new HashMap<>();
+  private final Map<CallerAndPeer, Callee> aliases = new HashMap<>();
   private final Set<String> services = new HashSet<>();
 
   /** For each database system, its nodes that have no address. */
@@ -75,7 +75,7 @@ final class ServiceGraph {
       }
     }
     if (calls.to().isService()) {
-      aliases.merge(new Named(calls), new Callee(calls.to(), red.spanCount()), Callee.MOST_CALLED);
+      aliases.merge(new CallerAndPeer(calls), new Callee(calls.to(), red.spanCount()), Callee.MOST_CALLED);
     } else if (calls.peer().type() == GraphNode.Type.DATABASE) {
       databases.computeIfAbsent(system(calls), _ -> new HashSet<>()).add(calls.peer());
     }
@@ -92,14 +92,14 @@ final class ServiceGraph {
     if (!calls.to().equals(GraphNode.NONE)) {
       return calls.to();
     }
-    Callee alias = aliases.get(new Named(calls));
+    Callee alias = aliases.get(new CallerAndPeer(calls));
     if (alias != null) {
       return alias.node();
     }
     GraphNode peer = calls.peer();
     if (peer.type() == GraphNode.Type.DATABASE) {
-      boolean isOnlyOne = databases.getOrDefault(system(calls), Set.of()).size() == 1;
-      return isOnlyOne ? new GraphNode(peer.type(), system(calls)) : peer;
+      boolean isOnlyDatabase = databases.getOrDefault(system(calls), Set.of()).size() == 1;
+      return isOnlyDatabase ? new GraphNode(peer.type(), system(calls)) : peer;
     }
     return services.contains(peer.name())
         ? new GraphNode(GraphNode.Type.SERVICE, peer.name())

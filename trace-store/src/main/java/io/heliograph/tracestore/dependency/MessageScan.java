@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Samples the messages that consumers took from a queue, in one shard. Immutable.
  *
- * @param perConsumer the most messages to keep for one consumer
+ * @param perConsumer the maximum number of messages to keep for one consumer
  */
 public record MessageScan(CallSample sample, int perConsumer)
     implements DependencyRead<MessageScan.Result> {

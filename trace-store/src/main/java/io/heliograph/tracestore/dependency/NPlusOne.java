@@ -26,7 +26,7 @@ public record NPlusOne(
     double nanos,
     RepeatedCalls example) {
 
-  /** The most requests whose spans are looked up in other pages. */
+  /** The maximum number of requests whose spans are looked up in other pages. */
   private static final int LOOKUPS_MAX = 1_000;
 
   private static final Comparator<RepeatedCalls> MOST_CALLS_FIRST =

@@ -24,8 +24,8 @@ final class PageStatements {
   private final PageStrings collections;
   private final PageStrings methods;
   private final PageStrings urls;
-  private final Map<Query, String> ofQueries = new HashMap<>();
-  private final Map<Request, String> ofRequests = new HashMap<>();
+  private final Map<Query, String> statementsByQuery = new HashMap<>();
+  private final Map<Request, String> statementsByRequest = new HashMap<>();
   private final Map<Integer, String> names = new HashMap<>();
 
   PageStatements(SpanPage page) {
@@ -47,7 +47,7 @@ final class PageStatements {
     String method = methods.at(row);
     return method.isEmpty() || urls.at(row).isEmpty()
         ? name(row)
-        : ofRequests.computeIfAbsent(
+        : statementsByRequest.computeIfAbsent(
             new Request(method, urls.at(row)),
             request -> StatementText.ofRequest(request.method(), request.url()));
   }
@@ -56,7 +56,7 @@ final class PageStatements {
     String text = queries.at(row);
     return text.isEmpty()
         ? ""
-        : ofQueries.computeIfAbsent(
+        : statementsByQuery.computeIfAbsent(
             new Query(systems.at(row), text, collections.at(row)),
             query -> StatementText.ofQuery(query.system(), query.text(), query.collection()));
   }

@@ -37,7 +37,7 @@ public record StatementCalls(
     return new StatementCalls(other, services, red, slowest, slowestNanos);
   }
 
-  /** Returns the sum. Neither summand must be used afterwards. */
+  /** Returns the sum. Neither operand may be used afterwards. */
   StatementCalls plus(StatementCalls other) {
     red.include(other.red);
     Set<String> both = new HashSet<>(services);

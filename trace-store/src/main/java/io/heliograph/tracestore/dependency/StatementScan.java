@@ -27,7 +27,7 @@ public record StatementScan(CallSample sample) implements DependencyRead<Stateme
   public record Result(
       List<StatementCalls> statements, List<RepeatedCalls> repeats, ReadOutcome outcome) {}
 
-  private record OfPage(List<StatementCalls> statements, List<RepeatedCalls> repeats) {}
+  private record PageResult(List<StatementCalls> statements, List<RepeatedCalls> repeats) {}
 
   @Override
   public Result read(TraceReads reads) {
@@ -44,15 +44,15 @@ public record StatementScan(CallSample sample) implements DependencyRead<Stateme
     return new Result(List.copyOf(statements.values()), repeats, reads.outcome());
   }
 
-  private static OfPage evaluate(SpanPage page, List<PageCall> calls) {
+  private static PageResult evaluate(SpanPage page, List<PageCall> calls) {
     PageStatements texts = new PageStatements(page);
     PageRelations spans = new PageRelations(page);
-    OfPage found = new OfPage(new ArrayList<>(), new ArrayList<>());
+    PageResult found = new PageResult(new ArrayList<>(), new ArrayList<>());
     calls.stream()
         .collect(Collectors.groupingBy(call -> texts.of(call.row())))
-        .forEach((text, same) -> {
-          found.statements().add(StatementCalls.of(text, same, spans));
-          found.repeats().addAll(RepeatedCalls.of(text, same, spans, texts));
+        .forEach((text, group) -> {
+          found.statements().add(StatementCalls.of(text, group, spans));
+          found.repeats().addAll(RepeatedCalls.of(text, group, spans, texts));
         });
     return found;
   }

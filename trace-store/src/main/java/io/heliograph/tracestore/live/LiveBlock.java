@@ -50,11 +50,11 @@ public final class LiveBlock implements LiveSource {
   /** {@inheritDoc} Does not build the columns. */
   @Override
   public boolean canMatch(Candidates candidates) {
-    return summary.canMatch(candidates, this::canHave);
+    return summary.canMatch(candidates, this::mayContain);
   }
 
   /** Only trace ID terms are checked; any other term may match. */
-  private boolean canHave(Candidates.Term term) {
+  private boolean mayContain(Candidates.Term term) {
     return !term.field().equals(SpanFields.TRACE_TERMS)
         || traces.get().get(SpanId.valueAt(term.term().unsafeArray(), 0)) != LongMap.ABSENT;
   }

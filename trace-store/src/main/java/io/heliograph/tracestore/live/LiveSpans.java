@@ -17,7 +17,7 @@ public final class LiveSpans implements StripeRows {
   /** Counts the encoded span and the columns, of similar size, that a search may build from it. */
   private static final int COPIES = 2;
 
-  private final PageFlusher cutter;
+  private final PageFlusher flusher;
   private final ChunkPool chunks;
   private final OriginDictionary resources = new OriginDictionary();
   private final OriginDictionary scopes = new OriginDictionary();
@@ -28,11 +28,11 @@ public final class LiveSpans implements StripeRows {
   private long encodedBytes;
 
   /**
-   * @param cutter builds the pages; may be shared by stripes of one lane
+   * @param flusher builds the pages; may be shared by stripes of one lane
    * @param chunks may be shared by all stripes
    */
-  public LiveSpans(PageFlusher cutter, ChunkPool chunks) {
-    this.cutter = cutter;
+  public LiveSpans(PageFlusher flusher, ChunkPool chunks) {
+    this.flusher = flusher;
     this.chunks = chunks;
     this.arena = new SpanArena(chunks);
   }
@@ -66,7 +66,7 @@ public final class LiveSpans implements StripeRows {
   public void cut(PageSink sink) {
     BitSet all = new BitSet(traces.size());
     all.set(0, traces.size());
-    cutter.cut(table.view(), traces, all, sink);
+    flusher.cut(table.view(), traces, all, sink);
   }
 
   @Override
@@ -102,7 +102,7 @@ public final class LiveSpans implements StripeRows {
     LiveTable.View rowsBefore = table.view();
     LiveTraces tracesBefore = traces;
     RefCount spansBefore = arena.leases();
-    cutter.cut(rowsBefore, tracesBefore, chosen, sink);
+    flusher.cut(rowsBefore, tracesBefore, chosen, sink);
     spansBefore.retain();
     clear();
     for (int row = 0; row < rowsBefore.size(); row++) {

@@ -110,13 +110,13 @@ final class LiveTraces {
 
   /** Adds the least recently updated traces to {@code chosen} until it reaches the given size. */
   void chooseOldest(BitSet chosen, long wantedBytes) {
-    long have = bytes(chosen);
+    long chosenBytes = bytes(chosen);
     int[] byAge =
         IndexSort.sorted(size, (left, right) -> Long.signum(updatedAt[left] - updatedAt[right]));
-    for (int i = 0; i < size && have < wantedBytes; i++) {
+    for (int i = 0; i < size && chosenBytes < wantedBytes; i++) {
       if (!chosen.get(byAge[i])) {
         chosen.set(byAge[i]);
-        have += bytes[byAge[i]];
+        chosenBytes += bytes[byAge[i]];
       }
     }
   }
@@ -141,9 +141,9 @@ final class LiveTraces {
 
   /** Returns the chosen traces' rows, sorted by trace start and within a trace by span start. */
   int[] rowsByTrace(BitSet chosen, LiveTable.View view) {
-    int[] begins = begins(chosen);
-    int[] ends = begins.clone();
-    int[] rows = new int[begins[size]];
+    int[] firstRows = firstRows(chosen);
+    int[] ends = firstRows.clone();
+    int[] rows = new int[firstRows[size]];
     for (int row = 0; row < rowCount; row++) {
       int trace = traceOfRow[row];
       if (chosen.get(trace)) {
@@ -151,26 +151,26 @@ final class LiveTraces {
       }
     }
     for (int trace = chosen.nextSetBit(0); trace >= 0; trace = chosen.nextSetBit(trace + 1)) {
-      sortByStart(rows, begins[trace], ends[trace], view);
+      sortByStart(rows, firstRows[trace], ends[trace], view);
     }
     return rows;
   }
 
   /** Returns each trace's first row index with traces sorted by start, followed by the total. */
-  private int[] begins(BitSet chosen) {
+  private int[] firstRows(BitSet chosen) {
     int[] counts = new int[size];
     for (int row = 0; row < rowCount; row++) {
       counts[traceOfRow[row]]++;
     }
-    int[] begins = new int[size + 1];
+    int[] firstRows = new int[size + 1];
     int next = 0;
     for (int trace :
         IndexSort.sorted(size, (left, right) -> Long.compare(starts[left], starts[right]))) {
-      begins[trace] = next;
+      firstRows[trace] = next;
       next += chosen.get(trace) ? counts[trace] : 0;
     }
-    begins[size] = next;
-    return begins;
+    firstRows[size] = next;
+    return firstRows;
   }
 
   /** Sorts {@code rows[from, to)} by start, stably. */
@@ -185,11 +185,11 @@ final class LiveTraces {
         rows[from + i] = part[order[i]];
       }
     } else {
-      insert(rows, from, to, view);
+      insertionSort(rows, from, to, view);
     }
   }
 
-  private static void insert(int[] rows, int from, int to, LiveTable.View view) {
+  private static void insertionSort(int[] rows, int from, int to, LiveTable.View view) {
     for (int i = from + 1; i < to; i++) {
       int row = rows[i];
       long start = view.start(row);

@@ -14,7 +14,7 @@ final class OriginDictionary {
   /** The last origin looked up. Cached with its entry, as consecutive spans often share one. */
   private byte @Nullable [] lastOrigin;
 
-  private byte[] found = new byte[0];
+  private byte[] lastEntry = new byte[0];
 
   /** Returns the entry equal to {@code origin}. Neither array may be modified. */
   @SuppressWarnings("ReferenceEquality") // Only the identical array skips the lookup.
@@ -25,9 +25,9 @@ final class OriginDictionary {
         entries.add(origin);
       }
       lastOrigin = origin;
-      found = entries.get(number);
+      lastEntry = entries.get(number);
     }
-    return found;
+    return lastEntry;
   }
 
   /** Memory used by the entries, in bytes. */

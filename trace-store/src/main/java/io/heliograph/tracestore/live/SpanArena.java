@@ -20,7 +20,7 @@ final class SpanArena {
   /** The chunks borrowed from the pool. */
   private final List<ByteBuffer> pooled = new ArrayList<>();
 
-  private final RefCount leases = new RefCount(this::end);
+  private final RefCount leases = new RefCount(this::returnChunks);
   private ByteBuffer chunk = ByteBuffer.allocate(0);
   private int used;
 
@@ -34,7 +34,7 @@ final class SpanArena {
     return leases;
   }
 
-  private void end() {
+  private void returnChunks() {
     pooled.forEach(pool::give);
   }
 

@@ -39,7 +39,7 @@ final class OutlineUpdate {
   private long addedTraces;
 
   /** Spans in all scanned pages. The fields below count only pages that have an outline. */
-  private long spansOfAll;
+  private long totalSpans;
 
   private long spans;
   private long traces;
@@ -77,7 +77,7 @@ final class OutlineUpdate {
   }
 
   private void run(PageScan all, BorrowedOutlines borrowed, long lentRowsMax) {
-    List<ScannedPage> unknown = takeKept(all.rest());
+    List<ScannedPage> unknown = reuseCached(all.rest());
     for (PageOutline outline : borrowed.keptFor(reads.lenders())) {
       borrowedBytes += outline.sizeBytes();
       joinedInOrder.add(outline);
@@ -92,10 +92,10 @@ final class OutlineUpdate {
   }
 
   /** Returns the pages that have no outline yet. */
-  private List<ScannedPage> takeKept(List<ScannedPage> pages) {
+  private List<ScannedPage> reuseCached(List<ScannedPage> pages) {
     List<ScannedPage> unknown = new ArrayList<>();
     for (ScannedPage page : pages) {
-      spansOfAll += page.summary().rowCount();
+      totalSpans += page.summary().rowCount();
       PageOutline outline = kept.get(page.key());
       if (outline == null) {
         unknown.add(page);
@@ -153,7 +153,7 @@ final class OutlineUpdate {
         borrowedBytes
             + (traces < JOIN_TRACES
                 ? sizeBytes
-                : (long) ((double) spansOfAll / spans * sizeBytes)));
+                : (long) ((double) totalSpans / spans * sizeBytes)));
   }
 
   private void join() {

@@ -13,11 +13,11 @@ import io.heliograph.wire.trace.EnvironmentKeys;
 final class PageEnvironments {
 
   private final BytesDictionary names = new BytesDictionary();
-  private final int[] ofResources;
+  private final int[] environmentByResource;
 
   PageEnvironments(SpanPage page) {
     AttributeColumns resources = page.attributes(Level.RESOURCE);
-    ofResources = new int[page.services().count()];
+    environmentByResource = new int[page.services().count()];
     var _ = names.add(Bytes.EMPTY);
     for (String key : EnvironmentKeys.ALL) {
       resources.forEach(
@@ -32,9 +32,9 @@ final class PageEnvironments {
 
   private void fill(int[] resources, BytesColumn values) {
     for (int index = 0; index < resources.length; index++) {
-      if (ofResources[resources[index]] == 0) {
+      if (environmentByResource[resources[index]] == 0) {
         int entry = values.entryOf(index);
-        ofResources[resources[index]] =
+        environmentByResource[resources[index]] =
             names.add(values.data(), values.start(entry), values.length(entry));
       }
     }
@@ -42,7 +42,7 @@ final class PageEnvironments {
 
   /** The number of a resource's environment. */
   int of(int resource) {
-    return ofResources[resource];
+    return environmentByResource[resource];
   }
 
   /** An environment's name; empty for resources without one. */

@@ -12,8 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peer attributes of a page's spans. A column is decoded only if a span needs it, which spares
- * the URLs of spans that also name their host. Confined to the thread of the page reader.
+ * The peer attributes of a page's spans. A column is decoded only if a span needs it, which avoids decoding the URLs of spans that also name their host. Confined to the thread of the page reader.
  */
 public final class PagePeerAttributes implements PeerAttributes {
 
@@ -65,8 +64,8 @@ public final class PagePeerAttributes implements PeerAttributes {
       int rank = rank(key);
       (type == ValueType.STRING ? strings : integers)[rank] =
           new Column(ranks.length, rows, values);
-      for (int having : rows) {
-        ranks[having] |= 1 << rank;
+      for (int rowWithKey : rows) {
+        ranks[rowWithKey] |= 1 << rank;
       }
     }
   }

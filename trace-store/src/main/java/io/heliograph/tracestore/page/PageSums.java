@@ -134,11 +134,11 @@ public final class PageSums {
   }
 
   private TraceCalls calls(PageNodes nodes) {
-    int[] ofResources = new int[services.count()];
-    Arrays.setAll(ofResources, resource -> nodes.service(services, services.entryOf(resource)));
-    int[] ofRows = new int[resources.length];
-    Arrays.setAll(ofRows, row -> ofResources[resources[row]]);
-    TraceCalls calls = new TraceCalls(ofRows, kinds);
+    int[] nodeByResource = new int[services.count()];
+    Arrays.setAll(nodeByResource, resource -> nodes.service(services, services.entryOf(resource)));
+    int[] nodeByRow = new int[resources.length];
+    Arrays.setAll(nodeByRow, row -> nodeByResource[resources[row]]);
+    TraceCalls calls = new TraceCalls(nodeByRow, kinds);
     PagePeerAttributes attributes = new PagePeerAttributes(page);
     SpanPeer peer = new SpanPeer();
     for (int row = 0; row < kinds.length; row++) {

@@ -8,20 +8,20 @@ import java.util.function.IntUnaryOperator;
  */
 final class RunningSum {
 
-  private final IntUnaryOperator ofRow;
+  private final IntUnaryOperator countOfRow;
   private int position;
   private int sum;
 
-  RunningSum(IntUnaryOperator ofRow) {
-    this.ofRow = ofRow;
+  RunningSum(IntUnaryOperator countOfRow) {
+    this.countOfRow = countOfRow;
   }
 
   int before(int row) {
     while (position < row) {
-      sum = Math.addExact(sum, ofRow.applyAsInt(position++));
+      sum = Math.addExact(sum, countOfRow.applyAsInt(position++));
     }
     while (position > row) {
-      sum -= ofRow.applyAsInt(--position);
+      sum -= countOfRow.applyAsInt(--position);
     }
     return sum;
   }

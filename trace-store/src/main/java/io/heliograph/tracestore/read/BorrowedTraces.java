@@ -47,11 +47,11 @@ record BorrowedTraces(Set<TraceId> traceIds, List<BorrowedPage> pages, boolean h
   }
 
   /** The pages with spans of some of these traces. */
-  List<BorrowedPage> pagesOf(Collection<TraceId> some) {
+  List<BorrowedPage> pagesOf(Collection<TraceId> requested) {
     if (pages.isEmpty()) {
       return pages;
     }
-    Set<TraceId> wanted = new HashSet<>(some);
+    Set<TraceId> wanted = new HashSet<>(requested);
     return pages.stream()
         .filter(page -> page.traceIds().stream().anyMatch(wanted::contains))
         .toList();

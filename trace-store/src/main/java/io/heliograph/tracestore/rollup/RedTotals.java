@@ -42,10 +42,10 @@ final class RedTotals<G> implements RedSink {
   }
 
   private Optional<SortedMap<Integer, Red>> steps(RedKey key) {
-    return query.group().apply(key).map(group -> groups.computeIfAbsent(group, _ -> begin(key)));
+    return query.group().apply(key).map(group -> groups.computeIfAbsent(group, _ -> newGroup(key)));
   }
 
-  private SortedMap<Integer, Red> begin(RedKey key) {
+  private SortedMap<Integer, Red> newGroup(RedKey key) {
     budget.reserve(GROUP_BYTES + (key instanceof RedKey.Spans spans ? spans.name().length() : 0));
     return new TreeMap<>();
   }

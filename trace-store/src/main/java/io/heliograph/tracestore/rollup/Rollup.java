@@ -33,8 +33,8 @@ record Rollup(Coverage coverage, List<RedKey> keys, List<TimeSlice> hours) {
     return prune(coverage.whole(closed), Long.MAX_VALUE);
   }
 
-  private Rollup prune(Coverage of, long keptSince) {
-    return new Rollup(of, keys, hours.stream().map(hour -> hour.prune(keptSince)).toList());
+  private Rollup prune(Coverage newCoverage, long keptSince) {
+    return new Rollup(newCoverage, keys, hours.stream().map(hour -> hour.prune(keptSince)).toList());
   }
 
   /** Returns a copy that does not need its file. */

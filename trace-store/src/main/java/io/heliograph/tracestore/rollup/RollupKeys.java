@@ -28,8 +28,8 @@ final class RollupKeys {
 
   private final List<RedKey> keys = new ArrayList<>();
   private final Map<RedKey, Integer> numbers = new HashMap<>();
-  private final Map<Owner, Integer> used = new HashMap<>();
-  private int usedByAll;
+  private final Map<Owner, Integer> weightByOwner = new HashMap<>();
+  private int totalWeight;
 
   RollupKeys(List<RedKey> known) {
     known.forEach(this::add);
@@ -41,7 +41,7 @@ final class RollupKeys {
 
   /** The number of keys, in which long ones count several times. */
   int weight() {
-    return usedByAll;
+    return totalWeight;
   }
 
   /** The number of a key, or of the overflow key that replaces it. */
@@ -50,15 +50,15 @@ final class RollupKeys {
     if (known != null) {
       return known;
     }
-    RedKey admitted = used.getOrDefault(owner(key), 0) < PER_SERVICE ? key : overflow(key);
+    RedKey admitted = weightByOwner.getOrDefault(owner(key), 0) < PER_SERVICE ? key : overflow(key);
     known = numbers.get(admitted);
     return known != null ? known : add(admitted);
   }
 
   private int add(RedKey key) {
     int weight = 1 + (key.environment().length() + nameLength(key)) / BYTES_PER_KEY;
-    used.merge(owner(key), weight, Integer::sum);
-    usedByAll += weight;
+    weightByOwner.merge(owner(key), weight, Integer::sum);
+    totalWeight += weight;
     numbers.put(key, keys.size());
     keys.add(key);
     return keys.size() - 1;

@@ -68,8 +68,8 @@ record TimeSlice(
     return with(spans.load(), calls.load(), parts.stream().map(TimeSlice::load).toList());
   }
 
-  private TimeSlice with(Cells ofSpans, Cells ofCalls, List<TimeSlice> finer) {
+  private TimeSlice with(Cells spanCells, Cells callCells, List<TimeSlice> finer) {
     return new TimeSlice(
-        firstUnixNanos, lastUnixNanos, spanCount, ofSpans, ofCalls, finer, updatedAt);
+        firstUnixNanos, lastUnixNanos, spanCount, spanCells, callCells, finer, updatedAt);
   }
 }

@@ -71,7 +71,7 @@ public final class EndedSpanScanner {
     @Override
     public void read(ScannedPage page, Consumer<SpanRows> sink) {
       if (canMatch(page.summary())) {
-        started.read(page, rows -> show(rows, sink));
+        started.read(page, rows -> emitEnded(rows, sink));
       }
     }
   }
@@ -107,7 +107,7 @@ public final class EndedSpanScanner {
     return scan.reaches(end(page.maxTimeUnixNanos(), longest), page.maxLogOffset());
   }
 
-  private void show(SpanRows rows, Consumer<SpanRows> sink) {
+  private void emitEnded(SpanRows rows, Consumer<SpanRows> sink) {
     LongColumn starts = rows.page().starts();
     LongColumn durations = rows.page().durations();
     LongColumn offsets = rows.page().logOffsets();

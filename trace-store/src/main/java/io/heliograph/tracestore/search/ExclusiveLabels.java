@@ -95,7 +95,7 @@ public final class ExclusiveLabels {
   }
 
   /**
-   * Unites the values that several shards found, up to the size limit of one search.
+   * Merges the values that several shards found, up to the size limit of one search.
    *
    * @param warnings receives a warning if values were omitted
    */
@@ -146,10 +146,10 @@ public final class ExclusiveLabels {
         page.attributes(Level.RESOURCE)
             .visit(
                 resource,
-                new Texts(List.of(VERSION_KEY), text -> add(Kind.VERSION, service, text)));
+                new StringValueVisitor(List.of(VERSION_KEY), text -> add(Kind.VERSION, service, text)));
         page.attributes(Level.RESOURCE)
             .visit(
-                resource, new Texts(EnvironmentKeys.ALL, text -> add(Kind.ENVIRONMENT, "", text)));
+                resource, new StringValueVisitor(EnvironmentKeys.ALL, text -> add(Kind.ENVIRONMENT, "", text)));
       }
       String peer = peers.apply(row);
       if (!peer.isEmpty()) {
@@ -157,7 +157,7 @@ public final class ExclusiveLabels {
       }
       // Earlier versions named nodes by a single attribute.
       page.attributes(Level.ITEM)
-          .visit(row, new Texts(NAME_KEYS, text -> add(Kind.NODE, "", text)));
+          .visit(row, new StringValueVisitor(NAME_KEYS, text -> add(Kind.NODE, "", text)));
     }
   }
 
@@ -215,13 +215,13 @@ public final class ExclusiveLabels {
    * @param confirms checks the spans of a page that match the filter and are not deleted
    */
   private boolean isInOtherSpans(Filter filter, BiPredicate<SpanPage, RowSet> confirms) {
-    SpanDeletion having = new SpanDeletion(filter, TimeRange.ALL);
-    PageScan scan = reads.scan(having.candidates(), TimeRange.ALL, ScanOrder.NEWEST_FIRST);
+    SpanDeletion matching = new SpanDeletion(filter, TimeRange.ALL);
+    PageScan scan = reads.scan(matching.candidates(), TimeRange.ALL, ScanOrder.NEWEST_FIRST);
     for (Optional<ScannedPage> next = scan.next(); next.isPresent(); next = scan.next()) {
       PageReader page = next.get().open();
       RowSet kept = deletion.deleted(page, reads.budget());
       kept.flip();
-      kept.and(having.deleted(page, reads.budget()));
+      kept.and(matching.deleted(page, reads.budget()));
       if (!kept.isEmpty() && confirms.test(new SpanPage(page), kept)) {
         return true;
       }
@@ -253,7 +253,7 @@ public final class ExclusiveLabels {
   }
 
   /** Passes on the string values of some attributes. */
-  private record Texts(List<String> keys, Consumer<String> sink) implements AttributeVisitor {
+  private record StringValueVisitor(List<String> keys, Consumer<String> sink) implements AttributeVisitor {
 
     @Override
     public void bytes(

@@ -49,7 +49,7 @@ final class LongestByOutlines {
   private record Candidate(TraceHit hit, boolean isSplit) {}
 
   /** The matching traces of the page at an index of the page ranking. */
-  private record Read(int place, List<Candidate> traces) {}
+  private record Read(int index, List<Candidate> traces) {}
 
   private final TraceReads reads;
   private final MatchedRows rows;
@@ -83,15 +83,15 @@ final class LongestByOutlines {
     ParallelPageEvaluator<Read> pages = begin(all, ranking);
     int settleAt = 1;
     for (var next = pages.next(); next.isPresent(); next = pages.next()) {
-      next.get().traces().forEach(this::meet);
-      int done = next.get().place() + 1;
-      long leftNanos = done < ranking.size() ? ranking.get(done).boundNanos() : Long.MIN_VALUE;
+      next.get().traces().forEach(this::consider);
+      int done = next.get().index() + 1;
+      long nextBoundNanos = done < ranking.size() ? ranking.get(done).boundNanos() : Long.MIN_VALUE;
       // Resolve at growing intervals, because batched lookups are cheaper.
       if (done >= settleAt) {
-        settle(leftNanos, TraceReads.BATCH);
+        settle(nextBoundNanos, TraceReads.BATCH);
         settleAt = done + Math.min(done, TraceReads.BATCH);
       }
-      if (leftNanos < best.leastKey()) {
+      if (nextBoundNanos < best.leastKey()) {
         break;
       }
     }
@@ -111,15 +111,15 @@ final class LongestByOutlines {
   }
 
   private ParallelPageEvaluator<Read> begin(PageScan all, List<Ranked> ranking) {
-    IdentityHashMap<ScannedPage, Integer> places = new IdentityHashMap<>(ranking.size());
-    ranking.forEach(ranked -> places.put(ranked.page(), places.size()));
+    IdentityHashMap<ScannedPage, Integer> indexes = new IdentityHashMap<>(ranking.size());
+    ranking.forEach(ranked -> indexes.put(ranked.page(), indexes.size()));
     return reads
         .snapshot()
         .evaluate(
             all.again(ranking.stream().map(Ranked::page).toList()),
             page ->
-                Optional.ofNullable(places.get(page))
-                    .map(place -> new Read(place, read(ranking.get(place)))));
+                Optional.ofNullable(indexes.get(page))
+                    .map(index -> new Read(index, read(ranking.get(index)))));
   }
 
   /** Returns a page's matching traces that may enter the ranking. Thread-safe. */
@@ -132,20 +132,20 @@ final class LongestByOutlines {
     evaluated.ifPresent(page ->
         page.forEachTrace(trace -> {
           if (outline.boundNanos(trace) >= wanted) {
-            traces.add(met(page, outline, trace));
+            traces.add(candidate(page, outline, trace));
           }
         }));
     return traces;
   }
 
-  private static Candidate met(MatchedPage page, PageOutline outline, int trace) {
+  private static Candidate candidate(MatchedPage page, PageOutline outline, int trace) {
 
     boolean isSplit = outline.isSplit(trace);
     long nanos = isSplit ? outline.boundNanos(trace) : page.envelope(trace).durationNanos();
     return new Candidate(new TraceHit(nanos, page.traceId(trace)), isSplit);
   }
 
-  private void meet(Candidate trace) {
+  private void consider(Candidate trace) {
     TraceHit hit = trace.hit();
     if (trace.isSplit() ? !seenSplit.add(hit.traceId()) : !best.isWanted(hit)) {
       return;
@@ -163,18 +163,18 @@ final class LongestByOutlines {
    *
    * @param batch number of traces per lookup
    */
-  private void settle(long leastNanos, int batch) {
-    for (List<Candidate> due = due(leastNanos, batch);
+  private void settle(long minNanos, int batch) {
+    for (List<Candidate> due = due(minNanos, batch);
         !due.isEmpty();
-        due = due(leastNanos, batch)) {
+        due = due(minNanos, batch)) {
       best.offer(measured(due));
       due.forEach(pending::remove);
     }
   }
 
-  private List<Candidate> due(long leastNanos, int batch) {
-    long least = Math.max(leastNanos, best.leastKey());
-    return pending.stream().limit(batch).filter(met -> met.hit().sortKey() >= least).toList();
+  private List<Candidate> due(long minNanos, int batch) {
+    long minKey = Math.max(minNanos, best.leastKey());
+    return pending.stream().limit(batch).filter(candidate -> candidate.hit().sortKey() >= minKey).toList();
   }
 
   /** Returns the traces with their exact durations, looking up the fragments of split traces. */
@@ -189,10 +189,10 @@ final class LongestByOutlines {
       }
     }
     if (!split.isEmpty()) {
-      Map<TraceId, Envelope> whole = new HashMap<>();
+      Map<TraceId, Envelope> envelopes = new HashMap<>();
       reads.forEachPageOf(
-          split, TimeRange.ALL, page -> rows.widen(page, reads.open(page), split, whole));
-      whole.forEach((id, trace) -> hits.add(new TraceHit(trace.durationNanos(), id)));
+          split, TimeRange.ALL, page -> rows.widen(page, reads.open(page), split, envelopes));
+      envelopes.forEach((id, trace) -> hits.add(new TraceHit(trace.durationNanos(), id)));
     }
     return hits;
   }

@@ -83,18 +83,18 @@ final class LongestTraces {
   }
 
   private void offerCollected() {
-    Map<TraceId, Envelope> whole = new HashMap<>(traces);
-    reads.run(MEASURE_SHARE, () -> measure(whole));
+    Map<TraceId, Envelope> envelopes = new HashMap<>(traces);
+    reads.run(MEASURE_SHARE, () -> measure(envelopes));
     List<TraceHit> hits = new ArrayList<>();
-    whole.forEach((traceId, trace) -> hits.add(new TraceHit(trace.durationNanos(), traceId)));
+    envelopes.forEach((traceId, trace) -> hits.add(new TraceHit(trace.durationNanos(), traceId)));
     hits.removeIf(hit -> !best.isWanted(hit));
     hits.sort(TraceHit.ORDER);
     reads.run(OFFER_SHARE, LAST_OFFER_SHARE, hits, this::offer);
   }
 
-  private void measure(Map<TraceId, Envelope> whole) {
+  private void measure(Map<TraceId, Envelope> envelopes) {
     Consumer<Map<TraceId, Envelope>> widen =
-        page -> page.forEach((traceId, inPage) -> whole.merge(traceId, inPage, Envelope::union));
+        page -> page.forEach((traceId, inPage) -> envelopes.merge(traceId, inPage, Envelope::union));
     reads.evaluateAll(pagesOfTraces(), this::fragments, widen);
     for (List<TraceId> batch : Iterables.partition(traces.keySet(), LOOK_UP_MAX)) {
       reads.borrow(batch).forEach(page -> fragments(page).ifPresent(widen));

@@ -65,13 +65,13 @@ final class NewestTraces {
     while (next.isPresent()) {
       MatchedPage page = next.get();
       rows.keep(page);
-      scan.read(() -> page.forEachTrace(trace -> meet(page, trace)));
+      scan.read(() -> page.forEachTrace(trace -> consider(page, trace)));
       settle(TraceReads.BATCH);
       next = pages.next(best.leastKey());
     }
   }
 
-  private void meet(MatchedPage matched, int trace) {
+  private void consider(MatchedPage matched, int trace) {
     TraceId traceId = matched.traceId(trace);
     long start = firstStart(matched.page(), matched.page().traces().rows(trace), matched.visible());
     if (!settled.contains(traceId)) {

@@ -43,7 +43,7 @@ final class OrphanCounter {
   int count() {
     long[] known = Arrays.copyOf(spanIds, size);
     Arrays.sort(known);
-    int[] orphans = IntStream.range(0, size).filter(span -> isWithoutNamed(span, known)).toArray();
+    int[] orphans = IntStream.range(0, size).filter(span -> hasMissingParent(span, known)).toArray();
     if (orphans.length == 0) {
       return 0;
     }
@@ -51,15 +51,15 @@ final class OrphanCounter {
     return (int) Arrays.stream(orphans).filter(span -> !isSharedServerSpan(span, callers)).count();
   }
 
-  private long[] sortedIds(IntPredicate which) {
+  private long[] sortedIds(IntPredicate condition) {
     return IntStream.range(0, size)
-        .filter(which)
+        .filter(condition)
         .mapToLong(span -> spanIds[span])
         .sorted()
         .toArray();
   }
 
-  private boolean isWithoutNamed(int span, long[] known) {
+  private boolean hasMissingParent(int span, long[] known) {
     return parentSpanIds[span] != 0 && Arrays.binarySearch(known, parentSpanIds[span]) < 0;
   }
 

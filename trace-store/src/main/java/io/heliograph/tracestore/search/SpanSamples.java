@@ -34,7 +34,7 @@ public final class SpanSamples implements AutoCloseable {
   }
 
   /**
-   * Reads pages from the scans round-robin until the taker has enough of each.
+   * Reads pages from the scans round-robin until the consumer has enough of each.
    *
    * @param scans the scans; their extent is always treated as {@link SpanScan.Extent#SPANS}
    * @param evaluation returns empty to skip a page; called concurrently
@@ -48,12 +48,12 @@ public final class SpanSamples implements AutoCloseable {
       ParallelPageEvaluator.ResultConsumer<T> consumer) {
     List<ParallelPageEvaluator<T>> pages =
         scans.stream().map(scan -> evaluate(scan, evaluation)).toList();
-    AtomicBoolean isWhole = new AtomicBoolean();
+    AtomicBoolean isComplete = new AtomicBoolean();
     reads.run(() -> {
       ParallelPageEvaluator.readRoundRobin(pages, consumer);
-      isWhole.set(true);
+      isComplete.set(true);
     });
-    return isWhole.get();
+    return isComplete.get();
   }
 
   private <T> ParallelPageEvaluator<T> evaluate(

@@ -97,12 +97,12 @@ public final class SpanScanner implements PageInput<SpanRows> {
   @Override
   public void read(ScannedPage scanned, Consumer<SpanRows> sink) {
     switch (scan.extent()) {
-      case SPANS -> showSpans(scanned, sink);
-      case TRACES, ROOTS -> rows.evaluate(scanned).ifPresent(matched -> showTraces(matched, sink));
+      case SPANS -> emitSpans(scanned, sink);
+      case TRACES, ROOTS -> rows.evaluate(scanned).ifPresent(matched -> emitTraces(matched, sink));
     }
   }
 
-  private void showSpans(ScannedPage scanned, Consumer<SpanRows> sink) {
+  private void emitSpans(ScannedPage scanned, Consumer<SpanRows> sink) {
     SpanPage page = new SpanPage(scanned.open());
     RowSet visible = rows.visible(scanned, page);
     RowSet inRange = visible;
@@ -116,7 +116,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
     }
   }
 
-  private void showTraces(MatchedRows.MatchedPage matched, Consumer<SpanRows> sink) {
+  private void emitTraces(MatchedRows.MatchedPage matched, Consumer<SpanRows> sink) {
     new WholeTraces(reads, rows).show(matched, local.in(matched.scanned()), seen, sink);
   }
 }

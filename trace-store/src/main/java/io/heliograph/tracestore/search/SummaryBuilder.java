@@ -53,13 +53,13 @@ final class SummaryBuilder {
   }
 
   /** A service's running sums. */
-  private static final class Share {
+  private static final class ServiceSums {
     final int number;
     int spans;
     int errors;
     long durationNanos;
 
-    Share(int number) {
+    ServiceSums(int number) {
       this.number = number;
     }
   }
@@ -97,7 +97,7 @@ final class SummaryBuilder {
 
   private final TraceId traceId;
   private final NumberRange selfTimeNanos;
-  private final Map<Bytes, Share> shares = new HashMap<>();
+  private final Map<Bytes, ServiceSums> shares = new HashMap<>();
   private final TreeSet<SortKey> firstMatched = new TreeSet<>();
   private final OrphanCounter orphans = new OrphanCounter();
 
@@ -148,7 +148,7 @@ final class SummaryBuilder {
     long duration = page.durations.at(row);
     long end = Envelope.end(start, duration);
     boolean isError = page.statuses.at(row) == SpanPageBuilder.STATUS_ERROR;
-    Share share = shares.computeIfAbsent(page.service(row), service -> new Share(shares.size()));
+    ServiceSums share = shares.computeIfAbsent(page.service(row), service -> new ServiceSums(shares.size()));
     share.spans++;
     share.errors += isError ? 1 : 0;
     share.durationNanos += Math.max(0, duration);
@@ -163,10 +163,10 @@ final class SummaryBuilder {
     } else if (page.matched.contains(row)) {
       match(new SortKey(start, spanId));
     }
-    lead(page, row, new Rank(parentSpanId == 0, new SortKey(start, spanId)));
+    updateHead(page, row, new Rank(parentSpanId == 0, new SortKey(start, spanId)));
   }
 
-  private void lead(PageSpans page, int row, Rank rank) {
+  private void updateHead(PageSpans page, int row, Rank rank) {
     // Few spans pass this check, so names are rarely read.
     if (head.isEmpty() || Rank.ORDER.compare(rank, head.get().rank()) <= 0) {
       Head next = new Head(rank, page.service(row), page.names.at(row));

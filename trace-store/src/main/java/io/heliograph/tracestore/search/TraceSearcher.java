@@ -44,8 +44,8 @@ public final class TraceSearcher {
     List<TraceHit> page = hits.subList(0, Math.min(hits.size(), search.limit()));
     List<TraceSummary> traces = summaries.of(page);
     // If the budget covered only the first summaries, the next page continues after them.
-    int shown = reads.isOver() ? traces.size() : page.size();
-    String next = shown > 0 && shown < hits.size() ? hits.get(shown - 1).cursor(hash, pinned) : "";
+    int returned = reads.isOver() ? traces.size() : page.size();
+    String next = returned > 0 && returned < hits.size() ? hits.get(returned - 1).cursor(hash, pinned) : "";
     return new TraceSearchResult(traces, next, pinned, reads.outcome());
   }
 }

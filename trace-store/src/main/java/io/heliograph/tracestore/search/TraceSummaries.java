@@ -55,7 +55,7 @@ final class TraceSummaries {
     List<TraceHit> accepted = hits;
     if (!conditions.equals(TraceConditions.NONE)) {
       accepted =
-          among(
+          retainHits(
               accepted,
               read(accepted).stream()
                   .filter(conditions::accept)
@@ -64,17 +64,17 @@ final class TraceSummaries {
     }
     if (!matcher.equals(TraceMatcher.ALL) && !accepted.isEmpty()) {
       Set<TraceId> matching = new HashSet<>();
-      showWhole(accepted, traces -> matching.addAll(matcher.matching(traces, reads.budget())));
-      accepted = among(accepted, matching);
+      emitWholeTraces(accepted, traces -> matching.addAll(matcher.matching(traces, reads.budget())));
+      accepted = retainHits(accepted, matching);
     }
     return accepted;
   }
 
-  private static List<TraceHit> among(List<TraceHit> hits, Set<TraceId> accepted) {
+  private static List<TraceHit> retainHits(List<TraceHit> hits, Set<TraceId> accepted) {
     return hits.stream().filter(hit -> accepted.contains(hit.traceId())).toList();
   }
 
-  private void showWhole(List<TraceHit> hits, Consumer<SpanRows> sink) {
+  private void emitWholeTraces(List<TraceHit> hits, Consumer<SpanRows> sink) {
     wholeTraces.show(hits.stream().map(TraceHit::traceId).toList(), reads::open, sink);
   }
 
@@ -91,7 +91,7 @@ final class TraceSummaries {
         batch -> {
           List<TraceSummary> next = read(batch);
           if (!matcher.equals(TraceMatcher.ALL)) {
-            showWhole(batch, traces -> matcher.found(traces, reads.budget()));
+            emitWholeTraces(batch, traces -> matcher.found(traces, reads.budget()));
           }
           summaries.addAll(next);
         });
@@ -101,12 +101,12 @@ final class TraceSummaries {
   private List<TraceSummary> read(List<TraceHit> hits) {
     List<TraceSummary> summaries = new ArrayList<>();
     reads.readTogether(
-        hits.stream().map(TraceHit::traceId).toList(), traceIds -> sumUp(traceIds, summaries));
+        hits.stream().map(TraceHit::traceId).toList(), traceIds -> trySummarize(traceIds, summaries));
     return summaries;
   }
 
   /** Adds the traces' summaries. Returns false if there is not enough memory. */
-  private boolean sumUp(List<TraceId> traceIds, List<TraceSummary> summaries) {
+  private boolean trySummarize(List<TraceId> traceIds, List<TraceSummary> summaries) {
     try {
       summaries.addAll(summariesOf(traceIds));
       return true;

@@ -86,7 +86,7 @@ final class WholeTraces {
             addDistinct(
                 only, inPlace.computeIfAbsent(only.page(), page -> RowSet.none(page.rowCount()))));
     inPlace.forEach((page, visible) -> sink.accept(rows(page, visible, TimeRange.ALL)));
-    showSplit(split, false, sink);
+    emitSplit(split, false, sink);
   }
 
   /**
@@ -114,13 +114,13 @@ final class WholeTraces {
       }
     });
     unknown.removeIf(seen::contains);
-    Set<TraceId> ofLowerShards = new HashSet<>();
+    Set<TraceId> matchedInLowerShards = new HashSet<>();
     Map<TraceId, List<Fragment>> split =
         find(
             unknown,
             other -> {
               if (!seen.isOwnSpansOnly()) {
-                addMatchesOfLowerShard(other, ofLowerShards);
+                addMatchesOfLowerShard(other, matchedInLowerShards);
               }
               return other.key().equals(matched.scanned().key())
                   ? page
@@ -135,12 +135,12 @@ final class WholeTraces {
           }
         });
     split.entrySet().removeIf(trace -> !seen.add(trace.getKey(), trace.getValue()));
-    ofLowerShards.forEach(split::remove);
+    matchedInLowerShards.forEach(split::remove);
     uncertain.stream().mapToInt(seen::rootRow).filter(row -> row >= 0).forEach(inPlace::add);
     if (!inPlace.isEmpty()) {
       sink.accept(rows(page, inPlace, TimeRange.of(matched.scanned().summary())));
     }
-    showSplit(split, seen.isOwnSpansOnly(), sink);
+    emitSplit(split, seen.isOwnSpansOnly(), sink);
   }
 
   private void addMatchesOfLowerShard(ScannedPage page, Set<TraceId> traceIds) {
@@ -242,21 +242,21 @@ final class WholeTraces {
     }
   }
 
-  private void showSplit(
+  private void emitSplit(
       Map<TraceId, List<Fragment>> traces, boolean isOwnSpansOnly, Consumer<SpanRows> sink) {
     Predicate<List<TraceId>> show =
-        traceIds -> showTogether(traceIds, traces, isOwnSpansOnly, sink);
+        traceIds -> tryEmitTogether(traceIds, traces, isOwnSpansOnly, sink);
     List<TraceId> group = new ArrayList<>();
-    int spansOfGroup = 0;
+    int groupSpans = 0;
     for (Map.Entry<TraceId, List<Fragment>> trace : traces.entrySet()) {
       int spans = trace.getValue().stream().mapToInt(fragment -> fragment.rows().size()).sum();
-      if (!group.isEmpty() && spansOfGroup + spans > SPANS_PER_PAGE) {
+      if (!group.isEmpty() && groupSpans + spans > SPANS_PER_PAGE) {
         reads.readTogether(group, show);
         group.clear();
-        spansOfGroup = 0;
+        groupSpans = 0;
       }
       group.add(trace.getKey());
-      spansOfGroup += spans;
+      groupSpans += spans;
     }
     if (!group.isEmpty()) {
       reads.readTogether(group, show);
@@ -264,13 +264,13 @@ final class WholeTraces {
   }
 
   /** Emits the traces in one temporary page. Returns false if there is not enough memory. */
-  private boolean showTogether(
+  private boolean tryEmitTogether(
       List<TraceId> traceIds,
       Map<TraceId, List<Fragment>> traces,
       boolean isOwnSpansOnly,
       Consumer<SpanRows> sink) {
     try {
-      Optional<SpanRows> page = together(traceIds, traces, isOwnSpansOnly);
+      Optional<SpanRows> page = copyToTemporaryPage(traceIds, traces, isOwnSpansOnly);
       page.ifPresent(sink);
       return page.isPresent();
     } finally {
@@ -279,7 +279,7 @@ final class WholeTraces {
   }
 
   /** Copies traces into a temporary page; empty if there is not enough memory. */
-  private Optional<SpanRows> together(
+  private Optional<SpanRows> copyToTemporaryPage(
       List<TraceId> traceIds, Map<TraceId, List<Fragment>> traces, boolean isOwnSpansOnly) {
     try (SpanPageBuilder builder = new SpanPageBuilder(PageOptions.LIVE)) {
       Map<SpanPage, SpanPageCopy> copies = new HashMap<>();

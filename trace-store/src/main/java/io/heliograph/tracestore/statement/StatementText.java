@@ -5,7 +5,7 @@ import java.util.Locale;
 /** Replaces the values in the text of a call with {@code ?}. */
 public final class StatementText {
 
-  /** The most characters of a result. A longer one is truncated, and ends with an ellipsis. */
+  /** The maximum length of a result. A longer one is truncated, and ends with an ellipsis. */
   public static final int LENGTH_MAX = 2_000;
 
   /** Further characters are ignored. */

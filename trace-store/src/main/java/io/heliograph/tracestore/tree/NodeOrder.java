@@ -27,20 +27,20 @@ final class NodeOrder {
    * than a comparator. Falls back to a comparator in the rare case that the times do not fit.
    */
   private int[] sorted() {
-    long least = Long.MAX_VALUE;
-    long greatest = Long.MIN_VALUE;
+    long minTime = Long.MAX_VALUE;
+    long maxTime = Long.MIN_VALUE;
     for (int node = 0; node < count; node++) {
       long time = times.applyAsLong(node);
-      least = Math.min(least, time);
-      greatest = Math.max(greatest, time);
+      minTime = Math.min(minTime, time);
+      maxTime = Math.max(maxTime, time);
     }
     int nodeBits = Integer.SIZE - Integer.numberOfLeadingZeros(count);
-    if (count > 0 && (greatest - least) >>> (Long.SIZE - 1 - nodeBits) != 0) {
+    if (count > 0 && (maxTime - minTime) >>> (Long.SIZE - 1 - nodeBits) != 0) {
       return IndexSort.sorted(count, this::compare);
     }
     long[] keys = new long[count];
     for (int node = 0; node < count; node++) {
-      keys[node] = (times.applyAsLong(node) - least) << nodeBits | node;
+      keys[node] = (times.applyAsLong(node) - minTime) << nodeBits | node;
     }
     Arrays.sort(keys);
     int[] order = new int[count];

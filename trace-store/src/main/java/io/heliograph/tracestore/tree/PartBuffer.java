@@ -10,14 +10,14 @@ final class PartBuffer {
   private static final int PART_BYTES = 256 << 10;
 
   private final Consumer<ByteBuffer> parts;
-  private long left;
+  private long remainingBytes;
   private ByteBuffer part = ByteBuffer.allocate(0);
 
   /**
    * @param size total size of all parts
    */
   PartBuffer(long size, Consumer<ByteBuffer> parts) {
-    this.left = size;
+    this.remainingBytes = size;
     this.parts = parts;
   }
 
@@ -25,10 +25,10 @@ final class PartBuffer {
   ByteBuffer next(int bytes) {
     if (part.remaining() < bytes) {
       flush();
-      int size = (int) Math.min(left, Math.max(bytes, PART_BYTES));
+      int size = (int) Math.min(remainingBytes, Math.max(bytes, PART_BYTES));
       part = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
     }
-    left -= bytes;
+    remainingBytes -= bytes;
     return part;
   }
 

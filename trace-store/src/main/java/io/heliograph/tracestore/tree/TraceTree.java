@@ -144,11 +144,11 @@ public final class TraceTree {
 
   private void flagPlaces() {
     for (int node = 0; node < flags.length; node++) {
-      flags[node] |= (short) placeFlags(node);
+      flags[node] |= (short) treeFlags(node);
     }
   }
 
-  private int placeFlags(int node) {
+  private int treeFlags(int node) {
     if (isPlaceholder(node)) {
       return SpanFlags.PLACEHOLDER;
     }

@@ -29,10 +29,10 @@ final class WeighedPages implements PageSelector {
   @Override
   public List<PageAddress> pages(PartitionReader partition) {
     List<PageAddress> all = partition.candidates(Candidates.ALL, Long.MIN_VALUE, Long.MAX_VALUE);
-    double withIndex =
+    double indexFactor =
         (double) partition.sizeBytes() / all.stream().mapToLong(PageAddress::length).sum();
     List<PageAddress> chosen = all.stream().filter(page -> meets(page.summary())).toList();
-    chosen.forEach(page -> add(page.summary(), withIndex * page.length()));
+    chosen.forEach(page -> add(page.summary(), indexFactor * page.length()));
     return chosen;
   }
 

@@ -41,16 +41,16 @@ public final class OtlpTruth {
 
   /** Generates a request with one trace through all services. */
   public ExportTraceServiceRequest trace() {
-    List<ResourceSpans> made = traceGenerator.next();
-    spans.addAll(SentSpan.flat(made));
-    return ExportTraceServiceRequest.newBuilder().addAllResourceSpans(made).build();
+    List<ResourceSpans> resources = traceGenerator.next();
+    spans.addAll(SentSpan.flat(resources));
+    return ExportTraceServiceRequest.newBuilder().addAllResourceSpans(resources).build();
   }
 
   /** Generates log records for every service. Some refer to spans of earlier traces. */
   public ExportLogsServiceRequest logs(int perService) {
-    List<ResourceLogs> made = logGenerator.next(perService, spans);
-    records.addAll(SentRecord.flat(made));
-    return ExportLogsServiceRequest.newBuilder().addAllResourceLogs(made).build();
+    List<ResourceLogs> resources = logGenerator.next(perService, spans);
+    records.addAll(SentRecord.flat(resources));
+    return ExportLogsServiceRequest.newBuilder().addAllResourceLogs(resources).build();
   }
 
   /**
@@ -61,9 +61,9 @@ public final class OtlpTruth {
    *     points need distinct timestamps
    */
   public ExportMetricsServiceRequest metrics(int number) {
-    List<ResourceMetrics> made = metricGenerator.next(number, spans);
-    points.addAll(SentPoint.flat(made));
-    return ExportMetricsServiceRequest.newBuilder().addAllResourceMetrics(made).build();
+    List<ResourceMetrics> resources = metricGenerator.next(number, spans);
+    points.addAll(SentPoint.flat(resources));
+    return ExportMetricsServiceRequest.newBuilder().addAllResourceMetrics(resources).build();
   }
 
   /** Returns the counts that a backend must report for all telemetry generated so far. */

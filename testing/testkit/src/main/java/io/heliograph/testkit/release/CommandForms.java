@@ -40,17 +40,17 @@ public final class CommandForms {
         addOption(name + " " + optionName, option);
       }
     }
-    command.subcommands().values().forEach(contained -> add(contained.getCommandSpec()));
+    command.subcommands().values().forEach(subcommand -> add(subcommand.getCommandSpec()));
   }
 
   /** Adds a form for each accepted number of arguments, and for each value of an enum parameter. */
   private void addArguments(String command, List<PositionalParamSpec> parameters) {
-    int least = parameters.stream().mapToInt(parameter -> parameter.arity().min()).sum();
+    int minCount = parameters.stream().mapToInt(parameter -> parameter.arity().min()).sum();
     int max =
         parameters.stream()
             .mapToInt(parameter -> Math.min(ARGUMENTS_MAX, parameter.arity().max()))
             .sum();
-    for (int count = least; count <= max; count++) {
+    for (int count = minCount; count <= max; count++) {
       forms.put(command + " ARGUMENT".repeat(count), "");
     }
     for (PositionalParamSpec parameter : parameters) {
@@ -65,7 +65,7 @@ public final class CommandForms {
       forms.put(name, "");
     }
     if (option.arity().max() > 0) {
-      forms.put(name + " VALUE", standard(option));
+      forms.put(name + " VALUE", declaredDefault(option));
     }
     for (String word : words(option)) {
       forms.put(name + " " + word, "");
@@ -82,7 +82,7 @@ public final class CommandForms {
   }
 
   /** Returns the default as declared, without expanding environment variables. */
-  private static String standard(OptionSpec option) {
+  private static String declaredDefault(OptionSpec option) {
     String declared = option.defaultValueString(false);
     return declared.equals("null") ? "" : declared;
   }

@@ -41,12 +41,12 @@ public final class ReleasedNames {
       String release, SortedMap<String, String> released, Map<String, String> present) {
     List<String> lost = new ArrayList<>();
     released.forEach((name, meaning) -> {
-      String now = present.get(name);
-      if (now == null) {
+      String current = present.get(name);
+      if (current == null) {
         lost.add(name + ": missing (expected: as in release " + release + ")");
-      } else if (!now.equals(meaning)) {
+      } else if (!current.equals(meaning)) {
         lost.add(
-            "%s: '%s' (expected: '%s', as in release %s)".formatted(name, now, meaning, release));
+            "%s: '%s' (expected: '%s', as in release %s)".formatted(name, current, meaning, release));
       }
     });
     return lost;

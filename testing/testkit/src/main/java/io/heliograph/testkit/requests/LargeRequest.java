@@ -59,8 +59,8 @@ public record LargeRequest(String path, String contentType, byte[] body) {
             RemoteWrite.snappy(series(items, unixSeconds * 1_000))));
   }
 
-  private static LargeRequest json(String path, String around, String items) {
-    return new LargeRequest(path, "application/json", around.formatted(items).getBytes(UTF_8));
+  private static LargeRequest json(String path, String envelope, String items) {
+    return new LargeRequest(path, "application/json", envelope.formatted(items).getBytes(UTF_8));
   }
 
   private static byte[] series(LargeItems items, long unixMillis) {

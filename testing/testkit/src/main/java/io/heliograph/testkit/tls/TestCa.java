@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * a year, and their keys are on the curve P-256. Thread-safe.
  *
  * {@snippet :
- * TestAuthority authority = TestAuthority.create("test");
+ * TestCa authority = TestCa.create("test");
  * Path trusted = authority.write(directory, "ca");
  * TestCertificate.PemFiles server = authority.server().write(directory, "server");
  * HttpClient.newBuilder().sslContext(authority.context(authority.client("agent")));
@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class TestCa {
 
   /** An extension of a certificate. */
-  private record Claim(ASN1ObjectIdentifier type, boolean isCritical, ASN1Encodable value) {}
+  private record CertificateExtension(ASN1ObjectIdentifier type, boolean isCritical, ASN1Encodable value) {}
 
   private record Validity(Instant from, Instant until) {
 
@@ -79,8 +79,8 @@ public final class TestCa {
             name,
             keys.getPublic(),
             Validity.current(),
-            new Claim(Extension.basicConstraints, true, new BasicConstraints(true)),
-            new Claim(
+            new CertificateExtension(Extension.basicConstraints, true, new BasicConstraints(true)),
+            new CertificateExtension(
                 Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)));
     if (parent != null) {
       intermediates.add(certificate);
@@ -136,7 +136,7 @@ public final class TestCa {
         keys(algorithm),
         new Validity(from, until),
         purposes(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth),
-        new Claim(Extension.subjectAlternativeName, false, new GeneralNames(names)));
+        new CertificateExtension(Extension.subjectAlternativeName, false, new GeneralNames(names)));
   }
 
   /** Issues a certificate for client authentication only. */
@@ -158,13 +158,13 @@ public final class TestCa {
       trusted.setCertificateEntry("authority", certificate);
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
       trust.init(trusted);
-      KeyStore shown = KeyStore.getInstance("JKS");
-      shown.load(null, null);
+      KeyStore keyStore = KeyStore.getInstance("JKS");
+      keyStore.load(null, null);
       if (own != null) {
-        shown.setKeyEntry("own", own.key(), none, own.chain().toArray(X509Certificate[]::new));
+        keyStore.setKeyEntry("own", own.key(), none, own.chain().toArray(X509Certificate[]::new));
       }
       KeyManagerFactory managers = KeyManagerFactory.getInstance("SunX509");
-      managers.init(shown, none);
+      managers.init(keyStore, none);
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(managers.getKeyManagers(), trust.getTrustManagers(), null);
       return context;
@@ -173,9 +173,9 @@ public final class TestCa {
     }
   }
 
-  private TestCertificate issue(String subject, KeyPair pair, Validity valid, Claim... claims) {
+  private TestCertificate issue(String subject, KeyPair pair, Validity valid, CertificateExtension... extensions) {
     List<X509Certificate> chain = new ArrayList<>(intermediates);
-    chain.addFirst(sign(name, keys, subject, pair.getPublic(), valid, claims));
+    chain.addFirst(sign(name, keys, subject, pair.getPublic(), valid, extensions));
     return new TestCertificate(pair.getPrivate(), List.copyOf(chain));
   }
 
@@ -185,7 +185,7 @@ public final class TestCa {
       String subject,
       PublicKey key,
       Validity validity,
-      Claim... claims) {
+      CertificateExtension... extensions) {
     try {
       X509v3CertificateBuilder builder =
           new JcaX509v3CertificateBuilder(
@@ -195,8 +195,8 @@ public final class TestCa {
               Date.from(validity.until()),
               new X500Principal("CN=" + subject),
               key);
-      for (Claim claim : claims) {
-        builder.addExtension(claim.type(), claim.isCritical(), claim.value());
+      for (CertificateExtension extension : extensions) {
+        builder.addExtension(extension.type(), extension.isCritical(), extension.value());
       }
       // Strict verifiers, such as Python's, require the subject and authority key identifiers.
       JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
@@ -215,8 +215,8 @@ public final class TestCa {
     }
   }
 
-  private static Claim purposes(KeyPurposeId... purposes) {
-    return new Claim(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+  private static CertificateExtension purposes(KeyPurposeId... purposes) {
+    return new CertificateExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
   }
 
   private static GeneralName generalName(String host) {
