@@ -72,7 +72,7 @@ public final class TraceTree {
     TraceTree tree = new TraceTree(spans, hasRepeatedIds, placeholders, parents, flags);
     tree.linkChildren(placeholders.size() == 0 ? byStart : tree.nodesByStart());
     tree.walk();
-    tree.flagPlaces();
+    tree.setTreeFlags();
     return tree;
   }
 
@@ -142,7 +142,7 @@ public final class TraceTree {
     assert row == rows.length : "rows: " + row + " (expected: " + rows.length + ")";
   }
 
-  private void flagPlaces() {
+  private void setTreeFlags() {
     for (int node = 0; node < flags.length; node++) {
       flags[node] |= (short) treeFlags(node);
     }
