@@ -180,6 +180,7 @@ final class FileInode extends Inode {
     FileInode copy = new FileInode();
     copy.cached = cached.clone();
     copy.size = size;
+    copy.links = links;
     copy.durable = durable.clone();
     copy.durableSize = durableSize;
     unsynced.forEach((number, sector) -> {

@@ -345,6 +345,17 @@ class FaultFileSystemTest {
   }
 
   @Test
+  void processKill_keepsLinkCounts() throws IOException {
+    write(file, "x");
+    FaultFileSystem restarted = fs.processKill();
+    assertThat(restarted.usedBytes()).isEqualTo(1);
+
+    Files.delete(at(restarted, file));
+
+    assertThat(restarted.usedBytes()).isZero();
+  }
+
+  @Test
   void processKill_isIndependentOfTheOriginal() throws IOException {
     write(file, "x");
     FaultFileSystem restarted = fs.processKill();
