@@ -109,7 +109,7 @@ class DetectionApiTest {
   @Test
   void unknown_incident_may_exist_while_documents_lag() {
     GetIncidentRequest request = GetIncidentRequest.newBuilder().setId("x").build();
-    assertThatThrownBy(() -> detection.getIncident(request)).hasMessage("NOT_FOUND: incident: x");
+    assertThatThrownBy(() -> detection.getIncident(request)).hasMessage("NOT_FOUND: no incident x");
     fixture.server.behind = Map.of(DocumentStore.NAME, "documents are behind");
     assertThatThrownBy(() -> detection.getIncident(request)).hasMessageContaining("UNAVAILABLE");
   }
@@ -145,7 +145,7 @@ class DetectionApiTest {
     assertThat(acknowledged.getAcknowledgement().getPrincipal()).isEqualTo("ann");
     assertThat(withdrawn.hasAcknowledgement()).isFalse();
     assertThatThrownBy(() -> detection.acknowledgeIncident(request.setId("x").build()))
-        .hasMessage("NOT_FOUND: incident: x");
+        .hasMessage("NOT_FOUND: no incident x");
   }
 
   @Test
@@ -155,7 +155,7 @@ class DetectionApiTest {
     assertThat(detection.labelRootCause(request.build()).getIncident().getRootCauseLabel())
         .isEqualTo(RootCauseLabel.newBuilder().setService("risk").setPrincipal("ann").build());
     assertThatThrownBy(() -> detection.labelRootCause(request.setId("x").build()))
-        .hasMessage("NOT_FOUND: incident: x");
+        .hasMessage("NOT_FOUND: no incident x");
     assertThatThrownBy(() -> detection.labelRootCause(request.setService("s".repeat(201)).build()))
         .hasMessageContaining("expected: at most 200");
     for (int rank = 0; rank < 3; rank++) {

@@ -79,7 +79,7 @@ class DocumentApiTest {
                 .getInfo()
                 .getDeleted())
         .isTrue();
-    assertThatThrownBy(() -> json(KEY, 0)).hasMessage("NOT_FOUND: document: dashboard/orders");
+    assertThatThrownBy(() -> json(KEY, 0)).hasMessage("NOT_FOUND: no document dashboard/orders");
     assertThat(json(KEY, 2)).isEqualTo("{}");
     assertThat(
             documents

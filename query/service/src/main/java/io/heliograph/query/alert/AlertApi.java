@@ -71,7 +71,7 @@ public final class AlertApi implements BindableService {
             .newest(tenant, key)
             .filter(newest -> !newest.isDeleted())
             .flatMap(newest -> documents.read(tenant, key, newest.version()))
-            .orElseThrow(() -> ApiErrors.notFound("document: " + key))
+            .orElseThrow(() -> ApiErrors.notFound("no document " + key))
             .json();
     return ApiErrors.checked("saved", () -> AlertDocuments.receiver(json));
   }

@@ -60,7 +60,7 @@ public final class ApiErrors {
         "cursor", "not valid for this search (expected: next_cursor from the previous response)");
   }
 
-  /** The error for a resource that does not exist. */
+  /** The error for a resource that does not exist; {@code subject} reads like "no trace 1f". */
   public static StatusRuntimeException notFound(String subject) {
     return io.grpc.Status.NOT_FOUND.withDescription(subject).asRuntimeException();
   }
@@ -76,9 +76,7 @@ public final class ApiErrors {
         ? notFound(subject)
         : io.grpc.Status.UNAVAILABLE
             .withDescription(
-                subject
-                    + " was found, but the search was incomplete: "
-                    + String.join("; ", warnings))
+                subject + ", but the search was incomplete: " + String.join("; ", warnings))
             .asRuntimeException();
   }
 

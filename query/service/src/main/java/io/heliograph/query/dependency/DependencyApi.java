@@ -120,7 +120,9 @@ public final class DependencyApi implements BindableService {
         .findFirst()
         .orElseThrow(() ->
             ApiErrors.notFound(
-                "dependency with calls in the time range: " + Ascii.truncate(name, 200, "…"),
+                "no dependency '"
+                    + Ascii.truncate(name, 200, "…")
+                    + "' with calls in the time range",
                 analysis.outcome().warnings()));
   }
 }

@@ -156,7 +156,7 @@ public final class DetectionApi implements BindableService {
   }
 
   private RuntimeException incidentNotFound(String id) {
-    return ApiErrors.notFound("incident: " + shortened(id), lagWarnings());
+    return ApiErrors.notFound("no incident " + shortened(id), lagWarnings());
   }
 
   private static String shortened(String value) {

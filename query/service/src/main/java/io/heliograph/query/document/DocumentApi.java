@@ -99,7 +99,7 @@ public final class DocumentApi implements BindableService {
   /** While the store is catching up, a document that was not found may still exist. */
   private RuntimeException missing(DocumentKey key) {
     return ApiErrors.notFound(
-        "document: " + key,
+        "no document " + key,
         Optional.ofNullable(watermark.behind().get(DocumentStore.NAME)).stream().toList());
   }
 

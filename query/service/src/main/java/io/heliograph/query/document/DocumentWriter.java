@@ -32,7 +32,7 @@ final class DocumentWriter {
           throw Status.ABORTED
               .withDescription(conflict(newest, change.baseVersion()))
               .asRuntimeException();
-      case ChangeResult.Unknown() -> throw ApiErrors.notFound("document: " + change.key());
+      case ChangeResult.Unknown() -> throw ApiErrors.notFound("no document " + change.key());
       case ChangeResult.Full(String resource, int max) ->
           throw Status.RESOURCE_EXHAUSTED
               .withDescription("too many " + resource + " (expected: at most " + max + ")")

@@ -125,6 +125,6 @@ public final class NoteApi implements BindableService {
   }
 
   private static StatusRuntimeException missing(DocumentKey key) {
-    return ApiErrors.notFound("note: " + key.name());
+    return ApiErrors.notFound("no note " + key.name());
   }
 }

@@ -69,7 +69,7 @@ public final class SecretApi implements BindableService {
     DocumentKey key = DocumentRequests.secretKey(request.getName());
     DocumentRequests.checkWritable(tenant);
     if (store.newest(tenant, key).filter(newest -> !newest.isDeleted()).isEmpty()) {
-      throw ApiErrors.notFound("secret: " + key.name());
+      throw ApiErrors.notFound("no secret " + key.name());
     }
     var _ = change(tenant, key, Principal.current(), null);
     return DeleteSecretResponse.getDefaultInstance();

@@ -96,7 +96,7 @@ public final class SloApi implements BindableService {
       throw ApiErrors.invalid("name", "invalid (expected: " + DocumentKey.NAME_RULE + ")");
     }
     Slo slo =
-        documents.find(call.tenant(), name).orElseThrow(() -> ApiErrors.notFound("SLO: " + name));
+        documents.find(call.tenant(), name).orElseThrow(() -> ApiErrors.notFound("no SLO " + name));
     SloReports reports = reports(call);
     return GetSloResponse.newBuilder()
         .setReport(reports.report(name, slo, request.getRange()))

@@ -186,7 +186,7 @@ class SloApiTest {
   @Test
   void unknown_slo_is_not_found() {
     assertThatThrownBy(() -> slos("none").getSlo(GetSloRequest.newBuilder().setName("x").build()))
-        .hasMessage("NOT_FOUND: SLO: x");
+        .hasMessage("NOT_FOUND: no SLO x");
   }
 
   @Test
