@@ -12,7 +12,7 @@ const reader = (principal: string, tenant = "default") =>
     grants: [{ rights: ["RIGHT_READ"], tenants: [tenant] }],
   });
 
-/** Of a new document: at first, and after each answer. */
+/** The phases of a new visit: initially, and after each identity response. */
 function phases(...answers: Identity[]): Phase[] {
   const visit = new Visit();
   return [

@@ -33,7 +33,7 @@ public record DetectorSettings(
   public DetectorSettings {
     requirePositive("aloneDeviations", aloneDeviations);
     requirePositive("togetherDeviations", togetherDeviations);
-    requirePositive("deployPatience", deployMultiplier);
+    requirePositive("deployMultiplier", deployMultiplier);
     requirePositive("stepDeviations", stepDeviations);
     requirePositive("alertSteps", alertSteps);
     requirePositive("maxOperations", maxOperations);

@@ -46,7 +46,10 @@ public final class MeasuredProcess implements AutoCloseable {
   public void requireAlive() throws IOException {
     if (!process.isAlive()) {
       throw new IllegalStateException(
-          "the process exited with status" + process.exitValue() + ": " + Files.readString(output));
+          "the process exited with status "
+              + process.exitValue()
+              + ": "
+              + Files.readString(output));
     }
   }
 

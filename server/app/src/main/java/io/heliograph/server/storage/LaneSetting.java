@@ -93,7 +93,7 @@ public final class LaneSetting {
             case AppendResult.Appended appended ->
                 LOG.atInfo()
                     .addKeyValue("lanes", lanes)
-                    .addKeyValue("behind", appended.position())
+                    .addKeyValue("position", appended.position())
                     .log("set the number of indexing workers (lanes)");
             case AppendResult.Rejected rejected
                 when rejected.reason() == AppendResult.Reason.CLOSED -> {}
