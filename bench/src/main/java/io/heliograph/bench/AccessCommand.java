@@ -19,7 +19,10 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class AccessCommand implements Callable<Integer> {
 
-  /** The data that each server receives per round. A warm server ingests each signal in one or two seconds. */
+  /**
+   * The data that each server receives per round. A warm server ingests each signal in one or two
+   * seconds.
+   */
   private static final DataSetSize ROUND = new DataSetSize(6_000, 200_000, 20_000, 15);
 
   private static final Duration PHASE = Duration.ofSeconds(115);

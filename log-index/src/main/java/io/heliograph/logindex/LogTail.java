@@ -172,7 +172,8 @@ public final class LogTail {
 
   private Arrived latest(LogReads reads, LogEnds appliedEnds) {
     try {
-      Arrived arrived = reads.arrived(position.narrow(query, appliedEnds), appliedEnds, position, capacity);
+      Arrived arrived =
+          reads.arrived(position.narrow(query, appliedEnds), appliedEnds, position, capacity);
       position = TailPosition.at(appliedEnds);
       return arrived;
     } catch (SearchBudgetExceededException e) {

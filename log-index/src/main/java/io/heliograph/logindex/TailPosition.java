@@ -112,8 +112,7 @@ final class TailPosition {
         .filter(end -> within == null ? isAhead(end) : end.partition() == within.partition())
         .findFirst()
         .map(end ->
-            partEnd(
-                snapshot.scan(query.candidates(), query.range(), query.order(), budget), end))
+            partEnd(snapshot.scan(query.candidates(), query.range(), query.order(), budget), end))
         .map(seen::reaching)
         .orElse(seen);
   }

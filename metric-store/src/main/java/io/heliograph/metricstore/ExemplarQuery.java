@@ -19,8 +19,8 @@ import java.util.Set;
  *     from this time until one hour after the end.
  * @param endUnixNanos end of the range, exclusive
  * @param limit maximum number of exemplars to return, at least 1
- * @param isSpread applies if more exemplars match than the limit: true to sample across
- *     the range, false to return the newest
+ * @param isSpread applies if more exemplars match than the limit: true to sample across the range,
+ *     false to return the newest
  */
 public record ExemplarQuery(
     Filter filter,

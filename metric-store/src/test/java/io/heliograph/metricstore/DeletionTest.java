@@ -160,7 +160,8 @@ class DeletionTest {
   void invalidDeletion_isRejectedAndBlocksNothing() {
     send(1);
     Filter wrong = new Filter.Regex(Field.intrinsic("name"), "(");
-    assertThat(harness.requestDeletion(TENANT, wrong, 0, Long.MAX_VALUE)).isCompletedExceptionally();
+    assertThat(harness.requestDeletion(TENANT, wrong, 0, Long.MAX_VALUE))
+        .isCompletedExceptionally();
     send(1);
     harness.store().checkpoint();
     harness.requireAll();

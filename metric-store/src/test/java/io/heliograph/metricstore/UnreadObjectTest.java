@@ -272,7 +272,8 @@ class UnreadObjectTest {
           new StoreHarness(StoreHarness.CONFIG, day::directory, threads, objects);
       harness.log.addAll(day.harness.log);
       harness.clock.advance(Duration.ofDays(2));
-      CompletableFuture<DeletedSeries> outcome = harness.requestDeletion(TENANT, Filter.ALL, 0, END);
+      CompletableFuture<DeletedSeries> outcome =
+          harness.requestDeletion(TENANT, Filter.ALL, 0, END);
       try {
         requested.acquireUninterruptibly();
         harness.send(TENANT, Points.gauge("a", "m", Points.point(harness.clock.unixNanos(), 1)));

@@ -56,7 +56,8 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
         resourcesByLane.computeIfAbsent(
             lane.index(),
             index ->
-                new LaneResources(new PageFlusher(config.pageSpans()), new ChunkPool(config.liveBytes())));
+                new LaneResources(
+                    new PageFlusher(config.pageSpans()), new ChunkPool(config.liveBytes())));
     return new LiveSpans(resources.cutter(), resources.chunks());
   }
 

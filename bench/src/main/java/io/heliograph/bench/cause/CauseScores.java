@@ -63,9 +63,14 @@ final class CauseScores {
                   .toList();
           figures.add(Figure.of("faults", group, groupTrials.size(), "faults"));
           figures.add(
-              Figure.of("first", group, hits(groupTrials, trial -> names(trial.given), 1), "faults"));
+              Figure.of(
+                  "first", group, hits(groupTrials, trial -> names(trial.given), 1), "faults"));
           figures.add(
-              Figure.of("first three", group, hits(groupTrials, trial -> names(trial.given), 3), "faults"));
+              Figure.of(
+                  "first three",
+                  group,
+                  hits(groupTrials, trial -> names(trial.given), 3),
+                  "faults"));
           figures.add(
               Figure.of(
                   "default baseline: first",
@@ -145,13 +150,18 @@ final class CauseScores {
         .forEach(day -> {
           List<Trial> heldOut =
               trials.stream().filter(trial -> trial.fault.day().equals(day)).toList();
-          Reranking fitted = fit(trials.stream().filter(trial -> !heldOut.contains(trial)).toList());
+          Reranking fitted =
+              fit(trials.stream().filter(trial -> !heldOut.contains(trial)).toList());
           figures.add(Figure.of("faults", day, heldOut.size(), "faults"));
           figures.add(
-              Figure.of("first, server's weights", day, hits(heldOut, Reranking.SERVER, 1), "faults"));
+              Figure.of(
+                  "first, server's weights", day, hits(heldOut, Reranking.SERVER, 1), "faults"));
           figures.add(
               Figure.of(
-                  "first, weights fitted to the other days", day, hits(heldOut, fitted, 1), "faults"));
+                  "first, weights fitted to the other days",
+                  day,
+                  hits(heldOut, fitted, 1),
+                  "faults"));
           figures.add(
               Figure.of(
                   "first, worst single change of a weight",

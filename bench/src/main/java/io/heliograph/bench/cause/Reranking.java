@@ -46,6 +46,7 @@ record Reranking(Map<Kind, Double> weights) {
     }
     double first = events.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
     return first
-        + SECONDARY_WEIGHT * (events.values().stream().mapToDouble(Double::doubleValue).sum() - first);
+        + SECONDARY_WEIGHT
+            * (events.values().stream().mapToDouble(Double::doubleValue).sum() - first);
   }
 }

@@ -36,7 +36,11 @@ final class MetricRequestGenerator {
    * @param startUnixNanos the start time of the cumulative series
    */
   MetricRequestGenerator(
-      RandomValues random, List<Pod> fleet, DataSetSize size, long startUnixNanos, RequestSink sink) {
+      RandomValues random,
+      List<Pod> fleet,
+      DataSetSize size,
+      long startUnixNanos,
+      RequestSink sink) {
     this.random = random;
     this.fleet = fleet;
     this.sink = sink;

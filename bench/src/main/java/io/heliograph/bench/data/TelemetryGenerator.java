@@ -51,7 +51,8 @@ public final class TelemetryGenerator {
     switch (signal) {
       case TRACES ->
           traces(new TraceRequestGenerator(random, fleet, batchItems, sink), size.traces());
-      case LOGS -> logs(new LogRequestGenerator(random, fleet, batchItems, sink), size.logRecords());
+      case LOGS ->
+          logs(new LogRequestGenerator(random, fleet, batchItems, sink), size.logRecords());
       case METRICS ->
           metrics(
               new MetricRequestGenerator(random, fleet, size, startUnixNanos, sink),
@@ -83,7 +84,8 @@ public final class TelemetryGenerator {
     requestGenerator.finish();
   }
 
-  private void metrics(MetricRequestGenerator requestGenerator, int collections) throws IOException {
+  private void metrics(MetricRequestGenerator requestGenerator, int collections)
+      throws IOException {
     for (int i = 0; i < collections; i++) {
       requestGenerator.collect(timeOf(i, collections));
     }

@@ -59,7 +59,8 @@ final class DurationSamples {
     while (end > first && counts[end - 1] == 0) {
       end--;
     }
-    DurationCounts histogram = DurationCounts.of(FIRST + first, Arrays.copyOfRange(counts, first, end));
+    DurationCounts histogram =
+        DurationCounts.of(FIRST + first, Arrays.copyOfRange(counts, first, end));
     Arrays.fill(counts, first, end, 0);
     return histogram;
   }

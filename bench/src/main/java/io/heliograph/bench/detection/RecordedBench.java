@@ -134,7 +134,8 @@ final class RecordedBench {
         Figure.of(subject, "an incident opens", (double) delays.length / all.size(), "ratio")
             .withTarget("at least 0.85"));
     outcomes.forEach((group, groupOutcomes) ->
-        figures.add(Figure.of(subject, group, delays(groupOutcomes).length, "of " + groupOutcomes.size())));
+        figures.add(
+            Figure.of(subject, group, delays(groupOutcomes).length, "of " + groupOutcomes.size())));
     figures.add(Figure.of(subject, "median delay", AlertScore.median(delays), "s"));
     figures.add(
         Figure.of(subject, "the origin is the true service", (double) named, "of " + all.size()));

@@ -82,7 +82,8 @@ record TradingBench(long seed, DetectorSettings settings) {
     List<ServiceAlert> silent = replay(firm, NO_CLOSURES, FAULTS_MONDAY, 28, fleet(firm, isFaulty));
     List<Figure> figures = new ArrayList<>();
     for (String name : FAULTS.keySet()) {
-      List<ServiceAlert> serviceAlerts = slow.stream().filter(alert -> alert.service().equals(name)).toList();
+      List<ServiceAlert> serviceAlerts =
+          slow.stream().filter(alert -> alert.service().equals(name)).toList();
       figures.addAll(found(subject, name, starts, serviceAlerts));
     }
     figures.addAll(found(subject, "total silence", starts, silent));

@@ -114,7 +114,8 @@ final class GrowthReads {
     long elapsedNanos = System.nanoTime() - startNanos;
     long cpuNanos = server.cpuTime().minus(before).nanos();
     double seconds = isComplete ? elapsedNanos / NANOS_PER_SECOND : Double.NaN;
-    double rate = isComplete ? textBytes / BYTES_PER_MB / (cpuNanos / NANOS_PER_SECOND) : Double.NaN;
+    double rate =
+        isComplete ? textBytes / BYTES_PER_MB / (cpuNanos / NANOS_PER_SECOND) : Double.NaN;
     figures.add(Figure.of(subject, "regex over all bodies", seconds, "s"));
     figures.add(Figure.of(subject, "regex throughput per core", rate, "MB/s").withTarget(">= 300"));
   }

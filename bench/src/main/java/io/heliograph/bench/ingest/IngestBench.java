@@ -133,7 +133,8 @@ public final class IngestBench {
         OtlpTarget target = options.target(running);
         HeliographClient client = running.client()) {
       IngestFigures ingestFigures = new IngestFigures(HELIOGRAPH, figures);
-      double itemsPerSecond = STEADY_SHARE * highestWarmRate(traffic, running, target, ingestFigures);
+      double itemsPerSecond =
+          STEADY_SHARE * highestWarmRate(traffic, running, target, ingestFigures);
       Freshness freshness = Freshness.start(traffic.signal(), target, client);
       LoadReport report;
       try (freshness) {

@@ -110,7 +110,8 @@ public final class WarmCostBench {
 
   private void send(ComparedServer server, Traffic traffic, Duration minDuration)
       throws IOException, InterruptedException {
-    var _ = ComparedServer.takeTurns(List.of(server), List.of(traffic), options.senders(), minDuration);
+    var _ =
+        ComparedServer.takeTurns(List.of(server), List.of(traffic), options.senders(), minDuration);
   }
 
   private static List<Figure> figuresOf(Count count) {

@@ -19,7 +19,8 @@ public interface OtlpTarget extends AutoCloseable {
    * @param senderIndex selects the connection; requests with the same value use the same connection
    * @throws IOException if the request failed or was rejected permanently
    */
-  Outcome send(Signal signal, byte[] request, int senderIndex) throws IOException, InterruptedException;
+  Outcome send(Signal signal, byte[] request, int senderIndex)
+      throws IOException, InterruptedException;
 
   @Override
   void close();

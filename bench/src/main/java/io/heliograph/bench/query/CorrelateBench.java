@@ -122,8 +122,10 @@ public final class CorrelateBench {
     new ReadTimer("warm-up", new ArrayList<>())
         .time("trace to everything", "", traceIds, traceId -> correlateTrace(client, traceId));
     ReadTimer timer = new ReadTimer(items.toString(), figures);
-    timer.time("trace to everything", "p99 < 50 ms", traceIds, traceId -> correlateTrace(client, traceId));
-    timer.time("log record to its trace", "", records(client, spans), id -> correlateRecord(client, id));
+    timer.time(
+        "trace to everything", "p99 < 50 ms", traceIds, traceId -> correlateTrace(client, traceId));
+    timer.time(
+        "log record to its trace", "", records(client, spans), id -> correlateRecord(client, id));
     TimeRange last = range(times.last().minus(DataSet.SPAN.dividedBy(2)), times.last());
     timer.time("series to everything", "", spans, span -> correlateSeries(client, span, last));
     TimeRange half =
@@ -188,7 +190,8 @@ public final class CorrelateBench {
         .getComplete();
   }
 
-  private static boolean correlateSeries(HeliographClient client, SpanSample span, TimeRange range) {
+  private static boolean correlateSeries(
+      HeliographClient client, SpanSample span, TimeRange range) {
     return client
         .correlateSeries(
             CorrelateSeriesRequest.newBuilder()

@@ -212,7 +212,8 @@ public final class Samples {
       for (int i = 0; i < attributes.size(); i++) {
         KeyValueView attribute = attributes.at(i);
         if (attribute.value().type() == AnyValueType.STRING) {
-          stringAttributes.add(new TextAttribute(attribute.key().utf8(), attribute.value().content().utf8()));
+          stringAttributes.add(
+              new TextAttribute(attribute.key().utf8(), attribute.value().content().utf8()));
         }
       }
       return stringAttributes;

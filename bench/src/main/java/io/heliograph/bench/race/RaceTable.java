@@ -52,7 +52,9 @@ final class RaceTable {
     notes.add(note);
   }
 
-  /** Returns the table. If a query failed on Heliograph, the mean would be biased and is omitted. */
+  /**
+   * Returns the table. If a query failed on Heliograph, the mean would be biased and is omitted.
+   */
   Section section(String title, String target) {
     List<Figure> all = new ArrayList<>(figures);
     if (!speedups.isEmpty()) {

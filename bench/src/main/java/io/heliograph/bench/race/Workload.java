@@ -26,9 +26,7 @@ final class Workload {
     this.seed = seed;
   }
 
-  /**
-   * Sends the same log records, with one trace per 1,000 records, to each server.
-   */
+  /** Sends the same log records, with one trace per 1,000 records, to each server. */
   void sendLogs(long records, SecondRange range, List<Competitor> servers)
       throws IOException, InterruptedException {
     send(Signal.LOGS, Math.max(1, records / 1000), records, range, servers);

@@ -74,7 +74,8 @@ record PodExports(int seriesOfPod, boolean sharesRoutes) {
   /** Returns the cumulative request count, which grows by a few dozen per round. */
   private static long count(int route, int round) {
     int requestsPerRound = 8 + route % 64;
-    return (long) round * requestsPerRound + new SplittableRandom((long) round << 32 | route).nextInt(requestsPerRound);
+    return (long) round * requestsPerRound
+        + new SplittableRandom((long) round << 32 | route).nextInt(requestsPerRound);
   }
 
   /**

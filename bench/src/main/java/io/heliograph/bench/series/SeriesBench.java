@@ -107,8 +107,8 @@ public final class SeriesBench {
             metric,
             Filter.not(new Filter.Regex(ROUTE, ".*[1-9]"))));
     List<Figure> figures = new ArrayList<>();
-    filters.forEach(
-        (name, filter) -> figures.add(Figure.of("head", name, fastestSelectMillis(store, filter), "ms")));
+    filters.forEach((name, filter) ->
+        figures.add(Figure.of("head", name, fastestSelectMillis(store, filter), "ms")));
     store.advance(Duration.ofHours(2));
     filters.forEach((name, filter) ->
         figures.add(Figure.of("sealed block", name, fastestSelectMillis(store, filter), "ms")));

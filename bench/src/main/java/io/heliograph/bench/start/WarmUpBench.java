@@ -41,7 +41,8 @@ public final class WarmUpBench {
    */
   public WarmUpBench(ServerCommandLine server, Path work, int rounds) {
     if (rounds < WARM_DIVISOR) {
-      throw new IllegalArgumentException("rounds: " + rounds + " (expected: >= " + WARM_DIVISOR + ")");
+      throw new IllegalArgumentException(
+          "rounds: " + rounds + " (expected: >= " + WARM_DIVISOR + ")");
     }
     this.server = server;
     this.work = work;

@@ -244,7 +244,8 @@ final class ErrorsCommand extends ServerCommand {
             page.line(
                 "notifications for new groups: %s; for regressions: %s"
                     .formatted(
-                        settings.getOnNew() ? "on" : "off", settings.getOnRegression() ? "on" : "off")));
+                        settings.getOnNew() ? "on" : "off",
+                        settings.getOnRegression() ? "on" : "off")));
     return ExitStatus.FOUND;
   }
 }

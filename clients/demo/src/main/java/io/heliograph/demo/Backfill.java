@@ -57,8 +57,11 @@ final class Backfill {
         Platform platform = new Platform(simulation, destination, seed, demand.share())) {
       TradingSystem system = TradingSystem.start(platform, Scenarios.of(false, false), demand);
       long remainingNanos = length.toNanos();
-      while (remainingNanos > END_MARGIN.toNanos() && !isStopped.getAsBoolean() && !destination.isRejected()) {
-        system.advance(Duration.ofNanos(Math.min(remainingNanos - END_MARGIN.toNanos() / 2, STEP.toNanos())));
+      while (remainingNanos > END_MARGIN.toNanos()
+          && !isStopped.getAsBoolean()
+          && !destination.isRejected()) {
+        system.advance(
+            Duration.ofNanos(Math.min(remainingNanos - END_MARGIN.toNanos() / 2, STEP.toNanos())));
         remainingNanos = unixNanos.getAsLong() - simulation.clock().now();
       }
       system.stop();

@@ -64,7 +64,8 @@ class ResumingTailTest {
 
     followUntil("bb", Duration.ofHours(1));
 
-    assertThat(events).containsExactly("a", "b", "the server ended the tail", "resumed", "ba", "bb");
+    assertThat(events)
+        .containsExactly("a", "b", "the server ended the tail", "resumed", "ba", "bb");
     assertThat(second.takeRequest())
         .isEqualTo(TailLogsRequest.newBuilder().setCursor("b").setHeartbeats(true).build());
   }

@@ -21,7 +21,9 @@ public final class ReceivedTimeLog extends ForwardingLog {
     // Heartbeats carry the uncorrected clock, because the servers use them to vote on the time.
     boolean keepsOriginalTime = frame.kind() == FrameKind.HEARTBEAT;
     super.append(
-        keepsOriginalTime ? frame : frame.receivedAt(receivedTime.applyAsLong(frame.receivedUnixNanos())),
+        keepsOriginalTime
+            ? frame
+            : frame.receivedAt(receivedTime.applyAsLong(frame.receivedUnixNanos())),
         listener);
   }
 }

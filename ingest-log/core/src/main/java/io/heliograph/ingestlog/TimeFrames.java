@@ -74,7 +74,8 @@ public final class TimeFrames implements AutoCloseable {
 
   private void run() {
     Duration remaining = step();
-    while (!Uninterruptibles.awaitUninterruptibly(closing, remaining.toNanos(), TimeUnit.NANOSECONDS)) {
+    while (!Uninterruptibles.awaitUninterruptibly(
+        closing, remaining.toNanos(), TimeUnit.NANOSECONDS)) {
       remaining = step();
     }
   }

@@ -97,7 +97,9 @@ final class Inbox {
     lock.lock();
     try {
       awaitedOffset = knownEnd > offset ? knownEnd : Long.MAX_VALUE;
-      for (long remainingNanos = timeoutNanos; offset >= startOffset; remainingNanos = changed.awaitNanos(remainingNanos)) {
+      for (long remainingNanos = timeoutNanos;
+          offset >= startOffset;
+          remainingNanos = changed.awaitNanos(remainingNanos)) {
         while (!records.isEmpty()) {
           Fetched first = removeFirst();
           if (first.offset() >= offset) {

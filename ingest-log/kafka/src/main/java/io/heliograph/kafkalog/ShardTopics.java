@@ -136,7 +136,9 @@ public final class ShardTopics implements AutoCloseable {
         FrameDecoder decoder = new FrameDecoder()) {
       cursor.seek(cursor.endOffset(TIMEOUT));
       long deadline = System.nanoTime() + duration.toNanos();
-      for (long remainingNanos = duration.toNanos(); remainingNanos > 0; remainingNanos = deadline - System.nanoTime()) {
+      for (long remainingNanos = duration.toNanos();
+          remainingNanos > 0;
+          remainingNanos = deadline - System.nanoTime()) {
         Fetched next = cursor.next(Duration.ofNanos(remainingNanos));
         if (next != null
             && next.record() instanceof TopicRecord.Frame record

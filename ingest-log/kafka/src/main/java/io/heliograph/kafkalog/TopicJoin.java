@@ -90,7 +90,9 @@ final class TopicJoin {
     }
     long base = OffsetMapping.baseAbove(progress.passedOffset());
     return new OffsetMapping(
-        OffsetMapping.tagOf(topicId), base, previousBookmark == null ? progress.checkpointedOffset() : base);
+        OffsetMapping.tagOf(topicId),
+        base,
+        previousBookmark == null ? progress.checkpointedOffset() : base);
   }
 
   /**
@@ -99,7 +101,9 @@ final class TopicJoin {
    */
   private void requireIntact(TopicBookmark previousBookmark, Progress progress) {
     long last =
-        Math.max(previousBookmark.offset(), progress.passedOffset() - 1 - previousBookmark.numbering().baseOffset());
+        Math.max(
+            previousBookmark.offset(),
+            progress.passedOffset() - 1 - previousBookmark.numbering().baseOffset());
     if (last >= cursor.endOffset(timeout)
         || (last >= cursor.startOffset(timeout)
             && cursor.read(last, timeout).leaderEpoch() != previousBookmark.leaderEpoch())) {

@@ -124,7 +124,8 @@ record TopicSettings(KafkaLogConfig config, Map<String, String> reported) {
   private void requireAtLeast(String name, int minimum) {
     long value = limit(name).orElse(minimum);
     if (value < minimum) {
-      throw new TopicException(config, name + ": " + value + " (expected: at least " + minimum + ")");
+      throw new TopicException(
+          config, name + ": " + value + " (expected: at least " + minimum + ")");
     }
   }
 }

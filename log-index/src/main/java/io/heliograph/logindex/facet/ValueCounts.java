@@ -108,7 +108,10 @@ public final class ValueCounts {
   private void evictRarest() {
     long[] ascending = Arrays.copyOf(counts, values.size());
     Arrays.sort(ascending);
-    int keptCount = values.size() / 2; long minKeptCount = ascending[values.size() - keptCount]; int tiesToKeep = keptCount - (int) Arrays.stream(ascending).filter(count -> count > minKeptCount).count();
+    int keptCount = values.size() / 2;
+    long minKeptCount = ascending[values.size() - keptCount];
+    int tiesToKeep =
+        keptCount - (int) Arrays.stream(ascending).filter(count -> count > minKeptCount).count();
     BytesDictionary kept = new BytesDictionary();
     long[] keptCounts = new long[counts.length];
     for (int value = 0; value < values.size(); value++) {

@@ -38,7 +38,8 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
   private final Reservation memory;
   private TemplateTable all = new TemplateTable();
 
-  /** @param scope the part of each message to compare
+  /**
+   * @param scope the part of each message to compare
    * @param sampler the sample of records to examine
    */
   PatternCounts(

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
  * Merges templates that differ only in variable words. Confined to one thread.
  *
  * <p>Templates with the same number of words and the same separators form a group. A word position
- * with at most {@value #DISTINGUISHING_WORDS_MAX} distinct words distinguishes patterns (accepted, rejected), so the
- * group is split by it. The remaining positions, with more distinct words, are variables (names,
- * symbols), and the group becomes one template. If too few positions are constant, however, the
- * templates have too little in common and the group is split again. These steps run once for each
- * {@link MergePass}.
+ * with at most {@value #DISTINGUISHING_WORDS_MAX} distinct words distinguishes patterns (accepted,
+ * rejected), so the group is split by it. The remaining positions, with more distinct words, are
+ * variables (names, symbols), and the group becomes one template. If too few positions are
+ * constant, however, the templates have too little in common and the group is split again. These
+ * steps run once for each {@link MergePass}.
  */
 final class TemplateMerge {
 
@@ -154,7 +154,10 @@ final class TemplateMerge {
         fewestWordsOfAll = count;
         fewestOfAll = i;
       }
-      if (!hasWildcard && count <= DISTINGUISHING_WORDS_MAX && count < fewestWords && !holdsUnitsOrDates(group, i)) {
+      if (!hasWildcard
+          && count <= DISTINGUISHING_WORDS_MAX
+          && count < fewestWords
+          && !holdsUnitsOrDates(group, i)) {
         fewestWords = count;
         fewest = i;
       }

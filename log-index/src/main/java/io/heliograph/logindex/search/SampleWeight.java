@@ -105,7 +105,8 @@ public final class SampleWeight {
       long[] estimates = new long[counts.length];
       long distributed = 0;
       for (int bucket = 0; bucket < shape.length; bucket++) {
-        estimates[bucket] = Math.round(total * (shape[bucket] / shape[shape.length - 1])) - distributed;
+        estimates[bucket] =
+            Math.round(total * (shape[bucket] / shape[shape.length - 1])) - distributed;
         distributed += estimates[bucket];
       }
       return estimates;

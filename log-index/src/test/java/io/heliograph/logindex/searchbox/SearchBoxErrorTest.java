@@ -44,7 +44,8 @@ class SearchBoxErrorTest {
         "trace:0af7*     | 6  | 11 | 32 hexadecimal digits",
         "level:loud      | 6  | 10 | trace, debug, info, warn, error, fatal, one of them followed by 1 to 4, a number or unspecified",
       })
-  void error_reportsThePositionAndTheExpectedInput(String query, int start, int end, String expected) {
+  void error_reportsThePositionAndTheExpectedInput(
+      String query, int start, int end, String expected) {
     SearchBoxException error =
         catchThrowableOfType(SearchBoxException.class, () -> SearchBox.filter(query));
 

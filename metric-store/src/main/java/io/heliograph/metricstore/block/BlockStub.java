@@ -35,7 +35,8 @@ public final class BlockStub {
   private static final int BYTES_MAX = PREFIX_BYTES + SUMMARY_BYTES + KEY_BYTES_MAX;
 
   /** The version and kind, which follow the magic number. */
-  private static final int VERSION_AND_KIND = BlockLayout.STUB_VERSION | BlockKind.SEALED.code() << Short.SIZE;
+  private static final int VERSION_AND_KIND =
+      BlockLayout.STUB_VERSION | BlockKind.SEALED.code() << Short.SIZE;
 
   private final RemoteObject object;
   private final BlockEnds ends;

@@ -46,12 +46,15 @@ public final class RowSizes {
 
   /** A chunk ends where the next one begins, or its page ends. */
   private void addChunks() {
-    long[] chunkOffsets = IntStream.range(0, sizes.length).mapToLong(this::chunkOffset).sorted().toArray();
+    long[] chunkOffsets =
+        IntStream.range(0, sizes.length).mapToLong(this::chunkOffset).sorted().toArray();
     for (int row = 0; row < sizes.length; row++) {
       int next = Arrays.binarySearch(chunkOffsets, chunkOffset(row)) + 1;
       long end = frameEnd(index.pageOffsets[index.pages[row]]);
       sizes[row] =
-          (double) ((next < chunkOffsets.length ? Math.min(end, chunkOffsets[next]) : end) - chunkOffset(row));
+          (double)
+              ((next < chunkOffsets.length ? Math.min(end, chunkOffsets[next]) : end)
+                  - chunkOffset(row));
     }
   }
 

@@ -54,8 +54,8 @@ final class DecimalScaling {
   private DecimalScaling() {}
 
   /**
-   * The smallest number of decimal places, at least {@code minDigits}, that represents a finite value
-   * exactly; greater than {@link #QUICK_DIGITS_MAX} if that many are not enough.
+   * The smallest number of decimal places, at least {@code minDigits}, that represents a finite
+   * value exactly; greater than {@link #QUICK_DIGITS_MAX} if that many are not enough.
    */
   static int digits(double value, int minDigits) {
     int digits = minDigits;

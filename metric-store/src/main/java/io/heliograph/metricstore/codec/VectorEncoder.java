@@ -51,7 +51,8 @@ public final class VectorEncoder {
     encodeIntegers(values, from, count, effort == Effort.FULL, out);
   }
 
-  private void encodeIntegers(long[] values, int from, int count, boolean mayBeLinear, ByteOutput out) {
+  private void encodeIntegers(
+      long[] values, int from, int count, boolean mayBeLinear, ByteOutput out) {
     System.arraycopy(values, from, vector, 0, count);
     int size =
         effort == Effort.FAST

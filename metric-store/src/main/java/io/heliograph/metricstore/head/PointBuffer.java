@@ -305,6 +305,7 @@ public final class PointBuffer {
 
   /** The OTLP bytes of a point that {@link #isEncoded}. */
   Slice encoded(int point, Slice target) {
-    long address = value(point); return target.wrap(slabs[(int) (address >>> Integer.SIZE)], (int) address, startIndex(point));
+    long address = value(point);
+    return target.wrap(slabs[(int) (address >>> Integer.SIZE)], (int) address, startIndex(point));
   }
 }

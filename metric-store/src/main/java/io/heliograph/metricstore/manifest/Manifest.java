@@ -14,7 +14,8 @@ import java.util.Map;
  *     complete; 0 if there is none
  * @param blocks all blocks of all tenants
  * @param deletions deletions that are not yet applied to all blocks
- * @param postponed days whose merge is waiting for an evicted block, each with the first window that is not yet settled for that day
+ * @param postponed days whose merge is waiting for an evicted block, each with the first window
+ *     that is not yet settled for that day
  */
 public record Manifest(
     LogState log,

@@ -33,7 +33,8 @@ public record SeriesAllowance(int shards, Map<String, Integer> tenants) {
   }
 
   /**
-   * The series that a tenant may have in this shard. The limits of the server's own tenants are not divided among shards.
+   * The series that a tenant may have in this shard. The limits of the server's own tenants are not
+   * divided among shards.
    *
    * @param limit its configured limit
    */

@@ -6,7 +6,8 @@ import static com.google.common.base.Preconditions.checkArgument;
  * The number of series that a server can hold, for all tenants together.
  *
  * @param limit the server-wide series limit
- * @param ofHeap the number of series that fit into the heap; determines the size of merges, regardless of the limit
+ * @param ofHeap the number of series that fit into the heap; determines the size of merges,
+ *     regardless of the limit
  */
 public record SeriesCapacity(int limit, int ofHeap) {
 

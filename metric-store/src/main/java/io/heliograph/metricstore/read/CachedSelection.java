@@ -35,7 +35,10 @@ final class CachedSelection<T> {
     this.places = places(built.series(), seriesCounts.length);
     long locationCount = Arrays.stream(places).mapToLong(pairs -> pairs.length / 2).sum();
     this.sizeBytes =
-        ENTRY_BYTES + built.sizeBytes() + (long) SERIES_BYTES * size + LOCATION_BYTES * locationCount;
+        ENTRY_BYTES
+            + built.sizeBytes()
+            + (long) SERIES_BYTES * size
+            + LOCATION_BYTES * locationCount;
   }
 
   static <T> CachedSelection<T> build(

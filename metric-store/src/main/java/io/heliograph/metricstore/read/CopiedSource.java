@@ -85,7 +85,10 @@ final class CopiedSource implements ReadSource {
 
   @Override
   public void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink) {
-    read(series, false, points -> PointSummary.between(points, request.cutsUnixNanos()).forEach(sink));
+    read(
+        series,
+        false,
+        points -> PointSummary.between(points, request.cutsUnixNanos()).forEach(sink));
   }
 
   @Override

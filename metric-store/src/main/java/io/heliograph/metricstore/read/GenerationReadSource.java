@@ -158,7 +158,8 @@ final class GenerationReadSource implements ReadSource {
   /** Reads the points that are still in memory. Afterwards, the increments cover all others. */
   private SeriesPoints inMemory(int series) {
     SeriesPoints.Builder recent = new SeriesPoints.Builder(shape(series), 8);
-    visitBuffers(points -> generation.read(points.buffer(), points.count(), series, reader, recent));
+    visitBuffers(
+        points -> generation.read(points.buffer(), points.count(), series, reader, recent));
     return recent.build();
   }
 
@@ -197,7 +198,10 @@ final class GenerationReadSource implements ReadSource {
 
   @Override
   public void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink) {
-    read(series, false, points -> PointSummary.between(points, request.cutsUnixNanos()).forEach(sink));
+    read(
+        series,
+        false,
+        points -> PointSummary.between(points, request.cutsUnixNanos()).forEach(sink));
   }
 
   @Override

@@ -592,7 +592,11 @@ public final class ReadSession implements AutoCloseable {
 
   /** Passes the numbers of a block's row in a subrange to the sink, if there are any. */
   void read(
-      PointScan scan, int row, long subrangeStartUnixNanos, long subrangeEndUnixNanos, Consumer<SeriesPoints> sink) {
+      PointScan scan,
+      int row,
+      long subrangeStartUnixNanos,
+      long subrangeEndUnixNanos,
+      Consumer<SeriesPoints> sink) {
     long from = Math.max(subrangeStartUnixNanos, startUnixNanos);
     long to = Math.min(subrangeEndUnixNanos, endUnixNanos);
     readPages(scan, () -> emit(scan.read(row, PointShape.NUMBER, false, from, to), sink));

@@ -57,7 +57,9 @@ final class ReadSourceWithoutDeleted implements ReadSource {
     source.read(
         series,
         withExemplars,
-        mayHaveDeletedPoints(series) ? points -> deleted.forEachRemaining(series, points, sink) : sink);
+        mayHaveDeletedPoints(series)
+            ? points -> deleted.forEachRemaining(series, points, sink)
+            : sink);
   }
 
   @Override

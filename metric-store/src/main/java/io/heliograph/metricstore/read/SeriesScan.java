@@ -193,7 +193,9 @@ public final class SeriesScan implements AutoCloseable {
 
     private final ReadSession forkedSession;
 
-    private Reader(ReadSession forkedSession) { this.forkedSession = forkedSession; }
+    private Reader(ReadSession forkedSession) {
+      this.forkedSession = forkedSession;
+    }
 
     /**
      * Passes a series' points in the range to the sink in runs, each in time order. For equal

@@ -71,7 +71,11 @@ record ExponentialBuckets(int scale, int offset, long[] counts) {
   }
 
   /** The smallest threshold, at least {@code minimum}, that does not split a populated bucket. */
-  double thresholdFrom(double minimum) { int inside = lengthBelow(minimum); return inside == 0 || counts[inside - 1] == 0 ? minimum : Math.max(minimum, upperBound(inside - 1));
+  double thresholdFrom(double minimum) {
+    int inside = lengthBelow(minimum);
+    return inside == 0 || counts[inside - 1] == 0
+        ? minimum
+        : Math.max(minimum, upperBound(inside - 1));
   }
 
   /** Number of the buckets that begin below a threshold. */

@@ -116,11 +116,16 @@ final class PointAddition {
   private void addTotals(SeriesPoints points, int point) {
     long presentInBoth = scalars[0] & points.scalar(0, point);
     scalars[1] += points.count(point);
-    scalars[2] = (presentInBoth & Presence.SUM) == 0 ? 0 : bits(number(scalars[2]) + points.sum(point));
+    scalars[2] =
+        (presentInBoth & Presence.SUM) == 0 ? 0 : bits(number(scalars[2]) + points.sum(point));
     scalars[3] =
-        (presentInBoth & Presence.MIN) == 0 ? 0 : bits(Math.min(number(scalars[3]), points.min(point)));
+        (presentInBoth & Presence.MIN) == 0
+            ? 0
+            : bits(Math.min(number(scalars[3]), points.min(point)));
     scalars[4] =
-        (presentInBoth & Presence.MAX) == 0 ? 0 : bits(Math.max(number(scalars[4]), points.max(point)));
+        (presentInBoth & Presence.MAX) == 0
+            ? 0
+            : bits(Math.max(number(scalars[4]), points.max(point)));
     long sides = (scalars[0] | points.scalar(0, point)) & (Presence.POSITIVE | Presence.NEGATIVE);
     scalars[0] = (presentInBoth & (Presence.SUM | EXTREMES)) | sides;
   }

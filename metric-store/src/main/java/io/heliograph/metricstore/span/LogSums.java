@@ -4,8 +4,8 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 
 /**
- * The count of durations and the sum of their logarithms, which together give the geometric mean. Confined
- * to one thread.
+ * The count of durations and the sum of their logarithms, which together give the geometric mean.
+ * Confined to one thread.
  */
 final class LogSums {
 

@@ -66,7 +66,8 @@ final class OpenStep {
   }
 
   /**
-   * Rounds a weighted count to the integer of a point. The threshold for rounding up is spread evenly across steps, so that the fraction of a weight such as 4/3 is not lost in every step.
+   * Rounds a weighted count to the integer of a point. The threshold for rounding up is spread
+   * evenly across steps, so that the fraction of a weight such as 4/3 is not lost in every step.
    */
   long round(double count) {
     long fraction = (startUnixNanos / SpanSteps.STEP_NANOS * LongMap.MULTIPLIER) >>> 48;

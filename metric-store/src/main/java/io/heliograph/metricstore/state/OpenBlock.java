@@ -26,7 +26,9 @@ public record OpenBlock(BlockEntry entry, BlockReader reader) {
    */
   static BlockReader open(Path directory, BlockEntry entry, RemoteObjects objects) {
     BlockReader reader = openAny(directory, entry, objects);
-    if (reader.remote().isPresent() ? isCopy(reader.summary(), entry) : matchesEntry(reader, entry)) {
+    if (reader.remote().isPresent()
+        ? isCopy(reader.summary(), entry)
+        : matchesEntry(reader, entry)) {
       return reader;
     }
     reader.release();

@@ -41,7 +41,9 @@ final class PendingDeletionCounts {
   void run() {
     hasUntried = false;
     int failures = 0;
-    for (int remaining = waiting.size(); remaining > 0 && failures < FAILURES_PER_RUN_MAX; remaining--) {
+    for (int remaining = waiting.size();
+        remaining > 0 && failures < FAILURES_PER_RUN_MAX;
+        remaining--) {
       Waiting next = waiting.remove();
       next.count().countEvicted();
       if (next.count().isDone()) {

@@ -100,7 +100,8 @@ public final class SeriesDeletion {
       Arrays.fill(maxTimes, Long.MIN_VALUE);
       for (BlockSeries block : view.series()) {
         if (block.generation().filter(generation::equals).isPresent()) {
-          widen(series, block, block.deletedBy(view.deletionsOf(block.block())), minTimes, maxTimes);
+          widen(
+              series, block, block.deletedBy(view.deletionsOf(block.block())), minTimes, maxTimes);
         }
       }
       generation.retime(

@@ -19,8 +19,8 @@ public record ConnectionLimits(
   private static final Duration FIRST_BYTES_TIMEOUT_MAX = Duration.ofSeconds(10);
 
   /**
-   * The idle timeout, as a multiple of the request timeout. Keeps the connection of an exporter that sends about once
-   * per request timeout.
+   * The idle timeout, as a multiple of the request timeout. Keeps the connection of an exporter
+   * that sends about once per request timeout.
    */
   private static final int IDLE_REQUEST_TIMEOUTS = 3;
 
@@ -50,7 +50,9 @@ public record ConnectionLimits(
    */
   public static ConnectionLimits forRequestTimeout(Duration requestTimeout) {
     Duration firstBytes =
-        requestTimeout.compareTo(FIRST_BYTES_TIMEOUT_MAX) < 0 ? requestTimeout : FIRST_BYTES_TIMEOUT_MAX;
+        requestTimeout.compareTo(FIRST_BYTES_TIMEOUT_MAX) < 0
+            ? requestTimeout
+            : FIRST_BYTES_TIMEOUT_MAX;
     return new ConnectionLimits(
         MAX_CONNECTIONS, firstBytes, requestTimeout.multipliedBy(IDLE_REQUEST_TIMEOUTS));
   }

@@ -36,7 +36,8 @@ final class RequestTimeouts {
     RequestTimeouts timeouts = new RequestTimeouts(timer, timeout);
     long intervalNanos = Math.max(1, timeout.toNanos() / CHECKS_PER_TIMEOUT);
     var _ =
-        timer.scheduleWithFixedDelay(timeouts::check, intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
+        timer.scheduleWithFixedDelay(
+            timeouts::check, intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
     return timeouts;
   }
 

@@ -81,11 +81,13 @@ public final class Ingestion {
       RequestBuffer buffer = completion.request.buffer();
       check = RequestCheck.of(request.signal(), buffer.bytes(), buffer.length());
     } catch (MalformedOtlpException e) {
-      completion.complete(new IngestOutcome.Malformed("body", "not OTLP protobuf: " + e.getMessage()));
+      completion.complete(
+          new IngestOutcome.Malformed("body", "not OTLP protobuf: " + e.getMessage()));
       return;
     } catch (FullException e) {
       boolean isTooLarge = e.fill() == RequestBuffer.Fill.TOO_LARGE;
-      completion.complete(isTooLarge ? new IngestOutcome.TooLarge(limits.maxBytes()) : overloaded());
+      completion.complete(
+          isTooLarge ? new IngestOutcome.TooLarge(limits.maxBytes()) : overloaded());
       return;
     }
     append(completion.request, check, isRedacted ? omitted.redacted() : omitted, completion);

@@ -42,7 +42,9 @@ public final class InternalRequests {
           all.thenCombine(
               log.append(frame),
               (earlier, result) ->
-                  result instanceof AppendResult.Rejected rejected ? Optional.of(rejected) : earlier);
+                  result instanceof AppendResult.Rejected rejected
+                      ? Optional.of(rejected)
+                      : earlier);
     }
     return all;
   }

@@ -22,7 +22,8 @@ final class RequestParts implements AutoCloseable {
    * @param bytesMax the maximum payload size of a frame
    * @throws FullException if no memory is available for the parts
    */
-  RequestParts(IngestRequest request, RequestCheck requestCheck, long receivedUnixNanos, int bytesMax)
+  RequestParts(
+      IngestRequest request, RequestCheck requestCheck, long receivedUnixNanos, int bytesMax)
       throws FullException {
     RequestSplitter splitter = new RequestSplitter(request.signal(), request.buffer(), bytesMax);
     parts = splitter.cut();

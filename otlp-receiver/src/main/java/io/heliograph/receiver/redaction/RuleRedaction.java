@@ -111,7 +111,8 @@ public final class RuleRedaction implements Redaction {
             i < rules.size()
                 ? new RedactionCount(
                     rules.get(i).name(), rules.get(i).action().label(), ruleCounts.get(i))
-                : new RedactionCount(UNKNOWN_FIELDS, RedactionAction.DROP.label(), ruleCounts.get(i)));
+                : new RedactionCount(
+                    UNKNOWN_FIELDS, RedactionAction.DROP.label(), ruleCounts.get(i)));
       }
     }
     return list;

@@ -32,13 +32,15 @@ public final class TextResponses {
    * @param success the status if all items were accepted
    * @param extraHeaders headers that the protocol adds
    */
-  public static HttpResponse of(IngestOutcome outcome, HttpStatus success, HttpHeaders extraHeaders) {
+  public static HttpResponse of(
+      IngestOutcome outcome, HttpStatus success, HttpHeaders extraHeaders) {
     return switch (outcome) {
       case IngestOutcome.Accepted accepted ->
           accepted.rejected() == 0
               ? toResponse(ResponseHeaders.builder(success).add(extraHeaders), "")
               : toResponse(
-                  ResponseHeaders.builder(HttpStatus.BAD_REQUEST).add(extraHeaders), accepted.message());
+                  ResponseHeaders.builder(HttpStatus.BAD_REQUEST).add(extraHeaders),
+                  accepted.message());
       case IngestOutcome.Malformed malformed ->
           toResponse(
               ResponseHeaders.builder(HttpStatus.BAD_REQUEST).add(extraHeaders),

@@ -136,7 +136,11 @@ final class Version1Span {
     return events.stream()
         .map(Event::writer)
         .findFirst()
-        .or(() -> binaryAnnotations.stream().filter(binary -> !binary.isAddress()).map(BinaryAnnotation::endpoint).findFirst())
+        .or(() ->
+            binaryAnnotations.stream()
+                .filter(binary -> !binary.isAddress())
+                .map(BinaryAnnotation::endpoint)
+                .findFirst())
         .orElse(UNKNOWN);
   }
 

@@ -74,8 +74,8 @@ final class EndpointTranslationTest {
     "SERVER, server.address, false",
     "CLIENT, http.host, false"
   })
-  void callerWithoutAServiceName_isMarked_ifATagSeemsToNameIt(String kind, String tag, boolean isMarked)
-      throws IOException {
+  void callerWithoutAServiceName_isMarked_ifATagSeemsToNameIt(
+      String kind, String tag, boolean isMarked) throws IOException {
     Map<String, Object> attributes =
         attributes("'kind':'%s','tags':{'%s':'a'}".formatted(kind, tag));
 

@@ -101,7 +101,9 @@ public final class PeerKeys {
       return NONE;
     }
     int[] byLength = CANDIDATES[array[offset] & 0xFF];
-    for (int remainingRanks = length < byLength.length ? byLength[length] : 0; remainingRanks != 0; remainingRanks &= remainingRanks - 1) {
+    for (int remainingRanks = length < byLength.length ? byLength[length] : 0;
+        remainingRanks != 0;
+        remainingRanks &= remainingRanks - 1) {
       int rank = Integer.numberOfTrailingZeros(remainingRanks);
       if (Arrays.equals(array, offset, offset + length, KEYS[rank], 0, length)) {
         return rank;

@@ -164,7 +164,9 @@ public final class SpanPeer {
 
   /** Whether the part has a non-empty string, to which {@link #text} then points. */
   private boolean has(PeerAttributes span, Part part) {
-    for (int remainingRanks = span.ranks() & PeerKeys.ranks(part); remainingRanks != 0; remainingRanks &= remainingRanks - 1) {
+    for (int remainingRanks = span.ranks() & PeerKeys.ranks(part);
+        remainingRanks != 0;
+        remainingRanks &= remainingRanks - 1) {
       if (span.text(Integer.numberOfTrailingZeros(remainingRanks), text) && !text.isEmpty()) {
         return true;
       }

@@ -24,7 +24,8 @@ final class PointCheck {
   private int lostIds;
 
   /**
-   * The first error of the point in {@code array[offset, offset + length)}, valid until the next call.
+   * The first error of the point in {@code array[offset, offset + length)}, valid until the next
+   * call.
    *
    * @param type what kind of point it is, not NONE
    */

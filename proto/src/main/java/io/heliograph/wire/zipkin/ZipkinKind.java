@@ -35,7 +35,10 @@ public enum ZipkinKind {
     return ALL.stream().filter(kind -> kind.otlpNumber == number).findFirst().orElse(NONE);
   }
 
-  /** Whether the span is the calling side, so that {@link ZipkinKeys#CALLED_SERVICE} names the remote service. */
+  /**
+   * Whether the span is the calling side, so that {@link ZipkinKeys#CALLED_SERVICE} names the
+   * remote service.
+   */
   public boolean isCaller() {
     return this == CLIENT || this == PRODUCER;
   }

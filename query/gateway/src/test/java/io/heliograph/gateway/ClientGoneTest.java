@@ -46,7 +46,8 @@ class ClientGoneTest {
     int sentCount = 0;
     while (gateway.load().waiting() < WAITING) {
       if (gateway.load().running() + gateway.load().waiting() == sentCount) {
-        String path = sentCount++ % 2 == 0 ? "/api/heliograph/v1/services" : "/loki/loki/api/v1/labels";
+        String path =
+            sentCount++ % 2 == 0 ? "/api/heliograph/v1/services" : "/loki/loki/api/v1/labels";
         var _ = http.sendAsync(gateway.at(path).build(), HttpResponse.BodyHandlers.discarding());
       }
       LockSupport.parkNanos(PAUSE_NANOS);

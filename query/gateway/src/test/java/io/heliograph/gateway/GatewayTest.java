@@ -204,8 +204,7 @@ class GatewayTest {
 
   @ParameterizedTest
   @MethodSource("badParameters")
-  void invalid_parameter_is_rejected_by_name(String path, String field)
-      throws Exception {
+  void invalid_parameter_is_rejected_by_name(String path, String field) throws Exception {
     HttpResponse<String> response = fixture.get(path);
 
     assertThat(response.statusCode()).as(response.body()).isEqualTo(400);

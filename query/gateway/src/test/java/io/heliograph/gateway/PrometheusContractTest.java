@@ -140,7 +140,8 @@ class PrometheusContractTest {
       requireFit("/query", "query?time=" + END + "&" + queryString);
       if (!query.endsWith("]")) {
         requireFit(
-            "/query_range", "query_range?start=%d&end=%d&step=30&%s".formatted(START, END, queryString));
+            "/query_range",
+            "query_range?start=%d&end=%d&step=30&%s".formatted(START, END, queryString));
       }
     }
     String all = encoded("match[]") + "=" + encoded("{job=\"gateway\"}");

@@ -58,8 +58,7 @@ class PrometheusDifferentialTest {
   }
 
   @Test
-  void randomQueries_matchPrometheus(@TempDir Path ours, @TempDir Path theirs)
-      throws Exception {
+  void randomQueries_matchPrometheus(@TempDir Path ours, @TempDir Path theirs) throws Exception {
     Optional<Path> program = PrometheusProcess.program();
     if (program.isEmpty()) {
       System.out.println("skipped: no prometheus on the PATH");

@@ -156,8 +156,7 @@ public final class QueryService implements AutoCloseable {
   /**
    * Authentication and authorization.
    *
-   * @param gates the interceptors that run first on each call, and may set its tenant and
-   *     principal
+   * @param gates the interceptors that run first on each call, and may set its tenant and principal
    * @param services access management services, served alongside the others
    */
   public record Access(List<ServerInterceptor> gates, List<BindableService> services) {
@@ -204,7 +203,9 @@ public final class QueryService implements AutoCloseable {
             new ErrorApi(
                 stores.shards(),
                 new ErrorDocuments(stores.documents(), server.documents()),
-                server.detection()::deploys, calls, backgroundBudgets,
+                server.detection()::deploys,
+                calls,
+                backgroundBudgets,
                 clock),
             new NoteApi(stores.documents(), server.documents(), calls, clock),
             new SecretApi(stores.documents(), server.documents(), server.secrets(), calls),
@@ -226,7 +227,8 @@ public final class QueryService implements AutoCloseable {
                 server.feed(),
                 new DeletionRequests(
                     new RecordDeletions(stores.shards(), backgroundBudgets),
-                    new SpanDeletions(stores.shards(), config.timeout().stores(), backgroundBudgets),
+                    new SpanDeletions(
+                        stores.shards(), config.timeout().stores(), backgroundBudgets),
                     new PointDeletions(stores.shards(), backgroundBudgets)),
                 new AdminApi.Reports(plans, slow, usage)));
     List<ServerServiceDefinition> services =

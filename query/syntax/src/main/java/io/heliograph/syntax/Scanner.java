@@ -106,7 +106,9 @@ public final class Scanner {
       end += quote != '`' && query.charAt(end) == '\\' ? 2 : 1;
     }
     boolean areLineBreaksValid =
-        allowsLineBreaks || quote == '`' || query.indexOf('\n', at, Math.min(end, query.length())) < 0;
+        allowsLineBreaks
+            || quote == '`'
+            || query.indexOf('\n', at, Math.min(end, query.length())) < 0;
     if (end >= query.length() || !areLineBreaksValid) {
       throw error("unterminated string (expected: " + quote + ")");
     }

@@ -104,7 +104,9 @@ final class Members {
     String sign = nanos < 0 ? "-" : "";
     if (absoluteNanos > 0 && absoluteNanos < SECOND) {
       String unit = absoluteNanos >= 1_000_000 ? "ms" : absoluteNanos >= 1_000 ? "\u00b5s" : "ns";
-      return sign + decimal(absoluteNanos, absoluteNanos >= 1_000_000 ? 6 : absoluteNanos >= 1_000 ? 3 : 0) + unit;
+      return sign
+          + decimal(absoluteNanos, absoluteNanos >= 1_000_000 ? 6 : absoluteNanos >= 1_000 ? 3 : 0)
+          + unit;
     }
     String hours = absoluteNanos >= HOUR ? absoluteNanos / HOUR + "h" : "";
     String minutes = absoluteNanos >= MINUTE ? absoluteNanos % HOUR / MINUTE + "m" : "";

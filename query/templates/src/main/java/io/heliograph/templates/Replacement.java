@@ -27,7 +27,8 @@ public final class Replacement {
    * @param isExpanded whether {@code $1}, {@code $name} and their forms with braces refer to
    *     capture groups, and {@code $$} is a dollar sign
    */
-  public static String replaceAll(Pattern pattern, String text, String replacement, boolean isExpanded) {
+  public static String replaceAll(
+      Pattern pattern, String text, String replacement, boolean isExpanded) {
     BoundedStringBuilder out = new BoundedStringBuilder();
     int[] end = {0};
     eachMatch(
@@ -47,7 +48,9 @@ public final class Replacement {
 
   private static void expand(String replacement, Matcher match, BoundedStringBuilder out) {
     int at = 0;
-    for (int dollar = replacement.indexOf('$'); dollar >= 0; dollar = replacement.indexOf('$', at)) {
+    for (int dollar = replacement.indexOf('$');
+        dollar >= 0;
+        dollar = replacement.indexOf('$', at)) {
       out.append(replacement, at, dollar);
       boolean isInBraces = replacement.startsWith("{", dollar + 1);
       int start = dollar + (isInBraces ? 2 : 1);

@@ -20,7 +20,10 @@ sealed interface Term {
   /** Assigns a value to a variable and evaluates to that value. */
   record Assignment(int variable, Term value) implements Term {}
 
-  /** A named member of another value: an entry, a field or a method. {@code slot} is the offset in the source, as in {@link Call}. */
+  /**
+   * A named member of another value: an entry, a field or a method. {@code slot} is the offset in
+   * the source, as in {@link Call}.
+   */
   record Member(Term of, TemplateFunction member, int slot) implements Term {}
 
   record Call(TemplateFunction function, List<Term> arguments, int slot) implements Term {}

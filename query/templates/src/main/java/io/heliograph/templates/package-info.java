@@ -3,7 +3,8 @@
  *
  * <p>Start with {@link io.heliograph.templates.GoTemplate}. A {@link
  * io.heliograph.templates.Dialect} adds functions and variables. Internally, {@code Lexer} and
- * {@code Parser} build a tree of {@code TemplateNode}s and {@code Term}s. A {@code TemplateExecution} evaluates the tree and limits its steps, nesting depth and output length.
+ * {@code Parser} build a tree of {@code TemplateNode}s and {@code Term}s. A {@code
+ * TemplateExecution} evaluates the tree and limits its steps, nesting depth and output length.
  *
  * <p>Values are strings, longs, doubles, booleans, times, durations, lists, maps with string keys,
  * {@link io.heliograph.templates.Struct}s and {@link io.heliograph.templates.TemplateValues#NIL}.

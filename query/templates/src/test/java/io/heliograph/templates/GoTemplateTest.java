@@ -258,7 +258,8 @@ class GoTemplateTest {
         "{{ .a | .b }} => 1:9: '.b' with an argument (expected: a function)",
         "{{ .a .b }} => 1:4: '.a' with an argument (expected: a function)"
       })
-  void errorThatGoFindsAtRuntime_isRejectedAtOnceIfTheDialectRequiresIt(String template, String problem) {
+  void errorThatGoFindsAtRuntime_isRejectedAtOnceIfTheDialectRequiresIt(
+      String template, String problem) {
     assertThatThrownBy(() -> GoTemplate.parse(template, STRICT)).hasMessage(problem);
     assertThatThrownBy(() -> expand(template)).hasMessage(problem);
     assertThat(expand("{{ if .empty }}" + template + "{{ end }}")).isEmpty();

@@ -93,9 +93,12 @@ record Alerting(
     InstantSource clock = dependencies.clock();
     Lease lease = dependencies.lease();
     LoggedDocuments leased = dependencies.documents().through(lease.log());
-    Incidents incidents = new Incidents(storage.documents(), dependencies.documents(), storage.guard());
+    Incidents incidents =
+        new Incidents(storage.documents(), dependencies.documents(), storage.guard());
     Incidents leaderIncidents =
-        dependencies.isShared() ? new Incidents(storage.documents(), leased, storage.guard()) : incidents;
+        dependencies.isShared()
+            ? new Incidents(storage.documents(), leased, storage.guard())
+            : incidents;
     ReceiptDocuments receipts =
         open.add(
             ReceiptDocuments.start(
@@ -108,7 +111,9 @@ record Alerting(
                 receipts,
                 new LogOutage(lease, System::nanoTime))
             : new Deployment.Single(
-                open.add(RuleIncidents.start(leaderIncidents, dependencies.areDocumentsReady(), clock)), receipts);
+                open.add(
+                    RuleIncidents.start(leaderIncidents, dependencies.areDocumentsReady(), clock)),
+                receipts);
     RulesConfig config = RulesSettings.read(settings, dependencies.secrets()::expand);
     TenantReceivers receivers =
         new TenantReceivers(
@@ -117,7 +122,8 @@ record Alerting(
             dependencies.secrets()::expand,
             config.notifier(),
             RulesSettings.destinationPolicy(settings));
-    QueryService.Stores stores = new QueryService.Stores(dependencies.shards(), storage.documents());
+    QueryService.Stores stores =
+        new QueryService.Stores(dependencies.shards(), storage.documents());
     IncidentCauses causes =
         open.add(
             IncidentCauses.start(
@@ -176,13 +182,17 @@ record Alerting(
       return notifier;
     }
     IncidentWatch watch =
-        new IncidentWatch(dependencies.storage().documents(), incidents, notifier, dependencies.clock());
+        new IncidentWatch(
+            dependencies.storage().documents(), incidents, notifier, dependencies.clock());
     rules.everySecond(watch::look);
     return watch;
   }
 
   private static ServerDetection detection(
-      Dependencies dependencies, Incidents incidents, IncidentNotifier notifier, ClusterRole clusterRole) {
+      Dependencies dependencies,
+      Incidents incidents,
+      IncidentNotifier notifier,
+      ClusterRole clusterRole) {
     Storage storage = dependencies.storage();
     Metrics metrics = new Metrics(dependencies.shards());
     return ServerDetection.start(

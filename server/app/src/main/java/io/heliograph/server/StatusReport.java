@@ -218,7 +218,8 @@ final class StatusReport implements ServerStatus, Readiness {
             .setOldestUnixNano(stats.oldestUnixNanos())
             .setNewestUnixNano(stats.newestUnixNanos())
             .setLastLimitDropUnixNano(stores.metrics().lastLimitDropUnixNanos(tenant));
-    stats.limitedMetrics()
+    stats
+        .limitedMetrics()
         .forEach(metric ->
             status.addLimitedMetrics(
                 LimitedMetric.newBuilder()

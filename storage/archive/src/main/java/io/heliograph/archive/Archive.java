@@ -63,7 +63,8 @@ public final class Archive implements AutoCloseable {
     this.shipper =
         log instanceof FileIngestLog fileLog
             ? Optional.of(
-                new LogShipper(store, ArchiveKeys.log(timeline.number()), fileLog, System::nanoTime))
+                new LogShipper(
+                    store, ArchiveKeys.log(timeline.number()), fileLog, System::nanoTime))
             : Optional.empty();
   }
 

@@ -59,7 +59,8 @@ final class Archiver {
   void round() throws InterruptedException {
     boolean isMaintenanceDue =
         maintenanceNanos.isEmpty()
-            || context.hasPassed(context.config().maintenanceInterval(), maintenanceNanos.getAsLong());
+            || context.hasPassed(
+                context.config().maintenanceInterval(), maintenanceNanos.getAsLong());
     if (!isMaintenanceDue || errors.attempt("listing", this::maintenance)) {
       report();
       if (context.server().isCurrent()) {
@@ -106,7 +107,9 @@ final class Archiver {
   private void hold(Set<String> keys) throws IOException {
     String key =
         ArchiveKeys.hold(
-            context.timeline().number(), context.writer(), context.clock().instant().getEpochSecond());
+            context.timeline().number(),
+            context.writer(),
+            context.clock().instant().getEpochSecond());
     context.store().put(key, Content.of(Hold.encode(keys)));
     Optional<String> before = holdKey.filter(other -> !other.equals(key));
     holdKey = Optional.of(key);

@@ -86,7 +86,8 @@ final class GarbageCollector {
     }
   }
 
-  private List<String> unneeded(List<StoredObject> listed, Set<String> localKeys) throws IOException {
+  private List<String> unneeded(List<StoredObject> listed, Set<String> localKeys)
+      throws IOException {
     Set<String> needed = new HashSet<>(localKeys);
     Map<Integer, Long> neededOffsets = new HashMap<>();
     Map<Integer, Long> endOffsets = new HashMap<>();

@@ -59,7 +59,10 @@ record SnapshotParts(
   }
 
   private static SnapshotParts divide(
-      Snapshots snapshots, SnapshotList snapshot, Map<String, RemoteObject> units, Set<String> held) {
+      Snapshots snapshots,
+      SnapshotList snapshot,
+      Map<String, RemoteObject> units,
+      Set<String> held) {
     List<SnapshotList.Entry> files = new ArrayList<>();
     List<JoinedContent.Part> parts = new ArrayList<>();
     for (int number = 0; number < snapshot.files().size(); number++) {

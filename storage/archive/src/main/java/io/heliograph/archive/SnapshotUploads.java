@@ -58,7 +58,8 @@ final class SnapshotUploads {
 
   /** Whether it is too soon after the last attempt for another. */
   boolean isPaused() {
-    return !Intervals.isOver(lastAttemptTime, context.config().timeout(), context.clock().instant());
+    return !Intervals.isOver(
+        lastAttemptTime, context.config().timeout(), context.clock().instant());
   }
 
   void uploadIfDue() throws IOException, InterruptedException {
@@ -138,7 +139,8 @@ final class SnapshotUploads {
     try {
       long takenUnixNanos = UnixNanos.of(context.clock().instant());
       long endOffset = context.server().endOffset();
-      SnapshotParts parts = SnapshotParts.of(context, catalog, taken, before, LocalUnit.all(context));
+      SnapshotParts parts =
+          SnapshotParts.of(context, catalog, taken, before, LocalUnit.all(context));
       String commitKey =
           ArchiveKeys.snapshotCommit(context.timeline().number(), name.getEpochSecond());
       RemoteObject data =

@@ -112,7 +112,8 @@ final class UnitEvictions {
       throws IOException, InterruptedException {
     List<String> lost = new ArrayList<>();
     for (LocalUnit local : units) {
-      Optional<RemoteObject> missing = local.unit().remote().filter(at -> !listed.contains(at.key()));
+      Optional<RemoteObject> missing =
+          local.unit().remote().filter(at -> !listed.contains(at.key()));
       if (missing.isPresent() && !replace(local)) {
         lost.add(missing.get().key());
       }

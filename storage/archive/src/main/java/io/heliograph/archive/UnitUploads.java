@@ -87,7 +87,8 @@ final class UnitUploads {
     return waiting.values().stream()
         .filter(local ->
             context.hasPassed(
-                context.config().timeout(), requireNonNull(waitingSinceNanos.get(local.commitKey()))))
+                context.config().timeout(),
+                requireNonNull(waitingSinceNanos.get(local.commitKey()))))
         .sorted(
             Comparator.comparingInt(local -> order.hashString(local.commitKey(), UTF_8).asInt()))
         .toList();

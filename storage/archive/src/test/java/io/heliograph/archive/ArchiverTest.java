@@ -228,7 +228,8 @@ final class ArchiverTest {
   }
 
   @Test
-  void orphan_isDeletedAfterTheGracePeriod_onlyByTheLeader_andForeignObjectsStay() throws Exception {
+  void orphan_isDeletedAfterTheGracePeriod_onlyByTheLeader_andForeignObjectsStay()
+      throws Exception {
     String orphan = "000001/units/rows/a/10-0/1.x.data";
     bucket.put(orphan, Content.of(new byte[1]));
     bucket.put("notes.txt", Content.of(new byte[1]));

@@ -83,7 +83,8 @@ final class HeartbeatConsumer implements LogConsumer {
 
   @Override
   public void apply(IngestFrame frame, LogPosition position) {
-    Heartbeat.of(frame).ifPresent(beat -> applyHeartbeat(beat, position.offset(), frame.receivedUnixNanos()));
+    Heartbeat.of(frame)
+        .ifPresent(beat -> applyHeartbeat(beat, position.offset(), frame.receivedUnixNanos()));
   }
 
   private void applyHeartbeat(Heartbeat beat, long offset, long unixNanos) {

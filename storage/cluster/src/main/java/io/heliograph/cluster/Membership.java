@@ -241,7 +241,8 @@ public final class Membership implements Lease, AutoCloseable {
 
   /** Warns of a duplicate name. The lease ignores names, but operators and new servers use them. */
   private void warnOfDuplicateName() {
-    if (!hasWarnedOfDuplicateName && memberList.members().stream().anyMatch(this::hasDuplicateName)) {
+    if (!hasWarnedOfDuplicateName
+        && memberList.members().stream().anyMatch(this::hasDuplicateName)) {
       hasWarnedOfDuplicateName = true;
       LOG.atWarn()
           .addKeyValue("name", name())

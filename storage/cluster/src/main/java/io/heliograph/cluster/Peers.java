@@ -29,7 +29,9 @@ public final class Peers {
     List<Heartbeat> beats = new ArrayList<>();
     long deadline = System.nanoTime() + ROUND.toNanos();
     try (LogReader reader = log.openReader(0, log.endOffset(0), Set.of(FrameKind.HEARTBEAT))) {
-      for (long remainingNanos = ROUND.toNanos(); remainingNanos > 0; remainingNanos = deadline - System.nanoTime()) {
+      for (long remainingNanos = ROUND.toNanos();
+          remainingNanos > 0;
+          remainingNanos = deadline - System.nanoTime()) {
         if (reader.poll(Duration.ofNanos(remainingNanos)) instanceof LogEntry.Delivered read) {
           Heartbeat.of(read.frame()).ifPresent(beats::add);
         }

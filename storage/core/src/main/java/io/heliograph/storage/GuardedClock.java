@@ -9,7 +9,8 @@ import java.util.function.LongSupplier;
 /**
  * Compares the wall clock with a reference time that advances with the monotonic clock. While they
  * disagree, either may be right: data is received at the later time and expires at the earlier one,
- * so that neither error deletes it. The reference follows the wall clock once a disagreement has lasted for the delay. In a cluster, the majority's clock replaces a wall clock that differs from
+ * so that neither error deletes it. The reference follows the wall clock once a disagreement has
+ * lasted for the delay. In a cluster, the majority's clock replaces a wall clock that differs from
  * it. See docs/adr/0020-wrong-clocks.md. Thread-safe.
  */
 public final class GuardedClock {

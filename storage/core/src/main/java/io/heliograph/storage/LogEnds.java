@@ -33,7 +33,8 @@ public record LogEnds(List<LogPosition> positions) {
   public LogEnds reaching(LogPosition minEnd) {
     List<LogPosition> ends = new ArrayList<>(positions);
     ends.removeIf(end -> end.partition() == minEnd.partition());
-    ends.add(new LogPosition(minEnd.partition(), Math.max(end(minEnd.partition()), minEnd.offset())));
+    ends.add(
+        new LogPosition(minEnd.partition(), Math.max(end(minEnd.partition()), minEnd.offset())));
     ends.sort(Comparator.comparingInt(LogPosition::partition));
     return new LogEnds(ends);
   }

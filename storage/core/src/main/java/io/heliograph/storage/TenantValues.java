@@ -13,6 +13,7 @@ public final class TenantValues {
   /** Returns the value that applies to a tenant, if any. */
   public static <T> Optional<T> of(Map<String, T> values, String tenant) {
     T value = values.get(tenant);
-    return Optional.ofNullable(value != null || tenant.startsWith("_") ? value : values.get(WILDCARD));
+    return Optional.ofNullable(
+        value != null || tenant.startsWith("_") ? value : values.get(WILDCARD));
   }
 }

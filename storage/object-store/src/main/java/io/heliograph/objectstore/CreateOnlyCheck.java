@@ -135,7 +135,8 @@ public final class CreateOnlyCheck {
 
   private void verify(List<Winner> won) throws IOException, UnsafeStoreException {
     List<Outcome<Boolean>> outcomes =
-        runConcurrently(won.stream().<Callable<Boolean>>map(probe -> () -> hasWinnersContent(probe)).toList());
+        runConcurrently(
+            won.stream().<Callable<Boolean>>map(probe -> () -> hasWinnersContent(probe)).toList());
     for (int i = 0; i < won.size(); i++) {
       if (!outcomes.get(i).value().orElse(true)) {
         throw unsafe("content of " + won.get(i).key() + " does not match the successful write");

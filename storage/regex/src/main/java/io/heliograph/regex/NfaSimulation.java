@@ -119,7 +119,8 @@ final class NfaSimulation {
         case FORK, MATCH -> {}
       }
     }
-    boolean isMatched = currentThreads.contains(Program.MATCH) && (value == END || program.endsAnywhere());
+    boolean isMatched =
+        currentThreads.contains(Program.MATCH) && (value == END || program.endsAnywhere());
     ThreadSet taken = currentThreads;
     currentThreads = nextThreads;
     nextThreads = taken;

@@ -160,7 +160,8 @@ public final class Regex {
   }
 
   /**
-   * All matching strings, as for an alternation of words. Empty if there are more than {@code max}, or they are unknown.
+   * All matching strings, as for an alternation of words. Empty if there are more than {@code max},
+   * or they are unknown.
    */
   public Optional<List<String>> texts(int max) {
     return Optional.ofNullable(new LiteralEnumerator(max).texts(expression)).map(List::copyOf);

@@ -81,7 +81,8 @@ class RegexMatcherTest {
         "(a)\\1    ~ 3 ~ an RE2 escape sequence",
         "a\\       ~ 1 ~ an RE2 escape sequence",
       })
-  void malformed_expression_isRejectedWithItsPosition(String pattern, int position, String expected) {
+  void malformed_expression_isRejectedWithItsPosition(
+      String pattern, int position, String expected) {
     assertThatThrownBy(() -> Regex.compile(pattern))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("position " + position + ": ")

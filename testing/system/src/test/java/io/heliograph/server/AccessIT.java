@@ -447,9 +447,11 @@ class AccessIT {
     Map<String, String> session = gated.session(token);
     String wrong = token + "0";
     List<String> outputs = new ArrayList<>();
-    outputs.add(gated.send("PUT", GatedServer.API + "secrets/hook", "\"marzipan\"", session).body());
+    outputs.add(
+        gated.send("PUT", GatedServer.API + "secrets/hook", "\"marzipan\"", session).body());
     outputs.add(gated.get("services", bearer(wrong)).body());
-    outputs.add(gated.call("AccessService/RevokeToken", "{\"id\":\"" + token + "\"}", session).body());
+    outputs.add(
+        gated.call("AccessService/RevokeToken", "{\"id\":\"" + token + "\"}", session).body());
     gated.call(
         "AlertService/TestReceiver",
         "{\"unsaved\":{\"type\":\"TYPE_WEBHOOK\",\"url\":\"marzipan\"}}",
@@ -469,7 +471,9 @@ class AccessIT {
     String cookie = requireNonNull(session.get("cookie"));
     for (String secret : List.of(token, gated.admin, cookie, "_marzipan")) {
       String random = secret.substring(secret.lastIndexOf('_') + 1);
-      assertThat(outputs.stream().filter(text -> text.contains(random)).count()).as(secret).isZero();
+      assertThat(outputs.stream().filter(text -> text.contains(random)).count())
+          .as(secret)
+          .isZero();
     }
     assertThat(
             PosixFilePermissions.toString(

@@ -155,9 +155,8 @@ class ArchiveIT {
   }
 
   @Test
-  void
-      point_in_time_recovery_has_all_earlier_data_and_a_read_only_copy_changes_nothing()
-          throws Exception {
+  void point_in_time_recovery_has_all_earlier_data_and_a_read_only_copy_changes_nothing()
+      throws Exception {
     Instant time;
     long lastOffset;
     try (HeliographServer server = start("first");
@@ -196,8 +195,7 @@ class ArchiveIT {
   }
 
   @Test
-  void disk_failure_under_load_loses_only_unshipped_data_and_reports_it()
-      throws Exception {
+  void disk_failure_under_load_loses_only_unshipped_data_and_reports_it() throws Exception {
     keys.put("detection.enabled", "false");
     QuickJava java = QuickJava.open(directory.resolve("java"));
     try (ServerProcess process =

@@ -173,7 +173,10 @@ class GateIT {
           .isEqualTo(Answer.DENIED);
     }
     if (ends) {
-      answers.assertThat(probe.send(headers(enough(takes)))).as(description).isEqualTo(Answer.LET_IN);
+      answers
+          .assertThat(probe.send(headers(enough(takes))))
+          .as(description)
+          .isEqualTo(Answer.LET_IN);
     }
   }
 
@@ -309,9 +312,7 @@ class GateIT {
     answers.assertAll();
   }
 
-  /**
-   * Returns the number of routes checked. gRPC methods and JSON calls have their own test.
-   */
+  /** Returns the number of routes checked. gRPC methods and JSON calls have their own test. */
   private int checkRoutes(int port, List<ServiceConfig> routes) throws Exception {
     int count = 0;
     for (ServiceConfig service : routes) {

@@ -186,8 +186,7 @@ class JoiningIT {
 
   /** The Kafka properties require TLS and have no trust store. */
   @Test
-  void broker_with_tls_is_trusted_if_the_ca_file_has_its_issuer()
-      throws Exception {
+  void broker_with_tls_is_trusted_if_the_ca_file_has_its_issuer() throws Exception {
     TestCa authority = TestCa.create("brokers");
     TestCertificate own = authority.server();
     Map<String, String> ofBroker =

@@ -193,7 +193,8 @@ class LifecycleIT {
   }
 
   @Test
-  void data_directory_of_another_version_is_rejected_with_the_name_of_the_file() throws IOException {
+  void data_directory_of_another_version_is_rejected_with_the_name_of_the_file()
+      throws IOException {
     try (HeliographServer server = RunningServer.start(directory);
         ServerClient client = ServerClient.of(server)) {
       sendAll(client, truth);

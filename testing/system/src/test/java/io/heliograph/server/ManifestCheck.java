@@ -87,7 +87,8 @@ final class ManifestCheck {
   private void services() throws IOException, InterruptedException {
     List<Service> services =
         client
-            .query(TraceServiceGrpc.getListServicesMethod(), ListServicesRequest.getDefaultInstance())
+            .query(
+                TraceServiceGrpc.getListServicesMethod(), ListServicesRequest.getDefaultInstance())
             .getServicesList();
     assertThat(counts(services, Service::getName, Service::getSpanCount))
         .as("spans by service")

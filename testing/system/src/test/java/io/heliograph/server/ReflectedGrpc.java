@@ -77,7 +77,9 @@ final class ReflectedGrpc {
   private static ServiceDescriptor describe(Channel server, String service) throws Exception {
     Map<String, FileDescriptorProto> files = new LinkedHashMap<>();
     for (ByteString file :
-        reflect(server, ServerReflectionRequest.newBuilder().setFileContainingSymbol(service).build())
+        reflect(
+                server,
+                ServerReflectionRequest.newBuilder().setFileContainingSymbol(service).build())
             .getFileDescriptorResponse()
             .getFileDescriptorProtoList()) {
       FileDescriptorProto read = FileDescriptorProto.parseFrom(file);

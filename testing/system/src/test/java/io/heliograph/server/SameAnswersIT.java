@@ -77,7 +77,8 @@ class SameAnswersIT {
   }
 
   @TestFactory
-  Stream<DynamicNode> every_rpc_gives_the_same_response_as_a_single_server(@TempDir Path directory) {
+  Stream<DynamicNode> every_rpc_gives_the_same_response_as_a_single_server(
+      @TempDir Path directory) {
     SplittableRandom seeds = Seeds.random("same answers");
     return IntStream.range(0, Integer.getInteger("heliograph.test.histories", Rounds.of(1, 20)))
         .mapToObj(i ->

@@ -200,7 +200,8 @@ class TenantsIT {
   }
 
   private static HttpRequest http(GatedServer target, String tenant, String path) {
-    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + target.server.queryPort() + path))
+    return HttpRequest.newBuilder(
+            URI.create("http://127.0.0.1:" + target.server.queryPort() + path))
         .headers("authorization", bearer(target, tenant), "x-heliograph-consistency", "strong")
         .build();
   }
@@ -246,7 +247,10 @@ class TenantsIT {
     String toOwner = stableResponse(server, OWNER, question);
     switch (question.kind()) {
       case DATA -> {
-        answers.assertThat(toOther).as("%s", question).isEqualTo(stableResponse(empty, OTHER, question));
+        answers
+            .assertThat(toOther)
+            .as("%s", question)
+            .isEqualTo(stableResponse(empty, OTHER, question));
         answers.assertThat(toOwner).as("%s", question).isNotEqualTo(toOther).doesNotMatch(FAILED);
       }
       case SECRET -> {
@@ -259,14 +263,16 @@ class TenantsIT {
     }
   }
 
-  private static String stableResponse(GatedServer target, String tenant, Question question) throws Exception {
+  private static String stableResponse(GatedServer target, String tenant, Question question)
+      throws Exception {
     String raw = rawResponse(target, tenant, question);
     return question.kind() == Kind.SECRET
         ? raw
         : VOLATILE.matcher(raw).replaceAll("").replaceAll("token:\\w+", "");
   }
 
-  private static String rawResponse(GatedServer target, String tenant, Question question) throws Exception {
+  private static String rawResponse(GatedServer target, String tenant, Question question)
+      throws Exception {
     if (question.isHttp()) {
       HttpResponse<String> response =
           HTTP.send(

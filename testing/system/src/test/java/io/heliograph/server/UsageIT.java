@@ -219,7 +219,8 @@ class UsageIT {
           .untilAsserted(() -> {
             TenantActivity activity = usage(client).getActivity();
             assertThat(activity.getRefusedQueryCount()).isPositive();
-            assertThat(activity.getQueryCount() - activity.getRefusedQueryCount()).isEqualTo(expectedQueries);
+            assertThat(activity.getQueryCount() - activity.getRefusedQueryCount())
+                .isEqualTo(expectedQueries);
           });
     }
   }

@@ -108,8 +108,11 @@ public final class RedCatalogue {
   /** Ranks the operations by their totals. */
   private Set<Operation> longest(OperationSeriesRequest request) {
     Steps singleStep = new Steps(request.steps().range(), 0);
-    return sum(new ByOperation(request.spans(), singleStep, false, Optional.empty())).entrySet().stream()
-        .map(sums -> Map.entry(Operation.of((RedKey.Spans) sums.getKey()), series(sums, singleStep)))
+    return sum(new ByOperation(request.spans(), singleStep, false, Optional.empty()))
+        .entrySet()
+        .stream()
+        .map(
+            sums -> Map.entry(Operation.of((RedKey.Spans) sums.getKey()), series(sums, singleStep)))
         .sorted(Map.Entry.comparingByValue(LONGEST_FIRST))
         .limit(request.limit())
         .map(Map.Entry::getKey)

@@ -75,7 +75,8 @@ final class ServiceGraph {
       }
     }
     if (calls.to().isService()) {
-      aliases.merge(new CallerAndPeer(calls), new Callee(calls.to(), red.spanCount()), Callee.MOST_CALLED);
+      aliases.merge(
+          new CallerAndPeer(calls), new Callee(calls.to(), red.spanCount()), Callee.MOST_CALLED);
     } else if (calls.peer().type() == GraphNode.Type.DATABASE) {
       databases.computeIfAbsent(system(calls), _ -> new HashSet<>()).add(calls.peer());
     }

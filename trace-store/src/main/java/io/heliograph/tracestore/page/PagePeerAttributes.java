@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peer attributes of a page's spans. A column is decoded only if a span needs it, which avoids decoding the URLs of spans that also name their host. Confined to the thread of the page reader.
+ * The peer attributes of a page's spans. A column is decoded only if a span needs it, which avoids
+ * decoding the URLs of spans that also name their host. Confined to the thread of the page reader.
  */
 public final class PagePeerAttributes implements PeerAttributes {
 

@@ -34,7 +34,8 @@ record Rollup(Coverage coverage, List<RedKey> keys, List<TimeSlice> hours) {
   }
 
   private Rollup prune(Coverage newCoverage, long keptSince) {
-    return new Rollup(newCoverage, keys, hours.stream().map(hour -> hour.prune(keptSince)).toList());
+    return new Rollup(
+        newCoverage, keys, hours.stream().map(hour -> hour.prune(keptSince)).toList());
   }
 
   /** Returns a copy that does not need its file. */

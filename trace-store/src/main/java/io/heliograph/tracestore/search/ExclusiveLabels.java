@@ -146,10 +146,13 @@ public final class ExclusiveLabels {
         page.attributes(Level.RESOURCE)
             .visit(
                 resource,
-                new StringValueVisitor(List.of(VERSION_KEY), text -> add(Kind.VERSION, service, text)));
+                new StringValueVisitor(
+                    List.of(VERSION_KEY), text -> add(Kind.VERSION, service, text)));
         page.attributes(Level.RESOURCE)
             .visit(
-                resource, new StringValueVisitor(EnvironmentKeys.ALL, text -> add(Kind.ENVIRONMENT, "", text)));
+                resource,
+                new StringValueVisitor(
+                    EnvironmentKeys.ALL, text -> add(Kind.ENVIRONMENT, "", text)));
       }
       String peer = peers.apply(row);
       if (!peer.isEmpty()) {
@@ -253,7 +256,8 @@ public final class ExclusiveLabels {
   }
 
   /** Passes on the string values of some attributes. */
-  private record StringValueVisitor(List<String> keys, Consumer<String> sink) implements AttributeVisitor {
+  private record StringValueVisitor(List<String> keys, Consumer<String> sink)
+      implements AttributeVisitor {
 
     @Override
     public void bytes(

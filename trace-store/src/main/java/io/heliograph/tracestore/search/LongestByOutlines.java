@@ -164,9 +164,7 @@ final class LongestByOutlines {
    * @param batch number of traces per lookup
    */
   private void settle(long minNanos, int batch) {
-    for (List<Candidate> due = due(minNanos, batch);
-        !due.isEmpty();
-        due = due(minNanos, batch)) {
+    for (List<Candidate> due = due(minNanos, batch); !due.isEmpty(); due = due(minNanos, batch)) {
       best.offer(measured(due));
       due.forEach(pending::remove);
     }
@@ -174,7 +172,10 @@ final class LongestByOutlines {
 
   private List<Candidate> due(long minNanos, int batch) {
     long minKey = Math.max(minNanos, best.leastKey());
-    return pending.stream().limit(batch).filter(candidate -> candidate.hit().sortKey() >= minKey).toList();
+    return pending.stream()
+        .limit(batch)
+        .filter(candidate -> candidate.hit().sortKey() >= minKey)
+        .toList();
   }
 
   /** Returns the traces with their exact durations, looking up the fragments of split traces. */

@@ -94,7 +94,8 @@ final class LongestTraces {
 
   private void measure(Map<TraceId, Envelope> envelopes) {
     Consumer<Map<TraceId, Envelope>> widen =
-        page -> page.forEach((traceId, inPage) -> envelopes.merge(traceId, inPage, Envelope::union));
+        page ->
+            page.forEach((traceId, inPage) -> envelopes.merge(traceId, inPage, Envelope::union));
     reads.evaluateAll(pagesOfTraces(), this::fragments, widen);
     for (List<TraceId> batch : Iterables.partition(traces.keySet(), LOOK_UP_MAX)) {
       reads.borrow(batch).forEach(page -> fragments(page).ifPresent(widen));

@@ -43,7 +43,8 @@ final class OrphanCounter {
   int count() {
     long[] known = Arrays.copyOf(spanIds, size);
     Arrays.sort(known);
-    int[] orphans = IntStream.range(0, size).filter(span -> hasMissingParent(span, known)).toArray();
+    int[] orphans =
+        IntStream.range(0, size).filter(span -> hasMissingParent(span, known)).toArray();
     if (orphans.length == 0) {
       return 0;
     }

@@ -1,24 +1,24 @@
 package io.heliograph.tracestore.search;
 
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.paging.TopRows;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.read.TraceReads;
+import io.heliograph.tracestore.search.MatchedRows.MatchedPage;
+import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.Set;
-import java.util.stream.Stream;
-import io.heliograph.tracestore.search.MatchedRows.MatchedPage;
-import io.heliograph.storage.index.Candidates;
-import io.heliograph.storage.page.LongColumn;
-import io.heliograph.tracestore.span.SpanFields;
-import io.heliograph.tracestore.page.SpanPage.RowRange;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the longest traces: exactly if few traces match, otherwise by their durations within single

@@ -16,7 +16,9 @@ import io.heliograph.tracestore.page.SpanResolver;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanFilter;
 
-/** Deletes the spans that match a filter. One page is decoded at a time, however many spans match. */
+/**
+ * Deletes the spans that match a filter. One page is decoded at a time, however many spans match.
+ */
 public final class SpanDeletion implements PageEdit {
 
   private final Candidates candidates;

@@ -148,7 +148,8 @@ final class SummaryBuilder {
     long duration = page.durations.at(row);
     long end = Envelope.end(start, duration);
     boolean isError = page.statuses.at(row) == SpanPageBuilder.STATUS_ERROR;
-    ServiceSums share = shares.computeIfAbsent(page.service(row), service -> new ServiceSums(shares.size()));
+    ServiceSums share =
+        shares.computeIfAbsent(page.service(row), service -> new ServiceSums(shares.size()));
     share.spans++;
     share.errors += isError ? 1 : 0;
     share.durationNanos += Math.max(0, duration);

@@ -45,7 +45,8 @@ public final class TraceSearcher {
     List<TraceSummary> traces = summaries.of(page);
     // If the budget covered only the first summaries, the next page continues after them.
     int returned = reads.isOver() ? traces.size() : page.size();
-    String next = returned > 0 && returned < hits.size() ? hits.get(returned - 1).cursor(hash, pinned) : "";
+    String next =
+        returned > 0 && returned < hits.size() ? hits.get(returned - 1).cursor(hash, pinned) : "";
     return new TraceSearchResult(traces, next, pinned, reads.outcome());
   }
 }

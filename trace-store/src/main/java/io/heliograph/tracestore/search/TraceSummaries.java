@@ -64,7 +64,8 @@ final class TraceSummaries {
     }
     if (!matcher.equals(TraceMatcher.ALL) && !accepted.isEmpty()) {
       Set<TraceId> matching = new HashSet<>();
-      emitWholeTraces(accepted, traces -> matching.addAll(matcher.matching(traces, reads.budget())));
+      emitWholeTraces(
+          accepted, traces -> matching.addAll(matcher.matching(traces, reads.budget())));
       accepted = retainHits(accepted, matching);
     }
     return accepted;
@@ -101,7 +102,8 @@ final class TraceSummaries {
   private List<TraceSummary> read(List<TraceHit> hits) {
     List<TraceSummary> summaries = new ArrayList<>();
     reads.readTogether(
-        hits.stream().map(TraceHit::traceId).toList(), traceIds -> trySummarize(traceIds, summaries));
+        hits.stream().map(TraceHit::traceId).toList(),
+        traceIds -> trySummarize(traceIds, summaries));
     return summaries;
   }
 

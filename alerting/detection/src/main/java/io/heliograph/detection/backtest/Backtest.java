@@ -28,8 +28,8 @@ public final class Backtest {
 
   /**
    * @param seed the random seed for the faults
-   * @param evaluationStartUnixSeconds when fault injection and alert counting start; earlier steps are only
-   *     used for training
+   * @param evaluationStartUnixSeconds when fault injection and alert counting start; earlier steps
+   *     are only used for training
    */
   public Backtest(
       long seed,
@@ -49,7 +49,9 @@ public final class Backtest {
    */
   public static Backtest of(long seed, long evaluationStartUnixSeconds, List<Detector> detectors) {
     return new Backtest(
-        seed, evaluationStartUnixSeconds, detectors.stream().map(one -> new Replay(one, evaluationStartUnixSeconds)));
+        seed,
+        evaluationStartUnixSeconds,
+        detectors.stream().map(one -> new Replay(one, evaluationStartUnixSeconds)));
   }
 
   /** Processes the next step, which must be later than the previous one. */

@@ -109,7 +109,8 @@ final class FaultInjector {
   private void learn(Step step) {
     activities.values().forEach(activity -> activity.callsPerSecond *= RATE_DECAY);
     for (Step.Counts counts : step.counts()) {
-      markSeen(counts.operation(), step).callsPerSecond += (1 - RATE_DECAY) * counts.spans() / Step.SECONDS;
+      markSeen(counts.operation(), step).callsPerSecond +=
+          (1 - RATE_DECAY) * counts.spans() / Step.SECONDS;
       hasHistograms |= !counts.durations().isEmpty();
     }
     step.usages().forEach(usage -> markSeen(usage.resource(), step));

@@ -120,7 +120,8 @@ public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTr
       byTraffic.merge(Traffic.of(fault.callsPerSecond()), group, ServiceGroup::and);
     }
     for (ServiceHealth service : replay.health()) {
-      int falseAlertCount = (int) alerts.stream().filter(alert -> isFalse(alert, service, faults)).count();
+      int falseAlertCount =
+          (int) alerts.stream().filter(alert -> isFalse(alert, service, faults)).count();
       ServiceGroup group = new ServiceGroup(Found.NONE, falseAlertCount, weeks);
       byTraffic.merge(Traffic.of(service.callsPerSecond()), group, ServiceGroup::and);
     }
@@ -133,7 +134,8 @@ public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTr
         alert -> alert.service().equals(service) && fault.covers(alert.openedUnixSeconds());
     boolean isRootCause =
         incidents.stream()
-            .anyMatch(one -> one.root().equals(service) && one.alerts().stream().anyMatch(detectsFault));
+            .anyMatch(
+                one -> one.root().equals(service) && one.alerts().stream().anyMatch(detectsFault));
     List<Long> delay =
         alerts.stream()
             .filter(detectsFault)

@@ -89,7 +89,8 @@ final class CalendarEvent {
   }
 
   /**
-   * The closing time. A timed event covers the closed hours or, if it starts in the morning, the trading hours.
+   * The closing time. A timed event covers the closed hours or, if it starts in the morning, the
+   * trading hours.
    */
   private OptionalInt closingMinute(LocalDateTime from) {
     if (isWholeDays()) {

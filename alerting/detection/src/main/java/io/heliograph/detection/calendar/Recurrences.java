@@ -70,7 +70,8 @@ final class Recurrences {
   }
 
   /**
-   * Returns {@link LocalDate#MAX} after the last occurrence. The library throws for a rule that never occurs.
+   * Returns {@link LocalDate#MAX} after the last occurrence. The library throws for a rule that
+   * never occurs.
    */
   private static LocalDate next(Property rule, RecurrenceRuleIterator dates) {
     try {

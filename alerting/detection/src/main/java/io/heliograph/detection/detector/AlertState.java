@@ -47,7 +47,9 @@ final class AlertState {
 
   /** A step with incomplete data can open an alert, but does not count towards closing one. */
   Change stepIncomplete(double evidence, double limit, int alertSteps) {
-    return isOpen && evidence < RECOVERY_FRACTION * limit ? Change.NONE : step(evidence, limit, alertSteps);
+    return isOpen && evidence < RECOVERY_FRACTION * limit
+        ? Change.NONE
+        : step(evidence, limit, alertSteps);
   }
 
   /** Steps without evidence. */

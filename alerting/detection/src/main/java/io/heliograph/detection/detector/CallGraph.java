@@ -42,7 +42,10 @@ final class CallGraph {
   }
 
   void forget(long unixSeconds) {
-    callees.values().forEach(lastSeenByCallee -> lastSeenByCallee.values().removeIf(at -> at < unixSeconds - WEEK_SECONDS));
+    callees
+        .values()
+        .forEach(lastSeenByCallee ->
+            lastSeenByCallee.values().removeIf(at -> at < unixSeconds - WEEK_SECONDS));
     callees.values().removeIf(Map::isEmpty);
     size = callees.values().stream().mapToInt(Map::size).sum();
   }
@@ -72,7 +75,8 @@ final class CallGraph {
   void transfer(State state) {
     record Edge(String caller, String callee, long unixSeconds) {}
     List<Edge> edges = new ArrayList<>();
-    callees.forEach((caller, lastSeenByCallee) -> lastSeenByCallee.forEach((to, at) -> edges.add(new Edge(caller, to, at))));
+    callees.forEach((caller, lastSeenByCallee) ->
+        lastSeenByCallee.forEach((to, at) -> edges.add(new Edge(caller, to, at))));
     state
         .all(
             edges,

@@ -195,7 +195,9 @@ public final class Detector {
       close(service, unixSeconds);
     }
     AlertState.Change change =
-        isIncomplete ? service.stepIncomplete(tenant, serviceSettings) : service.step(tenant, serviceSettings);
+        isIncomplete
+            ? service.stepIncomplete(tenant, serviceSettings)
+            : service.step(tenant, serviceSettings);
     switch (change) {
       case OPENED -> incidents.open(newAlert(service, serviceSettings));
       case CLOSED -> close(service, unixSeconds);
@@ -211,7 +213,11 @@ public final class Detector {
 
   private ServiceAlert newAlert(ServiceDetector service, DetectorSettings serviceSettings) {
     return new ServiceAlert(
-        service.name(), unixSeconds, 0, service.evidence(), service.findings(unixSeconds, serviceSettings));
+        service.name(),
+        unixSeconds,
+        0,
+        service.evidence(),
+        service.findings(unixSeconds, serviceSettings));
   }
 
   /**

@@ -85,7 +85,8 @@ final class MissingSpansDetector {
     boolean changes =
         isSilent
             ? !isMissing && silentSteps >= gaps.alertSteps(unixSeconds)
-            : transitionSteps >= CONFIRMATION_STEPS || (isMissing && stepsInState > OUTAGE_STEPS_MAX);
+            : transitionSteps >= CONFIRMATION_STEPS
+                || (isMissing && stepsInState > OUTAGE_STEPS_MAX);
     if (!changes) {
       return AlertState.Change.NONE;
     }
@@ -110,12 +111,15 @@ final class MissingSpansDetector {
 
   private boolean isTransition(List<Load> services) {
     double fraction = isMissing ? RECOVERY_FRACTION : DROP_FRACTION;
-    List<Load> busy = services.stream().filter(one -> one.baselineCalls() >= BUSY_CALLS_MIN).toList();
+    List<Load> busy =
+        services.stream().filter(one -> one.baselineCalls() >= BUSY_CALLS_MIN).toList();
     List<Load> dropped =
         busy.stream().filter(one -> one.countedCalls() < fraction * one.baselineCalls()).toList();
     return isMissing
         ? busy.isEmpty() || 2 * dropped.size() < busy.size()
-        : busy.size() >= BUSY_SERVICES_MIN && dropped.size() == busy.size() && !haveOneCaller(dropped);
+        : busy.size() >= BUSY_SERVICES_MIN
+            && dropped.size() == busy.size()
+            && !haveOneCaller(dropped);
   }
 
   private boolean haveOneCaller(List<Load> services) {

@@ -39,7 +39,10 @@ final class RecurringGaps {
       return;
     }
     boolean isBusy = spans >= BUSY_SPANS_MIN;
-    if (wasBusy && isBusy && emptySteps + MARGIN_STEPS > DEFAULT_ALERT_STEPS && emptySteps <= GAP_STEPS_MAX) {
+    if (wasBusy
+        && isBusy
+        && emptySteps + MARGIN_STEPS > DEFAULT_ALERT_STEPS
+        && emptySteps <= GAP_STEPS_MAX) {
       gaps.addLast(new Gap(unixSeconds, emptySteps));
     }
     wasBusy = isBusy;

@@ -32,7 +32,8 @@ public final class Replay {
   /**
    * @param evaluationStartUnixSeconds alerts are collected from this time on
    */
-  public Replay(DetectorSettings settings, BusinessCalendar calendar, long evaluationStartUnixSeconds) {
+  public Replay(
+      DetectorSettings settings, BusinessCalendar calendar, long evaluationStartUnixSeconds) {
     this(Detector.create(settings), evaluationStartUnixSeconds);
     detector.use(CalendarHistory.of(calendar));
   }

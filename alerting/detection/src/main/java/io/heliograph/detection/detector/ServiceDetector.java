@@ -115,7 +115,9 @@ final class ServiceDetector {
    */
   void retrain(ServiceDetector other, int maxOperations) {
     models = other.models;
-    operations().subList(Math.clamp(maxOperations, 0, operations().size()), operations().size()).clear();
+    operations()
+        .subList(Math.clamp(maxOperations, 0, operations().size()), operations().size())
+        .clear();
     past = other.past;
     losses = other.losses;
   }
@@ -286,7 +288,9 @@ final class ServiceDetector {
   private Finding withVersion(Finding found) {
     long secondsSinceDeploy = found.startUnixSeconds() - versionUnixSeconds;
     boolean isOfVersion =
-        versionUnixSeconds > 0 && secondsSinceDeploy >= -DEPLOY_SECONDS && secondsSinceDeploy <= SUSPECT_SECONDS;
+        versionUnixSeconds > 0
+            && secondsSinceDeploy >= -DEPLOY_SECONDS
+            && secondsSinceDeploy <= SUSPECT_SECONDS;
     return isOfVersion ? found.since(version, versionUnixSeconds) : found;
   }
 

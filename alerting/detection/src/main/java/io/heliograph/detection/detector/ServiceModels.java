@@ -25,7 +25,8 @@ final class ServiceModels {
   private static final double COMPLETE_SHARE = 0.75;
 
   /**
-   * A pause of this length does not count as training time for an operation with a shorter history, because a few spans from yesterday are not a usable baseline.
+   * A pause of this length does not count as training time for an operation with a shorter history,
+   * because a few spans from yesterday are not a usable baseline.
    */
   private static final long LONG_PAUSE_SECONDS = 3_600;
 
@@ -102,7 +103,10 @@ final class ServiceModels {
     monitors.all().forEach(monitor -> monitor.step(sampled));
   }
 
-  /** Whether a new operation skips this step because the whole tenant has no spans. A long pause also postpones its training. */
+  /**
+   * Whether a new operation skips this step because the whole tenant has no spans. A long pause
+   * also postpones its training.
+   */
   private static boolean waits(OperationModel operation, long unixSeconds, long pauseSeconds) {
     boolean isYoung =
         unixSeconds - pauseSeconds - operation.firstUnixSeconds() < LONG_PAUSE_SECONDS;
@@ -165,7 +169,10 @@ final class ServiceModels {
     return new MissingSpansDetector.Load(service, time.isClosed() ? 0 : baseline, counted);
   }
 
-  /** Whether no operation is trained yet. A service without operations, such as one that sends only logs, has the same training period. */
+  /**
+   * Whether no operation is trained yet. A service without operations, such as one that sends only
+   * logs, has the same training period.
+   */
   boolean isTraining(long unixSeconds, DetectorSettings settings) {
     for (OperationModel operation : operations) {
       if (operation.isTrained(unixSeconds, settings.learningSeconds())) {

@@ -74,7 +74,9 @@ final class Services {
       boolean isSpans = role == Operation.Role.SPANS;
       spans += isSpans ? counts.spans() : 0;
       Monitor monitor =
-          isSpans ? operation(counts, now, maxMonitors) : monitor(counts.operation(), now, maxMonitors);
+          isSpans
+              ? operation(counts, now, maxMonitors)
+              : monitor(counts.operation(), now, maxMonitors);
       if (monitor != null) {
         monitor.count(counts);
         if (!counts.durations().isEmpty() || role == Operation.Role.ERROR_PATTERN) {

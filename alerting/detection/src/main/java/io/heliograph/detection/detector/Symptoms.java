@@ -22,11 +22,13 @@ final class Symptoms {
   private record Tracked(Monitor monitor, Symptom symptom, SignalModel model) {
 
     Finding finding(double thresholdDeviations) {
-      return symptom.finding(monitor.operation(), model, thresholdDeviations * monitor.thresholdFactor(model));
+      return symptom.finding(
+          monitor.operation(), model, thresholdDeviations * monitor.thresholdFactor(model));
     }
 
     Finding ended(double thresholdDeviations) {
-      return symptom.ended(monitor.operation(), model, thresholdDeviations * monitor.thresholdFactor(model));
+      return symptom.ended(
+          monitor.operation(), model, thresholdDeviations * monitor.thresholdFactor(model));
     }
 
     boolean hasProvenRecovery() {
@@ -115,8 +117,8 @@ final class Symptoms {
   void transfer(State state) {
     record Entry(Operation operation, Symptom symptom) {}
     List<Entry> entries = new ArrayList<>();
-    byOperation.forEach(
-        (operation, symptoms) -> symptoms.forEach(symptom -> entries.add(new Entry(operation, symptom))));
+    byOperation.forEach((operation, symptoms) ->
+        symptoms.forEach(symptom -> entries.add(new Entry(operation, symptom))));
     state
         .all(
             entries,

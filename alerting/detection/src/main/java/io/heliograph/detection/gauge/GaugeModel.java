@@ -74,7 +74,9 @@ public final class GaugeModel {
   }
 
   private double width(double expected) {
-    return MARGIN_FACTOR * errors.quantile(QUANTILE) + WIDTH_FRACTION_MIN * Math.abs(expected) + Float.MIN_NORMAL;
+    return MARGIN_FACTOR * errors.quantile(QUANTILE)
+        + WIDTH_FRACTION_MIN * Math.abs(expected)
+        + Float.MIN_NORMAL;
   }
 
   /**

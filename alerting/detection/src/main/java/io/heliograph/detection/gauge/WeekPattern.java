@@ -39,7 +39,8 @@ final class WeekPattern {
     int shifted = Math.floorMod(unixSeconds - SLOT_SECONDS / 2, DAY_SECONDS);
     int before = shifted / SLOT_SECONDS;
     double fraction = shifted % SLOT_SECONDS / (double) SLOT_SECONDS;
-    return (1 - fraction) * weightedOffset(first + before) + fraction * weightedOffset(first + (before + 1) % SLOTS);
+    return (1 - fraction) * weightedOffset(first + before)
+        + fraction * weightedOffset(first + (before + 1) % SLOTS);
   }
 
   /** An offset seen on a single day gets half the weight. */
@@ -54,7 +55,8 @@ final class WeekPattern {
   void learn(long unixSeconds, double offset, double maxDeviation) {
     int slot = firstSlot(unixSeconds) + Math.floorMod(unixSeconds, DAY_SECONDS) / SLOT_SECONDS;
     double gain = Math.max(1.0 / (counts[slot] + 1), GAIN / slotValues);
-    offsets[slot] += (float) (gain * Math.clamp(offset - offsets[slot], -maxDeviation, maxDeviation));
+    offsets[slot] +=
+        (float) (gain * Math.clamp(offset - offsets[slot], -maxDeviation, maxDeviation));
     counts[slot]++;
   }
 }

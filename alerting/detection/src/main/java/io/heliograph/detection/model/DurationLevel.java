@@ -111,13 +111,11 @@ final class DurationLevel {
       double sampling = variance * squares[i] / (weights[i] * weights[i]);
       double expectedVariance = sampling + drift(i);
       double trust = SignalModel.square(PRECISE / (PRECISE + sampling));
-      drift[i].learn(trust * (Math.min(meanOffset * meanOffset, 9 * expectedVariance) - sampling), trust);
+      drift[i].learn(
+          trust * (Math.min(meanOffset * meanOffset, 9 * expectedVariance) - sampling), trust);
     }
     level +=
-        Math.max(gain, minGain)
-            * calls
-            / (calls + 2)
-            * Math.clamp(offset, -2 * spread, 2 * spread);
+        Math.max(gain, minGain) * calls / (calls + 2) * Math.clamp(offset, -2 * spread, 2 * spread);
   }
 
   /** The offset of this step that moves the shortest sum by one standard deviation. */

@@ -74,7 +74,10 @@ final class DurationModel extends WindowedModel {
     return Math.sqrt(variance / Math.max(1, calls / weight.weight()) + hours.drift(0));
   }
 
-  /** The log of the smallest slowdown that would score {@code thresholdDeviations} standard deviations now. */
+  /**
+   * The log of the smallest slowdown that would score {@code thresholdDeviations} standard
+   * deviations now.
+   */
   double smallestRise(double thresholdDeviations) {
     double smallest = Double.POSITIVE_INFINITY;
     for (int i = 0; i < Decay.SCALES; i++) {
@@ -106,14 +109,19 @@ final class DurationModel extends WindowedModel {
 
   @Override
   public boolean exceedsStartupEffects() {
-    return (episode().seen() - episode().baseline()) / Math.max(1, episode().calls()) > START_SLOWDOWN;
+    return (episode().seen() - episode().baseline()) / Math.max(1, episode().calls())
+        > START_SLOWDOWN;
   }
 
   /**
    * @param sumLogMillis the sum of the logarithms of the calls' durations in milliseconds
    */
   void step(
-      long unixSeconds, double calls, double sumLogMillis, Forecast forecast, double stepDeviations) {
+      long unixSeconds,
+      double calls,
+      double sumLogMillis,
+      Forecast forecast,
+      double stepDeviations) {
     smallestRise = forecast.smallestRise();
     if (calls == 0) {
       observe(unixSeconds, new Observation(1, 0, 0, 0), 0);
@@ -146,7 +154,8 @@ final class DurationModel extends WindowedModel {
       // After a traffic jump, such as a market open, the recent level is based on too few calls.
       minutes.restart(hours.level());
     }
-    hours.step(spans, forecast.beyond(value - hours.level()), variance, 1.0 / steps, stepDeviations);
+    hours.step(
+        spans, forecast.beyond(value - hours.level()), variance, 1.0 / steps, stepDeviations);
     minutes.step(
         spans, forecast.beyond(value - minutes.level()), variance, 1.0 / steps, stepDeviations);
   }

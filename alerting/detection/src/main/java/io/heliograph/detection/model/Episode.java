@@ -34,7 +34,10 @@ final class Episode {
    * @param deviations the deviations of this step alone, positive in the anomalous direction
    */
   boolean step(long unixSeconds, double deviations, Observation step) {
-    sum = Math.min(SUM_MAX, sum + Math.clamp(deviations, -STEP_DEVIATIONS_MAX, STEP_DEVIATIONS_MAX) - SLACK);
+    sum =
+        Math.min(
+            SUM_MAX,
+            sum + Math.clamp(deviations, -STEP_DEVIATIONS_MAX, STEP_DEVIATIONS_MAX) - SLACK);
     if (sum <= 0) {
       boolean wasSignificant = isSignificant;
       isSignificant = false;

@@ -11,10 +11,16 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
   /** The increase in the error ratio that a new version's startup can explain. */
   private static final double START_ERRORS = 0.03;
 
-  /** The score bonus per time scale; see {@link Window#weight}. Low, because a short burst of errors also lifts the longer windows. */
+  /**
+   * The score bonus per time scale; see {@link Window#weight}. Low, because a short burst of errors
+   * also lifts the longer windows.
+   */
   private static final double[] BONUS = {0, 0.05, 0.25};
 
-  /** Drift is multiplicative: a drifting error ratio must rise by a factor to be reported. This caps that factor. */
+  /**
+   * Drift is multiplicative: a drifting error ratio must rise by a factor to be reported. This caps
+   * that factor.
+   */
   private static final double DRIFT_FACTOR_MAX = 3.5;
 
   private static final double DRIFT_DEVIATIONS = 4.4;
@@ -63,13 +69,19 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
     return Math.sqrt(drift[0].variance());
   }
 
-  /** The smallest error ratio that would currently score {@code thresholdDeviations} standard deviations. */
+  /**
+   * The smallest error ratio that would currently score {@code thresholdDeviations} standard
+   * deviations.
+   */
   final double smallestShare(double thresholdDeviations) {
     double smallest = 1;
     for (int i = 0; i < Decay.SCALES; i++) {
       if (expected[i] > 0) {
         double errors =
-            expected[i] + thresholdDeviations / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
+            expected[i]
+                + thresholdDeviations
+                    / window(i).weight(bonus(i))
+                    * Math.sqrt(window(i).variance());
         double minErrors = EXCESS_ERRORS_MIN * chance[i] / expected[i];
         smallest = Math.min(smallest, Math.max(errors, minErrors) / calls[i]);
       }
@@ -105,7 +117,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   @Override
   public boolean exceedsStartupEffects() {
-    return (episode().seen() - episode().baseline()) / Math.max(1, episode().calls()) > START_ERRORS;
+    return (episode().seen() - episode().baseline()) / Math.max(1, episode().calls())
+        > START_ERRORS;
   }
 
   /**
@@ -133,7 +146,9 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
       calls[i] = decay * calls[i] + stepCalls;
       expected[i] = decay * expected[i] + expectedNow;
       chance[i] =
-          Math.max(decay * decay * chance[i] + stepVariance, callsPerSpan * expected[i] / CALL_WEIGHT_MAX);
+          Math.max(
+              decay * decay * chance[i] + stepVariance,
+              callsPerSpan * expected[i] / CALL_WEIGHT_MAX);
       if (expected[i] > 0 && learnsDrift()) {
         learnDrift(i);
       }
@@ -153,7 +168,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
     double sumVariance = shortestDecay * shortestDecay * chance[0] + stepVariance;
     double driftRatio = drift[0].variance() * baseline * baseline / sumVariance;
     double scale = baseline / sumVariance;
-    return sumOf(cap * cap * (1 + driftRatio) / 2, baseline * scale) / scale - shortestDecay * sum[0];
+    return sumOf(cap * cap * (1 + driftRatio) / 2, baseline * scale) / scale
+        - shortestDecay * sum[0];
   }
 
   /**
@@ -162,7 +178,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
    */
   private static double sumOf(double likelihood, double baseline) {
     double seen = baseline + Math.sqrt(2 * likelihood * baseline) + likelihood / 3;
-    return seen - (Window.likelihood(seen, baseline) - likelihood) / StrictMath.log(seen / baseline);
+    return seen
+        - (Window.likelihood(seen, baseline) - likelihood) / StrictMath.log(seen / baseline);
   }
 
   /** Whether the current step may widen the normal variation. */

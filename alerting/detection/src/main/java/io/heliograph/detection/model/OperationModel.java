@@ -82,7 +82,8 @@ public final class OperationModel extends Monitor {
       tail.step(now, durations, season.highestSlowShare(), maxStepDeviations);
     }
     errors.step(now, (double) calls, (double) failed, 0, maxStepDeviations);
-    duration.step(now, (double) calls, sumLogMillis, season.forecast(smallestRise(step)), maxStepDeviations);
+    duration.step(
+        now, (double) calls, sumLogMillis, season.forecast(smallestRise(step)), maxStepDeviations);
     boolean isFaulty =
         Math.max(traffic.deviations(), Math.max(duration.deviations(), tail.deviations()))
             >= FAULTY;
@@ -137,12 +138,17 @@ public final class OperationModel extends Monitor {
     return Math.min(LOSS_MAX, traffic.loss() + errors.loss() + duration.loss());
   }
 
-  /** The minimum detectable error ratio at a threshold of {@code thresholdDeviations} deviations. */
+  /**
+   * The minimum detectable error ratio at a threshold of {@code thresholdDeviations} deviations.
+   */
   public double smallestErrorShare(double thresholdDeviations) {
     return errors.smallestShare(thresholdDeviations);
   }
 
-  /** The minimum detectable slowdown factor at a threshold of {@code thresholdDeviations} deviations. */
+  /**
+   * The minimum detectable slowdown factor at a threshold of {@code thresholdDeviations}
+   * deviations.
+   */
   public double smallestSlowdown(double thresholdDeviations) {
     return StrictMath.exp(duration.smallestRise(thresholdDeviations));
   }

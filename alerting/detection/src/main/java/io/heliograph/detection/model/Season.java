@@ -270,7 +270,8 @@ final class Season {
   }
 
   /**
-   * Shifts all slots to a time zone that is {@code seconds} ahead. Weekend slots that cross midnight are cleared, because one of their two source days was a weekday.
+   * Shifts all slots to a time zone that is {@code seconds} ahead. Weekend slots that cross
+   * midnight are cleared, because one of their two source days was a weekday.
    */
   void shift(int seconds) {
     int distance = Math.round((float) seconds / SLOT_SECONDS);
@@ -306,7 +307,8 @@ final class Season {
       }
     }
     long[] faultyWords = faulty.toLongArray();
-    long[] words = Arrays.copyOf(faultyWords, state.count(faultyWords.length, 2 * SLOTS / Long.SIZE));
+    long[] words =
+        Arrays.copyOf(faultyWords, state.count(faultyWords.length, 2 * SLOTS / Long.SIZE));
     Arrays.setAll(words, i -> state.of(words[i]));
     faulty.or(BitSet.valueOf(words));
     slot = state.of(slot);

@@ -69,7 +69,10 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
     return lastStep;
   }
 
-  /** The last step, with the baseline from the start of the anomaly. Used where the current baseline would soon absorb the anomaly. */
+  /**
+   * The last step, with the baseline from the start of the anomaly. Used where the current baseline
+   * would soon absorb the anomaly.
+   */
   final Observation lastStepWithBaselineOf(Observation anomaly) {
     double baseline = exposure(lastStep) * anomaly.baseline() / exposure(anomaly);
     return new Observation(lastStep.steps(), lastStep.calls(), lastStep.seen(), baseline);

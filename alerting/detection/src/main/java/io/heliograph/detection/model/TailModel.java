@@ -7,7 +7,9 @@ import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.DurationCounts;
 
 /**
- * Detects a rise in tail latency. It learns an operation's p99, and scores slow calls, which take at least about twice the p99, in the same way as errors. The bound is relative, so it works at any speed.
+ * Detects a rise in tail latency. It learns an operation's p99, and scores slow calls, which take
+ * at least about twice the p99, in the same way as errors. The bound is relative, so it works at
+ * any speed.
  */
 final class TailModel extends ErrorModel {
 
@@ -22,7 +24,10 @@ final class TailModel extends ErrorModel {
 
   private static final double REVIEW_DECAY = StrictMath.pow(Decay.DAY, REVIEW_STEPS);
 
-  /** Distances above the p99, in doublings. A new bound is at least this far above it. An existing bound is kept while its distance is between the next two constants. */
+  /**
+   * Distances above the p99, in doublings. A new bound is at least this far above it. An existing
+   * bound is kept while its distance is between the next two constants.
+   */
   private static final double NEW_DISTANCE = 0.75;
 
   private static final double DISTANCE_MIN = 0.5;

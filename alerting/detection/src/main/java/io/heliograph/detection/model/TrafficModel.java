@@ -97,15 +97,16 @@ final class TrafficModel extends WindowedModel {
   }
 
   /**
-   * The largest fraction of baseline traffic that would currently score {@code thresholdDeviations} standard
-   * deviations.
+   * The largest fraction of baseline traffic that would currently score {@code thresholdDeviations}
+   * standard deviations.
    *
    * @return 0 if even a total loss of traffic would score less
    */
   private double smallestLoss(double thresholdDeviations) {
     double fraction = 0;
     for (int i = 0; i < Decay.SCALES; i++) {
-      double loss = thresholdDeviations / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
+      double loss =
+          thresholdDeviations / window(i).weight(bonus(i)) * Math.sqrt(window(i).variance());
       fraction = Math.max(fraction, 1 - loss / Math.max(1e-9, expected[i]));
     }
     return Math.min(fraction, REMAINING_FRACTION_MAX);
@@ -153,7 +154,8 @@ final class TrafficModel extends WindowedModel {
       return;
     }
     double baseline = seasonCalls(season, calls);
-    recentCalls = slowBaseline > 0 ? recentCalls + (1 - Decay.MINUTES) * (calls - recentCalls) : calls;
+    recentCalls =
+        slowBaseline > 0 ? recentCalls + (1 - Decay.MINUTES) * (calls - recentCalls) : calls;
     if (slowBaseline == 0) {
       fastCalls = calls + 1;
       slowCalls = calls + 1;
@@ -181,7 +183,10 @@ final class TrafficModel extends WindowedModel {
     double nextExpected = decayFactor * expected[0] + expectedNow;
     double stepVariance = weight.weight() * expectedNow;
     double spread =
-        Math.sqrt(decayFactor * decayFactor * chance[0] + stepVariance + drift[0].variance() * nextExpected * nextExpected);
+        Math.sqrt(
+            decayFactor * decayFactor * chance[0]
+                + stepVariance
+                + drift[0].variance() * nextExpected * nextExpected);
     // A surplus is limited too, or it would hide a later drop.
     double cappedCalls =
         Math.clamp(
@@ -261,7 +266,8 @@ final class TrafficModel extends WindowedModel {
 
   @Override
   double spread(Observation values, double excess) {
-    return Math.sqrt(weight.weight() * (values.baseline() + 1) + square(drift() * values.baseline()));
+    return Math.sqrt(
+        weight.weight() * (values.baseline() + 1) + square(drift() * values.baseline()));
   }
 
   @Override

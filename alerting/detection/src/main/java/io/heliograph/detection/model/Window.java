@@ -50,6 +50,8 @@ record Window(
 
   /** The Poisson log-likelihood ratio of an observed count against its baseline. */
   static double likelihood(double seen, double baseline) {
-    return seen <= 0 ? baseline : Math.max(0, seen * StrictMath.log(seen / baseline) - seen + baseline);
+    return seen <= 0
+        ? baseline
+        : Math.max(0, seen * StrictMath.log(seen / baseline) - seen + baseline);
   }
 }

@@ -89,7 +89,8 @@ public record ReceiverAddress(
 
   /** {@link #withPath} for display: stars replace the configured path, which may be a token. */
   String shownAt(String path) {
-    boolean hasNoCustomPath = withoutUser(withoutParameters(withPath(text, path))).equals(this + path);
+    boolean hasNoCustomPath =
+        withoutUser(withoutParameters(withPath(text, path))).equals(this + path);
     return this + (hasNoCustomPath ? "" : "/***") + path;
   }
 

@@ -180,7 +180,8 @@ final class SmtpSender {
     properties.put("mail.smtp.starttls.required", String.valueOf(!isTlsFirst));
     properties.put("mail.smtp.ssl.checkserveridentity", "true");
     properties.put("mail.smtp.socketFactory.fallback", "false");
-    tls.ifPresent(context -> properties.put("mail.smtp.ssl.socketFactory", context.getSocketFactory()));
+    tls.ifPresent(
+        context -> properties.put("mail.smtp.ssl.socketFactory", context.getSocketFactory()));
     properties.put("mail.smtp.auth.mechanisms", mechanisms());
     // One invalid mailbox must not block delivery to the others.
     properties.put("mail.smtp.sendpartial", "true");

@@ -56,8 +56,7 @@ final class GroupMessage {
     alerts
         .computeIfAbsent(notificationLog, _ -> new TreeMap<>())
         .put(
-            status.fingerprint(),
-            new Receipt.Entry(notified, status.group(), source.unixMillis()));
+            status.fingerprint(), new Receipt.Entry(notified, status.group(), source.unixMillis()));
   }
 
   Notification finish(Notification.Tenant tenant, long epoch) {

@@ -98,7 +98,8 @@ final class NotificationDispatcher {
   }
 
   /** During a log outage, a rule without a result says nothing about its alerts. */
-  private AlertSource keptFiring(AlertSource evaluated, Map<String, AlertSource.ObservedAlert> before) {
+  private AlertSource keptFiring(
+      AlertSource evaluated, Map<String, AlertSource.ObservedAlert> before) {
     postponed.remove(evaluated.key());
     if (!tenant.receipts().isDataMissing()) {
       return evaluated;
@@ -117,11 +118,13 @@ final class NotificationDispatcher {
   /**
    * Numbers the newly resolved alerts, and keeps resolved ones that the rule has forgotten early.
    */
-  private AlertSource withResolutions(AlertSource evaluated, Map<String, AlertSource.ObservedAlert> before) {
+  private AlertSource withResolutions(
+      AlertSource evaluated, Map<String, AlertSource.ObservedAlert> before) {
     long now = evaluated.unixMillis();
     Map<String, AlertSource.ObservedAlert> alerts = new HashMap<>(before);
     alerts.values().removeIf(alert -> !alert.isResolved() || isOld(alert.resolvedAt(), now));
-    evaluated.alerts()
+    evaluated
+        .alerts()
         .forEach((fingerprint, alert) -> {
           AlertSource.ObservedAlert earlier = before.get(fingerprint);
           long number = 0;

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The notification log of one receiver for one alert source in one epoch. Confined to one thread at a
- * time, except for {@link #onAccepted} and {@link #onDiscarded}, which the outbox calls.
+ * The notification log of one receiver for one alert source in one epoch. Confined to one thread at
+ * a time, except for {@link #onAccepted} and {@link #onDiscarded}, which the outbox calls.
  */
 final class NotificationLog {
 

@@ -27,7 +27,10 @@ record NotificationPolicy(
   /** The repeat interval for other receivers, unless the route sets one. Alertmanager's default. */
   private static final Duration DEFAULT_REPEAT_INTERVAL = Duration.ofHours(4);
 
-  /** The minimum time before a new symptom is sent, so that a spreading incident causes no flood of notifications. */
+  /**
+   * The minimum time before a new symptom is sent, so that a spreading incident causes no flood of
+   * notifications.
+   */
   private static final Duration UPDATE_INTERVAL = Duration.ofMinutes(1);
 
   /** An alert's effect on the next message of its group. */

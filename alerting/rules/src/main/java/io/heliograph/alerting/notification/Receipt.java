@@ -44,8 +44,8 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
     Map<String, Entry> after = new HashMap<>(alerts);
     after
         .values()
-        .removeIf(
-            each -> each.alert.isResolved() && each.notifiedAt < latest - RESOLVED_RETENTION.toMillis());
+        .removeIf(each ->
+            each.alert.isResolved() && each.notifiedAt < latest - RESOLVED_RETENTION.toMillis());
     after.putAll(notified);
     return new Receipt(Math.max(unixMillis, latest), after);
   }

@@ -136,7 +136,9 @@ final class Subscription {
     }
     long inEpoch = epoch;
     return new NotificationLog(
-        policy.destination() instanceof Destination.PagerDuty ? dueAgain(storedReceipt(key)) : storedReceipt(key),
+        policy.destination() instanceof Destination.PagerDuty
+            ? dueAgain(storedReceipt(key))
+            : storedReceipt(key),
         receipt -> tenant.receipts().put(receiptName(key), ReceiptJson.write(receipt), inEpoch));
   }
 

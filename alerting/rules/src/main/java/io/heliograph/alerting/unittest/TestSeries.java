@@ -38,8 +38,8 @@ final class TestSeries implements ResultWriter {
 
   /** The series up to the simulated time. */
   SeriesAccess access() {
-    return SeriesAccess.of(
-        (matchers, from, to, sink) -> series.select(matchers, from, Math.min(to, nowUnixMillis), sink));
+    return SeriesAccess.of((matchers, from, to, sink) ->
+        series.select(matchers, from, Math.min(to, nowUnixMillis), sink));
   }
 
   @Override

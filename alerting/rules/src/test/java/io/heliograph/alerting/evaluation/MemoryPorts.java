@@ -35,7 +35,8 @@ public final class MemoryPorts implements ResultWriter {
   private Optional<String> rejection = Optional.empty();
 
   public RulePorts ports() {
-    return new RulePorts(SeriesAccess.of(series), this, () -> timeout -> apply(), notified::add, clock);
+    return new RulePorts(
+        SeriesAccess.of(series), this, () -> timeout -> apply(), notified::add, clock);
   }
 
   /** Parses the groups in a rule file's text. */

@@ -188,7 +188,8 @@ class RouteTest {
     evaluate(1, 2, 3, 4);
     notifier.repeat(5 * MINUTE - 1);
     notifier.repeat(5 * MINUTE);
-    assertThat(awaitNotifications(2)).containsExactly("/ [+Down:before]", "/ [+Down:lasting, -Down:before]");
+    assertThat(awaitNotifications(2))
+        .containsExactly("/ [+Down:before]", "/ [+Down:lasting, -Down:before]");
   }
 
   @Test
@@ -230,7 +231,8 @@ class RouteTest {
     start();
     notifier.use(Map.of("r", pagerDuty(of("other"))));
     evaluate(2, 3);
-    assertThat(awaitNotifications(1)).containsExactly(before.getFirst().replace("trigger", "resolve"));
+    assertThat(awaitNotifications(1))
+        .containsExactly(before.getFirst().replace("trigger", "resolve"));
   }
 
   @Test
@@ -243,7 +245,9 @@ class RouteTest {
     LabelMatcher silenced = new LabelMatcher("job", LabelMatcher.Kind.EQUAL, "b");
     notifier.silence(List.of(Silence.of("s", List.of(silenced), 0, 9 * MINUTE)));
     evaluate(2, 3);
-    assertThat(awaitNotifications(2)).map(event -> event.split(" ")[0]).containsExactly("trigger", "resolve");
+    assertThat(awaitNotifications(2))
+        .map(event -> event.split(" ")[0])
+        .containsExactly("trigger", "resolve");
   }
 
   @Test
@@ -257,7 +261,8 @@ class RouteTest {
     start();
     notifier.use(Map.of("r", pagerDuty(grouped("job", 0, 0))));
     evaluate(2, 3);
-    assertThat(awaitNotifications(2)).containsExactly(trigger.replace("trigger", "resolve"), trigger);
+    assertThat(awaitNotifications(2))
+        .containsExactly(trigger.replace("trigger", "resolve"), trigger);
   }
 
   @Test
@@ -272,7 +277,8 @@ class RouteTest {
   }
 
   @Test
-  void afterAnOutage_aNewAlertIsSentFirst_andTheBacklogFollowsInOneMessagePerGroup() throws Exception {
+  void afterAnOutage_aNewAlertIsSentFirst_andTheBacklogFollowsInOneMessagePerGroup()
+      throws Exception {
     requests.close();
     requests = new AlertRequests(503, 503);
     DeliveryPolicy patient =

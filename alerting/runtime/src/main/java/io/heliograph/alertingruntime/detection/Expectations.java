@@ -59,7 +59,8 @@ final class Expectations {
   GetExpectationResponse execute(Call call, ExpectationQuery query) {
     Model model = models.of(call.tenant()).getLast();
     BaselineBuilder builder =
-        new BaselineBuilder(query, model.settings().of(query.service()), calendars.of(call.tenant()));
+        new BaselineBuilder(
+            query, model.settings().of(query.service()), calendars.of(call.tenant()));
     QueryStatistics.Builder statistics = QueryStatistics.newBuilder().setComplete(true);
     try {
       builder.read(call);

@@ -52,7 +52,8 @@ record ModelComparison(ModelScore active, ModelScore candidate) {
    * @param exposureRatio the ratio of the first count's observation time to the second's
    */
   private static boolean isMore(int first, int second, double exposureRatio) {
-    double difference = Math.sqrt(first + ANSCOMBE_OFFSET) - Math.sqrt((second + ANSCOMBE_OFFSET) * exposureRatio);
+    double difference =
+        Math.sqrt(first + ANSCOMBE_OFFSET) - Math.sqrt((second + ANSCOMBE_OFFSET) * exposureRatio);
     return difference > Z_SIGNIFICANCE * Math.sqrt((1 + exposureRatio) / 4);
   }
 

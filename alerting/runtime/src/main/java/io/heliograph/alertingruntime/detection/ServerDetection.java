@@ -89,10 +89,12 @@ public final class ServerDetection implements AutoCloseable {
     this.decisions = new Decisions(dependencies.documents, dependencies.changes);
     this.models = new ModelDocuments(dependencies.documents, dependencies.changes);
     this.calendars = new CalendarDocuments(dependencies.documents, dependencies.changes);
-    Decisions leaderDecisions = new Decisions(dependencies.documents, dependencies.sharing.changes());
+    Decisions leaderDecisions =
+        new Decisions(dependencies.documents, dependencies.sharing.changes());
     this.retraining = new Retraining(leaderDecisions, dependencies.incidents);
     this.learning =
-        new ThresholdLearning(leaderDecisions, dependencies.incidents, retraining, dependencies.sharing);
+        new ThresholdLearning(
+            leaderDecisions, dependencies.incidents, retraining, dependencies.sharing);
     this.thread =
         new LowPriorityThreads(Thread.ofPlatform().name("detection").daemon().factory())
             .newThread(this::run);

@@ -100,7 +100,10 @@ public final class IncidentCauses implements AutoCloseable {
     this.nanoTime = nanoTime;
     this.deadlines = CacheBuilder.newBuilder().expireAfterAccess(RETRY_INTERVAL).build();
     this.attempted =
-        CacheBuilder.newBuilder().maximumSize(REMEMBERED_MAX).expireAfterWrite(RETRY_INTERVAL).build();
+        CacheBuilder.newBuilder()
+            .maximumSize(REMEMBERED_MAX)
+            .expireAfterWrite(RETRY_INTERVAL)
+            .build();
     this.busyUntilNanos = nanoTime.getAsLong();
   }
 
@@ -151,11 +154,15 @@ public final class IncidentCauses implements AutoCloseable {
       long pauseNanos = IDLE_POLL_INTERVAL.toNanos();
       while (!isClosed) {
         boolean isAwaited = nanoTime.getAsLong() - busyUntilNanos < 0;
-        var _ = wake.tryAcquire(isAwaited ? BUSY_POLL_INTERVAL.toNanos() : pauseNanos, TimeUnit.NANOSECONDS);
+        var _ =
+            wake.tryAcquire(
+                isAwaited ? BUSY_POLL_INTERVAL.toNanos() : pauseNanos, TimeUnit.NANOSECONDS);
         wake.drainPermits();
         long start = nanoTime.getAsLong();
         pauseNanos =
-            !isClosed && look() ? PAUSE_FACTOR * (nanoTime.getAsLong() - start) : IDLE_POLL_INTERVAL.toNanos();
+            !isClosed && look()
+                ? PAUSE_FACTOR * (nanoTime.getAsLong() - start)
+                : IDLE_POLL_INTERVAL.toNanos();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -53,7 +53,8 @@ final class RuleLabels {
             .build();
     // A user who has removed the label does not want it back.
     boolean wasLabelled =
-        known.getEventsList().stream().anyMatch(event -> event.getPrincipal().equals(RULE_PRINCIPAL));
+        known.getEventsList().stream()
+            .anyMatch(event -> event.getPrincipal().equals(RULE_PRINCIPAL));
     return known.getIncident().hasLabel() || wasLabelled
         ? known
         : Incidents.with(

@@ -127,8 +127,8 @@ final class AlertDocumentWatch implements AutoCloseable {
               userRules.add(AlertMessages.rule(key.toString(), AlertDocuments.rule(json)));
           case AlertDocuments.SLO ->
               BurnRules.of(Objective.of(AlertDocuments.slo(json)), key.name(), tenant)
-                  .forEach(
-                      (severity, rule) -> userRules.add(AlertMessages.rule(key + "/" + severity, rule)));
+                  .forEach((severity, rule) ->
+                      userRules.add(AlertMessages.rule(key + "/" + severity, rule)));
           case AlertDocuments.RECEIVER -> {
             AlertReceiver receiver = AlertDocuments.receiver(json);
             if (!receiver.getPaused()) {

@@ -38,7 +38,8 @@ final class AlertMessages {
    * @param document the document name, such as {@code alert-rule/errors}
    */
   static UserRule rule(String document, AlertRule rule) {
-    UserRule.Placement defaultPlacement = new UserRule.Placement(document, rule.getFolder(), DEFAULT_INTERVAL);
+    UserRule.Placement defaultPlacement =
+        new UserRule.Placement(document, rule.getFolder(), DEFAULT_INTERVAL);
     try {
       UserRule.Placement placement =
           new UserRule.Placement(document, rule.getFolder(), interval(rule));

@@ -81,8 +81,8 @@ final class LiveBaselines {
                 .filter(
                     other -> contains(labels, other.getKey()) || contains(other.getKey(), labels))
                 .sorted(
-                    Comparator.comparingLong(
-                            (Map.Entry<Labels, TrackedSeries> other) -> -other.getValue().lastUnixMillis)
+                    Comparator.comparingLong((Map.Entry<Labels, TrackedSeries> other) ->
+                            -other.getValue().lastUnixMillis)
                         .thenComparing(Map.Entry::getKey))
                 .flatMap(other -> other.getValue().model.baseline(unixMillis / 1_000).stream())
                 .findFirst());

@@ -74,7 +74,8 @@ record SecretUse(String url, List<String> credentials, String tokenEndpoint) {
   boolean changesDestination(String name, UnaryOperator<String> values) {
     Optional<String> secretOrigin = origin(values.apply(name));
     String rest = url.startsWith(reference(name)) ? url.substring(reference(name).length()) : "";
-    return secretOrigin.isPresent() && !(url.startsWith(reference(name)) && rest.matches("(?s)([/?].*)?"));
+    return secretOrigin.isPresent()
+        && !(url.startsWith(reference(name)) && rest.matches("(?s)([/?].*)?"));
   }
 
   /**

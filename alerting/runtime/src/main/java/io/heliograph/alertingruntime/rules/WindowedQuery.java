@@ -111,7 +111,9 @@ final class WindowedQuery {
   }
 
   /**
-   * An evaluation has an alert if both the delayed window and the newest one have it. The delayed window includes data that arrived late; the newest one includes data that has just started to arrive.
+   * An evaluation has an alert if both the delayed window and the newest one have it. The delayed
+   * window includes data that arrived late; the newest one includes data that has just started to
+   * arrive.
    */
   private List<ValueSeries> ofAbsence(
       Call call, EvaluationSteps evaluations, Collection<String> warnings) {

@@ -202,7 +202,11 @@ public final class BacktestCommand implements Callable<Integer> {
   }
 
   private int compare(
-      StepSource source, DetectorSettings model, BusinessCalendar calendar, long evaluationStart, long end)
+      StepSource source,
+      DetectorSettings model,
+      BusinessCalendar calendar,
+      long evaluationStart,
+      long end)
       throws IOException {
     boolean isDefault = model.equals(DetectorSettings.STANDARD);
     List<String> names = new ArrayList<>(List.of(isDefault ? "default" : "active"));

@@ -151,7 +151,8 @@ final class FeatureFiles implements StepSource {
         }
         List<Step.Deploy> stepDeploys = new ArrayList<>();
         for (; deploy < deploys.size() && deploys.get(deploy).unixSeconds() <= now; deploy++) {
-          stepDeploys.add(new Step.Deploy(deploys.get(deploy).service(), "version " + (deploy + 1)));
+          stepDeploys.add(
+              new Step.Deploy(deploys.get(deploy).service(), "version " + (deploy + 1)));
         }
         consumer.accept(new Step(now, counts, calls, stepDeploys, usages, false));
       }

@@ -44,7 +44,8 @@ public final class SecretsCommand extends ServerCommand {
       if (!nameToPut.isEmpty()) {
         String value = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
         var _ =
-            client.putSecret(PutSecretRequest.newBuilder().setName(nameToPut).setValue(value).build());
+            client.putSecret(
+                PutSecretRequest.newBuilder().setName(nameToPut).setValue(value).build());
       }
       if (!nameToDelete.isEmpty()) {
         var _ = client.deleteSecret(DeleteSecretRequest.newBuilder().setName(nameToDelete).build());

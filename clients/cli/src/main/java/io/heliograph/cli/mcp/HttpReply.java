@@ -40,7 +40,8 @@ final class HttpReply {
           hasToolStarted = true;
           return tools;
         };
-    return new McpDispatcher.Caller(begin, inFlight, Optional.of(new MirroredHeaders(this::header)));
+    return new McpDispatcher.Caller(
+        begin, inFlight, Optional.of(new MirroredHeaders(this::header)));
   }
 
   private List<String> header(String name) {

@@ -95,18 +95,23 @@ public final class ServerOptions {
     Credentials clientCredentials = read(true);
     return Stream.concat(Stream.of(address), Stream.of(others))
         .map(this::parse)
-        .<Supplier<HeliographClient>>map(server -> () -> connect(server, Optional.empty(), clientCredentials))
+        .<Supplier<HeliographClient>>map(
+            server -> () -> connect(server, Optional.empty(), clientCredentials))
         .toList();
   }
 
-  private HeliographClient connect(Address server, Optional<String> principal, Credentials clientCredentials) {
+  private HeliographClient connect(
+      Address server, Optional<String> principal, Credentials clientCredentials) {
     requireNoParentOptions();
     if (tenant != null && !TENANT.matcher(tenant).matches()) {
       throw rejection("tenant: '" + tenant + "' (expected: printable ASCII without spaces)");
     }
     return environment
         .connector()
-        .connect(server.url(), new HeliographClient.Options(tenant(), isStrong, principal), clientCredentials);
+        .connect(
+            server.url(),
+            new HeliographClient.Options(tenant(), isStrong, principal),
+            clientCredentials);
   }
 
   /**

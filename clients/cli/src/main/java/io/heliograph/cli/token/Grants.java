@@ -30,7 +30,9 @@ final class Grants {
   private Grants() {}
 
   static String rights(Grant grant) {
-    return grant.getRightsList().stream().map(Grants::permissionName).collect(Collectors.joining(","));
+    return grant.getRightsList().stream()
+        .map(Grants::permissionName)
+        .collect(Collectors.joining(","));
   }
 
   static String tenants(Grant grant) {

@@ -114,7 +114,8 @@ final class BoundedPage implements Page {
       page.append("omitted: ").append(Formats.count(lines, "line"));
       omitted.keySet().stream()
           .filter(title -> !title.isEmpty())
-          .forEach(title -> page.append(", from '").append(cut(escapeClosingTag(title))).append('\''));
+          .forEach(
+              title -> page.append(", from '").append(cut(escapeClosingTag(title))).append('\''));
       page.append(" (retry with a larger ")
           .append(ToolArguments.MAX_BYTES)
           .append(", up to ")

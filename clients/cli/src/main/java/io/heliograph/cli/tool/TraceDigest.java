@@ -56,7 +56,8 @@ record TraceDigest(List<SpanTree.Row> rows) {
     page.title("errors, deepest first");
     Table table = new Table("AT", "DURATION", "SPAN", "SPAN_ID", "MESSAGE");
     for (SpanTree.Row row : errors.subList(0, Math.min(MAX_LISTED_SPANS, errors.size()))) {
-      table.row(formatOffset(row, start), formatDuration(row), name(row), id(row), errorText(row.span()));
+      table.row(
+          formatOffset(row, start), formatDuration(row), name(row), id(row), errorText(row.span()));
     }
     page.table(table);
     if (errors.size() > MAX_LISTED_SPANS) {
@@ -89,7 +90,12 @@ record TraceDigest(List<SpanTree.Row> rows) {
         .limit(MAX_LISTED_SPANS)
         .forEach(i -> {
           SpanTree.Row row = rows.get(i);
-          table.row(Formats.duration(selfNanos[i]), formatDuration(row), formatOffset(row, start), name(row), id(row));
+          table.row(
+              Formats.duration(selfNanos[i]),
+              formatDuration(row),
+              formatOffset(row, start),
+              name(row),
+              id(row));
         });
     page.table(table);
   }

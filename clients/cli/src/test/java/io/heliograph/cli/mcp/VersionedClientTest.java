@@ -81,7 +81,8 @@ class VersionedClientTest {
 
   @Test
   void tools_are_served_over_http() throws IOException {
-    try (HttpTransport server = HttpTransport.open(dispatcher, StdioProcess.callers(queryClient), 0)) {
+    try (HttpTransport server =
+        HttpTransport.open(dispatcher, StdioProcess.callers(queryClient), 0)) {
       verifyTools(HttpClientMcpTransport.builder(server.url()).build());
     }
   }

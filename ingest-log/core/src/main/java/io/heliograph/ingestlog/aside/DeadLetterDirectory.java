@@ -146,7 +146,9 @@ public final class DeadLetterDirectory implements DeadLetterStore {
 
   @Override
   public boolean hasRoom(String consumer) {
-    return metadataByFile.values().stream().filter(metadata -> metadata.consumer().equals(consumer)).count()
+    return metadataByFile.values().stream()
+            .filter(metadata -> metadata.consumer().equals(consumer))
+            .count()
         < FRAMES_MAX;
   }
 

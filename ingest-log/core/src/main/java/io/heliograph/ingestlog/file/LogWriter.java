@@ -289,7 +289,8 @@ final class LogWriter implements Runnable {
     return created;
   }
 
-  private void add(SegmentWriter activeWriter, List<PendingAppend> group, long firstOffset) throws IOException {
+  private void add(SegmentWriter activeWriter, List<PendingAppend> group, long firstOffset)
+      throws IOException {
     long offset = firstOffset;
     for (PendingAppend append : group) {
       activeWriter.add(append, offset++, firstOffset);

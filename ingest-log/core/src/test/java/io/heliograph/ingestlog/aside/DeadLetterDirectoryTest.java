@@ -56,7 +56,8 @@ class DeadLetterDirectoryTest {
       for (int i = 0; i < FRAMES; i++) {
         IngestFrame frame = TestFrames.frame(FIRST + i);
         assertThat(log.append(frame).join()).isInstanceOf(AppendResult.Appended.class);
-        deadLetters.add("traces", new LogPosition(0, i), frame, new IllegalStateException("bug " + i));
+        deadLetters.add(
+            "traces", new LogPosition(0, i), frame, new IllegalStateException("bug " + i));
       }
     }
     return disk;
@@ -94,7 +95,8 @@ class DeadLetterDirectoryTest {
       DeadLetterDirectory deadLetters = open(disk, log, "1");
       deadLetters.replay(log, List.of(past(FRAMES)));
       assertThat(log.endOffset(0)).isEqualTo(FRAMES);
-      assertThat(deadLetters.find("traces", new LogPosition(0, 2))).contains("/aside/traces-0-2.frame");
+      assertThat(deadLetters.find("traces", new LogPosition(0, 2)))
+          .contains("/aside/traces-0-2.frame");
       assertThat(deadLetters.find("logs", new LogPosition(0, 2))).isEmpty();
       assertThat(deadLetters.summaries().get("traces")).hasSize(FRAMES);
     }

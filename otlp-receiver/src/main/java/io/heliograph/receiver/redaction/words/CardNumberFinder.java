@@ -81,9 +81,14 @@ public final class CardNumberFinder extends WordFinder {
    */
   private static boolean isIssued(int prefix, int digits) {
     int firstTwoDigits = prefix / 100;
-    boolean isDiners = (prefix >= 3000 && prefix < 3060) || firstTwoDigits == 36 || firstTwoDigits == 38 || firstTwoDigits == 39;
+    boolean isDiners =
+        (prefix >= 3000 && prefix < 3060)
+            || firstTwoDigits == 36
+            || firstTwoDigits == 38
+            || firstTwoDigits == 39;
     boolean isAmericanExpress = firstTwoDigits == 34 || firstTwoDigits == 37;
-    boolean isMastercard = (firstTwoDigits >= 51 && firstTwoDigits <= 55) || (prefix >= 2221 && prefix <= 2720);
+    boolean isMastercard =
+        (firstTwoDigits >= 51 && firstTwoDigits <= 55) || (prefix >= 2221 && prefix <= 2720);
     boolean isMir = prefix >= 2200 && prefix <= 2204;
     boolean isVisa = prefix / 1000 == 4;
     boolean isJcb = prefix >= 3528 && prefix <= 3589;

@@ -32,7 +32,8 @@ final class RestRoutes {
       String path, MethodDescriptor<ReqT, RespT> method, Function<RestRequest, ReqT> request) {
     return get(
         path,
-        restRequest -> bridge.unary(restRequest.context(), method, buildRequest(restRequest, request)));
+        restRequest ->
+            bridge.unary(restRequest.context(), method, buildRequest(restRequest, request)));
   }
 
   /** Adds a route that streams in the format that the request selects. */

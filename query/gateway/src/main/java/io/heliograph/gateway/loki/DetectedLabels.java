@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 final class DetectedLabels {
 
   /** Labels that are always listed, regardless of their values. */
-  private static final Set<String> ALWAYS_LISTED = Set.of("cluster", "namespace", "instance", "pod");
+  private static final Set<String> ALWAYS_LISTED =
+      Set.of("cluster", "namespace", "instance", "pod");
 
   private static final Set<String> FLAG_VALUES = Set.of("0", "1");
   private static final Pattern UUID =

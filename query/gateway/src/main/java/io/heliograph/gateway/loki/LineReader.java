@@ -52,7 +52,8 @@ final class LineReader {
   }
 
   private boolean isMoreWanted() {
-    return streams.size() < request.getLimit() && remainingRange.getStartUnixNano() < remainingRange.getEndUnixNano();
+    return streams.size() < request.getLimit()
+        && remainingRange.getStartUnixNano() < remainingRange.getEndUnixNano();
   }
 
   /** Reads one batch and returns the number of lines received. */
@@ -73,7 +74,9 @@ final class LineReader {
 
   private void take(QueryLogsResponse part, QueriedLine line) {
     long time = line.getTimeUnixNano();
-    if (!isMoreWanted() || time < remainingRange.getStartUnixNano() || time >= remainingRange.getEndUnixNano()) {
+    if (!isMoreWanted()
+        || time < remainingRange.getStartUnixNano()
+        || time >= remainingRange.getEndUnixNano()) {
       return;
     }
     streams.add(part.getStreams(line.getStreamIndex()).getLabelsMap(), line);

@@ -103,7 +103,8 @@ public final class LokiPaths {
             : respond(path, context, QueryParams.of());
   }
 
-  private HttpResponse respond(RouteHandler path, ServiceRequestContext context, QueryParams posted) {
+  private HttpResponse respond(
+      RouteHandler path, ServiceRequestContext context, QueryParams posted) {
     CacheBypass.readForm(context, posted);
     LokiParameters parameters = parameters(context, posted);
     return ApiCalls.respond(

@@ -48,7 +48,8 @@ final class StreamPaths {
   }
 
   private static ListLogStreamsResponse selectedStreams(ApiCalls calls, LokiParameters parameters) {
-    return streams(calls, parameters.text(LokiParameters.QUERY), parameters.range(DEFAULT_LABELS_LOOKBACK));
+    return streams(
+        calls, parameters.text(LokiParameters.QUERY), parameters.range(DEFAULT_LABELS_LOOKBACK));
   }
 
   private static Stream<Map<String, String>> labelSets(ListLogStreamsResponse streams) {

@@ -87,7 +87,8 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
   }
 
   /** Timings that aren't measured separately are missing, such as the time for sorting. */
-  private void writeStatistics(JsonGenerator out, EvaluationStatistics evaluation) throws IOException {
+  private void writeStatistics(JsonGenerator out, EvaluationStatistics evaluation)
+      throws IOException {
     String seconds = GoNumbers.sample(evaluation.getEvaluationNanos() / 1e9);
     out.writeStartObject();
     out.writeObjectFieldStart("timings");

@@ -20,7 +20,8 @@ final class PlainTags {
           "root.name", IntrinsicField.ROOT_NAME,
           "root.service.name", IntrinsicField.ROOT_SERVICE);
 
-  private static final Pattern NUMBER_OR_BOOLEAN = Pattern.compile("-?[0-9]+(?:\\.[0-9]+)?|true|false");
+  private static final Pattern NUMBER_OR_BOOLEAN =
+      Pattern.compile("-?[0-9]+(?:\\.[0-9]+)?|true|false");
   private static final Pattern STATUS = Pattern.compile("unset|ok|error");
   private static final Pattern REGEX_METACHARACTER = Pattern.compile("[\\\\^$.|?*+()\\[\\]{}]");
 
@@ -53,9 +54,11 @@ final class PlainTags {
         && intrinsic.field() == IntrinsicField.STATUS) {
       return STATUS.matcher(value).matches() ? name + " = " + value : "false";
     }
-    String part = "(?s:.*)(?i:" + REGEX_METACHARACTER.matcher(value).replaceAll("\\\\$0") + ")(?s:.*)";
+    String part =
+        "(?s:.*)(?i:" + REGEX_METACHARACTER.matcher(value).replaceAll("\\\\$0") + ")(?s:.*)";
     String contains = name + " =~ " + Printer.print(new FieldValue.Text(part));
-    boolean isNumber = field instanceof FieldExpr.Attribute && NUMBER_OR_BOOLEAN.matcher(value).matches();
+    boolean isNumber =
+        field instanceof FieldExpr.Attribute && NUMBER_OR_BOOLEAN.matcher(value).matches();
     return isNumber ? contains + " || " + name + " = " + value : contains;
   }
 }

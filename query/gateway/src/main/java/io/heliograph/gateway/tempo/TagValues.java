@@ -127,7 +127,11 @@ final class TagValues {
     return calls
         .unary(
             TraceServiceGrpc.getListAttributeValuesMethod(),
-            builder.setRange(range(request)).setQuery(request.getQuery()).setLimit(VALUES_MAX).build(),
+            builder
+                .setRange(range(request))
+                .setQuery(request.getQuery())
+                .setLimit(VALUES_MAX)
+                .build(),
             ListAttributeValuesResponse::getStatistics)
         .getValuesList()
         .stream()

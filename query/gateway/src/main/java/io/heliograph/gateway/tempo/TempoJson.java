@@ -18,7 +18,9 @@ import java.util.Set;
 final class TempoJson {
 
   private static final JsonFormat.Printer PRINTER =
-      JsonFormat.printer().omittingInsignificantWhitespace().includingDefaultValueFields(alwaysPrintedFields());
+      JsonFormat.printer()
+          .omittingInsignificantWhitespace()
+          .includingDefaultValueFields(alwaysPrintedFields());
 
   private TempoJson() {}
 

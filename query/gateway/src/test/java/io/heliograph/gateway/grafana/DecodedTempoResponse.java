@@ -27,9 +27,11 @@ import java.util.Map;
  *
  * @param members the members of a JSON response; some Grafana components read them unchanged
  */
-record DecodedTempoResponse(Message message, Map<?, ?> members) implements CapturedRequest.DecodedResponse {
+record DecodedTempoResponse(Message message, Map<?, ?> members)
+    implements CapturedRequest.DecodedResponse {
 
-  static DecodedTempoResponse read(String decoder, HttpResponse<byte[]> response) throws IOException {
+  static DecodedTempoResponse read(String decoder, HttpResponse<byte[]> response)
+      throws IOException {
     return switch (decoder) {
       case "tempo-trace-v2-proto" -> protobuf(TraceByIDResponse.newBuilder(), response);
       case "tempo-trace-v1-proto" -> protobuf(Trace.newBuilder(), response);
@@ -39,8 +41,8 @@ record DecodedTempoResponse(Message message, Map<?, ?> members) implements Captu
     };
   }
 
-  private static DecodedTempoResponse protobuf(Message.Builder message, HttpResponse<byte[]> response)
-      throws IOException {
+  private static DecodedTempoResponse protobuf(
+      Message.Builder message, HttpResponse<byte[]> response) throws IOException {
     assertThat(response.headers().firstValue("content-type")).hasValue("application/protobuf");
     message.mergeFrom(response.body());
     assertThat(message.getUnknownFields().asMap()).isEmpty();

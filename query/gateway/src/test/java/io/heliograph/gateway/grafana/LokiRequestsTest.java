@@ -65,6 +65,7 @@ class LokiRequestsTest {
     return CapturedRequest.of("loki").stream()
         .map(request ->
             DynamicTest.dynamicTest(
-                request.name(), () -> request.check(gateway, "/loki", places, DecodedLokiResponse::read)));
+                request.name(),
+                () -> request.check(gateway, "/loki", places, DecodedLokiResponse::read)));
   }
 }

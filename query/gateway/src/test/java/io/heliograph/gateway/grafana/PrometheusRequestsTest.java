@@ -90,6 +90,8 @@ class PrometheusRequestsTest {
         .map(request ->
             DynamicTest.dynamicTest(
                 request.name(),
-                () -> request.check(gateway, "/prometheus", places, DecodedPrometheusResponse::read)));
+                () ->
+                    request.check(
+                        gateway, "/prometheus", places, DecodedPrometheusResponse::read)));
   }
 }

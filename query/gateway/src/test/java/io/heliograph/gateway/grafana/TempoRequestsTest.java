@@ -70,6 +70,7 @@ class TempoRequestsTest {
     return CapturedRequest.of("tempo").stream()
         .map(request ->
             DynamicTest.dynamicTest(
-                request.name(), () -> request.check(gateway, "/tempo", places, DecodedTempoResponse::read)));
+                request.name(),
+                () -> request.check(gateway, "/tempo", places, DecodedTempoResponse::read)));
   }
 }

@@ -69,7 +69,8 @@ class RulePathsTest {
   }
 
   /** The status and body of a response. */
-  private static String responseOf(PrometheusCalls.Path path, QueryParams parameters, String tenant) {
+  private static String responseOf(
+      PrometheusCalls.Path path, QueryParams parameters, String tenant) {
     HttpRequest request =
         HttpRequest.of(
             RequestHeaders.of(

@@ -156,8 +156,7 @@ class TempoSearchTest {
     "limit=100000, 'limit: 100000 (expected: 1 to 10000, or none)'",
     "minDuration=soon, 'minDuration: ''soon'' (expected: a duration such as 15s)'"
   })
-  void invalidSearch_isRejectedInPlainText(String parameters, String message)
-      throws Exception {
+  void invalidSearch_isRejectedInPlainText(String parameters, String message) throws Exception {
     HttpResponse<byte[]> response = tempo.get("/api/search?" + parameters);
 
     assertThat(response.statusCode()).isEqualTo(400);

@@ -62,7 +62,11 @@ final class CounterSamples implements PartialAggregate {
       toStart = Math.min(toStart, sampledNanos * first / increase);
     }
     double toEnd = extrapolated(endUnixNanos - lastNanos, interval);
-    return increase * (sampledNanos + toStart + toEnd) / sampledNanos / rangeNanos * NANOS_PER_SECOND;
+    return increase
+        * (sampledNanos + toStart + toEnd)
+        / sampledNanos
+        / rangeNanos
+        * NANOS_PER_SECOND;
   }
 
   private double lostByResets() {

@@ -106,7 +106,8 @@ final class LineLabels {
     } else if (slot != null && slot.hasValue) {
       return slot.value;
     } else {
-      boolean isRetained = (slot == null || !slot.isRemoved) && (kept == null || kept.contains(name));
+      boolean isRetained =
+          (slot == null || !slot.isRemoved) && (kept == null || kept.contains(name));
       unchanged.set(isRetained ? stored(name) : "");
     }
     return unchanged;

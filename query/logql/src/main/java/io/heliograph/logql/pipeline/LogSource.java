@@ -39,7 +39,8 @@ public interface LogSource {
 
   /**
    * A request for lines. A source may skip lines that certainly fail a condition; the lines that it
-   * returns are checked again. The exception is a {@link LogQuery#SEARCH}, which the source must apply itself.
+   * returns are checked again. The exception is a {@link LogQuery#SEARCH}, which the source must
+   * apply itself.
    *
    * @param matchers conditions on a line's stream labels and structured metadata
    * @param filters filters on the stored line and the stored labels: only {@link Stage.LineFilter}

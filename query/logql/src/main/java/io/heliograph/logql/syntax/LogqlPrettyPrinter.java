@@ -57,7 +57,8 @@ public final class LogqlPrettyPrinter {
     String inner = indent + INDENT;
     List<String> stringArguments =
         arguments.stream().skip(series + 1L).map(LogqlPrettyPrinter::oneLine).toList();
-    String trailing = stringArguments.isEmpty() ? "" : ",\n" + inner + String.join(", ", stringArguments);
+    String trailing =
+        stringArguments.isEmpty() ? "" : ",\n" + inner + String.join(", ", stringArguments);
     return "("
         + count
         + "\n"

@@ -74,7 +74,8 @@ final class MetricParser {
     String sign = operator.text();
     if (isBool && operator.kind() != BinaryOperator.Kind.COMPARISON) {
       throw tokens.error(
-          operatorLocation, "the bool modifier cannot follow " + sign + " (expected: a comparison)");
+          operatorLocation,
+          "the bool modifier cannot follow " + sign + " (expected: a comparison)");
     }
     boolean areVectors = left.type() == ExprType.VECTOR && right.type() == ExprType.VECTOR;
     if (!areVectors && !matching.equals(VectorMatching.DEFAULT)) {

@@ -178,7 +178,8 @@ class LineSearchTest {
     assertThat(search("{} " + stages, logs)).isEmpty();
     String expectedQuery = Printer.print(Parser.parse("{} " + (expected == null ? "" : expected)));
     LogSource.Request request = logs.requests().getFirst();
-    assertThat(Printer.print(new LogQuery(request.matchers(), request.filters()))).isEqualTo(expectedQuery);
+    assertThat(Printer.print(new LogQuery(request.matchers(), request.filters())))
+        .isEqualTo(expectedQuery);
   }
 
   @Test

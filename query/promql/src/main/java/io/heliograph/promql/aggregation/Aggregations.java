@@ -49,7 +49,8 @@ public record Aggregations(
         Quantiles.check(quantiles, context.notes(parameter().location()));
         Runnable ignore = ignoreHistogram(notes());
         groups(
-                labels -> new Reduction<>(labels, new Quantile(quantiles, context.budget(), ignore)),
+                labels ->
+                    new Reduction<>(labels, new Quantile(quantiles, context.budget(), ignore)),
                 input)
             .values()
             .forEach(group -> group.give(sink));
@@ -146,7 +147,8 @@ public record Aggregations(
       Function<Labels, Group> newGroup,
       Consumer<SeriesSink> input) {
     Map<Labels, Group> groups = new LinkedHashMap<>();
-    input.accept(series -> getOrCreateGroup(groups, grouping.apply(series.labels()), newGroup).add(series));
+    input.accept(
+        series -> getOrCreateGroup(groups, grouping.apply(series.labels()), newGroup).add(series));
     return groups;
   }
 
@@ -159,7 +161,8 @@ public record Aggregations(
   }
 
   /** Returns the state of a group, and reserves memory if the group is new. */
-  private <T> T getOrCreateGroup(Map<Labels, T> groups, Labels labels, Function<Labels, T> newGroup) {
+  private <T> T getOrCreateGroup(
+      Map<Labels, T> groups, Labels labels, Function<Labels, T> newGroup) {
     T group = groups.get(labels);
     if (group == null) {
       reserveGroup();

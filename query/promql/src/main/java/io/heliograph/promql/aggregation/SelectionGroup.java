@@ -50,7 +50,9 @@ final class SelectionGroup implements Group {
     int steps = members.getFirst().values().steps();
     for (int step = 0; step < steps; step++) {
       for (SeriesValues series : selection.choose(members, step, Integer::compare)) {
-        selected.computeIfAbsent(series, ignored -> new StepValues(steps)).take(step, series.values());
+        selected
+            .computeIfAbsent(series, ignored -> new StepValues(steps))
+            .take(step, series.values());
       }
     }
     for (SeriesValues series : members) {

@@ -115,7 +115,8 @@ final class ElementFunctions {
 
   private static double asinh(double x) {
     double magnitude = Math.abs(x);
-    return Math.copySign(Math.log1p(magnitude + magnitude * magnitude / (1 + Math.hypot(1, magnitude))), x);
+    return Math.copySign(
+        Math.log1p(magnitude + magnitude * magnitude / (1 + Math.hypot(1, magnitude))), x);
   }
 
   /** Returns no value if the maximum is below the minimum. */

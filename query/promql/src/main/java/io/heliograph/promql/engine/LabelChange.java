@@ -32,7 +32,8 @@ record LabelChange(
     boolean isJoin = call.name().equals("label_join");
     if (!Labels.isName(arguments.getFirst())) {
       throw new EvaluationException(
-          "invalid destination label name in %s(): %s".formatted(call.name(), arguments.getFirst()));
+          "invalid destination label name in %s(): %s"
+              .formatted(call.name(), arguments.getFirst()));
     }
     return new LabelChange(
         arguments.getFirst(),

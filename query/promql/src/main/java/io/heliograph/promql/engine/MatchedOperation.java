@@ -80,7 +80,8 @@ final class MatchedOperation {
 
   private void combine(Match match, SeriesMerger results) {
     requireUnique(match);
-    // As in Prometheus, fill_left is for the side with many series even if that is the right-hand side.
+    // As in Prometheus, fill_left is for the side with many series even if that is the right-hand
+    // side.
     List<SeriesValues> many = filled(match.many, match.one, match.shared, matching.fillLeft());
     List<SeriesValues> one = filled(match.one, match.many, match.shared, matching.fillRight());
     SeriesMerger merger =

@@ -21,7 +21,8 @@ import io.heliograph.promql.syntax.Parser;
  * @param node the position of the subexpression in the syntax tree, in preorder
  * @param steps the evaluation steps of the subexpression; in a subquery they differ from the
  *     query's
- * @param isAdditive whether the result is also correct if the delta samples of a series are split across several shards
+ * @param isAdditive whether the result is also correct if the delta samples of a series are split
+ *     across several shards
  */
 public record QueryFragment(
     String query,

@@ -98,7 +98,8 @@ final class VectorSelection {
     }
   }
 
-  private static void takeValue(StoredSeries series, SampleIndex found, int step, StepValues values) {
+  private static void takeValue(
+      StoredSeries series, SampleIndex found, int step, StepValues values) {
     if (found.floatIndex >= 0) {
       values.set(step, series.floats().value(found.floatIndex));
     } else {
@@ -169,7 +170,8 @@ final class VectorSelection {
       boolean sumsCounters,
       SeriesSink sink) {
     SampleRange range =
-        SampleRange.of(reference.of(steps.start()) - lookback, reference.of(steps.end()) + lookaheadMillis)
+        SampleRange.of(
+                reference.of(steps.start()) - lookback, reference.of(steps.end()) + lookaheadMillis)
             .with(context.usedLabels(selector));
     SeriesSource source = context.query().source();
     source.evaluate(

@@ -59,7 +59,8 @@ record Extrapolation(Window window, long first, long last, int count, long start
   private boolean beginsWithJump(double shareAtFirst) {
     return count > 1
         && shareAtFirst <= 1
-        && shareAtFirst / (first - start) > INITIAL_JUMP_FACTOR * (1 - shareAtFirst) / (last - first);
+        && shareAtFirst / (first - start)
+            > INITIAL_JUMP_FACTOR * (1 - shareAtFirst) / (last - first);
   }
 
   /** The factor that extends the sampled interval at both ends. All arguments are in seconds. */

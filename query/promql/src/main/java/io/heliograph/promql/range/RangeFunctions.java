@@ -102,7 +102,8 @@ final class RangeFunctions {
   }
 
   private static RangeFunction quantile(double[] quantiles, AnnotationReporter notes) {
-    RangeFunction quantile = OverTime.ofFloats(w -> Quantiles.of(w.at(quantiles), OverTime.floats(w)));
+    RangeFunction quantile =
+        OverTime.ofFloats(w -> Quantiles.of(w.at(quantiles), OverTime.floats(w)));
     return window -> {
       if (window.floatCount() > 0) {
         Quantiles.check(window.at(quantiles), notes);

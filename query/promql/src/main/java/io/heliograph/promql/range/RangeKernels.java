@@ -143,8 +143,10 @@ final class RangeKernels {
   }
 
   /**
-   * Whether a compensated sum of the samples is exact in any order, so that subtracting a sample exactly undoes its addition. Every rounding error is a multiple of the smallest sample's ulp, and 2n errors add up
-   * to at most 2n² ulps of the greatest sample: that must fit into the 53 bits of a double.
+   * Whether a compensated sum of the samples is exact in any order, so that subtracting a sample
+   * exactly undoes its addition. Every rounding error is a multiple of the smallest sample's ulp,
+   * and 2n errors add up to at most 2n² ulps of the greatest sample: that must fit into the 53 bits
+   * of a double.
    */
   private static boolean sumsAreExact(FloatSamples samples) {
     double smallest = 1e200;

@@ -85,7 +85,8 @@ final class RateKernel implements RangeKernel {
         long end = end(step);
         sampled[step] = (last - first) / 1e3;
         double averageInterval = sampled[step] / (windows.count(step) - 1);
-        toStart[step] = Extrapolation.toEnd((first - (end - bounds.range())) / 1e3, averageInterval);
+        toStart[step] =
+            Extrapolation.toEnd((first - (end - bounds.range())) / 1e3, averageInterval);
         toEnd[step] = Extrapolation.toEnd((end - last) / 1e3, averageInterval);
         factors[step] = Extrapolation.factor(sampled[step], toStart[step], toEnd[step]) / divisor;
       }

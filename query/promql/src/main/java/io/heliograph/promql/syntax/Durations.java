@@ -35,7 +35,8 @@ public final class Durations {
       long millis = 0;
       for (int unit = 0; unit < UNITS.length; unit++) {
         String count = matcher.group(unit + 1);
-        long unitTotal = count == null ? 0 : Math.multiplyExact(Long.parseLong(count), UNIT_MILLIS[unit]);
+        long unitTotal =
+            count == null ? 0 : Math.multiplyExact(Long.parseLong(count), UNIT_MILLIS[unit]);
         millis = Math.addExact(millis, unitTotal);
       }
       return millis > MILLIS_MAX ? Optional.empty() : Optional.of(millis);

@@ -24,7 +24,8 @@ record MatchingParser(Tokens tokens, SelectorParser selectors, Modifiers modifie
     }
     boolean isSet = operator.kind() == BinaryOperator.Kind.SET;
     if (isSet && !areVectors) {
-      throw tokens.error(operatorLocation, operator.text() + " is allowed only between instant vectors");
+      throw tokens.error(
+          operatorLocation, operator.text() + " is allowed only between instant vectors");
     }
     if (isSet && (matching.cardinality() != Cardinality.ONE_TO_ONE || matching.isFilled())) {
       throw tokens.error(operatorLocation, operator.text() + " does not allow grouping or fill");
@@ -56,16 +57,22 @@ record MatchingParser(Tokens tokens, SelectorParser selectors, Modifiers modifie
   }
 
   private void requireComparable(
-      Expr left, BinaryOperator operator, SourceRange operatorLocation, boolean isBool, Expr right) {
+      Expr left,
+      BinaryOperator operator,
+      SourceRange operatorLocation,
+      boolean isBool,
+      Expr right) {
     boolean isComparison = operator.kind() == BinaryOperator.Kind.COMPARISON;
     if (isBool && !isComparison) {
-      throw tokens.error(operatorLocation, "bool modifier can only be used on comparison operators");
+      throw tokens.error(
+          operatorLocation, "bool modifier can only be used on comparison operators");
     }
     if (isComparison
         && !isBool
         && left.type() == ExprType.SCALAR
         && right.type() == ExprType.SCALAR) {
-      throw tokens.error(operatorLocation, "comparisons between scalars must use the bool modifier");
+      throw tokens.error(
+          operatorLocation, "comparisons between scalars must use the bool modifier");
     }
     for (Expr side : List.of(left, right)) {
       if (side.type() != ExprType.SCALAR && side.type() != ExprType.VECTOR) {

@@ -131,7 +131,8 @@ public final class Parser {
     }
     Optional<Aggregator> aggregator = Aggregator.of(word.text());
     boolean isCalled = following.is("(");
-    if (aggregator.isPresent() && (isCalled || following.isWord("by") || following.isWord("without"))) {
+    if (aggregator.isPresent()
+        && (isCalled || following.isWord("by") || following.isWord("without"))) {
       tokens.next();
       return aggregation(aggregator.get(), word);
     }

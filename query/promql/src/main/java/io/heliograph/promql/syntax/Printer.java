@@ -87,7 +87,8 @@ public final class Printer {
 
   private static String selector(Expr.VectorSelector series) {
     String name = series.name();
-    LabelMatcher nameMatcher = new LabelMatcher(LabelMatcher.METRIC_NAME, LabelMatcher.Kind.EQUAL, name);
+    LabelMatcher nameMatcher =
+        new LabelMatcher(LabelMatcher.METRIC_NAME, LabelMatcher.Kind.EQUAL, name);
     String matchers =
         series.matchers().stream()
             .filter(matcher -> name.isEmpty() || !matcher.equals(nameMatcher))

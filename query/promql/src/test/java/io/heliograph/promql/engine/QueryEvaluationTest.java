@@ -109,7 +109,8 @@ class QueryEvaluationTest {
                 PromqlQuery.Settings.DEFAULT,
                 EvaluationBudget.UNLIMITED));
     assertThat(selected).hasSize(2);
-    assertThat(queryResult.parts().getFirst().expression()).isEqualTo(Printer.print(Parser.parse(text)));
+    assertThat(queryResult.parts().getFirst().expression())
+        .isEqualTo(Printer.print(Parser.parse(text)));
     assertThat(queryResult.parts()).filteredOn(part -> part.expression().equals("up")).isNotEmpty();
   }
 

@@ -44,7 +44,8 @@ class CounterResetsTest {
     "gauge fell, {{count:4 buckets:[4]}}, {{count:3 buckets:[3] counter_reset_hint:gauge}}",
     "explicit hint, {{count:4 buckets:[4]}}, {{count:9 buckets:[9] counter_reset_hint:reset}}"
   })
-  void isResetSince_counterLostObservations_isTrue(String description, String previous, String next) {
+  void isResetSince_counterLostObservations_isTrue(
+      String description, String previous, String next) {
     assertThat(isReset(previous, next)).as(description).isTrue();
   }
 }

@@ -132,7 +132,8 @@ public final class ScriptRunner {
     return Stream.of(-10 * time - 1_000, 0L, time / 5, 10 * time + 1_000)
         .map(other ->
             expectation
-                .checkStep(runQuery(fixed, Parser.parse(fixed), EvaluationSteps.at(other)).value(), 0)
+                .checkStep(
+                    runQuery(fixed, Parser.parse(fixed), EvaluationSteps.at(other)).value(), 0)
                 .map(wrong -> "with a fixed time, at " + other + " ms: " + wrong))
         .flatMap(Optional::stream)
         .findFirst();

@@ -27,7 +27,8 @@ final class ChartSteps {
     long end = range.endUnixNanos() / NANOS_PER_MILLI;
     long step =
         request.getStepNanos() == 0
-            ? DEFAULT_STEP_UNIT_MILLIS * Math.ceilDiv(end - start, DEFAULT_STEPS * DEFAULT_STEP_UNIT_MILLIS)
+            ? DEFAULT_STEP_UNIT_MILLIS
+                * Math.ceilDiv(end - start, DEFAULT_STEPS * DEFAULT_STEP_UNIT_MILLIS)
             : request.getStepNanos() / NANOS_PER_MILLI;
     if (step <= 0) {
       throw ApiErrors.invalid(

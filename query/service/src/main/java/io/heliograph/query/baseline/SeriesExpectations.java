@@ -50,9 +50,14 @@ public final class SeriesExpectations {
     if (observed.size() > SERIES_MAX) {
       throw ApiErrors.invalid(
           "query",
-          "returns too many series: " + observed.size() + " (expected: at most " + SERIES_MAX + ")");
+          "returns too many series: "
+              + observed.size()
+              + " (expected: at most "
+              + SERIES_MAX
+              + ")");
     }
-    call.budget().reserve(ApiConversions.VALUE_BYTES * VALUES_PER_STEP * steps.count() * observed.size());
+    call.budget()
+        .reserve(ApiConversions.VALUE_BYTES * VALUES_PER_STEP * steps.count() * observed.size());
     long[] times =
         LongStream.range(0, steps.count())
             .map(step -> steps.start() + step * steps.interval())

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Runs calls. Each waits for a query slot on a virtual thread, and then executes on one
- * of the {@link QueryThreads}. Thread-safe.
+ * Runs calls. Each waits for a query slot on a virtual thread, and then executes on one of the
+ * {@link QueryThreads}. Thread-safe.
  */
 public final class CallRunner implements AutoCloseable {
 
@@ -239,7 +239,8 @@ public final class CallRunner implements AutoCloseable {
     try (QuerySlots.Slot slot = take(slots, context, responses, timeout.slot())) {
       long waitedNanos = budgets.nanoTime().getAsLong() - arrivedNanos;
       Budgets tenantBudgets = budgets.within(slot.memory());
-      workers.run(() -> compute(context, responses, body, tenantBudgets, Duration.ofNanos(waitedNanos)));
+      workers.run(
+          () -> compute(context, responses, body, tenantBudgets, Duration.ofNanos(waitedNanos)));
     }
   }
 

@@ -50,7 +50,10 @@ public final class PartRunner {
   public SearchBudget begin(SearchBudget.Limits callerLimits, BooleanSupplier isAbandoned) {
     SearchBudget.Limits limits =
         new SearchBudget.Limits(
-            callerLimits.time(), callerLimits.bytes(), callerLimits.rows(), budgets.limits().memoryBytes());
+            callerLimits.time(),
+            callerLimits.bytes(),
+            callerLimits.rows(),
+            budgets.limits().memoryBytes());
     return new SearchBudget(
         limits, budgets.memory(), budgets.nanoTime(), isAbandoned, budgets.threads());
   }

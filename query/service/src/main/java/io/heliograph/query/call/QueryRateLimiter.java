@@ -96,6 +96,9 @@ public final class QueryRateLimiter {
         tenant,
         state ->
             new QueryCounts(
-                state.queries, state.rejected, state.admitted.perSecond(nanoTime.getAsLong()), limit));
+                state.queries,
+                state.rejected,
+                state.admitted.perSecond(nanoTime.getAsLong()),
+                limit));
   }
 }

@@ -129,7 +129,11 @@ final class QuerySlots {
     Tenant tenant =
         tenants.computeIfAbsent(
             tenantName,
-            name -> new Tenant(name, memory.part(memory.limitBytes() / (MAX_HELD_PER_FREE + 1) * MAX_HELD_PER_FREE)));
+            name ->
+                new Tenant(
+                    name,
+                    memory.part(
+                        memory.limitBytes() / (MAX_HELD_PER_FREE + 1) * MAX_HELD_PER_FREE)));
     long requestBytes = MEMORY_PER_BYTE * sizeBytes;
     boolean isTaken = false;
     try {

@@ -55,7 +55,10 @@ public final class QueryThreads implements AutoCloseable {
    * @param count the number of threads before tasks are offered to the queue
    */
   private static ThreadPoolExecutor threads(
-      int count, BlockingQueue<Runnable> queue, String name, RejectedExecutionHandler rejectionHandler) {
+      int count,
+      BlockingQueue<Runnable> queue,
+      String name,
+      RejectedExecutionHandler rejectionHandler) {
     ThreadPoolExecutor threads =
         new ThreadPoolExecutor(
             count,

@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Warns about data that a shard has dropped. Shards reach their size limits at different times. A time range that one of them has partly
- * dropped would look complete, because the others still have data in it.
+ * Warns about data that a shard has dropped. Shards reach their size limits at different times. A
+ * time range that one of them has partly dropped would look complete, because the others still have
+ * data in it.
  */
 final class RetentionWarnings {
 

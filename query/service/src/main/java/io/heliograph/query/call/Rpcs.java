@@ -77,7 +77,9 @@ public final class Rpcs {
 
   /** Adds a unary query that first waits for a precondition, with the timeout of a strong read. */
   public <Q, A> Rpcs unary(
-      MethodDescriptor<Q, A> method, Function<Q, Precondition> precondition, Unary<Call, Q, A> body) {
+      MethodDescriptor<Q, A> method,
+      Function<Q, Precondition> precondition,
+      Unary<Call, Q, A> body) {
     return add(
         method,
         (request, observer) ->
@@ -91,7 +93,9 @@ public final class Rpcs {
 
   /** Adds a streaming query that first waits for a precondition. */
   public <Q, A> Rpcs stream(
-      MethodDescriptor<Q, A> method, Function<Q, Precondition> precondition, Streaming<Call, Q, A> body) {
+      MethodDescriptor<Q, A> method,
+      Function<Q, Precondition> precondition,
+      Streaming<Call, Q, A> body) {
     return add(
         method,
         (request, observer) ->

@@ -66,7 +66,12 @@ public final class RootCauses {
       changesRequest.setBaseline(request.getBaseline());
     }
     GetChangesRequest operations =
-        changesRequest.clone().setWithoutTraces(true).setWithoutLogs(true).setWithoutMetrics(true).build();
+        changesRequest
+            .clone()
+            .setWithoutTraces(true)
+            .setWithoutLogs(true)
+            .setWithoutMetrics(true)
+            .build();
     return new CauseQuery(changesRequest.build(), sources.changes.find(call, operations));
   }
 

@@ -82,7 +82,9 @@ public final class CorrelationApi implements BindableService {
     return (request.getWithoutRootCause() || request.getOnlyTraces()
             ? changes
             : causes.addTo(call, request, changes))
-        .toBuilder().addAllNotes(notes.list(call.tenant(), notesRequest.build()).getNotesList()).build();
+        .toBuilder()
+            .addAllNotes(notes.list(call.tenant(), notesRequest.build()).getNotesList())
+            .build();
   }
 
   private void correlation(

@@ -65,7 +65,8 @@ public record ExpectationQuery(
 
   private static long defaultStep(long lengthNanos) {
     return MIN_STEP_NANOS
-        * Math.max(1, LongMath.divide(lengthNanos, DEFAULT_STEPS * MIN_STEP_NANOS, RoundingMode.CEILING));
+        * Math.max(
+            1, LongMath.divide(lengthNanos, DEFAULT_STEPS * MIN_STEP_NANOS, RoundingMode.CEILING));
   }
 
   public long endUnixSeconds() {

@@ -142,7 +142,8 @@ public final class ErrorApi implements BindableService {
   private static ErrorGroupState withEndedAlert(
       ErrorGroupState requestedState, ErrorGroupState before, long now) {
     return before.hasAlert()
-        ? ErrorWatch.withEndedAlert(requestedState.toBuilder().setAlert(before.getAlert()).build(), now)
+        ? ErrorWatch.withEndedAlert(
+            requestedState.toBuilder().setAlert(before.getAlert()).build(), now)
         : requestedState;
   }
 

@@ -35,7 +35,9 @@ public final class ErrorWatch {
   /** Twice the default delay of the SDKs' batch span processor. */
   private static final long EXPORT_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** Limits the notifications and documents if an application creates an unbounded number of groups. */
+  /**
+   * Limits the notifications and documents if an application creates an unbounded number of groups.
+   */
   private static final int NEW_GROUPS_MAX = 100;
 
   private final ExceptionReads reads;

@@ -35,7 +35,8 @@ record GroupHistory(List<Sighting> sightings) {
 
   /** Empty if the group was not seen in these sources. */
   Optional<GroupHistory> in(SourceFilter filter) {
-    List<Sighting> matching = sightings.stream().filter(one -> filter.matches(one.source())).toList();
+    List<Sighting> matching =
+        sightings.stream().filter(one -> filter.matches(one.source())).toList();
     return matching.isEmpty() ? Optional.empty() : Optional.of(new GroupHistory(matching));
   }
 

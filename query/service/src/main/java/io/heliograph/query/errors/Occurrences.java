@@ -44,8 +44,8 @@ final class Occurrences {
       }
     }
     List<Occurrence> all = new ArrayList<>();
-    byKey.forEach(
-        (key, sameKey) -> all.addAll(key.hasTrace() && sameKey.size() > 1 ? withoutShorter(sameKey) : sameKey));
+    byKey.forEach((key, sameKey) ->
+        all.addAll(key.hasTrace() && sameKey.size() > 1 ? withoutShorter(sameKey) : sameKey));
     Map<String, List<Occurrence>> byGroup = new HashMap<>();
     for (Occurrence one : withoutUntracedCopies(all)) {
       byGroup.computeIfAbsent(one.source().groupId(), _ -> new ArrayList<>()).add(one);

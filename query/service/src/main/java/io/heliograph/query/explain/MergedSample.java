@@ -41,8 +41,8 @@ final class MergedSample {
   }
 
   /**
-   * Recounts, on all shards, the values that some pages did not keep. The original counts are kept if a shard
-   * cannot finish.
+   * Recounts, on all shards, the values that some pages did not keep. The original counts are kept
+   * if a shard cannot finish.
    */
   void recount() {
     if (!PackedCounts.areBoth(size.items())

@@ -14,7 +14,9 @@ import java.util.List;
 record SampleSize(long items, double selectionShare, double baselineShare) {
 
   /**
-   * The size of the union of several shards' samples. Each is scaled down to the smallest share; otherwise the items of a small shard, which is read in full, would outweigh those of a large one.
+   * The size of the union of several shards' samples. Each is scaled down to the smallest share;
+   * otherwise the items of a small shard, which is read in full, would outweigh those of a large
+   * one.
    */
   static SampleSize union(List<SampleSize> parts) {
     SampleSize smallest =

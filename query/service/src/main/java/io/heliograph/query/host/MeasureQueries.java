@@ -47,7 +47,10 @@ final class MeasureQueries {
 
   private MeasureQueries() {}
 
-  /** The time of each host's newest {@code system.*} point. CPU series are numerous, so read a short range. */
+  /**
+   * The time of each host's newest {@code system.*} point. CPU series are numerous, so read a short
+   * range.
+   */
   static String systemSeen(HostPromql q, Duration range) {
     return q.max(q.lastSeen(range, SYSTEM_MEMORY, eitherLabel("used", MEMORY_STATE)))
         + " or "
@@ -85,7 +88,10 @@ final class MeasureQueries {
                 .formatted(
                     q.by(),
                     MOUNT,
-                    q.level(files, excludeVirtual, eitherLabel("used", "state", "system_filesystem_state")),
+                    q.level(
+                        files,
+                        excludeVirtual,
+                        eitherLabel("used", "state", "system_filesystem_state")),
                     q.level(files, excludeVirtual))));
     queries.put(DISK_READ, systemDisks(q, "read"));
     queries.put(DISK_WRITE, systemDisks(q, "write"));
@@ -142,8 +148,10 @@ final class MeasureQueries {
         q.max(
             "1 - %s / (%s > 0)"
                 .formatted(
-                    q.perDevice("mountpoint", q.level("node_filesystem_free_bytes", excludeVirtual)),
-                    q.perDevice("mountpoint", q.level("node_filesystem_size_bytes", excludeVirtual)))));
+                    q.perDevice(
+                        "mountpoint", q.level("node_filesystem_free_bytes", excludeVirtual)),
+                    q.perDevice(
+                        "mountpoint", q.level("node_filesystem_size_bytes", excludeVirtual)))));
     queries.put(DISK_READ, nodeDevices(q, "disk_read", VIRTUAL_DISKS));
     queries.put(DISK_WRITE, nodeDevices(q, "disk_written", VIRTUAL_DISKS));
     queries.put(NETWORK_RECEIVE, nodeDevices(q, "network_receive", VIRTUAL_INTERFACES));

@@ -159,7 +159,8 @@ public final class ExactLineFilter {
   private Optional<Field> attribute(String label, Level level) {
     List<AttributeKey> sources =
         keys.stream().filter(key -> key.level() == level && canBe(key, label)).toList();
-    if (sources.size() > 1 || sources.stream().anyMatch(key -> !STRING_TYPES.containsAll(key.types()))) {
+    if (sources.size() > 1
+        || sources.stream().anyMatch(key -> !STRING_TYPES.containsAll(key.types()))) {
       throw rejection(
           "the label "
               + label

@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Reads from all shards the labels and bucket bounds that map exemplars to Prometheus series. Immutable.
+ * Reads from all shards the labels and bucket bounds that map exemplars to Prometheus series.
+ * Immutable.
  *
  * @param selectors the matchers of each selector of the query
  */

@@ -48,7 +48,9 @@ public final class RangeNaming {
     this.labels = labels;
   }
 
-  /** Empty if anything besides the labels depends on the range, or if an index could not be read. */
+  /**
+   * Empty if anything besides the labels depends on the range, or if an index could not be read.
+   */
   public static Optional<RangeNaming> of(Metrics metrics, Call call, List<Selection> selections) {
     return of(selections.stream().map(selection -> name(metrics, call, selection)).toList());
   }

@@ -120,6 +120,7 @@ final class SelectorView implements SeriesView<SelectorView.Named> {
   public boolean isOutdated(Named named, SeriesParts series) {
     MetricMatch metric = newSeriesMatcher.metric(series);
     return metric.isWanted()
-        && (!named.metrics.contains(metric.metric().name()) || newSeriesMatcher.matchesLabels(series));
+        && (!named.metrics.contains(metric.metric().name())
+            || newSeriesMatcher.matchesLabels(series));
   }
 }

@@ -71,7 +71,10 @@ final class SeriesLister {
    * @param needsAllLabels whether the complete label set matters, rather than single labels
    */
   void forEach(
-      List<LabelMatcher> conditions, Set<String> exact, boolean needsAllLabels, Consumer<Listed> sink) {
+      List<LabelMatcher> conditions,
+      Set<String> exact,
+      boolean needsAllLabels,
+      Consumer<Listed> sink) {
     StoreSelector selector = new StoreSelector(conditions);
     boolean withBoundaries =
         Stream.concat(exact.stream(), conditions.stream().map(LabelMatcher::name))

@@ -44,7 +44,10 @@ public final class SeriesLists {
           (shard, call, request) ->
               labelNames(new OwnedSeries(shard, call, request.owners), request.list));
 
-  /** Single labels do not depend on the other series of a target, so no series are copied from other shards. */
+  /**
+   * Single labels do not depend on the other series of a target, so no series are copied from other
+   * shards.
+   */
   static final ShardCall<ListLabelValuesRequest, ListLabelValuesResponse> VALUES =
       ShardCall.of(
           "promql.labelValues",

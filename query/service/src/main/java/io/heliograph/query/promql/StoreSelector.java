@@ -135,13 +135,15 @@ final class StoreSelector {
       }
       case "instance" ->
           List.of(
-              matchesOrHasLabelAttribute("service.instance.id", List.of(Value.of(matcher.value())), "instance"));
+              matchesOrHasLabelAttribute(
+                  "service.instance.id", List.of(Value.of(matcher.value())), "instance"));
       default -> List.of();
     };
   }
 
   /** Matches the identifying attribute, or an attribute that has the label's own name. */
-  private static Filter matchesOrHasLabelAttribute(String identifying, List<Value> values, String labelName) {
+  private static Filter matchesOrHasLabelAttribute(
+      String identifying, List<Value> values, String labelName) {
     return Filter.or(
         new Filter.In(Field.attribute(Level.RESOURCE, identifying), values),
         Filter.exists(Field.anyAttribute(labelName)));

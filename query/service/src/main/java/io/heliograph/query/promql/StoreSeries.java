@@ -125,7 +125,9 @@ final class StoreSeries implements SeriesSource {
   private static int batchSize(SeriesGroups groups, SampleRange range, int steps) {
     long values = Math.max(steps, (range.to() - Math.max(0, range.from())) / SAMPLE_MILLIS);
     int minSize = Math.clamp(BATCH_GROUPS_MIN * BATCH_VALUES / steps, 1, BATCH_GROUPS_MIN);
-    return groups.areNumbers() ? Math.clamp(BATCH_VALUES / values, minSize, BATCH_GROUPS_MAX) : minSize;
+    return groups.areNumbers()
+        ? Math.clamp(BATCH_VALUES / values, minSize, BATCH_GROUPS_MAX)
+        : minSize;
   }
 
   /** The times of the points between two sample times, both included. */

@@ -29,8 +29,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the points of the first series that match. Each shard sends copies of its own first series, which together include the overall first ones. This server reads the copies like a store. Confined to its
- * call.
+ * Reads the points of the first series that match. Each shard sends copies of its own first series,
+ * which together include the overall first ones. This server reads the copies like a store.
+ * Confined to its call.
  */
 final class LimitedReads {
 
@@ -145,7 +146,8 @@ final class LimitedReads {
   private static void copy(
       LocalShard shard, Call call, LimitedSelection selection, ShardStream.Sink<LentSeries> sink) {
     OwnedSeries stored = new OwnedSeries(shard, call, SeriesOwners.STORING);
-    // As on one server, a read of all metrics of a resource does not count as usage of those metrics.
+    // As on one server, a read of all metrics of a resource does not count as usage of those
+    // metrics.
     try (SeriesScan scan =
         selection instanceof LimitedSelection.OfResources
             ? stored.survey(shard.metrics(), selection.range())

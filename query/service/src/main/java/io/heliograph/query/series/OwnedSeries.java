@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The series that this server's shard owns in one query. The per-shard part of a query reads the metric store only through this class. Thread-safe.
+ * The series that this server's shard owns in one query. The per-shard part of a query reads the
+ * metric store only through this class. Thread-safe.
  */
 public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
 

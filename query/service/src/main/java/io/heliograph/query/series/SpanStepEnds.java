@@ -80,7 +80,8 @@ public final class SpanStepEnds {
     }
     MemoryBudget memory = new MemoryBudget(LIMITS.memoryBytes());
     try (SearchBudget budget = new SearchBudget(LIMITS, memory, System::nanoTime)) {
-      ends = earliestEnds(shards.all(new Call(ShardMap.TENANT, budget), ENDS, new Request()).values());
+      ends =
+          earliestEnds(shards.all(new Call(ShardMap.TENANT, budget), ENDS, new Request()).values());
       if (isWaiting) {
         LOG.info("all shards respond again; anomaly detection continues");
       }

@@ -85,7 +85,9 @@ final class Fanout<Q, R> {
     }
   }
 
-  /** Runs a mutation. Every shard runs to completion, and a failure names the shards that failed. */
+  /**
+   * Runs a mutation. Every shard runs to completion, and a failure names the shards that failed.
+   */
   Partials<R> runToEnd(Collection<Integer> targets, Local<Q, R> local, Remote remote) {
     int own = shards.local().number();
     if (targets.size() == 1 && targets.contains(own)) {

@@ -49,7 +49,8 @@ public final class ShardStreams<R> implements AutoCloseable {
     ShardStreams<R> streams = new ShardStreams<>(call);
     available.forEach((shard, request) -> {
       BlockingQueue<StreamPump.Item<R>> items = new LinkedBlockingQueue<>();
-      StreamPump<R> pump = new StreamPump<>(shard, items, Math.ceilDiv(BATCHES_MAX, targets.size()));
+      StreamPump<R> pump =
+          new StreamPump<>(shard, items, Math.ceilDiv(BATCHES_MAX, targets.size()));
       pump.start(shards, call, method, request, Delivery.RETRIED, LOCAL_THREADS);
       streams.pumps.add(pump);
       streams.batches.put(shard, streams.new Batches(items));

@@ -187,8 +187,8 @@ public final class Shards {
   }
 
   /**
-   * The shards to query for a later page of a result. A shard that was missing on the first page
-   * is excluded, and the call gets a warning.
+   * The shards to query for a later page of a result. A shard that was missing on the first page is
+   * excluded, and the call gets a warning.
    */
   public List<Integer> pinned(Call call, LogEnds pinned) {
     List<Integer> targets = new ArrayList<>();

@@ -45,11 +45,13 @@ public final class TraceIdText {
     if (text.length() > SHORT_DIGITS) {
       return paddedId;
     }
-    Filter filter = Filter.equal(Field.intrinsic("short_trace_id"), Value.of(paddedId.shortBytes()));
+    Filter filter =
+        Filter.equal(Field.intrinsic("short_trace_id"), Value.of(paddedId.shortBytes()));
     List<TraceId> found =
         traces
             .search(
-                call, new TraceSearch(TimeRange.ALL, filter, TraceOrder.NEWEST, SUFFIX_MATCHES_MAX, ""))
+                call,
+                new TraceSearch(TimeRange.ALL, filter, TraceOrder.NEWEST, SUFFIX_MATCHES_MAX, ""))
             .traces()
             .stream()
             .map(TraceSummary::traceId)

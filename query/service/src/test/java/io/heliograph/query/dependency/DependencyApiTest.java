@@ -346,7 +346,8 @@ class DependencyApiTest {
   }
 
   private RankStatementsResponse statements(String name) {
-    return runQuery(api -> api.rankStatements(RankStatementsRequest.newBuilder().setName(name).build()));
+    return runQuery(
+        api -> api.rankStatements(RankStatementsRequest.newBuilder().setName(name).build()));
   }
 
   private GetQueueDelayResponse delay() {

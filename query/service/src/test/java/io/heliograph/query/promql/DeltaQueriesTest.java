@@ -88,7 +88,9 @@ class DeltaQueriesTest {
     assertThat(queries.runQuery("increase(load_count[5m])")).isEqualTo(Map.of("{}", 6.0));
     assertThat(queries.runQuery("increase(load_bucket{le=\"1\"}[5m])"))
         .isEqualTo(Map.of("{le=\"1\"}", 3.0));
-    assertThat(queries.runQuery("histogram_count(increase(load[5m]))")).isEqualTo(Map.of("{}", 6.0));
-    assertThat(queries.runQuery("histogram_sum(rate(load[5m]))")).isEqualTo(Map.of("{}", 9.0 / 300));
+    assertThat(queries.runQuery("histogram_count(increase(load[5m]))"))
+        .isEqualTo(Map.of("{}", 6.0));
+    assertThat(queries.runQuery("histogram_sum(rate(load[5m]))"))
+        .isEqualTo(Map.of("{}", 9.0 / 300));
   }
 }

@@ -51,7 +51,8 @@ class SeriesIdentityTest {
                 "{__name__=\"paid_total\", job=\"shop\", k8s_pod_name=\"b\"}", 498.0));
     assertThat(queries.runQuery("sum(paid_total)")).isEqualTo(Map.of("{}", 1495.0));
     assertThat(queries.runQuery("count(paid_total)")).isEqualTo(Map.of("{}", 2.0));
-    assertThat(queries.runQuery("sum(increase(paid_total[5m]))").get("{}")).isCloseTo(50, within(1e-9));
+    assertThat(queries.runQuery("sum(increase(paid_total[5m]))").get("{}"))
+        .isCloseTo(50, within(1e-9));
   }
 
   /** A replica that comes later changes no label within a graph. */
@@ -181,7 +182,8 @@ class SeriesIdentityTest {
             "{deployment_environment_name=\"test\"}", 30.0);
     String by = " by (deployment_environment_name) ";
     assertThat(queries.runQuery("sum" + by + "(sold_total)")).isEqualTo(sold);
-    assertThat(queries.runQuery("sum" + by + "(sum without (instance) (sold_total))")).isEqualTo(sold);
+    assertThat(queries.runQuery("sum" + by + "(sum without (instance) (sold_total))"))
+        .isEqualTo(sold);
     assertThat(queries.runQuery("sum" + by + "(sold_total * 2 - sold_total)")).isEqualTo(sold);
     assertThat(
             queries.runQuery(
@@ -196,8 +198,10 @@ class SeriesIdentityTest {
             queries.runQuery(
                 "sum by (env) (label_replace(sold_total, \"env\", \"$1\", \"deployment_environment_name\", \"(.*)\"))"))
         .isEqualTo(Map.of("{env=\"prod\"}", 30.0, "{env=\"test\"}", 30.0));
-    assertThat(queries.runQuery("sum by (\"deployment.environment.name\") (sold_total)")).hasSize(2);
-    assertThat(queries.runQuery("sold_total{instance=\"1\"} / sum" + by + "(sold_total)")).isEmpty();
+    assertThat(queries.runQuery("sum by (\"deployment.environment.name\") (sold_total)"))
+        .hasSize(2);
+    assertThat(queries.runQuery("sold_total{instance=\"1\"} / sum" + by + "(sold_total)"))
+        .isEmpty();
     assertThat(queries.runQuery("sold_total{instance=\"1\"}"))
         .containsOnlyKeys("{__name__=\"sold_total\", instance=\"1\", job=\"till\"}");
     assertThat(queries.runQuery("sum without (instance) (sold_total)"))

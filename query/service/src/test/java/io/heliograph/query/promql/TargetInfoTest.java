@@ -47,9 +47,11 @@ class TargetInfoTest {
   void deployment_replacesTheOldVersion() {
     send(version("1.0"), 300, 90, 3);
     send(version("1.1"), 90, 0, 4);
-    assertThat(queries.runQuery(BY_VERSION, 91)).isEqualTo(Map.of("{service_version=\"1.0\"}", 3.0));
+    assertThat(queries.runQuery(BY_VERSION, 91))
+        .isEqualTo(Map.of("{service_version=\"1.0\"}", 3.0));
     for (int ago : List.of(90, 80, 0)) {
-      assertThat(queries.runQuery(BY_VERSION, ago)).isEqualTo(Map.of("{service_version=\"1.1\"}", 4.0));
+      assertThat(queries.runQuery(BY_VERSION, ago))
+          .isEqualTo(Map.of("{service_version=\"1.1\"}", 4.0));
     }
     assertThat(queries.runQuery("target_info{service_version=\"1.0\"}")).isEmpty();
   }
@@ -59,7 +61,8 @@ class TargetInfoTest {
     send(version("1.0"), 300, 200, 3);
     send(version("1.1"), 200, 90, 4);
     send(version("1.0"), 90, 0, 5);
-    assertThat(queries.runQuery(BY_VERSION, 100)).isEqualTo(Map.of("{service_version=\"1.1\"}", 4.0));
+    assertThat(queries.runQuery(BY_VERSION, 100))
+        .isEqualTo(Map.of("{service_version=\"1.1\"}", 4.0));
     assertThat(queries.runQuery(BY_VERSION)).isEqualTo(Map.of("{service_version=\"1.0\"}", 5.0));
   }
 

@@ -117,7 +117,8 @@ final class OverTimeCollector implements Collector {
     int[] steps = new int[windows.length];
     while (true) {
       Arrays.setAll(
-          steps, group -> windows[group] <= lastWindows[group] ? windows[group]++ : MetricSteps.NONE);
+          steps,
+          group -> windows[group] <= lastWindows[group] ? windows[group]++ : MetricSteps.NONE);
       if (Arrays.stream(steps).allMatch(step -> step == MetricSteps.NONE)) {
         return;
       }

@@ -83,7 +83,8 @@ final class OverTimeSeries {
   private double[] values(int series, double absent, IntToDoubleFunction cellValue) {
     double[] values = new double[function.steps().count()];
     Arrays.fill(values, absent);
-    cellsOfSeries.forEach(series, cell -> values[cells.second(cell)] = cellValue.applyAsDouble(cell));
+    cellsOfSeries.forEach(
+        series, cell -> values[cells.second(cell)] = cellValue.applyAsDouble(cell));
     return values;
   }
 
@@ -145,7 +146,8 @@ final class OverTimeSeries {
       boolean isLast = quantile == quantiles.getLast();
       List<Exemplar> own = new ArrayList<>();
       List<Exemplar> above = new ArrayList<>();
-      unassigned.forEach(one -> (isLast || one.value() <= values[step(one)] ? own : above).add(one));
+      unassigned.forEach(
+          one -> (isLast || one.value() <= values[step(one)] ? own : above).add(one));
       unassigned = above;
       sink.accept(inUnits(with(labels, QUANTILE, quantile), values, own));
     }

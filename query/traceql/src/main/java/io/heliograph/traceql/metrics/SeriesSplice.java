@@ -122,7 +122,8 @@ public final class SeriesSplice {
       List<Exemplar> kept =
           one.exemplars().stream()
               .filter(each ->
-                  ExemplarSampler.hash(each.startUnixNanos()) == minHashes[interval(each, intervals)])
+                  ExemplarSampler.hash(each.startUnixNanos())
+                      == minHashes[interval(each, intervals)])
               .toList();
       chosen.add(new SpanMetricSeries(one.labels(), one.values(), kept));
     }

@@ -45,7 +45,8 @@ record FieldTypes(Tokens tokens) {
     }
   }
 
-  private void comparison(FieldOperator operator, Token operatorToken, FieldType left, FieldType right) {
+  private void comparison(
+      FieldOperator operator, Token operatorToken, FieldType left, FieldType right) {
     boolean isEquality = operator == FieldOperator.EQUAL || operator == FieldOperator.NOT_EQUAL;
     if (!left.mayEqual(right) || (!isEquality && !(left.hasOrder() && right.hasOrder()))) {
       String problem = left + " " + operator.text() + " " + right;

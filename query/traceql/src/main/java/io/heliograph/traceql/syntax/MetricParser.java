@@ -55,7 +55,8 @@ record MetricParser(Tokens tokens, FieldParser fields) {
     FieldValue quantile = fields.signedNumber();
     double value = quantile.toDouble();
     if (quantile instanceof FieldValue.Duration || value < 0 || value > 1) {
-      throw tokens.error(firstToken.location(), "invalid quantile: " + value + " (expected: 0 to 1)");
+      throw tokens.error(
+          firstToken.location(), "invalid quantile: " + value + " (expected: 0 to 1)");
     }
     return value;
   }
@@ -63,7 +64,9 @@ record MetricParser(Tokens tokens, FieldParser fields) {
   private MetricExpr comparison(SpansetExpr spans) {
     SpansetExpr.Filter selection = fields.filter();
     int valuesMax =
-        tokens.take(",") ? (int) positiveInteger(COMPARE, VALUES_MAX) : MetricExpr.Comparison.VALUES_DEFAULT;
+        tokens.take(",")
+            ? (int) positiveInteger(COMPARE, VALUES_MAX)
+            : MetricExpr.Comparison.VALUES_DEFAULT;
     Optional<MetricExpr.Window> window = Optional.empty();
     if (tokens.take(",")) {
       long start = positiveInteger(COMPARE, Long.MAX_VALUE);
@@ -121,7 +124,8 @@ record MetricParser(Tokens tokens, FieldParser fields) {
           name.location(), "unexpected " + name.described() + " (expected: topk or bottomk)");
     }
     int count =
-        tokens.inParentheses(name.text(), () -> (int) positiveInteger(name.text(), Integer.MAX_VALUE));
+        tokens.inParentheses(
+            name.text(), () -> (int) positiveInteger(name.text(), Integer.MAX_VALUE));
     return new MetricExpr.Ranking(
         series, name.isWord("topk"), count, series.location().to(tokens.since(name.location())));
   }

@@ -49,7 +49,8 @@ record Operators(Tokens tokens) {
     throw invalidOperands(operator, "numbers");
   }
 
-  private Expr numbers(Token operatorToken, ScalarExpr left, ScalarExpr right, SourceRange location) {
+  private Expr numbers(
+      Token operatorToken, ScalarExpr left, ScalarExpr right, SourceRange location) {
     FieldOperator operator = fieldOperator(operatorToken, "spans");
     if (operator.sort() == Sort.COMPARISON) {
       return new SpansetExpr.ScalarFilter(operator, left, right, location);

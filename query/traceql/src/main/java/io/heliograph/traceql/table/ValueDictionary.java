@@ -78,7 +78,8 @@ public final class ValueDictionary {
     BytesDictionary otherTexts = other.texts;
     int[] textNumbers = new int[otherTexts.size()];
     for (int entry = 0; entry < textNumbers.length; entry++) {
-      textNumbers[entry] = addText(otherTexts.data(), otherTexts.start(entry), otherTexts.length(entry));
+      textNumbers[entry] =
+          addText(otherTexts.data(), otherTexts.start(entry), otherTexts.length(entry));
     }
     int[] nonTextNumbers = other.others.stream().mapToInt(this::add).toArray();
     return number -> (number % 2 == 0 ? textNumbers : nonTextNumbers)[number / 2];

@@ -132,7 +132,9 @@ public final class CredentialRegistry {
             .collect(Collectors.partitioningBy(this::isValid));
     List<Credential> validSessions = byValidity.getOrDefault(true, List.of());
     List<Credential> own =
-        validSessions.stream().filter(each -> each.identity().principal().equals(principal)).toList();
+        validSessions.stream()
+            .filter(each -> each.identity().principal().equals(principal))
+            .toList();
     return Stream.of(
             byValidity.getOrDefault(false, List.of()).stream().limit(EXPIRED_REMOVED_PER_LOGIN),
             own.stream().limit(Math.max(0, own.size() + 1 - SESSIONS_PER_PRINCIPAL_MAX)),

@@ -224,7 +224,8 @@ public final class AccessRequirements {
 
   private static final class Table {
 
-    private final ImmutableMap.Builder<String, AccessRequirement> requirements = ImmutableMap.builder();
+    private final ImmutableMap.Builder<String, AccessRequirement> requirements =
+        ImmutableMap.builder();
 
     Table add(AccessRequirement requirement, String service, String methods) {
       Splitter.on(' ')

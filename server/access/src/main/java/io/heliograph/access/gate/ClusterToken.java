@@ -14,7 +14,8 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * The credential with which servers query each other's shards. It grants access only to the internal service, which accepts no other credential. Immutable.
+ * The credential with which servers query each other's shards. It grants access only to the
+ * internal service, which accepts no other credential. Immutable.
  */
 public final class ClusterToken {
 

@@ -85,7 +85,9 @@ public final class Gate {
    * @param chosenTenant the value of the request's tenant header
    */
   AccessDecision decide(
-      AccessRequirement requirement, List<PresentedCredential> presented, @Nullable String chosenTenant) {
+      AccessRequirement requirement,
+      List<PresentedCredential> presented,
+      @Nullable String chosenTenant) {
     if (requirement.scope() == AccessRequirement.Scope.OPEN) {
       return new AccessDecision.Open();
     }

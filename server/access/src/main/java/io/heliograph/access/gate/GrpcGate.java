@@ -61,7 +61,8 @@ final class GrpcGate implements ServerInterceptor {
         AdmittedCall<ReqT, RespT> admittedCall =
             new AdmittedCall<>(call, requirement, admitted, gate.peer(call, headers), gate, audit);
         Context authenticated = Context.current().withValue(Identity.OF_CALL, admitted.identity());
-        yield admittedCall.listener(Contexts.interceptCall(authenticated, admittedCall, headers, next));
+        yield admittedCall.listener(
+            Contexts.interceptCall(authenticated, admittedCall, headers, next));
       }
     };
   }

@@ -41,7 +41,8 @@ final class HttpGate implements DecoratingHttpServiceFunction {
     return switch (decision) {
       case AccessDecision.Open _ -> route.serve(context, request);
       case AccessDecision.Admitted admitted -> {
-        if (requirement.equals(AccessRequirement.ADMINISTER_ALL) && !HttpRejections.isGrpc(headers)) {
+        if (requirement.equals(AccessRequirement.ADMINISTER_ALL)
+            && !HttpRejections.isGrpc(headers)) {
           auditChange(admitted.identity(), context);
         }
         yield route.serve(context, admit(admitted, requirement, context, request));

@@ -57,7 +57,8 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
     boolean hasOwnToken =
         hasBearerToken(headers.get(HttpHeaderNames.AUTHORIZATION))
             && !headers.contains(HttpHeaderNames.SEC_WEBSOCKET_VERSION);
-    if (!hasOwnToken && !(requirement.equals(AccessRequirement.INGEST) && origins.isSender(origin))) {
+    if (!hasOwnToken
+        && !(requirement.equals(AccessRequirement.INGEST) && origins.isSender(origin))) {
       return reject(otherOrigin(origin, requirement), pattern, context, request);
     }
     // The session belongs to the server's own pages.
@@ -70,7 +71,8 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
    * Probes, exporters and gRPC clients may use any host name. A browser cannot pass for the last
    * two: it adds an Origin to each POST, and a rebound name has no valid certificate.
    */
-  private boolean needsKnownHost(RequestHeaders headers, AccessRequirement requirement, String pattern) {
+  private boolean needsKnownHost(
+      RequestHeaders headers, AccessRequirement requirement, String pattern) {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
     if (requirement.equals(AccessRequirement.INGEST)) {
       return origin != null && !origin.startsWith("https:") && !origins.isSender(origin);

@@ -194,7 +194,8 @@ public final class LoginPaths {
 
   private boolean isTimeToWarn() {
     Instant now = clock.instant();
-    Instant next = nextWarning.getAndUpdate(at -> now.isBefore(at) ? at : now.plus(WARNING_INTERVAL));
+    Instant next =
+        nextWarning.getAndUpdate(at -> now.isBefore(at) ? at : now.plus(WARNING_INTERVAL));
     return !now.isBefore(next);
   }
 

@@ -29,7 +29,8 @@ final class Expiry {
     Optional<String> warning =
         chain.stream().flatMap(certificate -> problem(certificate, now).stream()).findFirst();
     if (warning.isEmpty()
-        || (warning.get().equals(lastWarning) && now.isBefore(lastWarnedAt.plus(REPEAT_INTERVAL)))) {
+        || (warning.get().equals(lastWarning)
+            && now.isBefore(lastWarnedAt.plus(REPEAT_INTERVAL)))) {
       return Optional.empty();
     }
     lastWarning = warning.get();

@@ -41,7 +41,8 @@ public final class OutgoingTls extends SSLContextSpi {
   private final Optional<Supplier<KeyAndChain>> identity;
   private @Nullable CachedContext cached;
 
-  private OutgoingTls(Optional<PemFile> authorities, Optional<ClientCertificate> clientCertificate) {
+  private OutgoingTls(
+      Optional<PemFile> authorities, Optional<ClientCertificate> clientCertificate) {
     this.authorities =
         authorities.map(
             file -> new Reloaded<>(List.of(file), pem -> pem.get(0).certificates()).onDemand(true));
@@ -82,7 +83,9 @@ public final class OutgoingTls extends SSLContextSpi {
   private synchronized SSLContext current() {
     Optional<List<X509Certificate>> own = authorities.map(Supplier::get);
     Optional<KeyAndChain> clientCertificate = identity.map(Supplier::get);
-    if (cached == null || !cached.own().equals(own) || !cached.identity().equals(clientCertificate)) {
+    if (cached == null
+        || !cached.own().equals(own)
+        || !cached.identity().equals(clientCertificate)) {
       try {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(

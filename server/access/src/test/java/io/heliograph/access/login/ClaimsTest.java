@@ -53,8 +53,7 @@ class ClaimsTest {
     "person:token:ci, person:person:token:ci",
     "token：ci, person:token：ci",
   })
-  void user_cannot_have_the_name_of_a_machine(String name, String principal)
-      throws LoginException {
+  void user_cannot_have_the_name_of_a_machine(String name, String principal) throws LoginException {
     assertThat(new Claims(Map.of("name", name)).principal("name")).isEqualTo(principal);
   }
 

@@ -137,9 +137,11 @@ public final class Access implements AutoCloseable {
         audit);
   }
 
-  private static CredentialRegistry credentials(Dependencies dependencies, Optional<AdminToken> admin) {
+  private static CredentialRegistry credentials(
+      Dependencies dependencies, Optional<AdminToken> admin) {
     return new CredentialRegistry(
-        new CredentialDocuments(dependencies.documents(), dependencies.changes(), dependencies.areDocumentsReady()),
+        new CredentialDocuments(
+            dependencies.documents(), dependencies.changes(), dependencies.areDocumentsReady()),
         admin,
         dependencies.clock(),
         new SecureRandom());
@@ -169,10 +171,12 @@ public final class Access implements AutoCloseable {
     return Stream.of(Port.values()).filter(filter).map(Port::toString).toList();
   }
 
-  private static boolean append(Dependencies dependencies, byte[] request) throws InterruptedException {
+  private static boolean append(Dependencies dependencies, byte[] request)
+      throws InterruptedException {
     long now = UnixNanos.of(dependencies.clock().instant());
     try {
-      return InternalRequests.append(dependencies.log(), Signal.LOGS, Identity.AUDIT_TENANT, now, request)
+      return InternalRequests.append(
+              dependencies.log(), Signal.LOGS, Identity.AUDIT_TENANT, now, request)
           .get()
           .isEmpty();
     } catch (ExecutionException e) {

@@ -25,7 +25,8 @@ final class LoginSettings {
 
   static LoginConfig config(Settings settings) {
     if (!settings.enabled(ConfigKey.AUTH_ENABLED)) {
-      throw invalidSetting(ConfigKey.OIDC_ISSUER, "set, but authentication is disabled", "auth.enabled=true");
+      throw invalidSetting(
+          ConfigKey.OIDC_ISSUER, "set, but authentication is disabled", "auth.enabled=true");
     }
     return new LoginConfig(
         issuer(settings),
@@ -46,7 +47,8 @@ final class LoginSettings {
       throw invalidSetting(ConfigKey.OIDC_ISSUER, issuer.toString(), "https, or http on loopback");
     }
     if (issuer.getPath().contains("/.well-known/")) {
-      throw invalidSetting(ConfigKey.OIDC_ISSUER, issuer.toString(), "the part before /.well-known/");
+      throw invalidSetting(
+          ConfigKey.OIDC_ISSUER, issuer.toString(), "the part before /.well-known/");
     }
     return issuer;
   }
@@ -54,7 +56,8 @@ final class LoginSettings {
   /** An address may contain a password, so the error message omits it. */
   private static URI address(ConfigKey key, String text) {
     ConfigException invalidUrl =
-        invalidSetting(key, "invalid URL", "a URL such as https://HOST/PATH, without user, query or fragment");
+        invalidSetting(
+            key, "invalid URL", "a URL such as https://HOST/PATH, without user, query or fragment");
     try {
       URI address = new URI(text.strip().replaceFirst("/+$", ""));
       if (!List.of("http", "https").contains(String.valueOf(address.getScheme()))

@@ -57,7 +57,10 @@ public final class ServerTls implements AutoCloseable {
     IncomingTls tls =
         checked(() ->
             IncomingTls.open(
-                serverCertificate.get().certificate(), serverCertificate.get().key(), clientCaFile, InstantSource.system()));
+                serverCertificate.get().certificate(),
+                serverCertificate.get().key(),
+                clientCaFile,
+                InstantSource.system()));
     return new ServerTls(tls, encrypted, clientCaFile.isPresent() ? certificatePorts : Set.of());
   }
 

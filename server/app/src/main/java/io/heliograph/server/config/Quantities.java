@@ -49,7 +49,8 @@ final class Quantities {
     BigDecimal unit =
         BigDecimal.valueOf(size.group(3).isEmpty() ? 1000 : 1024)
             .pow("KMGTP".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1);
-    return parsePositiveLong(new BigDecimal(size.group(1)).multiply(unit).toBigInteger().toString());
+    return parsePositiveLong(
+        new BigDecimal(size.group(1)).multiply(unit).toBigInteger().toString());
   }
 
   private static Optional<Long> parsePositiveLong(String number) {
@@ -73,7 +74,10 @@ final class Quantities {
         .filter(duration -> duration.isPositive() && duration.compareTo(DURATION_MAX) <= 0);
   }
 
-  /** A capital M is not lowercased, so it is rejected: a retention of months must not become minutes. */
+  /**
+   * A capital M is not lowercased, so it is rejected: a retention of months must not become
+   * minutes.
+   */
   private static String durationUnit(String written) {
     String unit = written.equals("M") ? written : written.toLowerCase(Locale.ROOT);
     return switch (unit) {

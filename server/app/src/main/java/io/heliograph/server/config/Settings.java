@@ -266,7 +266,8 @@ public final class Settings {
   }
 
   public boolean enabled(ConfigKey key) {
-    return BooleanValues.parse(TextFiles.strip(value(key).text())).orElseThrow(() -> invalidValue(key));
+    return BooleanValues.parse(TextFiles.strip(value(key).text()))
+        .orElseThrow(() -> invalidValue(key));
   }
 
   private SettingValue value(ConfigKey key) {

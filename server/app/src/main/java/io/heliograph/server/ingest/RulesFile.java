@@ -93,7 +93,8 @@ final class RulesFile {
   private String name(YamlValue node) {
     String name = text(node, "name");
     if (!name.matches("[\\p{L}\\p{N} ._-]{1,64}")) {
-      throw invalidValue(node, "name: " + name, "up to 64 letters, digits, spaces or characters of ._-");
+      throw invalidValue(
+          node, "name: " + name, "up to 64 letters, digits, spaces or characters of ._-");
     }
     if (!names.add(name)) {
       throw invalidValue(node, "name: " + name, "a unique name");
@@ -132,7 +133,8 @@ final class RulesFile {
     }
     String expression = text(pattern, "pattern");
     if (expression.contains("\b") || expression.endsWith("\n")) {
-      throw invalidValue(pattern, "pattern: has a backspace or ends with a line break", "'single quotes'");
+      throw invalidValue(
+          pattern, "pattern: has a backspace or ends with a line break", "'single quotes'");
     }
     try {
       return RedactionRule.Words.matching(expression);
@@ -172,7 +174,8 @@ final class RulesFile {
   }
 
   /** The elements of a list. A scalar counts as one element, and an absent field as none. */
-  private <T> List<T> parseList(@Nullable YamlValue node, String field, Function<YamlValue, T> element) {
+  private <T> List<T> parseList(
+      @Nullable YamlValue node, String field, Function<YamlValue, T> element) {
     if (node == null) {
       return List.of();
     }

@@ -118,7 +118,8 @@ public final class TenantIngestUsage implements TenantAccounts, IngestListener {
   }
 
   private static long sizeBytes(Retention retention, String tenant) {
-    long limitBytes = retention.sizeBytesOf(tenant); return limitBytes == Long.MAX_VALUE ? 0 : limitBytes;
+    long limitBytes = retention.sizeBytesOf(tenant);
+    return limitBytes == Long.MAX_VALUE ? 0 : limitBytes;
   }
 
   @Override

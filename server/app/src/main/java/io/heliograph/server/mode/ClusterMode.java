@@ -59,7 +59,8 @@ final class ClusterMode implements Mode {
       Closeables open) {
     ClusterSettings settings = ClusterSettings.of(serverSettings);
     TopicJoiner joiner =
-        new TopicJoiner(settings, StoreConfigs.storage(serverSettings), directory, environment, archive);
+        new TopicJoiner(
+            settings, StoreConfigs.storage(serverSettings), directory, environment, archive);
     return new ClusterMode(settings, directory, environment, open.add(joiner.openStorage()));
   }
 

@@ -71,7 +71,8 @@ final class ShardAdministration {
     requireNoOlderServer();
     ShardMap map = currentMap();
     boolean isNow = request.getNow() && map.version() == 0;
-    if (isNow && !dependencies.agents().awaitApplied(settings.duration(ConfigKey.STRONG_READ_TIMEOUT))) {
+    if (isNow
+        && !dependencies.agents().awaitApplied(settings.duration(ConfigKey.STRONG_READ_TIMEOUT))) {
       throw failure(
           Status.UNAVAILABLE,
           "the stores lag, so it is unknown whether the cluster has data; retry later");

@@ -62,8 +62,8 @@ record ShardMapChange(List<Shard> added, Set<Integer> removed) {
   }
 
   /**
-   * Each key maps to an index in the list. The last shard takes the index of a removed one, so
-   * that all others keep their keys.
+   * Each key maps to an index in the list. The last shard takes the index of a removed one, so that
+   * all others keep their keys.
    */
   private List<Integer> receiving(Period last) {
     List<Integer> shards = new ArrayList<>(last.shards());

@@ -43,8 +43,9 @@ public final class Sharding implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sharding.class);
 
   /**
-   * A period of points starts 75 minutes after it is written, and points may be an hour in the future. A
-   * server that lags less than this therefore knows the period of every point that it accepts.
+   * A period of points starts 75 minutes after it is written, and points may be an hour in the
+   * future. A server that lags less than this therefore knows the period of every point that it
+   * accepts.
    */
   private static final Duration MAP_LAG_MAX = Duration.ofMinutes(10);
 
@@ -167,7 +168,9 @@ public final class Sharding implements AutoCloseable {
 
   /** Why this server cannot write to a shard; empty if it can. */
   Optional<String> writeFailure(Shard shard) {
-    return shard.number() == 0 ? dependencies.log().topic().failure() : topics().failure(shard.topic());
+    return shard.number() == 0
+        ? dependencies.log().topic().failure()
+        : topics().failure(shard.topic());
   }
 
   Dependencies dependencies() {
@@ -220,9 +223,7 @@ public final class Sharding implements AutoCloseable {
     }
   }
 
-  /**
-   * A high lag is measured again, because a store can catch up within milliseconds.
-   */
+  /** A high lag is measured again, because a store can catch up within milliseconds. */
   private boolean isMapStale() {
     return (mapLag.compareTo(MAP_LAG_MAX) > 0 && measureMapLag().compareTo(MAP_LAG_MAX) > 0)
         || failure().isPresent();

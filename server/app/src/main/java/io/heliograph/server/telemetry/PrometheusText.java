@@ -79,7 +79,10 @@ final class PrometheusText {
         cumulativeCount += point.getCounts().get(i);
         String bound = i < boundaries.size() ? number(boundaries.get(i)) : "+Inf";
         sample(
-            name + "_bucket", point.getAttributes(), "le=\"" + bound + "\"", Long.toString(cumulativeCount));
+            name + "_bucket",
+            point.getAttributes(),
+            "le=\"" + bound + "\"",
+            Long.toString(cumulativeCount));
       }
       sample(name + "_sum", point.getAttributes(), "", number(point.getSum()));
       sample(name + "_count", point.getAttributes(), "", Long.toString(point.getCount()));

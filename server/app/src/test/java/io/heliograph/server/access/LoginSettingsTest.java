@@ -39,7 +39,8 @@ class LoginSettingsTest {
     "external-url, https://example.com/?s3cret, external-url: invalid URL",
     "auth.oidc.client-secret-file, s3cret, client-secret-file: cannot be read",
   })
-  void bad_setting_is_reported_in_one_line_without_secrets(String key, String value, String expectedError) {
+  void bad_setting_is_reported_in_one_line_without_secrets(
+      String key, String value, String expectedError) {
     assertThatThrownBy(() -> config(key, value))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining(expectedError)

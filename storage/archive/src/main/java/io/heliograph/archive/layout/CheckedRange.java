@@ -41,7 +41,8 @@ public final class CheckedRange implements AutoCloseable {
     for (long remaining = length; remaining > 0; ) {
       int read = in.read(buffer, 0, (int) Math.min(remaining, buffer.length));
       if (read < 0) {
-        throw new EOFException("object " + key + " is truncated: " + remaining + " bytes are missing");
+        throw new EOFException(
+            "object " + key + " is truncated: " + remaining + " bytes are missing");
       }
       crc.update(buffer, 0, read);
       target.write(buffer, 0, read);

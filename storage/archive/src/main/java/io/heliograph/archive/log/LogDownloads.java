@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogDownloads implements AutoCloseable {
 
-  /**
-   * Limits the number of files: each object counts as at least the budget divided by this.
-   */
+  /** Limits the number of files: each object counts as at least the budget divided by this. */
   private static final int FILES_MAX = 1024;
 
   /** One reader's claim on the objects that it has not passed. Guarded by {@link #lock}. */

@@ -125,7 +125,8 @@ public final class LogShipper {
     }
     long settled = objects.settledOffset();
     Range<Long> contiguous = objects.offsets().rangeContaining(settled);
-    Range<Long> before = contiguous == null ? objects.offsets().rangeContaining(settled - 1) : contiguous;
+    Range<Long> before =
+        contiguous == null ? objects.offsets().rangeContaining(settled - 1) : contiguous;
     wholeFromOffset = Math.max(wholeFromOffset, before == null ? settled : before.lowerEndpoint());
     shipped = Bookmark.at(contiguous == null ? settled : contiguous.upperEndpoint());
     hasResumeOffset = true;

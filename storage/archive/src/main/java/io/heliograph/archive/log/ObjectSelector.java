@@ -19,7 +19,9 @@ final class ObjectSelector {
   /** Objects that should have the frame at the offset, but lack it. */
   private final List<ShippedObject> incomplete = new ArrayList<>();
 
-  /** The lowest offset at which one of the incomplete objects has an intact frame again, or ends. */
+  /**
+   * The lowest offset at which one of the incomplete objects has an intact frame again, or ends.
+   */
   private long intactOffset = Long.MAX_VALUE;
 
   /** All objects before this index end at or before the offset. */

@@ -108,7 +108,9 @@ public final class ShippedLog implements IngestLog {
     ShippedObjects all =
         UploadRetries.of(limits.firstPause(), () -> ShippedObjects.list(store, prefix));
     List<ShippedObject> objects =
-        all.of(incarnation).all().stream().filter(object -> object.toOffset() > fromOffset).toList();
+        all.of(incarnation).all().stream()
+            .filter(object -> object.toOffset() > fromOffset)
+            .toList();
     Path directory = Files.createTempDirectory(Files.createDirectories(scratch), "shipped-");
     LogDownloads downloads =
         new LogDownloads(store, directory, limits.scratchBytes(), limits.firstPause());

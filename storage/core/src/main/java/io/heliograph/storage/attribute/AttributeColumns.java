@@ -123,7 +123,8 @@ public final class AttributeColumns {
     Shape shape = shape(shapeColumn.entryOf(row));
     for (int ordinal = 0; ordinal < shape.size(); ordinal++) {
       int attribute = shape.attribute(ordinal);
-      valueSource(attribute).visitValue(valuesBefore(attribute) + shape.repetition(ordinal), visitor);
+      valueSource(attribute)
+          .visitValue(valuesBefore(attribute) + shape.repetition(ordinal), visitor);
     }
   }
 

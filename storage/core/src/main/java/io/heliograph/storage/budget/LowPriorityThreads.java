@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates low-priority threads. Under CPU contention, a normal thread gets nine times as much CPU
- * time as one of these. A thread that spends a long time on one query drops to the lowest priority, and
- * exits after that task. On Linux, Java's thread priorities have no effect without a JVM option, so
- * this class calls {@code setpriority}. On other systems the threads have normal priority.
- * Thread-safe.
+ * time as one of these. A thread that spends a long time on one query drops to the lowest priority,
+ * and exits after that task. On Linux, Java's thread priorities have no effect without a JVM
+ * option, so this class calls {@code setpriority}. On other systems the threads have normal
+ * priority. Thread-safe.
  */
 public final class LowPriorityThreads implements ThreadFactory {
 

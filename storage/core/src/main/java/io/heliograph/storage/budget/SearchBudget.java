@@ -223,7 +223,8 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   @Override
   public void reserve(long bytes) {
     if (!add(reservedBytes, bytes, limits.memoryBytes())) {
-      throw new CapacityExceededException(recordExceeded("memory", HumanUnits.size(limits.memoryBytes())));
+      throw new CapacityExceededException(
+          recordExceeded("memory", HumanUnits.size(limits.memoryBytes())));
     }
     try {
       memory.reserve(TAG, bytes);
@@ -242,7 +243,8 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   /** Releases reserved memory. */
   public void release(long bytes) {
     long before =
-        reservedBytes.getAndAccumulate(bytes, (reserved, released) -> Math.max(0, reserved - released));
+        reservedBytes.getAndAccumulate(
+            bytes, (reserved, released) -> Math.max(0, reserved - released));
     memory.release(TAG, Math.min(before, bytes));
   }
 

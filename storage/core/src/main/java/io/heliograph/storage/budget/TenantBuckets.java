@@ -84,7 +84,9 @@ public final class TenantBuckets {
         .forEach((tenant, bucket) ->
             bucket.share(
                 own.getOrDefault(tenant, 0L),
-                peerDemands.stream().mapToLong(demand -> demand.getOrDefault(tenant, 0L)).toArray()));
+                peerDemands.stream()
+                    .mapToLong(demand -> demand.getOrDefault(tenant, 0L))
+                    .toArray()));
   }
 
   private Map<String, TokenBucket> all() {

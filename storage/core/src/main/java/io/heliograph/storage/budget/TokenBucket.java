@@ -130,7 +130,8 @@ public final class TokenBucket {
     Arrays.sort(ascending);
     double remaining = (double) tokensPerSecond;
     int satisfied = 0;
-    while (satisfied < ascending.length && (double) ascending[satisfied] <= remaining / (ascending.length - satisfied)) {
+    while (satisfied < ascending.length
+        && (double) ascending[satisfied] <= remaining / (ascending.length - satisfied)) {
       remaining -= (double) ascending[satisfied++];
     }
     synchronized (lock) {

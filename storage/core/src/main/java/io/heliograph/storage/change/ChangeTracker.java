@@ -87,6 +87,9 @@ public final class ChangeTracker {
     TenantChanges changes = tenants.get(tenant);
     return changes == null
         ? new DataChanges(currentVersion, ImmutableRangeSet.of(), false)
-        : new DataChanges(currentVersion, changes.versions.after(sinceVersion), sinceVersion < changes.removalVersion);
+        : new DataChanges(
+            currentVersion,
+            changes.versions.after(sinceVersion),
+            sinceVersion < changes.removalVersion);
   }
 }

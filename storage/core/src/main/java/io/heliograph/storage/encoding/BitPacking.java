@@ -128,7 +128,8 @@ public final class BitPacking {
     if (width > ONE_WORD_WIDTH || available <= 0) {
       return 0;
     }
-    int wholeWordCount = available >= sizeBytes(count, width) ? count : Byte.SIZE * available / width;
+    int wholeWordCount =
+        available >= sizeBytes(count, width) ? count : Byte.SIZE * available / width;
     return wholeWordCount & -FOUR;
   }
 

@@ -312,8 +312,8 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
    * Makes everything applied so far visible to new snapshots, once all lanes have caught up. Called
    * on the consumer thread for each batch.
    *
-   * @param onVisible called by one of the lanes when the data is visible; calls are sequential and in
-   *     order
+   * @param onVisible called by one of the lanes when the data is visible; calls are sequential and
+   *     in order
    */
   public void publish(Consumer<LogEnds> onVisible) {
     LogEnds ends = position.applied();

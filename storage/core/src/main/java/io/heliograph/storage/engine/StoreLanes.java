@@ -76,8 +76,8 @@ final class StoreLanes<R extends StripeRows> {
   /**
    * Submits a step to every lane.
    *
-   * @param onFinished run by the last lane to finish the step; these callbacks never overlap and run in
-   *     order
+   * @param onFinished run by the last lane to finish the step; these callbacks never overlap and
+   *     run in order
    */
   void submitToAll(Consumer<LaneStripes<R>> step, Runnable onFinished) {
     lane(0);

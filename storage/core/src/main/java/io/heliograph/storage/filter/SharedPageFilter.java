@@ -36,7 +36,8 @@ public final class SharedPageFilter {
    *     limit is exceeded
    */
   public RowSet evaluate(ColumnResolver page, SearchBudget budget) {
-    PageFilter borrowed = Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter));
+    PageFilter borrowed =
+        Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter));
     try {
       return borrowed.evaluate(page, budget);
     } finally {

@@ -40,7 +40,8 @@ public record PageSummary(
       case Candidates.All ignored -> true;
       case Candidates.None ignored -> false;
       case Candidates.Term term -> hasTerm.test(term);
-      case Candidates.Range range -> ranges.stream().allMatch(pageRange -> canOverlap(pageRange, range));
+      case Candidates.Range range ->
+          ranges.stream().allMatch(pageRange -> canOverlap(pageRange, range));
       case Candidates.WithoutRange(String name) ->
           ranges.stream().noneMatch(pageRange -> pageRange.name().equals(name));
       case Candidates.AllOf all -> all.parts().stream().allMatch(part -> canMatch(part, hasTerm));

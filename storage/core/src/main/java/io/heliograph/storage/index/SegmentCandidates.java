@@ -85,7 +85,8 @@ final class SegmentCandidates {
     }
   }
 
-  private void addOverlapping(BitSet pages, Candidates.Range range, BitSet found) throws IOException {
+  private void addOverlapping(BitSet pages, Candidates.Range range, BitSet found)
+      throws IOException {
     NumericDocValues min = DocValues.getNumeric(segment, PageFields.rangeMin(range.name()));
     NumericDocValues max = DocValues.getNumeric(segment, PageFields.rangeMax(range.name()));
     for (int page = pages.nextSetBit(0); page >= 0; page = pages.nextSetBit(page + 1)) {

@@ -68,7 +68,8 @@ public final class BytesColumn {
 
   /** Returns a column with the same entries and the given value-to-entry references. */
   BytesColumn withReferences(LongColumn valueReferences) {
-    return new BytesColumn(data, offsets, width, entryCount, null, valueReferences, valueReferences.count());
+    return new BytesColumn(
+        data, offsets, width, entryCount, null, valueReferences, valueReferences.count());
   }
 
   /** Decompresses all entries, and returns the column's memory usage in bytes. */

@@ -88,7 +88,10 @@ public final class BytesColumnBuilder extends ColumnBuilder {
       ids = Arrays.copyOf(ids, Growth.size(count, count + 1));
     }
     ids[count++] = entry;
-    if (count == SAMPLE_SIZE && hashing && !dictionaryForced && entries.size() > SAMPLE_SIZE * 3 / 4) {
+    if (count == SAMPLE_SIZE
+        && hashing
+        && !dictionaryForced
+        && entries.size() > SAMPLE_SIZE * 3 / 4) {
       hashing = false;
       plainPagesLeft = PLAIN_PAGES + 1;
     }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A column is admitted on its second read, so a single scan leaves nothing behind. A full cache
  * admits nothing instead of evicting, so a repeated scan of more data than fits still hits for the
- * part that fits. Entries are removed when they are idle, when their file is closed, or when the garbage
- * collector needs their memory.
+ * part that fits. Entries are removed when they are idle, when their file is closed, or when the
+ * garbage collector needs their memory.
  *
  * <p>Keys hold the opened file of one partition, in which a page never changes. Entries therefore
  * cannot be stale, and tenants never share them. Thread-safe.

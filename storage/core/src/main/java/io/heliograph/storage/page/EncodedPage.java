@@ -200,7 +200,8 @@ public final class EncodedPage implements PageReader {
   private boolean decodeAhead(Column column, Prefetch prefetched) {
     try {
       int position = column.place();
-      if (prefetched.decoded().get(position) == null && column.entry().rawBytes() <= READ_AHEAD_MAX) {
+      if (prefetched.decoded().get(position) == null
+          && column.entry().rawBytes() <= READ_AHEAD_MAX) {
         prefetched
             .decoded()
             .compareAndSet(position, null, decode(column, prefetched.page(), column.offset()));

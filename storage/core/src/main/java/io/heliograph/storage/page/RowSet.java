@@ -63,9 +63,7 @@ public final class RowSet {
     }
   }
 
-  /**
-   * Like {@link #findIn}, for the numbers in {@code [min, max]}, which must not be empty.
-   */
+  /** Like {@link #findIn}, for the numbers in {@code [min, max]}, which must not be empty. */
   static void findBetween(
       long min, long max, long[] numbers, int count, RowSet positions, int first) {
     long width = max - min + Long.MIN_VALUE;

@@ -155,7 +155,8 @@ public final class SearchSnapshot implements AutoCloseable {
     return scan(around, TimeRange.ALL, ScanOrder.OLDEST_FIRST, budget);
   }
 
-  public PageScan scan(PageSelector selector, TimeRange range, ScanOrder order, SearchBudget budget) {
+  public PageScan scan(
+      PageSelector selector, TimeRange range, ScanOrder order, SearchBudget budget) {
     gapsOfScans.addAll(missingFrames.apply(range));
     PageScan scan = new PageScan(selector, range, order, budget, cache, missing);
     for (StripeView view : views) {

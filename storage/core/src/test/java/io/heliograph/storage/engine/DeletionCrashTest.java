@@ -125,7 +125,9 @@ class DeletionCrashTest {
       }
       assertThat(sent).as(description).containsAll(found);
       sent.removeAll(new HashSet<>(found));
-      assertThat(sent).as(description).allMatch(row -> requested.stream().anyMatch(one -> one.covers(row)));
+      assertThat(sent)
+          .as(description)
+          .allMatch(row -> requested.stream().anyMatch(one -> one.covers(row)));
       assertThat(found)
           .as(description)
           .noneMatch(

@@ -102,7 +102,8 @@ public final class BlockCache implements RemoteObjects, AutoCloseable {
       for (long at = all.start(); at < all.end(); ) {
         long end = Math.min(all.end(), Range.floor(at, BLOCK_BYTES) + REQUEST_BYTES_MAX);
         Extents.Claim claim = claim(object, new Range(at, end).wholeBlocks());
-        isHit &= claim.wanted().isEmpty() && claim.views().stream().allMatch(BlockCache::isAvailable);
+        isHit &=
+            claim.wanted().isEmpty() && claim.views().stream().allMatch(BlockCache::isAvailable);
         if (copy(
             claim.views(), new Range(at, end), target, targetOffset + (int) (at - all.start()))) {
           at = end;

@@ -55,7 +55,8 @@ final class FailureCache {
   Optional<IOException> of(String key) {
     long now = ticker.read();
     synchronized (lock) {
-      Outage outage = globalOutage != null && !globalOutage.isOver(now) ? globalOutage : byKey.get(key);
+      Outage outage =
+          globalOutage != null && !globalOutage.isOver(now) ? globalOutage : byKey.get(key);
       return Optional.ofNullable(outage).filter(o -> !o.isOver(now)).map(Outage::failure);
     }
   }

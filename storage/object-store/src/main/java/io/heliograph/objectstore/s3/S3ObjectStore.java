@@ -114,7 +114,10 @@ public final class S3ObjectStore implements ObjectStore {
   }
 
   private PutObjectRequest.Builder putRequest(String key, Part part) {
-    return PutObjectRequest.builder().bucket(bucket.name()).key(withPrefix(key)).contentMD5(part.md5());
+    return PutObjectRequest.builder()
+        .bucket(bucket.name())
+        .key(withPrefix(key))
+        .contentMD5(part.md5());
   }
 
   @Override

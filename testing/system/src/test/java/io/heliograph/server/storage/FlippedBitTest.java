@@ -107,10 +107,14 @@ class FlippedBitTest {
       return;
     }
     for (int signal = 0; signal < truth.size(); signal++) {
-      assertThat(truth.get(signal)).as(description).containsAllEntriesOf(answers.items().get(signal));
+      assertThat(truth.get(signal))
+          .as(description)
+          .containsAllEntriesOf(answers.items().get(signal));
     }
     if (!answers.items().equals(truth)) {
-      assertThat(answers.warnings()).as(description).anyMatch(warning -> warning.contains(unit(file)));
+      assertThat(answers.warnings())
+          .as(description)
+          .anyMatch(warning -> warning.contains(unit(file)));
     }
   }
 

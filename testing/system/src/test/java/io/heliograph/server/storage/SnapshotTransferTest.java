@@ -141,12 +141,14 @@ class SnapshotTransferTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STALL")
-  void chunk_that_always_fails_is_reported_and_leaves_no_files(TransferFault fault) throws Exception {
+  void chunk_that_always_fails_is_reported_and_leaves_no_files(TransferFault fault)
+      throws Exception {
     URI peer = brokenPeer(fault);
 
     assertThatThrownBy(() -> fetch(root, OPTIONS, peer))
         .isInstanceOf(FetchException.class)
-        .hasMessageContaining(peer + ": detection/a.detector at offset 1000: " + fault.expectedError);
+        .hasMessageContaining(
+            peer + ": detection/a.detector at offset 1000: " + fault.expectedError);
     assertThat(files(root)).isEqualTo(BEFORE);
   }
 

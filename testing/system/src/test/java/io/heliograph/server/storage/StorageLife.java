@@ -59,7 +59,8 @@ final class StorageLife {
       Running running = recover(directory, open);
       reportFound(running.storage());
       clock.start();
-      StorageSender sender = new StorageSender(running.storage(), clock, firstRequest, this::report);
+      StorageSender sender =
+          new StorageSender(running.storage(), clock, firstRequest, this::report);
       Thread sending =
           Thread.ofPlatform()
               .name("sender")

@@ -185,7 +185,8 @@ final class FaultFileChannel extends FileChannel {
   }
 
   /** Writes as many bytes as fit on the disk. */
-  private int writeToCache(FileInode file, ByteBuffer source, long at, int wanted) throws IOException {
+  private int writeToCache(FileInode file, ByteBuffer source, long at, int wanted)
+      throws IOException {
     long growth = Math.max(0, at + wanted - file.size());
     int count = (int) Math.max(0, wanted - Math.max(0, growth - disk.freeBytes()));
     if (count == 0 && wanted > 0) {

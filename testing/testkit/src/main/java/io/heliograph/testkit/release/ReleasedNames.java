@@ -46,7 +46,8 @@ public final class ReleasedNames {
         lost.add(name + ": missing (expected: as in release " + release + ")");
       } else if (!current.equals(meaning)) {
         lost.add(
-            "%s: '%s' (expected: '%s', as in release %s)".formatted(name, current, meaning, release));
+            "%s: '%s' (expected: '%s', as in release %s)"
+                .formatted(name, current, meaning, release));
       }
     });
     return lost;

@@ -52,7 +52,8 @@ import org.jspecify.annotations.Nullable;
 public final class TestCa {
 
   /** An extension of a certificate. */
-  private record CertificateExtension(ASN1ObjectIdentifier type, boolean isCritical, ASN1Encodable value) {}
+  private record CertificateExtension(
+      ASN1ObjectIdentifier type, boolean isCritical, ASN1Encodable value) {}
 
   private record Validity(Instant from, Instant until) {
 
@@ -173,7 +174,8 @@ public final class TestCa {
     }
   }
 
-  private TestCertificate issue(String subject, KeyPair pair, Validity valid, CertificateExtension... extensions) {
+  private TestCertificate issue(
+      String subject, KeyPair pair, Validity valid, CertificateExtension... extensions) {
     List<X509Certificate> chain = new ArrayList<>(intermediates);
     chain.addFirst(sign(name, keys, subject, pair.getPublic(), valid, extensions));
     return new TestCertificate(pair.getPrivate(), List.copyOf(chain));
@@ -216,7 +218,8 @@ public final class TestCa {
   }
 
   private static CertificateExtension purposes(KeyPurposeId... purposes) {
-    return new CertificateExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+    return new CertificateExtension(
+        Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
   }
 
   private static GeneralName generalName(String host) {

@@ -23,9 +23,7 @@ public record Model(ModelChoice choice, DetectorSettings active, DetectorSetting
   public static Model of(ModelChoice choice) {
     DetectorSettings active = settings(choice.getSettings());
     return new Model(
-        choice,
-        active,
-        choice.getCandidate().isEmpty() ? active : settings(choice.getCandidate()));
+        choice, active, choice.getCandidate().isEmpty() ? active : settings(choice.getCandidate()));
   }
 
   private static DetectorSettings settings(String text) {

@@ -137,7 +137,9 @@ public final class FindingFormatter {
     String high = value(finding.getSignal(), finding.getUsualHigh());
     if (finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CLIMB) {
       String timeToLimit = duration((long) (finding.getSecondsToLimit() * 1e9));
-      return "up from " + low + (finding.getEndUnixNano() == 0 ? ", full in about " + timeToLimit : "");
+      return "up from "
+          + low
+          + (finding.getEndUnixNano() == 0 ? ", full in about " + timeToLimit : "");
     }
     if (finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_ERROR_PATTERN
         && finding.getUsualHigh() == 0) {

@@ -42,7 +42,8 @@ final class IncidentNames {
       return found.getId();
     }
     return incidents.stream(tenant)
-        .filter(stored -> !stored.hasRule() && !own.contains(stored.getId()) && isSame(stored, found))
+        .filter(
+            stored -> !stored.hasRule() && !own.contains(stored.getId()) && isSame(stored, found))
         .max(Comparator.comparingLong(Incident::getOpenedUnixNano).thenComparing(Incident::getId))
         .orElse(found)
         .getId();

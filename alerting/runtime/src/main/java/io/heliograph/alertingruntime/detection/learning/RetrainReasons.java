@@ -56,7 +56,8 @@ final class RetrainReasons {
           modelDrift.learnedSinceUnixSeconds() >= learnedFrom
               || retrained + WEEK_SECONDS > nextUnixSeconds;
       if (!isNew
-          && of(recent, service, Verdict.VERDICT_PROBLEM, nextUnixSeconds - THREE_DAYS_SECONDS) == 0) {
+          && of(recent, service, Verdict.VERDICT_PROBLEM, nextUnixSeconds - THREE_DAYS_SECONDS)
+              == 0) {
         String reason = reason(modelDrift, of(recent, service, Verdict.VERDICT_NOISE, retrained));
         if (!reason.isEmpty()) {
           reasons.put(service, reason);
@@ -85,7 +86,8 @@ final class RetrainReasons {
           + FindingFormatter.number(100 * modelDrift.anomalousFraction())
           + " % of the last three days";
     }
-    return modelDrift.earlierLoss() > 0 && modelDrift.loss() >= LOSS_RISE_FACTOR * modelDrift.earlierLoss()
+    return modelDrift.earlierLoss() > 0
+            && modelDrift.loss() >= LOSS_RISE_FACTOR * modelDrift.earlierLoss()
         ? "the prediction error is higher than two weeks ago"
         : "";
   }

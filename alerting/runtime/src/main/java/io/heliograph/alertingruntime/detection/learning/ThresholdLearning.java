@@ -91,7 +91,8 @@ public final class ThresholdLearning {
     for (Decision.Limit learned : detector.learnLimits(problems(tenant, nextUnixSeconds))) {
       long at = nextUnixSeconds * NANOS;
       ServiceDecisions earlier = decisions.of(tenant, learned.service());
-      boolean isDone = clusterRole.isShared() && isLearnedOn(nextUnixSeconds / DAY_SECONDS, earlier);
+      boolean isDone =
+          clusterRole.isShared() && isLearnedOn(nextUnixSeconds / DAY_SECONDS, earlier);
       if (!isDone && Math.abs(learned.limit() - Limits.of(earlier, at).learned()) >= CHANGE_MIN) {
         DetectionDecision decision =
             DetectionDecision.newBuilder()

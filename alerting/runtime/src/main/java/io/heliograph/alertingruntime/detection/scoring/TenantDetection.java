@@ -173,8 +173,7 @@ public final class TenantDetection {
       boolean isBehind = sliceEnd < end;
       if (!isBehind) {
         Detector active = detectors.active();
-        found.refresh(
-            active.incidents(), active.unixSeconds() + Step.SECONDS, entries.versions());
+        found.refresh(active.incidents(), active.unixSeconds() + Step.SECONDS, entries.versions());
       }
       if ((!isBehind || isSavingDue()) && keep(end, isBehind) && isSavingDue()) {
         save();
@@ -204,7 +203,9 @@ public final class TenantDetection {
   /** Stores the pending incidents, and returns whether all are stored. */
   private boolean keep(long endUnixSeconds, boolean isBehind) throws InterruptedException {
     long epoch = sharing.epoch().getAsLong();
-    boolean isRecent = !isBehind && clock.instant().getEpochSecond() - endUnixSeconds < NOTIFICATION_AGE_SECONDS_MAX;
+    boolean isRecent =
+        !isBehind
+            && clock.instant().getEpochSecond() - endUnixSeconds < NOTIFICATION_AGE_SECONDS_MAX;
     found.expire(endUnixSeconds);
     boolean areStored = found.keep(isRecent);
     if (areStored && !isBehind && epoch != 0 && epoch != reconciledEpoch) {

@@ -54,10 +54,19 @@ public final class ServiceReplay {
     }
     long end = Math.min(endUnixSeconds, nextUnixSeconds + slice.seconds());
     Filter labelled =
-        Filter.or(labelIsService(Level.ITEM, "service"), labelIsService(Level.ITEM, "client"), labelIsService(Level.ITEM, "server"));
+        Filter.or(
+            labelIsService(Level.ITEM, "service"),
+            labelIsService(Level.ITEM, "client"),
+            labelIsService(Level.ITEM, "server"));
     Collection<SeenStep> read;
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
-      read = steps.read(nextUnixSeconds, end, labelled, labelIsService(Level.RESOURCE, "service.name"), budget);
+      read =
+          steps.read(
+              nextUnixSeconds,
+              end,
+              labelled,
+              labelIsService(Level.RESOURCE, "service.name"),
+              budget);
     }
     read.forEach(seen -> consumer.accept(onlyThisService(entries.step(seen))));
     slice.recordRead(steps.points(), end - nextUnixSeconds);

@@ -76,7 +76,8 @@ public final class StoredSteps {
   }
 
   /**
-   * As {@link #read}, for a chart: reads only operations, includes steps that are still open, and reports missing shards through {@code call}.
+   * As {@link #read}, for a chart: reads only operations, includes steps that are still open, and
+   * reports missing shards through {@code call}.
    */
   public Collection<SeenStep> readAvailable(
       Call call, long startUnixSeconds, long endUnixSeconds, Filter seriesFilter) {

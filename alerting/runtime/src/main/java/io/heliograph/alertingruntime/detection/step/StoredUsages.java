@@ -46,7 +46,12 @@ final class StoredUsages {
   }
 
   /** Reads the usages of the steps in a range, and returns the number of points. */
-  long read(Metrics metrics, Call call, long startUnixSeconds, long endUnixSeconds, Filter resourceFilter) {
+  long read(
+      Metrics metrics,
+      Call call,
+      long startUnixSeconds,
+      long endUnixSeconds,
+      Filter resourceFilter) {
     Filter filter = Filter.and(ALL, resourceFilter);
     TimeRange range =
         new TimeRange(

@@ -86,7 +86,8 @@ public final class LogVerifier {
         end = expectedSegment.endPosition();
       } else {
         corruption.accept(
-            "missing file " + directory.resolve(SegmentLayout.fileName(expectedSegment.sequence())));
+            "missing file "
+                + directory.resolve(SegmentLayout.fileName(expectedSegment.sequence())));
       }
     }
     expected = header.predecessor();

@@ -48,7 +48,8 @@ record Fields(Message message) {
     values.forEach((name, value) -> {
       FieldDescriptor field = message.getDescriptorForType().findFieldByName((String) name);
       if (value instanceof List<?> elements) {
-        elements.forEach(each -> message.addRepeatedField(field, toFieldValue(message, field, each)));
+        elements.forEach(
+            each -> message.addRepeatedField(field, toFieldValue(message, field, each)));
       } else {
         message.setField(field, toFieldValue(message, field, value));
       }

@@ -72,7 +72,9 @@ record JaegerCall(
   }
 
   private void operations() {
-    send(apiVersion.operations(traces.operations(request.text("service"), request.text("span_kind"))));
+    send(
+        apiVersion.operations(
+            traces.operations(request.text("service"), request.text("span_kind"))));
   }
 
   private void dependencies() {

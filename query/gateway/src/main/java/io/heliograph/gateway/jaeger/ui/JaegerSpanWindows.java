@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Overlapping time windows that start one step apart and are each a whole number of steps long. Immutable.
+ * Overlapping time windows that start one step apart and are each a whole number of steps long.
+ * Immutable.
  *
  * @param startUnixNanos the start time of the first window
  * @param length the length of a window in steps
@@ -57,7 +58,8 @@ record JaegerSpanWindows(long startUnixNanos, long stepNanos, int length, int co
                   .addAll(steps(operation)));
     }
     Map<String, SpanWindow> windows = new TreeMap<>();
-    steps.forEach((operation, operationSteps) -> windows.put(operation, new SpanWindow(operationSteps)));
+    steps.forEach(
+        (operation, operationSteps) -> windows.put(operation, new SpanWindow(operationSteps)));
     return windows;
   }
 

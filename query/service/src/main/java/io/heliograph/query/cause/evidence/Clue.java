@@ -8,7 +8,8 @@ import java.util.Comparator;
 /**
  * One piece of evidence against a service or dependency.
  *
- * @param strength 0 for a change within normal variation; each increase by 1 means twice as many standard deviations
+ * @param strength 0 for a change within normal variation; each increase by 1 means twice as many
+ *     standard deviations
  * @param evidence the kind, the sentence and the data behind it
  */
 public record Clue(GraphNode suspect, double strength, Evidence evidence, Affected affected) {

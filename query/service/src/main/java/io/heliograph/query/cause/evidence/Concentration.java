@@ -23,9 +23,7 @@ public final class Concentration {
   /** The value must be this much more common among the affected spans than among the others. */
   private static final double SHARE_DIFFERENCE_MIN = 0.4;
 
-  /**
-   * Many attributes of an instance split the spans in the same way. Users know these best.
-   */
+  /** Many attributes of an instance split the spans in the same way. Users know these best. */
   private static final List<String> PREFERRED =
       List.of("service.version", "host.name", "k8s.pod.name");
 

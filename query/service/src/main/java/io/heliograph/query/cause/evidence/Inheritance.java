@@ -49,7 +49,8 @@ final class Inheritance {
         });
     for (Clue clue : clues) {
       if (clue.kind() != Kind.KIND_EARLY_END) {
-        boolean isInherited = INHERITABLE_KINDS.contains(clue.kind()) && affectedCallers.contains(clue.suspect());
+        boolean isInherited =
+            INHERITABLE_KINDS.contains(clue.kind()) && affectedCallers.contains(clue.suspect());
         resolved.add(isInherited ? clue.withStrength(INHERITED_WEIGHT * clue.strength()) : clue);
       }
     }

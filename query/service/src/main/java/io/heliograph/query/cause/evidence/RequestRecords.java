@@ -36,7 +36,8 @@ final class RequestRecords {
             .collect(Collectors.groupingBy(SampledRecord::service));
     requests.stream()
         .collect(Collectors.groupingBy(request -> request.entry().service()))
-        .forEach((service, matching) -> assign(matching, byService.getOrDefault(service, List.of())));
+        .forEach(
+            (service, matching) -> assign(matching, byService.getOrDefault(service, List.of())));
   }
 
   /** The requests whose records are all known, each with its log statements as steps. */
@@ -61,7 +62,9 @@ final class RequestRecords {
         records.stream().collect(Collectors.groupingBy(SampledRecord::spanId));
     for (ServiceRequest request : requests) {
       List<SampledRecord> matching = new ArrayList<>();
-      request.spans().forEach(node -> matching.addAll(bySpan.getOrDefault(node.span.id(), List.of())));
+      request
+          .spans()
+          .forEach(node -> matching.addAll(bySpan.getOrDefault(node.span.id(), List.of())));
       assigned.put(request, matching);
     }
   }
@@ -104,7 +107,8 @@ final class RequestRecords {
   private List<SpanStep> steps(ServiceRequest request, Map<String, LogStatements> statements) {
     LogStatements serviceStatements = requireNonNull(statements.get(request.entry().service()));
     List<SpanStep> steps = new ArrayList<>();
-    requireNonNull(assigned.get(request)).forEach(record -> steps.addAll(serviceStatements.of(record)));
+    requireNonNull(assigned.get(request))
+        .forEach(record -> steps.addAll(serviceStatements.of(record)));
     return steps;
   }
 }

@@ -94,7 +94,8 @@ public final class ResourceClues {
   }
 
   /**
-   * The noise floor. Assumes that the unit is a percentage, or else a ratio, cores or seconds per second. Counts and bytes are far above the floor.
+   * The noise floor. Assumes that the unit is a percentage, or else a ratio, cores or seconds per
+   * second. Counts and bytes are far above the floor.
    */
   private static double floor(SeriesChange change) {
     boolean isPercentage = change.getUnit().equals("%") || change.getMetric().contains("percent");

@@ -38,7 +38,10 @@ final class SelfTimeClues {
           && instanceTimes.now().size() < all.now().size()
           && !instance.name().isEmpty()) {
         TimingShift shift =
-            TimingShift.of(instanceTimes.hasBoth() ? instanceTimes : new Compared<>(instanceTimes.now(), all.before()));
+            TimingShift.of(
+                instanceTimes.hasBoth()
+                    ? instanceTimes
+                    : new Compared<>(instanceTimes.now(), all.before()));
         if (Clue.strength(shift.deviations()) > 0) {
           Affected affected =
               Affected.of(all.now(), Timing::node, time -> time.nanos() > shift.slowNanos());

@@ -28,10 +28,13 @@ final class ServiceClues {
     requests
         .groupBy(request -> request.entry().service())
         .forEach((service, serviceRequests) -> {
-          for (String version : serviceRequests.now().stream().map(ServiceClues::version).distinct().toList()) {
+          for (String version :
+              serviceRequests.now().stream().map(ServiceClues::version).distinct().toList()) {
             ShareShift shift =
                 ShareShift.of(
-                    serviceRequests, ServiceRequest::entry, request -> version(request).equals(version));
+                    serviceRequests,
+                    ServiceRequest::entry,
+                    request -> version(request).equals(version));
             if (!version.isEmpty()
                 && shift.now().value() > 2 * shift.before().value()
                 && Clue.strength(shift.deviations()) > 0) {

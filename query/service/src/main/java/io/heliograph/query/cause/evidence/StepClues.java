@@ -49,7 +49,8 @@ final class StepClues {
     executions
         .groupBy(execution -> execution.span().operation())
         .forEach((operation, group) -> {
-          if (group.hasBoth() && group.stream().anyMatch(execution -> !execution.steps().isEmpty())) {
+          if (group.hasBoth()
+              && group.stream().anyMatch(execution -> !execution.steps().isEmpty())) {
             StepClues found = new StepClues(StepCounts.of(group), comparability(group, all));
             found.compareSteps();
             found.strongest(operation).ifPresent(clues::add);
@@ -164,7 +165,8 @@ final class StepClues {
 
   private void compareRepetitions(int step) {
     Compared<Row> rowsWithStep = rows.filter(row -> row.has(step));
-    int limit = 2 * rowsWithStep.before().stream().mapToInt(row -> row.counts()[step]).max().orElse(0);
+    int limit =
+        2 * rowsWithStep.before().stream().mapToInt(row -> row.counts()[step]).max().orElse(0);
     Predicate<Row> repeats = row -> row.counts()[step] > limit;
     ShareShift shift = ShareShift.of(rowsWithStep, Row::span, repeats);
     double strength = OPTIONAL_WEIGHT * shift.now().value() * Clue.strength(shift.deviations());

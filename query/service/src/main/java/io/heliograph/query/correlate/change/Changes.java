@@ -53,7 +53,8 @@ public final class Changes {
         return onlyTraces(parts, requested);
       }
       Part<List<OperationSeries>> now =
-          parts.begin("operations", List.of(), () -> operations(requested, requested.ranges().range()));
+          parts.begin(
+              "operations", List.of(), () -> operations(requested, requested.ranges().range()));
       List<PendingPart> others = new ArrayList<>();
       if (!request.getWithoutTraces()) {
         others.add(beginTraces(parts, requested));
@@ -63,10 +64,13 @@ public final class Changes {
           needsHealthyBaseline ? Optional.of(degraded(parts, requested, now)) : Optional.empty();
       Map<Operation, Long> since =
           degraded.map(operations -> since(parts, requested, operations)).orElse(Map.of());
-      ChangeQuery compared = degraded.map(found -> requested.against(found.baseline(since))).orElse(requested);
+      ChangeQuery compared =
+          degraded.map(found -> requested.against(found.baseline(since))).orElse(requested);
       Part<List<OperationSeries>> before =
           parts.begin(
-              "baseline operations", List.of(), () -> operations(compared, compared.ranges().baseline()));
+              "baseline operations",
+              List.of(),
+              () -> operations(compared, compared.ranges().baseline()));
       ChangeQuery query = withServices(compared, now, before);
       if (!request.getWithoutMetrics()) {
         others.add(beginSeries(parts, query));
@@ -194,7 +198,8 @@ public final class Changes {
   private static ChangeQuery withServices(
       ChangeQuery compared, Part<List<OperationSeries>> now, Part<List<OperationSeries>> before) {
     return compared.scope().isOfUnknownServices()
-        ? compared.of(compared.scope().ofServices(operationChanges(compared.call(), now, before).services()))
+        ? compared.of(
+            compared.scope().ofServices(operationChanges(compared.call(), now, before).services()))
         : compared;
   }
 

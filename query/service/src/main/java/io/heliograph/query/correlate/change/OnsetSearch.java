@@ -56,7 +56,8 @@ final class OnsetSearch {
     Predicate<Red> isDegraded = degradation(now, healthy);
     long length = ComparedRanges.lengthNanos(range);
     long minProbeNanos = MIN_PROBE_NANOS;
-    while (minProbeNanos < length / 4 && (double) now.storedSpanCount() * minProbeNanos / length < MIN_CALLS) {
+    while (minProbeNanos < length / 4
+        && (double) now.storedSpanCount() * minProbeNanos / length < MIN_CALLS) {
       minProbeNanos *= 2;
     }
     long tailNanos = Math.min(length, Math.max(minProbeNanos, length / 4));
@@ -65,7 +66,8 @@ final class OnsetSearch {
     }
     long from = between.startUnixNanos();
     long to = between.endUnixNanos();
-    if (to < range.endUnixNanos() && !isDegradedIn(operation, isDegraded, to - tailNanos, tailNanos, true)) {
+    if (to < range.endUnixNanos()
+        && !isDegradedIn(operation, isDegraded, to - tailNanos, tailNanos, true)) {
       from = to - tailNanos;
       to = range.endUnixNanos();
     }

@@ -91,7 +91,10 @@ final class OperationChanges {
    *     the baseline report them
    */
   List<OperationChange> changes(
-      double baselineLengthRatio, BaselineCoverage coverage, int limit, Map<Operation, Long> since) {
+      double baselineLengthRatio,
+      BaselineCoverage coverage,
+      int limit,
+      Map<Operation, Long> since) {
     Map<Operation, Red> union = new HashMap<>(before);
     union.putAll(now);
     double baselineFailures = (double) allBefore.errorCount() / Math.max(1, allBefore.spanCount());

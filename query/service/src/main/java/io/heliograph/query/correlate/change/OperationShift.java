@@ -49,17 +49,21 @@ record OperationShift(double worse, double other) {
    * @param baselineFailures the error ratio over all calls
    * @param baselineLengthRatio the baseline's length divided by the range's length
    */
-  static OperationShift between(Red now, Red before, double baselineFailures, double baselineLengthRatio) {
+  static OperationShift between(
+      Red now, Red before, double baselineFailures, double baselineLengthRatio) {
     OperationShift shift = ofErrorsAndLatency(now, before, baselineFailures);
     double traffic =
-        Math.max(moreCalls(now, before, baselineLengthRatio), moreCalls(before, now, 1 / baselineLengthRatio));
+        Math.max(
+            moreCalls(now, before, baselineLengthRatio),
+            moreCalls(before, now, 1 / baselineLengthRatio));
     return new OperationShift(
         shift.worse, Math.max(shift.other, factorIfAtLeast(MIN_TRAFFIC_FACTOR, traffic)));
   }
 
   /**
    * Compares an operation with a baseline that has gaps. Traffic is not comparable, and the
-   * baseline may be too small to prove a rise in errors, so a high error ratio is used for ranking instead of traffic.
+   * baseline may be too small to prove a rise in errors, so a high error ratio is used for ranking
+   * instead of traffic.
    */
   static OperationShift withIncompleteBaseline(Red now, Red before, double baselineFailures) {
     OperationShift shift = ofErrorsAndLatency(now, before, baselineFailures);

@@ -19,11 +19,13 @@ record PageExceptions(List<Sighting> sightings, List<Recordings> recordings) {
     List<Recordings> recordings = new ArrayList<>();
     bySource.forEach((key, sourceRows) -> {
       GroupSource source = sources.intern(key);
-      Sighting sum = sourceRows.stream().map(ExceptionRow::sighting).reduce(Sighting::plus).orElseThrow();
+      Sighting sum =
+          sourceRows.stream().map(ExceptionRow::sighting).reduce(Sighting::plus).orElseThrow();
       sightings.add(
           new Sighting(
               source, sum.firstUnixNanos(), sum.lastUnixNanos(), sum.message(), sum.wrapperType()));
-      recordings.add(new Recordings(source, sourceRows.stream().map(ExceptionRow::recording).toList()));
+      recordings.add(
+          new Recordings(source, sourceRows.stream().map(ExceptionRow::recording).toList()));
     });
     return new PageExceptions(List.copyOf(sightings), List.copyOf(recordings));
   }

@@ -68,7 +68,8 @@ enum SpanExceptions implements ExceptionStore<SpanRows> {
   public List<ExceptionRow> read(SpanRows spans, Fingerprinter fingerprinter) {
     SpanPage page = spans.page();
     Rows rows = new Rows(page);
-    ExceptionColumns eventColumns = new ExceptionColumns(page.attributes(Level.EVENT), fingerprinter);
+    ExceptionColumns eventColumns =
+        new ExceptionColumns(page.attributes(Level.EVENT), fingerprinter);
     if (!eventColumns.isEmpty()) {
       int[] spanOfEvent = ValueRows.parentsOf(page.eventCounts());
       LongColumn offsets = eventOffsets(page);

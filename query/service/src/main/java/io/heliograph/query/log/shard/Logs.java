@@ -61,7 +61,8 @@ public final class Logs {
   }
 
   /**
-   * Returns a page of the matching records, in order. A shard that was missing for the first page is excluded from later pages.
+   * Returns a page of the matching records, in order. A shard that was missing for the first page
+   * is excluded from later pages.
    *
    * @throws IllegalArgumentException if the cursor is not from this search
    */

@@ -41,8 +41,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Histograms, facets and patterns. Shards return counts that can be added; limits and ranking apply
- * to their sum. An open range is resolved in an extra round trip first, so that all shards use the same time buckets.
- * Thread-safe.
+ * to their sum. An open range is resolved in an extra round trip first, so that all shards use the
+ * same time buckets. Thread-safe.
  */
 final class RecordCounts {
 

@@ -24,8 +24,8 @@ import java.util.Set;
 
 /**
  * A live tail of all shards. Each shard runs its own {@link LogTail}, and their batches are
- * interleaved as they arrive. After a lost connection a shard resumes after the last batch that
- * was returned, so no record is repeated. Confined to the reading thread.
+ * interleaved as they arrive. After a lost connection a shard resumes after the last batch that was
+ * returned, so no record is repeated. Confined to the reading thread.
  */
 public final class RecordTail implements AutoCloseable {
 
@@ -71,7 +71,8 @@ public final class RecordTail implements AutoCloseable {
   }
 
   /** See {@link Logs#tail}. */
-  static RecordTail open(Shards shards, Call call, Filter filter, String resumeCursor, int capacity) {
+  static RecordTail open(
+      Shards shards, Call call, Filter filter, String resumeCursor, int capacity) {
     Partials<String> now = shards.all(call, POSITION, filter);
     TailCursor cursor = resumeCursor.isEmpty() ? new TailCursor() : TailCursor.parse(resumeCursor);
     Set<Integer> starting = new HashSet<>();

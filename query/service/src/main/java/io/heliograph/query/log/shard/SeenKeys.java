@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 
 /**
  * Decides whether a name is an attribute key of any shard, so that a query means the same on all of
- * them. Keys that exist are cached, and remain cached after their records are deleted. Absent keys are
- * looked up once per call, at the cost of a term lookup on each shard. Thread-safe.
+ * them. Keys that exist are cached, and remain cached after their records are deleted. Absent keys
+ * are looked up once per call, at the cost of a term lookup on each shard. Thread-safe.
  */
 final class SeenKeys {
 

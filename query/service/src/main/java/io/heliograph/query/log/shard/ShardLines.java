@@ -36,7 +36,8 @@ import java.util.function.Consumer;
  * The lines of all shards, for one LogQL query. Confined to the thread of the call.
  *
  * <p>Shards run whole pipelines, and return their first lines or their range aggregations. Only
- * {@code distinct} needs the lines of all shards in order: each shard streams its stored lines that are distinct within that shard, and the pipeline runs here on the merged streams.
+ * {@code distinct} needs the lines of all shards in order: each shard streams its stored lines that
+ * are distinct within that shard, and the pipeline runs here on the merged streams.
  */
 public final class ShardLines implements MetricSource {
 

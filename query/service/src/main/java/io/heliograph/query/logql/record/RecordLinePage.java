@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** A record page as a page of lines. Confined to one thread at a time. */
 final class RecordLinePage implements LinePage {
 
-  /** Lines are tested one by one if fewer rows remain than the entry count divided by this value. */
+  /**
+   * Lines are tested one by one if fewer rows remain than the entry count divided by this value.
+   */
   private static final int SPARSE_DIVISOR = 4;
 
   /** The caches and buffers that one worker reuses for all its pages. */

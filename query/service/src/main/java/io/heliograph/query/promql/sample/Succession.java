@@ -17,7 +17,10 @@ public final class Succession {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** An exporter has stopped once its silence exceeds its longest gap by that gap divided by this value. */
+  /**
+   * An exporter has stopped once its silence exceeds its longest gap by that gap divided by this
+   * value.
+   */
   private static final int GAP_TOLERANCE_DIVISOR = 10;
 
   /** A series is stale after this long without a sample. */
@@ -105,7 +108,8 @@ public final class Succession {
     int owner = periods.isEmpty() ? sender : periods.getLast().sender;
     boolean isNewer =
         first[sender] > first[owner] || (first[sender] == first[owner] && sender > owner);
-    boolean hasOwnerStopped = last[owner] < time && time - last[owner] > timeoutMillis(owner, sender);
+    boolean hasOwnerStopped =
+        last[owner] < time && time - last[owner] > timeoutMillis(owner, sender);
     if (periods.isEmpty() || (sender != owner && (isNewer || hasOwnerStopped))) {
       periods.add(new OwnershipPeriod(sender, time));
     }
@@ -118,7 +122,9 @@ public final class Succession {
    */
   private long timeoutMillis(int sender, int other) {
     long gap = greatestGap[sender] == 0 ? greatestGap[other] : greatestGap[sender];
-    return gap == 0 ? STALE_AFTER_MILLIS : Math.min(STALE_AFTER_MILLIS, gap + gap / GAP_TOLERANCE_DIVISOR);
+    return gap == 0
+        ? STALE_AFTER_MILLIS
+        : Math.min(STALE_AFTER_MILLIS, gap + gap / GAP_TOLERANCE_DIVISOR);
   }
 
   /**

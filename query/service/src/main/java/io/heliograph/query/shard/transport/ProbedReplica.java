@@ -23,7 +23,10 @@ final class ProbedReplica {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration INTERVAL_WHILE_DOWN = Duration.ofMillis(500);
 
-  /** With the interval and the directory's tick, calls fail over from an unresponsive replica within 3 s. */
+  /**
+   * With the interval and the directory's tick, calls fail over from an unresponsive replica within
+   * 3 s.
+   */
   private static final Duration SUSPECT_AFTER = Duration.ofMillis(600);
 
   /** Long enough for an overloaded replica, which may be the only one. */

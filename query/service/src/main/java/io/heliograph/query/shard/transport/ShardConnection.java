@@ -99,7 +99,10 @@ public final class ShardConnection implements AutoCloseable {
     }
   }
 
-  /** Whether to query another replica as well. Failing over from a suspect replica does not count against the hedging limit. */
+  /**
+   * Whether to query another replica as well. Failing over from a suspect replica does not count
+   * against the hedging limit.
+   */
   private boolean mayAdd(Replica next, boolean isSlow) {
     return next.health() == Health.READY
         && (streams.stream().allMatch(stream -> stream.replica.health() == Health.SUSPECT)

@@ -120,11 +120,17 @@ public final class EventExpression {
               call.function(),
               call.arguments().stream().map(argument -> rewritten(argument, range)).toList(),
               call.location());
-      case Expr.Aggregation(var aggregator, var parameter, var inner, var grouping, var sourceLocation) -> {
+      case Expr.Aggregation(
+              var aggregator,
+              var parameter,
+              var inner,
+              var grouping,
+              var sourceLocation) -> {
         if (!AGGREGATORS.contains(aggregator)) {
           throw notCount(aggregator.text());
         }
-        yield new Expr.Aggregation(aggregator, parameter, rewritten(inner, range), grouping, sourceLocation);
+        yield new Expr.Aggregation(
+            aggregator, parameter, rewritten(inner, range), grouping, sourceLocation);
       }
       case Expr.Binary binary -> binary(binary, range);
       case Expr.Signed(var isNegative, var inner, var sourceLocation) ->
@@ -162,7 +168,8 @@ public final class EventExpression {
     }
     String counting = RATES.contains(name) ? "increase" : name;
     return switch (call.arguments().getFirst().bare()) {
-      case Expr.MatrixSelector(var series, _, var sourceLocation) when name.endsWith("_over_time") ->
+      case Expr.MatrixSelector(var series, _, var sourceLocation)
+          when name.endsWith("_over_time") ->
           call(counting, new Expr.MatrixSelector(series, literal(range), sourceLocation));
       case Expr.MatrixSelector matrix -> anchored(counting, matrix.series(), range);
       case Expr.Subquery(var inner, _, var step, var shift, var sourceLocation)

@@ -69,6 +69,9 @@ public record Indicator(Count part, boolean isPartGood, Count total, boolean rea
   private String fraction(Duration range, boolean ofGood) {
     String all = total.over(range);
     String partCount = "(" + part.over(range) + " or vector(0))";
-    return (ofGood == isPartGood ? partCount : "(" + all + " - " + partCount + ")") + " / (" + all + " > 0)";
+    return (ofGood == isPartGood ? partCount : "(" + all + " - " + partCount + ")")
+        + " / ("
+        + all
+        + " > 0)";
   }
 }

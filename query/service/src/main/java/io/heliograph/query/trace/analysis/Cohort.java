@@ -41,7 +41,8 @@ record Cohort(List<TraceId> traceIds, List<String> warnings) {
   /** Finds the cohort that a request describes. */
   static Cohort find(Traces traces, Call call, StoredTree trace, TraceCohort cohortRequest) {
     int limit =
-        ApiErrors.limit("cohort.limit", cohortRequest.getLimit(), DEFAULT_TRACES, TraceSearch.LIMIT_MAX);
+        ApiErrors.limit(
+            "cohort.limit", cohortRequest.getLimit(), DEFAULT_TRACES, TraceSearch.LIMIT_MAX);
     TimeRange range =
         ApiConversions.range(
             cohortRequest.hasRange() ? cohortRequest.getRange() : TraceTimes.around(trace.tree()),

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 
 /**
  * Builds the TraceQL condition for the spans that name a node, the inverse of {@link
- * io.heliograph.wire.trace.SpanPeer}. It may also match spans in which a higher-priority attribute names
- * another node.
+ * io.heliograph.wire.trace.SpanPeer}. It may also match spans in which a higher-priority attribute
+ * names another node.
  */
 final class NodeConditions {
 

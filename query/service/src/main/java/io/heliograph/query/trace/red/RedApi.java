@@ -116,7 +116,8 @@ public final class RedApi {
         traces
             .red(call)
             .serviceGraph(
-                nonEmpty(request.getEnvironment()), ApiConversions.range(request.getRange(), "range"));
+                nonEmpty(request.getEnvironment()),
+                ApiConversions.range(request.getRange(), "range"));
     List<ServiceCall> edges = found.entries().stream().limit(limit).toList();
     GetServiceGraphResponse.Builder response =
         GetServiceGraphResponse.newBuilder()

@@ -211,7 +211,8 @@ public final class StoreDirectory {
             "corrupt partition quarantined: directory={} reason={}",
             quarantined.directory(),
             quarantined.reason());
-        corrupt.add(new QuarantinedPartition(key.tenant(), quarantined.directory(), quarantined.reason()));
+        corrupt.add(
+            new QuarantinedPartition(key.tenant(), quarantined.directory(), quarantined.reason()));
       }
     }
   }

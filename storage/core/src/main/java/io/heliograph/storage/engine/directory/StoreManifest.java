@@ -126,7 +126,8 @@ public record StoreManifest(LogEnds ends, LaneCount lanes, byte[] notes) {
   public static List<String> corruption(Path directory) {
     Path quarantined = directory.resolve(CORRUPT_NAME);
     return Files.exists(quarantined)
-        ? List.of("corrupt store manifest; missing frames and deletions are unknown: " + quarantined)
+        ? List.of(
+            "corrupt store manifest; missing frames and deletions are unknown: " + quarantined)
         : List.of();
   }
 }

@@ -81,7 +81,9 @@ public final class SectionReader {
     ByteInput section = next(codec, rawLength);
     int start = section.position();
     return new EntryBytes(
-        start == 0 ? section.array() : Arrays.copyOfRange(section.array(), start, start + rawLength));
+        start == 0
+            ? section.array()
+            : Arrays.copyOfRange(section.array(), start, start + rawLength));
   }
 
   private EntryBytes parts(int rawLength) {

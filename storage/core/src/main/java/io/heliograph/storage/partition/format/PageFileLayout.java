@@ -100,7 +100,8 @@ public final class PageFileLayout {
     return header.putInt(checksum(header, header.position())).flip();
   }
 
-  private static ByteBuffer checkMagicAndChecksum(ByteBuffer header, int length, int magic, String subject) {
+  private static ByteBuffer checkMagicAndChecksum(
+      ByteBuffer header, int length, int magic, String subject) {
     ByteBuffer in = header.order(ByteOrder.LITTLE_ENDIAN);
     checkArgument(in.limit() == length, "%s: truncated (expected: %s bytes)", subject, length);
     checkArgument(in.getInt(0) == magic, "wrong magic of the %s: %s", subject, in.getInt(0));
