@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.incident;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.detection.AnalysisRanges;
 import io.heliograph.storage.UnixNanos;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,7 @@ final class CauseRequests {
 
   /** The ages at which an incident is analysed again, with more data. */
   private static final long[] STAGE_NANOS = {
-    Duration.ofMinutes(10).toNanos(), Duration.ofMinutes(2).toNanos()
+    AnalysisRanges.FINAL_AGE.toNanos(), Duration.ofMinutes(2).toNanos()
   };
 
   /** A stage starts this late, so that its data has arrived. */
@@ -27,12 +28,6 @@ final class CauseRequests {
 
   /** An incident that closed earlier is history, such as one found in a backlog. */
   private static final long RECENT_NANOS = Duration.ofMinutes(15).toNanos();
-
-  private static final long RANGE_NANOS_MIN = Duration.ofSeconds(30).toNanos();
-  private static final long BASELINE_NANOS = Duration.ofMinutes(10).toNanos();
-
-  /** The estimated start of an anomaly may be late by this much. */
-  private static final long START_ERROR_NANOS = Duration.ofMinutes(1).toNanos();
 
   /** A rule does not say when its problem began. The analysis searches this far back. */
   private static final long RULE_LEAD_NANOS = Duration.ofMinutes(5).toNanos();
@@ -69,11 +64,10 @@ final class CauseRequests {
     if (incident.hasRule()) {
       return request.setRange(range(incident.getStartUnixNano() - RULE_LEAD_NANOS, end)).build();
     }
-    long start = Math.min(incident.getStartUnixNano(), end - RANGE_NANOS_MIN);
-    long healthy = start - START_ERROR_NANOS;
+    AnalysisRanges ranges = AnalysisRanges.of(incident.getStartUnixNano(), end);
     return request
-        .setRange(range(start, end))
-        .setBaseline(range(healthy - BASELINE_NANOS, healthy))
+        .setRange(range(ranges.start(), ranges.end()))
+        .setBaseline(range(ranges.baselineStart(), ranges.baselineEnd()))
         .build();
   }
 

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Notices;
 import io.heliograph.client.HeliographClient;
+import io.heliograph.detection.AnalysisRanges;
 import io.heliograph.detection.Incident;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +17,6 @@ final class ServerCauses {
 
   /** Bounds the load on the server. The latest incidents are the most likely to have traces. */
   static final int ANALYSES_MAX = 50;
-
-  // The ranges are those of the last analysis of a live incident (CauseRequests in the server).
-  private static final long AGE_SECONDS_MAX = 600;
-  private static final long RANGE_SECONDS_MIN = 30;
-  private static final long BASELINE_SECONDS = 600;
-  private static final long START_ERROR_SECONDS = 60;
 
   private final HeliographClient client;
   private final long toUnixSeconds;
@@ -76,22 +71,23 @@ final class ServerCauses {
   private FindRootCauseRequest request(Incident incident) {
     long opened = incident.openedUnixSeconds();
     long incidentEnd = incident.endUnixSeconds();
-    long latest = Math.clamp(toUnixSeconds, opened, opened + AGE_SECONDS_MAX);
+    long latest = Math.clamp(toUnixSeconds, opened, opened + AnalysisRanges.FINAL_AGE.toSeconds());
     long end = incidentEnd == 0 ? latest : Math.clamp(incidentEnd, opened, latest);
-    long start = Math.min(incident.startUnixSeconds(), end - RANGE_SECONDS_MIN);
-    long healthy = start - START_ERROR_SECONDS;
+    AnalysisRanges ranges =
+        AnalysisRanges.of(
+            TimeUnit.SECONDS.toNanos(incident.startUnixSeconds()), TimeUnit.SECONDS.toNanos(end));
     return FindRootCauseRequest.newBuilder()
         .setService(
             incident.worst().map(worst -> worst.operation().service()).orElse(incident.root()))
-        .setRange(range(start, end))
-        .setBaseline(range(healthy - BASELINE_SECONDS, healthy))
+        .setRange(range(ranges.start(), ranges.end()))
+        .setBaseline(range(ranges.baselineStart(), ranges.baselineEnd()))
         .build();
   }
 
-  private static TimeRange range(long startUnixSeconds, long endUnixSeconds) {
+  private static TimeRange range(long startUnixNanos, long endUnixNanos) {
     return TimeRange.newBuilder()
-        .setStartUnixNano(TimeUnit.SECONDS.toNanos(startUnixSeconds))
-        .setEndUnixNano(TimeUnit.SECONDS.toNanos(endUnixSeconds))
+        .setStartUnixNano(startUnixNanos)
+        .setEndUnixNano(endUnixNanos)
         .build();
   }
 }
