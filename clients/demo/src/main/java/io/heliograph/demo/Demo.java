@@ -200,7 +200,7 @@ public final class Demo implements Callable<Integer> {
 
   private static void sendHistory(Load load, Duration length, PrintWriter out) {
     long startNanoTime = System.nanoTime();
-    out.println("demo: sending the last %d h first".formatted(length.toHours()));
+    out.println("demo: sending the history first");
     out.flush();
     long spans = load.sendHistory(length);
     out.println(
