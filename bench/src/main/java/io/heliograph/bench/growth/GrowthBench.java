@@ -97,33 +97,27 @@ public final class GrowthBench {
   private static List<String> notes(RequestFile file) {
     List<String> notes = new ArrayList<>();
     notes.add(
-        "Reads are of things from the whole history, one after the other, with the page cache as"
-            + " the writing left it; cold: after a restart, with none of the files in it.");
+        "Reads run sequentially and sample the whole history. Cold reads follow a restart with an empty page cache; the others follow ingestion.");
     if (file.signal() == Signal.METRICS) {
       notes.add(
           String.format(
               Locale.ROOT,
-              "Made of a data set of %,d points that is sent again and again, each time half an hour"
-                  + " later.",
+              "A data set of %,d points is sent repeatedly, each pass half an hour later.",
               file.items()));
       return notes;
     }
     notes.add(
         String.format(
             Locale.ROOT,
-            "Made of a data set of %,d items that is sent again and again, each time six hours"
-                + " later and with other trace IDs, span IDs and identifiers in texts. Services,"
-                + " names and other values stay the same.",
+            "A data set of %,d items is sent repeatedly, each pass six hours later and with new trace IDs, span IDs and identifiers in strings. Services, names and other values stay the same.",
             file.items()));
     notes.add(
-        "Each time what was sent is made durable; partitions end by their size. CPU and disk of an"
-            + " item have that in them.");
+        "Each pass is made durable, and partitions are sealed by size. CPU and disk per item include this work.");
     if (file.signal() == Signal.LOGS) {
       notes.add(
           String.format(
               Locale.ROOT,
-              "The word is one that about %.0f %% of the records have. The expression is `%s`, which"
-                  + " no body matches.",
+              "The word occurs in about %.0f %% of the records. The expression is `%s`, which no body matches.",
               100 * GrowthReads.WORD_SHARE,
               GrowthReads.REGEX));
     }

@@ -50,7 +50,7 @@ public final class DayBench {
 
   /** A filter for which the index cannot skip any page. */
   private static final Filter NO_MESSAGE =
-      Filter.equal(Field.intrinsic("status_message"), Value.of("what nobody has said"));
+      Filter.equal(Field.intrinsic("status_message"), Value.of("a message that no span has"));
 
   private static final Filter ERRORS = Filter.equal(Field.intrinsic("status"), Value.of("error"));
 
@@ -78,7 +78,7 @@ public final class DayBench {
    * @param passes the number of passes over the data set's spans
    */
   public List<Section> run(DataSet data, int passes) throws IOException {
-    System.err.println("history: making a day");
+    System.err.println("history: generating a day");
     Path logs = work.resolve("logs");
     try (LogIndex index = LogIndex.open(LogIndexConfig.DEFAULT, logs, Archived.environment())) {
       fill(index.consumer(), data.open(Signal.LOGS), Duration.ofHours(1));
@@ -94,7 +94,7 @@ public final class DayBench {
       }
       return List.of(
           new Section(
-              "Local disk usage", stubs, List.of("Larger partitions take fewer bits for a term.")),
+              "Local disk usage", stubs, List.of("Larger partitions need fewer bits per term.")),
           search(archived, sizeBytes, Archived.traceOf(spans.request(spans.size() / 2))));
     }
   }
@@ -128,8 +128,8 @@ public final class DayBench {
       sink.take(packed);
     }
     stubs.add(Figure.of(subject, "a partition", dataBytes / 1e6 / units.sealed().size(), "MB"));
-    stubs.add(Figure.of(subject, "its summary", 100.0 * summaryBytes / dataBytes, "%"));
-    stubs.add(Figure.of(subject, "checked and summed up", dataBytes * 1e3 / nanos, "MB/s"));
+    stubs.add(Figure.of(subject, "summary size", 100.0 * summaryBytes / dataBytes, "%"));
+    stubs.add(Figure.of(subject, "verify and summarize", dataBytes * 1e3 / nanos, "MB/s"));
     return dataBytes;
   }
 
@@ -156,7 +156,7 @@ public final class DayBench {
           100 * cost.readBytes() * 1e3 / cost.millis() / SimulatedNetwork.BYTES_PER_SECOND;
       figures.addAll(figures(search.getKey(), cost));
       figures.add(
-          Figure.of(search.getKey(), "of the network's speed", share, "%").withTarget(">= 70 %"));
+          Figure.of(search.getKey(), "network utilization", share, "%").withTarget(">= 70 %"));
     }
     TraceSearch newest = new TraceSearch(day, ERRORS, TraceOrder.NEWEST, 20, "");
     figures.addAll(

@@ -137,7 +137,7 @@ public final class AccessBench {
     String note =
         String.format(
             Locale.ROOT,
-            "A turn is %,d items in %,d requests, %,d bytes, from %d senders over %d gRPC connections; each server had %d to warm up and %d that count.",
+            "A turn is %,d items in %,d requests, %,d bytes, from %d senders over %d gRPC connections; each server had %d warm-up turns and %d measured turns.",
             file.items(),
             file.size(),
             file.payloadBytes(),

@@ -135,9 +135,7 @@ public final class KafkaServerBench {
     String note =
         String.format(
             Locale.ROOT,
-            "A turn is %,d items in %,d requests, %,d bytes, from %d senders; each server had %d"
-                + " to warm up and %d that count. The moderate rate is %d requests, %,.0f items per"
-                + " second.",
+            "A turn is %,d items in %,d requests, %,d bytes, from %d senders; each server had %d warm-up turns and %d measured turns. The moderate rate is %d requests, %,.0f items per second.",
             file.items(),
             file.size(),
             file.payloadBytes(),
@@ -167,7 +165,7 @@ public final class KafkaServerBench {
   }
 
   private Section atRest(List<ComparedServer> servers) throws IOException, InterruptedException {
-    System.err.println("kafka: reads, and nothing");
+    System.err.println("kafka: reads and idle CPU");
     ComparedServer.flush(servers);
     List<Figure> all = new ArrayList<>();
     for (boolean isStrong : List.of(false, true)) {
@@ -185,13 +183,10 @@ public final class KafkaServerBench {
         "After the load",
         all,
         List.of(
-            "The read finds nothing; with Kafka a strong one first writes a record to the topic.",
-            "Both servers have the launcher's heap, and end when it is exhausted.",
-            "In all tables CPU is the server's alone, without the JVM's compilers unless it says"
-                + " so. The topic has three replicas, whose brokers share the cores with the"
-                + " servers and the driver: that is in every rate and time.",
-            "The local log acknowledges after fsync; Kafka acknowledges data that the replicas have"
-                + " written, without fsync."));
+            "The read has no results; with Kafka, a strong read first writes a record to the topic.",
+            "Both servers use the launcher's heap size, and exit if they run out of memory.",
+            "CPU is the server's, without JIT compilation unless stated. The topic has three replicas. Their brokers share the cores with the servers and the driver, which affects all rates and times.",
+            "The local log acknowledges after fsync; Kafka acknowledges data that the replicas have written, without fsync."));
   }
 
   private double percentOfIdleTime(Count count) {
