@@ -20,11 +20,16 @@ import java.util.stream.IntStream;
  * ones, and returns the results in scan order.
  *
  * <p>Most searches end with their first page, so that page is evaluated alone. Parallelism then
- * doubles with each page, up to one page per core. Confined to the searching thread.
+ * doubles with each page, up to one page per core. While pages have no result, as in a search for a
+ * rare text, more are queued, so that no core waits for the searching thread. Confined to the
+ * searching thread.
  *
  * @param <T> the result for one page
  */
 public final class ParallelPageEvaluator<T> {
+
+  /** The maximum number of pages per core that wait for a thread. */
+  private static final int QUEUED_PER_CORE = 3;
 
   private record InFlight<T>(ScannedPage page, FutureTask<Optional<T>> result) {}
 
@@ -33,12 +38,13 @@ public final class ParallelPageEvaluator<T> {
   private final int max;
   private final Deque<InFlight<T>> inFlight = new ArrayDeque<>();
   private int pagesAtOnce = 1;
+  private int pagesQueued;
   private long rowsDone;
   private volatile boolean isOver;
 
   /**
    * @param evaluation returns empty for an irrelevant page; called concurrently
-   * @param max the maximum number of concurrent pages; with 1 the searching thread evaluates them
+   * @param max the number of cores to use; with 1 the searching thread evaluates all pages
    */
   ParallelPageEvaluator(PageScan scan, Function<ScannedPage, Optional<T>> evaluation, int max) {
     this.scan = scan;
@@ -63,7 +69,11 @@ public final class ParallelPageEvaluator<T> {
       rowsDone += inFlight.element().page().summary().rowCount();
       Optional<T> result = result(inFlight.remove().result());
       if (result.isPresent()) {
+        pagesQueued = 0;
         return result;
+      }
+      if (max > 1 && pagesQueued < QUEUED_PER_CORE * max) {
+        pagesQueued++;
       }
       begin(boundUnixNanos);
     }
@@ -110,7 +120,7 @@ public final class ParallelPageEvaluator<T> {
 
   private void begin(long boundUnixNanos) {
     boolean hasMore = true;
-    while (hasMore && inFlight.size() < pagesAtOnce) {
+    while (hasMore && inFlight.size() < pagesAtOnce + pagesQueued) {
       Optional<ScannedPage> next = scan.next(boundUnixNanos);
       next.ifPresent(this::begin);
       hasMore = next.isPresent();

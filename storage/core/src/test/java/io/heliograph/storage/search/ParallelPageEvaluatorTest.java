@@ -94,6 +94,23 @@ class ParallelPageEvaluatorTest {
     assertThat(rest(pages)).isEqualTo(downFrom(PAGES - 1));
   }
 
+  /** A slow page waits for one that is further ahead than there are cores. */
+  @Test
+  void pages_without_a_result_make_the_scan_queue_further_ahead() {
+    CountDownLatch ahead = new CountDownLatch(1);
+    ParallelPageEvaluator<Long> pages =
+        evaluate(time -> {
+          if (time == 0) {
+            ahead.countDown();
+          } else if (time == 2 * PAGES_AT_ONCE) {
+            await(ahead);
+          }
+          return time < 2 ? Optional.of(time) : Optional.empty();
+        });
+
+    assertThat(rest(pages)).containsExactly(1L, 0L);
+  }
+
   private static void await(CountDownLatch latch) {
     try {
       latch.await();
