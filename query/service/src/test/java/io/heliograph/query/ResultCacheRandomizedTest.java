@@ -84,6 +84,12 @@ class ResultCacheRandomizedTest {
           traceql("{ span:childCount > 1 } | rate()", 0),
           traceql("{} | count_over_time() by (name)", 0).instant(),
           traceql("{} | quantile_over_time(duration, .9) by (name)", 2).instant(),
+          traceql("{} | quantile_over_time(duration, .5, .9) by (name)", 0).instant(),
+          traceql("{} | avg_over_time(duration) by (name, status) | topk(3)", 0).instant(),
+          traceql("{ status = error } | histogram_over_time(duration)", 0).instant(),
+          traceql("{} | rate() by (resource.service.name)", 0).instant(),
+          traceql("({} | max_over_time(duration)) - ({} | min_over_time(duration))", 0).instant(),
+          traceql("{ name = \"late\" } << {} | count_over_time()", 0).instant(),
           histogram("u1", 60),
           histogram("", 7));
 

@@ -9,6 +9,7 @@ import static io.heliograph.query.Panels.traceql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.grpc.Channel;
 import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.ingestlog.Signal;
@@ -37,6 +38,8 @@ class ResultCacheTest {
           traceql("{} | rate() by (name)", 10),
           traceql("{ name = \"root\" } >> {} | rate()", 0),
           histogram("", 60));
+
+  private static final Panel SPAN_RATE = traceql("{} | rate() by (name)", 0).instant();
 
   private QueryFixture fixture;
   private ChangingTelemetry telemetry;
@@ -129,12 +132,34 @@ class ResultCacheTest {
 
   @Test
   void moving_instant_query_reuses_its_buckets() {
-    List<Panel> totals = List.of(logql("sum(count_over_time({}[1h]))").instant());
+    List<Panel> totals = List.of(logql("sum(count_over_time({}[1h]))").instant(), SPAN_RATE);
     totals.forEach(this::load);
     advance(3);
     totals.forEach(this::load);
 
     assertLookups(0, totals.size(), totals.size());
+  }
+
+  @Test
+  void instant_query_with_the_same_buckets_and_another_range_has_its_own_result() {
+    long now = fixture.clock.unixNanos();
+    Message first = load(SPAN_RATE);
+
+    Message longer = SPAN_RATE.request().send(fixture.channel(), now - RANGE, now + 1, MINUTE);
+
+    Channel uncached = Panels.with(fixture.channel(), "cache-control", "no-cache");
+    assertThat(longer)
+        .isNotEqualTo(first)
+        .isEqualTo(SPAN_RATE.request().send(uncached, now - RANGE, now + 1, MINUTE));
+  }
+
+  @Test
+  void gap_in_the_log_makes_a_cached_instant_query_incomplete() {
+    load(SPAN_RATE);
+    fixture.gap(fixture.clock.unixNanos() - RANGE / 2, fixture.clock.unixNanos());
+
+    assertThat(load(SPAN_RATE).toString()).contains("warnings");
+    assertThat(load(SPAN_RATE)).isEqualTo(load(SPAN_RATE, "cache-control", "no-cache"));
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.heliograph.traceql.syntax.MetricExpr;
 import io.heliograph.traceql.syntax.Query;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -60,6 +61,13 @@ public final class CachedTraceql {
   }
 
   private Found series(Call call, Query.Metrics query, MetricSteps steps, int exemplars) {
+    Optional<TraceqlWindow> window =
+        exemplars == 0
+            ? TraceqlWindow.of(new TraceMetrics(shards), call, query, steps)
+            : Optional.empty();
+    if (window.isPresent()) {
+      return cache.get(call, ChangedStore.TRACES, window.get()).found();
+    }
     if (exemplars == 0 || !(query.expression() instanceof MetricExpr.OverTime function)) {
       return cache.get(
           call, ChangedStore.TRACES, new TraceqlSteps(shards, call, query, steps, exemplars));

@@ -69,13 +69,13 @@ public final class ResultCache {
 
   private <R> Optional<R> reuse(
       Call call, SteppedQuery<R> query, Entry entry, DataVersions.Update update) {
-    boolean isSameRange = entry.grid().equals(query.grid());
+    @SuppressWarnings("unchecked") // The key has the query's class.
+    R earlier = (R) entry.result();
+    boolean isSameRange = entry.grid().equals(query.grid()) && query.hasSameRange(earlier);
     boolean isSplittable = query.grid().count() > 1 && query.isSplittable();
     if (!isSameRange && !isSplittable) {
       return Optional.empty();
     }
-    @SuppressWarnings("unchecked") // The key has the query's class.
-    R earlier = (R) entry.result();
     RangeSet<Long> changed = query.affectedTimes(update.changes(), entry.grid());
     Optional<R> result = Optional.empty();
     if (isSameRange && query.reads().stream().noneMatch(changed::intersects)) {

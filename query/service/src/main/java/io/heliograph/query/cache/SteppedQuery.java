@@ -38,6 +38,11 @@ interface SteppedQuery<R> {
    */
   boolean isSplittable();
 
+  /** Whether a result with the request's steps also has its range, which can extend beyond them. */
+  default boolean hasSameRange(R earlier) {
+    return true;
+  }
+
   /** Whether the first step of a range differs from the same step inside another range. */
   default boolean isFirstStepSpecial() {
     return false;

@@ -172,7 +172,12 @@ final class TraceqlSteps implements SteppedQuery<Found> {
 
   @Override
   public long sizeBytes(Found found) {
-    long bytes = 2L * key.query.length();
+    return 2L * key.query.length() + seriesBytes(found);
+  }
+
+  /** The approximate heap size of a result's series. */
+  static long seriesBytes(Found found) {
+    long bytes = 0;
     for (SpanMetricSeries series : found.series()) {
       bytes += SERIES_BYTES + (long) Double.BYTES * series.values().length;
       bytes += (long) EXEMPLAR_BYTES * series.exemplars().size();

@@ -2,7 +2,10 @@ package io.heliograph.query.cache;
 
 import static io.heliograph.query.cache.StepTimes.NANOS_PER_MILLI;
 
+import com.google.common.collect.Range;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +22,9 @@ record WindowBuckets(long startUnixNanos, StepTimes ends, long endUnixNanos) {
   /** A window has this many buckets or up to twice as many. */
   private static final int BUCKETS_MIN = 48;
 
+  /** Limits a part to a third of the window, because a late item invalidates all of its part. */
+  private static final int PART_BUCKETS_MAX = 16;
+
   /** Empty if the window is short, or not between 1970 and 2116. */
   static Optional<WindowBuckets> of(long startUnixNanos, long endUnixNanos) {
     if (startUnixNanos <= 0
@@ -34,6 +40,26 @@ record WindowBuckets(long startUnixNanos, StepTimes ends, long endUnixNanos) {
     long last = (endUnixNanos - 1) / width;
     StepTimes ends = new StepTimes((first + 1) * width, width, (int) (last - first));
     return Optional.of(new WindowBuckets(startUnixNanos, ends, endUnixNanos));
+  }
+
+  /**
+   * Divides the window, including both its ends, into about ten closed ranges: the remainders, and
+   * aligned runs of 1, 2, 4, 8 or 16 buckets. Most runs stay the same while the window moves.
+   */
+  List<Range<Long>> parts() {
+    long width = ends.intervalNanos();
+    long end = tailStartUnixNanos() / width;
+    List<Range<Long>> parts = new ArrayList<>();
+    parts.add(Range.closed(startUnixNanos, headEndUnixNanos()));
+    long bucket = headEndUnixNanos() / width;
+    while (bucket < end) {
+      long count =
+          Math.min(Long.lowestOneBit(bucket | PART_BUCKETS_MAX), Long.highestOneBit(end - bucket));
+      parts.add(Range.closed(bucket * width + 1, (bucket + count) * width));
+      bucket += count;
+    }
+    parts.add(Range.closed(tailStartUnixNanos() + 1, endUnixNanos));
+    return parts;
   }
 
   /** The end of the remainder before the buckets. */

@@ -4,7 +4,6 @@ import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.traceql.metrics.SeriesAccumulator;
-import io.heliograph.traceql.metrics.SpanMetricSeries;
 import io.heliograph.traceql.syntax.Printer;
 import io.heliograph.traceql.syntax.Query;
 import java.util.List;
@@ -45,12 +44,11 @@ final class PartialSeries {
   }
 
   /**
-   * Merges the results of all shards, and returns the series in the order of their labels.
+   * Merges the results of all shards.
    *
    * @param empty called if no result is this server's own
    */
-  static List<SpanMetricSeries> merge(
-      List<PartialSeries> shards, Supplier<SeriesAccumulator> empty) {
+  static SeriesAccumulator merge(List<PartialSeries> shards, Supplier<SeriesAccumulator> empty) {
     SeriesAccumulator total =
         shards.stream().flatMap(shard -> shard.own.stream()).findFirst().orElseGet(empty);
     for (PartialSeries shard : shards) {
@@ -58,6 +56,6 @@ final class PartialSeries {
         total.merge(new ByteInput(shard.encoded));
       }
     }
-    return total.series();
+    return total;
   }
 }

@@ -78,6 +78,7 @@ public final class SpanWindows {
     }
     List<Values> series =
         PartialSeries.merge(partials, () -> compile(text, windows).accumulator(call.budget()))
+            .series()
             .stream()
             .map(one ->
                 new Values(one.labels().stream().map(FieldMessages::label).toList(), one.values()))

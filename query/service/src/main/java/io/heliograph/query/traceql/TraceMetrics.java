@@ -15,9 +15,13 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.trace.lending.LendingCalls;
 import io.heliograph.query.trace.lending.ShardLenders;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.Exemplar;
 import io.heliograph.traceql.metrics.MetricSteps;
+import io.heliograph.traceql.metrics.SeriesAccumulator;
 import io.heliograph.traceql.metrics.SpanMetricSeries;
 import io.heliograph.traceql.metrics.SpanSeriesQuery;
 import io.heliograph.traceql.syntax.Query;
@@ -68,6 +72,15 @@ public final class TraceMetrics {
    */
   public record Found(MetricSteps steps, List<SpanMetricSeries> series, List<String> warnings) {}
 
+  /**
+   * The partial result of some of a query's spans, from all shards. Immutable.
+   *
+   * @param warnings empty if it is complete
+   */
+  public record EncodedPartial(Bytes encoded, List<String> warnings) {}
+
+  private record Merged(SeriesAccumulator total, List<String> warnings) {}
+
   /** Evaluates a query. */
   public QueryTraceMetricsResponse execute(Call call, QueryTraceMetricsRequest request) {
     MetricSteps steps = steps(request);
@@ -84,6 +97,35 @@ public final class TraceMetrics {
    */
   public Found evaluate(
       Call call, Query.Metrics metrics, MetricSteps steps, TimeRange range, int exemplars) {
+    Merged merged = scanShards(call, metrics, steps, range, exemplars);
+    return new Found(steps, merged.total.series(), merged.warnings);
+  }
+
+  /** Evaluates a query, without exemplars, on the spans that start in a part of its range. */
+  public EncodedPartial partial(
+      Call call, Query.Metrics metrics, MetricSteps steps, TimeRange part) {
+    Merged merged = scanShards(call, metrics, steps, part, 0);
+    ByteOutput out = new ByteOutput(256);
+    merged.total.encode(out);
+    return new EncodedPartial(Bytes.copyOf(out.array(), 0, out.length()), merged.warnings);
+  }
+
+  /**
+   * Merges partial results. They refer to steps by number, so those of an instant query are valid
+   * for every range that contains their part.
+   */
+  public static Found merge(
+      Call call, Query.Metrics metrics, MetricSteps steps, List<EncodedPartial> parts) {
+    SeriesAccumulator total = SpanSeriesQuery.compile(metrics, steps, 0).accumulator(call.budget());
+    parts.forEach(part -> total.merge(new ByteInput(part.encoded.toArray())));
+    return new Found(
+        steps,
+        total.series(),
+        parts.stream().flatMap(part -> part.warnings.stream()).distinct().toList());
+  }
+
+  private Merged scanShards(
+      Call call, Query.Metrics metrics, MetricSteps steps, TimeRange range, int exemplars) {
     Scan scan =
         new Scan(
             metrics,
@@ -94,8 +136,7 @@ public final class TraceMetrics {
                 ? ShardLenders.pin(shards, call)
                 : Optional.empty());
     List<Scanned> scanned = shards.all(call, SCAN, scan).values();
-    return new Found(
-        steps,
+    return new Merged(
         PartialSeries.merge(
             Lists.transform(scanned, Scanned::series),
             () -> scan.compile().accumulator(call.budget())),

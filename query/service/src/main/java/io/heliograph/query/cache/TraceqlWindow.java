@@ -1,0 +1,142 @@
+package io.heliograph.query.cache;
+
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.traceql.TraceMetrics;
+import io.heliograph.query.traceql.TraceMetrics.EncodedPartial;
+import io.heliograph.query.traceql.TraceMetrics.Found;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.traceql.metrics.MetricSteps;
+import io.heliograph.traceql.metrics.SpanSeriesQuery;
+import io.heliograph.traceql.syntax.Printer;
+import io.heliograph.traceql.syntax.Query;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An instant TraceQL query over a long window, such as a dashboard's range. The values of buckets
+ * cannot be combined into a quantile or an average, so the cache keeps the partial result of each
+ * of the window's {@linkplain WindowBuckets#parts parts}. Confined to the call's thread.
+ */
+final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
+
+  private static final int PART_BYTES = 200;
+
+  /** The series of a window, and the partial results that they were merged from. */
+  record Result(Found found, Map<Range<Long>, EncodedPartial> parts) {}
+
+  private final TraceMetrics metrics;
+  private final Call call;
+  private final Query.Metrics query;
+  private final String text;
+  private final MetricSteps window;
+  private final WindowBuckets buckets;
+  private final Map<Range<Long>, EncodedPartial> parts = new HashMap<>();
+  private Optional<Result> result = Optional.empty();
+
+  private TraceqlWindow(
+      TraceMetrics metrics,
+      Call call,
+      Query.Metrics query,
+      MetricSteps window,
+      WindowBuckets buckets) {
+    this.metrics = metrics;
+    this.call = call;
+    this.query = query;
+    this.text = Printer.print(query);
+    this.window = window;
+    this.buckets = buckets;
+  }
+
+  /** Empty unless the query has one long step, and each span counts independently of its trace. */
+  static Optional<TraceqlWindow> of(
+      TraceMetrics metrics, Call call, Query.Metrics query, MetricSteps steps) {
+    if (steps.count() > 1 || SpanSeriesQuery.needsWholeTraces(query)) {
+      return Optional.empty();
+    }
+    return WindowBuckets.of(steps.startUnixNanos(), steps.endUnixNanos())
+        .map(buckets -> new TraceqlWindow(metrics, call, query, steps, buckets));
+  }
+
+  @Override
+  public Object key() {
+    return text;
+  }
+
+  @Override
+  public StepTimes grid() {
+    return buckets.ends();
+  }
+
+  @Override
+  public List<Range<Long>> reads() {
+    return List.of(Range.closed(window.startUnixNanos(), window.endUnixNanos()));
+  }
+
+  @Override
+  public boolean isSplittable() {
+    return true;
+  }
+
+  @Override
+  public boolean hasSameRange(Result earlier) {
+    return earlier.found.steps().equals(window);
+  }
+
+  @Override
+  public boolean prepareToExtend(Result earlier, RangeSet<Long> changedTimes) {
+    parts.putAll(earlier.parts);
+    parts.keySet().retainAll(buckets.parts());
+    parts.keySet().removeIf(changedTimes::intersects);
+    return true;
+  }
+
+  /** Evaluates the parts that are not reused, once per call. */
+  @Override
+  public Result evaluate() {
+    if (result.isEmpty()) {
+      List<EncodedPartial> all =
+          buckets.parts().stream().map(part -> parts.computeIfAbsent(part, this::scan)).toList();
+      Found found = TraceMetrics.merge(call, query, window, all);
+      result = Optional.of(new Result(found, Map.copyOf(parts)));
+    }
+    return result.orElseThrow();
+  }
+
+  /** A part spans several steps, so this returns the result of the whole window. */
+  @Override
+  public Result evaluate(StepTimes steps) {
+    return evaluate();
+  }
+
+  private EncodedPartial scan(Range<Long> part) {
+    long reservedBytes = call.budget().reservedBytes();
+    TimeRange starts = TimeRange.closed(part.lowerEndpoint(), part.upperEndpoint());
+    EncodedPartial partial = metrics.partial(call, query, window, starts);
+    ResultCache.releaseAbove(call, reservedBytes);
+    call.budget().reserve(partial.encoded().length());
+    return partial;
+  }
+
+  @Override
+  public Optional<Result> join(List<Piece<Result>> pieces) {
+    return Optional.of(evaluate()).filter(this::isComplete);
+  }
+
+  @Override
+  public boolean isComplete(Result evaluated) {
+    return evaluated.found.warnings().isEmpty();
+  }
+
+  @Override
+  public long sizeBytes(Result evaluated) {
+    return 2L * text.length()
+        + TraceqlSteps.seriesBytes(evaluated.found)
+        + evaluated.parts.values().stream()
+            .mapToLong(partial -> PART_BYTES + partial.encoded().length())
+            .sum();
+  }
+}
