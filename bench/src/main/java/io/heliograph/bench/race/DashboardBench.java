@@ -80,10 +80,10 @@ public final class DashboardBench {
   }
 
   private static void add(List<Figure> figures, String load, Latencies cached, Latencies uncached) {
-    double percent = 100 * cached.medianMillis() / uncached.medianMillis();
+    double share = cached.medianMillis() / uncached.medianMillis();
     figures.add(Figure.of("time", load, cached.medianMillis(), "ms"));
     figures.add(
-        Figure.of("% of the time without the cache", load, percent, "ms").withTarget("≤ 10 %"));
+        Figure.of("of the time without the cache", load, share, Figure.RATIO).withTarget("≤ 0.1x"));
   }
 
   private List<HttpQuery> cached() {

@@ -39,7 +39,7 @@ final class RaceTable {
     if (ours != null && fastestPeer.isPresent()) {
       double speedup = fastestPeer.getAsDouble() / ours.millis();
       speedups.add(speedup);
-      figures.add(Figure.of(SPEEDUP, query, speedup, "ms").withTarget("≥ 0.8x"));
+      figures.add(Figure.of(SPEEDUP, query, speedup, Figure.RATIO).withTarget("≥ 0.8x"));
     }
   }
 
@@ -60,7 +60,7 @@ final class RaceTable {
     if (!speedups.isEmpty()) {
       double mean = Math.exp(speedups.stream().mapToDouble(Math::log).average().orElseThrow());
       all.add(
-          Figure.of(SPEEDUP, "geometric mean", hasFailed ? Double.NaN : mean, "x")
+          Figure.of(SPEEDUP, "geometric mean", hasFailed ? Double.NaN : mean, Figure.RATIO)
               .withTarget(target));
     }
     return new Section(title, all, notes);

@@ -13,6 +13,9 @@ package io.heliograph.bench.result;
 public record Figure(
     String subject, String measure, double value, double error, String unit, String target) {
 
+  /** The unit of a ratio. A table shows it in the row of the figures that it compares. */
+  public static final String RATIO = "x";
+
   public static Figure of(String subject, String measure, double value, String unit) {
     return new Figure(subject, measure, value, 0, unit, "");
   }

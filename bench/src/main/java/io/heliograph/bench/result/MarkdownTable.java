@@ -10,7 +10,7 @@ import java.util.Set;
 /** A section as a Markdown table: a row for each measure, a column for each subject. */
 final class MarkdownTable {
 
-  /** A row's key. The same measure in another unit gets a separate row. */
+  /** A row's key. The same measure in another unit gets a separate row, except for a ratio. */
   private record Row(String measure, String unit) {}
 
   private final Set<String> subjects = new LinkedHashSet<>();
@@ -19,9 +19,20 @@ final class MarkdownTable {
   private MarkdownTable(List<Figure> figures) {
     for (Figure figure : figures) {
       subjects.add(figure.subject());
-      rows.computeIfAbsent(new Row(figure.measure(), figure.unit()), row -> new LinkedHashMap<>())
+      rows.computeIfAbsent(rowOf(figure), row -> new LinkedHashMap<>())
           .put(figure.subject(), figure);
     }
+  }
+
+  private Row rowOf(Figure figure) {
+    return rows.keySet().stream()
+        .filter(row -> isRatio(figure) && row.measure().equals(figure.measure()))
+        .findFirst()
+        .orElseGet(() -> new Row(figure.measure(), figure.unit()));
+  }
+
+  private static boolean isRatio(Figure figure) {
+    return figure.unit().equals(Figure.RATIO) && !Double.isNaN(figure.value());
   }
 
   static String of(List<Figure> figures) {
@@ -52,9 +63,8 @@ final class MarkdownTable {
   }
 
   private static String cell(Figure figure) {
-    return figure.error() == 0
-        ? number(figure.value())
-        : number(figure.value()) + " ± " + number(figure.error());
+    String value = number(figure.value()) + (isRatio(figure) ? Figure.RATIO : "");
+    return figure.error() == 0 ? value : value + " ± " + number(figure.error());
   }
 
   /** Formats a number with three significant digits, without rounding the integer part. */

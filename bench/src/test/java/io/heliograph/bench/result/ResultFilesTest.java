@@ -50,6 +50,15 @@ class ResultFilesTest {
   }
 
   @Test
+  void ratio_sharesTheRowOfItsMeasure_andShowsItsUnit() {
+    List<Figure> figures =
+        List.of(
+            Figure.of("ours", "query", 20, "ms"), Figure.of("speedup", "query", 2.5, Figure.RATIO));
+
+    assertThat(MarkdownTable.of(figures)).endsWith("| query | ms | 20.0 | 2.50x |  |\n");
+  }
+
+  @Test
   void json_hasEveryFigureInFullPrecision() throws IOException {
     assertThat(ResultFiles.json(RESULT))
         .contains("\"CPU\" : \"Abacus 3\"")
