@@ -52,6 +52,13 @@ final class QueriesCommand implements Callable<Integer> {
       description = "keep the servers' data from the last run with this scale and seed")
   private boolean reusesData;
 
+  @Option(
+      names = "--warm-up",
+      paramLabel = "SECONDS",
+      defaultValue = "4",
+      description = "of each query on each server (${DEFAULT-VALUE})")
+  private int warmUpSeconds;
+
   @Override
   public Integer call() throws Exception {
     RaceOptions race =
@@ -59,7 +66,11 @@ final class QueriesCommand implements Callable<Integer> {
             ? new RaceOptions(
                 scale * QUICK_SHARE, options.seed(), only, Duration.ZERO, Duration.ZERO)
             : new RaceOptions(
-                scale, options.seed(), only, Duration.ofSeconds(4), Duration.ofMillis(700));
+                scale,
+                options.seed(),
+                only,
+                Duration.ofSeconds(warmUpSeconds),
+                Duration.ofMillis(700));
     String scaleText = BigDecimal.valueOf(race.scale()).stripTrailingZeros().toPlainString();
     RunEnvironment runEnvironment =
         options.runEnvironment("otlpload, seed " + options.seed() + ", scale " + scaleText);
