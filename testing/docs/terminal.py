@@ -19,6 +19,9 @@ _FOREIGN_URL = re.compile(r"\w+://(?!(?:127\.0\.0\.1|localhost):\d)\S+")
 # Below the ephemeral range, so that no outgoing connection takes a port before its server does.
 _candidate_ports = random.sample(range(29000, 30000), 1000)
 
+# Binding the UDP port with the same number reserves a TCP port, as in Java's ReservedPorts.
+_claims: list[socket.socket] = []
+
 
 class Failure(Exception):
     """A command did not do what the page says."""
@@ -27,7 +30,10 @@ class Failure(Exception):
 def _free_port() -> int:
     while True:
         port = _candidate_ports.pop()
+        claim = socket.socket(type=socket.SOCK_DGRAM)
+        _claims.append(claim)
         with socket.socket() as probe, contextlib.suppress(OSError):
+            claim.bind(("127.0.0.1", port))
             probe.bind(("127.0.0.1", port))
             return port
 

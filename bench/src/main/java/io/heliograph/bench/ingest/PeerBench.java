@@ -11,6 +11,7 @@ import io.heliograph.bench.process.DirectoryTree;
 import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.Ports;
 import io.heliograph.bench.result.Figure;
+import io.heliograph.kafkabrokers.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +37,7 @@ final class PeerBench {
     if (isSkipped(peer, notes)) {
       return;
     }
-    int port = Ports.free();
+    int port = ReservedPorts.next();
     try (MeasuredProcess process = start(peer, port);
         HttpTarget target = new HttpTarget(Map.of(file.signal(), peer.address(port)))) {
       Ports.awaitOk(process, port, peer.readyPath());
@@ -68,7 +69,7 @@ final class PeerBench {
     if (isSkipped(peer, notes)) {
       return OptionalDouble.empty();
     }
-    int port = Ports.free();
+    int port = ReservedPorts.next();
     try (MeasuredProcess process = start(peer, port);
         HttpTarget target = new HttpTarget(Map.of(traffic.signal(), peer.address(port)))) {
       Ports.awaitOk(process, port, peer.readyPath());

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Finds free ports, and waits until a process responds on a port. */
+/** Waits until a process responds on a port. */
 public final class Ports {
 
   private static final long POLL_MILLIS = 2;
@@ -23,13 +22,6 @@ public final class Ports {
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(30);
 
   private Ports() {}
-
-  /** A port that was free just now. */
-  public static int free() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
-  }
 
   /** Waits until something listens on the port. */
   public static void awaitListening(MeasuredProcess process, int port)

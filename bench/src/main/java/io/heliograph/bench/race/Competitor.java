@@ -5,6 +5,7 @@ import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.Ports;
 import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.kafkabrokers.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,7 @@ record Competitor(
   /** Starts a peer with its default settings. The caller closes the process. */
   static Competitor start(PeerProgram peer, Signal signal, Path directory)
       throws IOException, InterruptedException {
-    int port = Ports.free();
+    int port = ReservedPorts.next();
     MeasuredProcess process = peer.start(directory, port);
     try {
       Ports.awaitOk(process, port, peer.readyPath());

@@ -19,6 +19,7 @@ import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.file.PayloadCompression;
+import io.heliograph.kafkabrokers.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,8 +130,8 @@ public final class ReceiveBench {
   private void measure(Case measured, List<Figure> figures, List<Section> profiles)
       throws IOException, InterruptedException {
     RequestFile file = data.open(measured.signal());
-    int grpcPort = Ports.free();
-    int httpPort = Ports.free();
+    int grpcPort = ReservedPorts.next();
+    int httpPort = ReservedPorts.next();
     Path directory = work.resolve("log-" + measured.subject().replace(' ', '-'));
     List<String> command =
         server.running(

@@ -18,6 +18,7 @@ import io.heliograph.bench.process.Ports;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.kafkabrokers.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,9 +77,9 @@ public final class ServerUnderTest implements AutoCloseable {
       ServerCommandLine command, Path directory, List<String> settings)
       throws IOException, InterruptedException {
     Files.createDirectories(directory);
-    int grpcPort = Ports.free();
-    int httpPort = Ports.free();
-    int queryPort = Ports.free();
+    int grpcPort = ReservedPorts.next();
+    int httpPort = ReservedPorts.next();
+    int queryPort = ReservedPorts.next();
     Path data = directory.resolve("data");
     List<String> options =
         new ArrayList<>(

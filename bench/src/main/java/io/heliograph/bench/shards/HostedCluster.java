@@ -12,9 +12,9 @@ import io.heliograph.bench.load.GrpcTarget;
 import io.heliograph.bench.load.LoadGenerator;
 import io.heliograph.bench.load.LoadOptions;
 import io.heliograph.bench.process.DirectoryTree;
-import io.heliograph.bench.process.Ports;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.kafkabrokers.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class HostedCluster {
   private final Machines machines;
   private final Path directory;
   private final String topic;
-  private final int otlpPort = Ports.free();
+  private final int otlpPort = ReservedPorts.next();
 
   /** The query port of each shard's server, from shard 0. */
   private final List<Integer> queryPorts = new ArrayList<>();
@@ -62,7 +62,7 @@ final class HostedCluster {
     Files.writeString(directory.resolve("cluster.token"), HexFormat.of().formatHex(token));
     ChangeShardsRequest.Builder change = ChangeShardsRequest.newBuilder().addRemove(0).setNow(true);
     for (int shard = 0; shard <= shards; shard++) {
-      cluster.queryPorts.add(Ports.free());
+      cluster.queryPorts.add(ReservedPorts.next());
       cluster.start(shard);
       if (shard > 0) {
         change.addAdd(ShardSpec.newBuilder().setNumber(shard));

@@ -5,6 +5,7 @@ import io.heliograph.bench.process.Ports;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
+import io.heliograph.kafkabrokers.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ public final class StartBench {
     double idleCpuPercent = Double.NaN;
     for (int i = 0; i < starts; i++) {
       System.err.println("start: " + (i + 1) + " of " + starts);
-      int queryPort = Ports.free();
+      int queryPort = ReservedPorts.next();
       long startNanos = System.nanoTime();
       try (MeasuredProcess process = start(work.resolve("start-" + i), queryPort)) {
         Ports.awaitOk(process, queryPort, "/readyz");
