@@ -12,7 +12,7 @@ import io.heliograph.api.v1.QueryLanguage;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.TimeRange;
-import io.heliograph.api.v1.TraceServiceGrpc.TraceServiceBlockingStub;
+import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.ingestlog.Signal;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -145,9 +145,10 @@ class QueryPlanTest {
             "rate by (name)",
             "filter spans { span.order.number = 7 }",
             "read spans order.number = 7");
+    // The result cache scans a long range in parts, and reads a page on their boundary twice.
     QueryStatistics statistics =
-        fixture
-            .stub(TraceServiceBlockingStub.class)
+        TraceServiceGrpc.newBlockingStub(
+                Panels.with(fixture.channel(), "cache-control", "no-cache"))
             .queryTraceMetrics(
                 QueryTraceMetricsRequest.newBuilder().setQuery(query).setRange(ALL).build())
             .getStatistics();
