@@ -117,7 +117,7 @@ public final class TraceMetrics {
   public static Found merge(
       Call call, Query.Metrics metrics, MetricSteps steps, List<EncodedPartial> parts) {
     SeriesAccumulator total = SpanSeriesQuery.compile(metrics, steps, 0).accumulator(call.budget());
-    parts.forEach(part -> total.merge(new ByteInput(part.encoded.toArray())));
+    parts.forEach(part -> total.merge(new ByteInput(part.encoded.unsafeArray())));
     return new Found(
         steps,
         total.series(),
