@@ -2,7 +2,7 @@ package io.heliograph.query;
 
 import io.heliograph.query.admin.RecordDeletions;
 import io.heliograph.query.explain.Explanations;
-import io.heliograph.query.log.shard.Logs;
+import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.ShardMethod;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.heliograph.query;
 
 import io.heliograph.query.admin.PointDeletions;
-import io.heliograph.query.correlate.change.SeriesChanges;
+import io.heliograph.query.change.SeriesChanges;
 import io.heliograph.query.promql.PromqlShardCalls;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.ShardMethod;

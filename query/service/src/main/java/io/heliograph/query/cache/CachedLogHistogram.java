@@ -6,7 +6,7 @@ import io.heliograph.logindex.result.LogHistogram.Bucket;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.log.shard.Logs;
+import io.heliograph.query.records.Logs;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;

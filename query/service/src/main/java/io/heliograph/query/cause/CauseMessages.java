@@ -6,7 +6,7 @@ import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.query.cause.Investigation.Samples;
 import io.heliograph.query.cause.evidence.Ranking.Ranked;
-import io.heliograph.query.correlate.change.ComparedRanges;
+import io.heliograph.query.change.ComparedRanges;
 import java.util.List;
 import java.util.Optional;
 

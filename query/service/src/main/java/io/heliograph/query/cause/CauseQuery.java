@@ -3,7 +3,7 @@ package io.heliograph.query.cause;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.OperationChange;
-import io.heliograph.query.correlate.change.ChangeScope;
+import io.heliograph.query.change.ChangeScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;

@@ -21,7 +21,7 @@ import io.heliograph.query.cause.sample.RangeSample;
 import io.heliograph.query.cause.sample.SampledSpan;
 import io.heliograph.query.cause.sample.SpanKey;
 import io.heliograph.query.cause.sample.SpanSample;
-import io.heliograph.query.correlate.change.ComparedRanges;
+import io.heliograph.query.change.ComparedRanges;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;

@@ -13,12 +13,12 @@ import io.heliograph.query.cause.Investigation.Findings;
 import io.heliograph.query.cause.evidence.Ranking;
 import io.heliograph.query.cause.sample.LogSampler;
 import io.heliograph.query.cause.sample.SpanSampler;
-import io.heliograph.query.correlate.change.Changes;
+import io.heliograph.query.change.Changes;
 import io.heliograph.query.document.Notes;
-import io.heliograph.query.log.shard.Logs;
+import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.query.trace.shard.Traces;
+import io.heliograph.query.spans.Traces;
 import java.util.List;
 
 /** Runs root-cause analyses. Thread-safe. */

@@ -14,16 +14,16 @@ import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.cause.RootCauses;
-import io.heliograph.query.correlate.change.Changes;
+import io.heliograph.query.change.Changes;
 import io.heliograph.query.correlate.text.TextSearch;
 import io.heliograph.query.document.Notes;
 import io.heliograph.query.explain.Explanations;
 import io.heliograph.query.log.LogContexts;
-import io.heliograph.query.log.shard.Logs;
+import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.query.trace.TraceIdText;
-import io.heliograph.query.trace.shard.Traces;
 import io.heliograph.tracestore.span.TraceId;
 
 /** Implements {@code CorrelationService}. Thread-safe. */

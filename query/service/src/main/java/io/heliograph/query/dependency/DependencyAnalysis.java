@@ -5,7 +5,7 @@ import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.shard.codec.ShardCodecs;
-import io.heliograph.query.trace.shard.Traces;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Dependency;
 import io.heliograph.tracestore.catalogue.Listing;

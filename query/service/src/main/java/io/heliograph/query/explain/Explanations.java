@@ -6,7 +6,7 @@ import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.explain.compare.PackedCounts;
-import io.heliograph.query.log.shard.Logs;
+import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.ShardRounds;
 import io.heliograph.query.shard.Shards;

@@ -17,7 +17,7 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.Rpcs;
-import io.heliograph.query.log.shard.Logs;
+import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.Shards;
 import java.time.InstantSource;
 import java.util.Comparator;

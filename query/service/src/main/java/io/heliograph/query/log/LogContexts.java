@@ -5,7 +5,7 @@ import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Precondition;
-import io.heliograph.query.log.shard.Logs;
+import io.heliograph.query.records.Logs;
 
 /** Finds a log record with the records that its resource wrote before and after it. */
 public final class LogContexts {

@@ -5,7 +5,7 @@ import io.heliograph.logql.pipeline.LineSelector;
 import io.heliograph.logql.pipeline.LogSource;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.log.shard.Logs;
+import io.heliograph.query.records.Logs;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.TimeRange;

@@ -3,7 +3,7 @@
  *
  * <p>Starting point: {@link io.heliograph.query.logql.LogqlQueries}. This package runs on the
  * server that received the request, and reads all shards through {@link
- * io.heliograph.query.log.shard.Logs}.
+ * io.heliograph.query.records.Logs}.
  */
 @NullMarked
 package io.heliograph.query.logql;

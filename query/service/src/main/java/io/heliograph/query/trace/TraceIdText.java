@@ -2,7 +2,7 @@ package io.heliograph.query.trace;
 
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.trace.shard.Traces;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

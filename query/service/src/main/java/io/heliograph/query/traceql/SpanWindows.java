@@ -6,7 +6,7 @@ import io.heliograph.query.shard.Partial;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.query.trace.lending.ShardLenders;
+import io.heliograph.query.spancopy.ShardLenders;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.search.TimeRange;

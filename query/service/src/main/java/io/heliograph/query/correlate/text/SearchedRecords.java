@@ -11,7 +11,7 @@ import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.log.LogMessages;
-import io.heliograph.query.log.shard.Logs;
+import io.heliograph.query.records.Logs;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

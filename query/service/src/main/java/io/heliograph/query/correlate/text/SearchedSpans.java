@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.heliograph.api.v1.TextPlace;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.StoredOtlp;
-import io.heliograph.query.trace.shard.Traces;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

@@ -4,7 +4,7 @@ import io.heliograph.api.v1.TraceCohort;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.trace.shard.Traces;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.query.traceql.SpansetSearch;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

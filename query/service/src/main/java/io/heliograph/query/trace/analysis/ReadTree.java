@@ -2,7 +2,7 @@ package io.heliograph.query.trace.analysis;
 
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.trace.shard.Traces;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.StoredTree;
 import io.heliograph.tracestore.span.TraceId;

@@ -1,7 +1,7 @@
 package io.heliograph.query.trace.analysis;
 
 import io.heliograph.query.call.Call;
-import io.heliograph.query.trace.shard.Traces;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.paging.TopRows;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Listing;

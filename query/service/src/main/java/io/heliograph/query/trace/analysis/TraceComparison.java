@@ -4,7 +4,7 @@ import io.heliograph.api.v1.CompareTracesResponse;
 import io.heliograph.api.v1.TraceCohort;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.trace.shard.Traces;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.StoredTree;

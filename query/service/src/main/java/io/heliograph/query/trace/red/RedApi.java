@@ -13,7 +13,7 @@ import io.heliograph.api.v1.ServiceCalls;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.trace.shard.Traces;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Dependency;
 import io.heliograph.tracestore.catalogue.Listing;

@@ -1,0 +1,171 @@
+package io.heliograph.query.records;
+
+import io.heliograph.logindex.LogTail;
+import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.logindex.search.BatchBuilder;
+import io.heliograph.logindex.search.FoundRecord;
+import io.heliograph.query.call.Budgets;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.shard.Partial;
+import io.heliograph.query.shard.Partials;
+import io.heliograph.query.shard.ShardCall;
+import io.heliograph.query.shard.ShardFeed;
+import io.heliograph.query.shard.ShardMethod;
+import io.heliograph.query.shard.ShardStream;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A live tail of all shards. Each shard runs its own {@link LogTail}, and their batches are
+ * interleaved as they arrive. After a lost connection a shard resumes after the last batch that was
+ * returned, so no record is repeated. Confined to the reading thread.
+ */
+public final class RecordTail implements AutoCloseable {
+
+  /**
+   * Bounds how long a shard takes to report its position, and to notice that the tail has ended.
+   */
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  /**
+   * @param cursor of the shard's index; empty to start now
+   * @param isResumed whether the records since the cursor are a backlog, which is not dropped
+   */
+  record Follow(Filter filter, int capacity, String cursor, boolean isResumed) {}
+
+  /**
+   * @param cursor of the shard's index, after the records
+   */
+  record Progress(LogTail.Arrived arrived, String cursor) {}
+
+  /** Also validates the filter. */
+  private static final ShardCall<Filter, String> POSITION =
+      ShardCall.of(
+              "logs.tail.position",
+              Filter.class,
+              String.class,
+              (shard, call, filter) -> shard.logs().tail(call.tenant(), filter, 1).cursor())
+          .light();
+
+  private static final ShardStream<Follow, Progress> FOLLOW =
+      ShardStream.of("logs.tail", Follow.class, Progress.class, RecordTail::follow);
+
+  static final List<ShardMethod> SHARD_METHODS = List.of(POSITION, FOLLOW);
+
+  private final TailCursor cursor;
+  private final ShardFeed<Progress> feed;
+
+  /** The warnings about shards that were missing at the last poll. */
+  private List<String> missing = List.of();
+
+  private RecordTail(TailCursor cursor, ShardFeed<Progress> feed) {
+    this.cursor = cursor;
+    this.feed = feed;
+  }
+
+  /** See {@link Logs#tail}. */
+  static RecordTail open(
+      Shards shards, Call call, Filter filter, String resumeCursor, int capacity) {
+    Partials<String> now = shards.all(call, POSITION, filter);
+    TailCursor cursor = resumeCursor.isEmpty() ? new TailCursor() : TailCursor.parse(resumeCursor);
+    Set<Integer> starting = new HashSet<>();
+    if (resumeCursor.isEmpty()) {
+      now.missing().forEach(shard -> cursor.put(shard, ""));
+      for (Partial<String> position : now.list()) {
+        cursor.put(position.shard(), position.value());
+        starting.add(position.shard());
+      }
+    }
+    return new RecordTail(
+        cursor,
+        shards.subscribe(
+            call.tenant(),
+            FOLLOW,
+            shard -> new Follow(filter, capacity, cursor.of(shard), !starting.remove(shard))));
+  }
+
+  private static void follow(
+      LocalShard shard, Call call, Follow request, ShardStream.Sink<Progress> sink)
+      throws InterruptedException {
+    LogTail tail = shard.logs().tail(call.tenant(), request.filter, request.capacity);
+    if (request.cursor.isEmpty()) {
+      String warning =
+          "the tail skipped the records that shard %d received before it became available"
+              .formatted(shard.number());
+      sink.send(
+          new Progress(new LogTail.Arrived(LogBatch.EMPTY, 0, List.of(warning)), tail.cursor()));
+    } else if (request.isResumed) {
+      tail.resume(request.cursor);
+    } else {
+      tail.startAt(request.cursor);
+    }
+    Budgets budgets = shard.shared(Budgets.class);
+    while (!sink.isCancelled()) {
+      String before = tail.cursor();
+      LogTail.Arrived arrived;
+      try (SearchBudget budget = budgets.begin(sink::isCancelled)) {
+        arrived = tail.next(POLL, budget);
+      }
+      if (!arrived.isEmpty() || !tail.cursor().equals(before)) {
+        sink.send(new Progress(shifted(arrived, shard.number()), tail.cursor()));
+      }
+    }
+  }
+
+  private static LogTail.Arrived shifted(LogTail.Arrived arrived, int shard) {
+    if (shard == 0) {
+      return arrived;
+    }
+    List<FoundRecord> records =
+        BatchBuilder.records(arrived.batch()).stream()
+            .map(record -> record.shifted(shard))
+            .toList();
+    return new LogTail.Arrived(BatchBuilder.batch(records), arrived.dropped(), arrived.warnings());
+  }
+
+  /**
+   * Waits up to {@code timeout} for the next batch of any shard. A shard that becomes unavailable
+   * is reported once, as a warning.
+   */
+  public LogTail.Arrived next(Duration timeout) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    do {
+      Optional<Partial<Progress>> next = feed.poll(Duration.ofNanos(deadline - System.nanoTime()));
+      if (next.isPresent()) {
+        Progress progress = next.get().value();
+        cursor.put(next.get().shard(), progress.cursor);
+        if (!progress.arrived.isEmpty()) {
+          return progress.arrived;
+        }
+      }
+      List<String> newlyMissing = newlyMissing();
+      if (!newlyMissing.isEmpty()) {
+        return new LogTail.Arrived(LogBatch.EMPTY, 0, newlyMissing);
+      }
+    } while (deadline - System.nanoTime() > 0);
+    return LogTail.Arrived.NOTHING;
+  }
+
+  private List<String> newlyMissing() {
+    List<String> before = missing;
+    missing = feed.warnings();
+    return missing.stream().filter(warning -> !before.contains(warning)).toList();
+  }
+
+  /** Returns the position after all returned and dropped records. Opaque and URL-safe. */
+  public String cursor() {
+    return cursor.toString();
+  }
+
+  @Override
+  public void close() {
+    feed.close();
+  }
+}

@@ -1,0 +1,196 @@
+package io.heliograph.query.records.line;
+
+import io.heliograph.logindex.record.BodiesOfType;
+import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logql.page.LabelColumn;
+import io.heliograph.logql.page.LinePage;
+import io.heliograph.logql.page.LinePosition;
+import io.heliograph.logql.page.LineTest;
+import io.heliograph.logql.page.StoredLabels;
+import io.heliograph.regex.Requirement;
+import io.heliograph.storage.aggregate.GroupNumbers;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.TimeRange;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A record page as a page of lines. Confined to one thread at a time. */
+final class RecordLinePage implements LinePage {
+
+  /**
+   * Lines are tested one by one if fewer rows remain than the entry count divided by this value.
+   */
+  private static final int SPARSE_DIVISOR = 4;
+
+  /** The caches and buffers that one worker reuses for all its pages. */
+  static final class Decoders {
+    private final RecordLabels labels = new RecordLabels();
+    private final BodyText texts = new BodyText();
+    private final Map<Requirement, MapPrefilter> prefilters = new HashMap<>();
+  }
+
+  private final RecordPage page;
+  private final int partition;
+  private final TimeRange timeBounds;
+  private final Decoders decoders;
+  private final LabelColumns columns;
+
+  private long @Nullable [] times;
+  private @Nullable Bodies strings;
+  private @Nullable Bodies maps;
+
+  /** The bodies of one type. The entry of each row is decoded on first use. */
+  private static final class Bodies {
+    final BodiesOfType all;
+    final BytesColumn column;
+    private int @Nullable [] entries;
+
+    Bodies(BodiesOfType all) {
+      this.all = all;
+      this.column = all.column();
+    }
+
+    int entry(int row) {
+      if (entries == null) {
+        entries = all.entriesByRow();
+      }
+      return entries[row];
+    }
+  }
+
+  /**
+   * @param partition the log partition that the records came from
+   * @param timeBounds contains the times of all records
+   */
+  RecordLinePage(RecordPage page, int partition, TimeRange timeBounds, Decoders decoders) {
+    this.page = page;
+    this.partition = partition;
+    this.timeBounds = timeBounds;
+    this.decoders = decoders;
+    this.columns = new LabelColumns(page, decoders.labels);
+  }
+
+  @Override
+  public TimeRange timeBounds() {
+    return timeBounds;
+  }
+
+  @Override
+  public long[] times() {
+    if (times == null) {
+      times = page.orderTimes().toArray();
+    }
+    return times;
+  }
+
+  @Override
+  public LinePosition position(int row) {
+    return new LinePosition(times()[row], partition, page.offset(row), page.index(row));
+  }
+
+  @Override
+  public LabelColumn streamLabel(String name) {
+    return columns.stream(name);
+  }
+
+  @Override
+  public LabelColumn metadataLabel(String name) {
+    return columns.metadata(name);
+  }
+
+  @Override
+  public void splitByAllLabels(GroupNumbers groups) {
+    columns.splitByAll(groups);
+  }
+
+  @Override
+  public StoredLabels labels(int row) {
+    return new StoredLabels(decoders.labels.stream(page, row), decoders.labels.own(page, row));
+  }
+
+  private Bodies strings() {
+    if (strings == null) {
+      strings = new Bodies(page.stringBodies());
+    }
+    return strings;
+  }
+
+  private Bodies maps() {
+    if (maps == null) {
+      maps = new Bodies(page.mapBodies());
+    }
+    return maps;
+  }
+
+  /** The line of a row whose body is not a string. */
+  private ByteOutput render(int row) {
+    int entry = maps().entry(row);
+    BytesColumn column = maps().column;
+    return entry == BodiesOfType.NONE
+        ? decoders.texts.render(page, row)
+        : decoders.texts.renderMap(column.dataOf(entry), column.start(entry), column.length(entry));
+  }
+
+  @Override
+  public void readLine(int row, LineSink sink) {
+    BytesColumn column = strings().column;
+    int entry = strings().entry(row);
+    if (entry == BodiesOfType.NONE) {
+      ByteOutput line = render(row);
+      sink.line(line.array(), 0, line.length());
+    } else {
+      sink.line(column.dataOf(entry), column.start(entry), column.end(entry));
+    }
+  }
+
+  @Override
+  public int lineSizeBytes(int row) {
+    int entry = strings().entry(row);
+    return entry == BodiesOfType.NONE ? render(row).length() : strings().column.length(entry);
+  }
+
+  @Override
+  public RowSet matchingLines(RowSet among, LineTest test) {
+    RowSet others = RowSet.none(among.size());
+    others.or(strings().all.rows());
+    others.flip();
+    others.and(among);
+    RowSet found = matchingStrings(among, test);
+    if (!others.isEmpty()) {
+      MapPrefilter prefilter =
+          decoders.prefilters.computeIfAbsent(test.requirement(), MapPrefilter::new);
+      found.or(others.where(row -> mayPass(row, prefilter) && passesRendered(row, test)));
+    }
+    return found;
+  }
+
+  private RowSet matchingStrings(RowSet among, LineTest test) {
+    Bodies bodies = strings();
+    BytesColumn column = bodies.column;
+    if (among.count() < column.entryCount() / SPARSE_DIVISOR) {
+      return among.where(row -> {
+        int entry = bodies.entry(row);
+        return entry != BodiesOfType.NONE
+            && test.line().matches(column.dataOf(entry), column.start(entry), column.end(entry));
+      });
+    }
+    RowSet found = bodies.all.rowsOf(test.column().apply(column));
+    found.and(among);
+    return found;
+  }
+
+  private boolean mayPass(int row, MapPrefilter prefilter) {
+    int entry = maps().entry(row);
+    BytesColumn column = maps().column;
+    return entry == BodiesOfType.NONE
+        || prefilter.mayMatch(column.dataOf(entry), column.start(entry), column.end(entry));
+  }
+
+  private boolean passesRendered(int row, LineTest test) {
+    ByteOutput line = render(row);
+    return test.line().matches(line.array(), 0, line.length());
+  }
+}

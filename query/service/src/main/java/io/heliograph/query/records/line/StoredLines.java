@@ -1,0 +1,114 @@
+package io.heliograph.query.records.line;
+
+import io.heliograph.logindex.LogIndex;
+import io.heliograph.logindex.LogScan;
+import io.heliograph.logindex.LogSearch.Order;
+import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.result.Aggregated;
+import io.heliograph.logindex.result.ResultStatistics;
+import io.heliograph.logindex.search.PageMatcher;
+import io.heliograph.logindex.search.RecordPredicate;
+import io.heliograph.logindex.search.RecordsInOrder;
+import io.heliograph.logql.page.LineAccumulator;
+import io.heliograph.logql.pipeline.LineSelector;
+import io.heliograph.logql.pipeline.LogLine;
+import io.heliograph.logql.pipeline.LogSource;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.LocalShard;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** One shard's log index as a source of lines. Serves one read, on its thread. */
+public final class StoredLines implements LogSource {
+
+  private final LogIndex index;
+  private final int shard;
+  private final Call call;
+  private final RecordLabels labels = new RecordLabels();
+  private final BodyText texts = new BodyText();
+  private Supplier<List<String>> warnings = List::of;
+
+  public StoredLines(LocalShard shard, Call call) {
+    this.index = shard.logs();
+    this.shard = shard.number();
+    this.call = call;
+  }
+
+  /** Warnings about missing data so far, a sentence each. */
+  public List<String> warnings() {
+    return warnings.get();
+  }
+
+  @Override
+  public void read(Request request, Supplier<LineSelector> selectors, Sink sink) {
+    TimeRange range = new TimeRange(request.startUnixNanos(), request.endUnixNanos());
+    LogScan scan =
+        new LogScan(
+            range,
+            LineFilters.of(index, call, range).of(request),
+            request.isNewestFirst() ? Order.NEWEST_FIRST : Order.OLDEST_FIRST);
+    LinePredicate linePredicate = new LinePredicate(selectors);
+    Optional<PageMatcher> search = search(request);
+    RecordPredicate selection =
+        (page, rows, budget) -> {
+          budget.reading(page.rowCount());
+          search.ifPresent(matcher -> rows.and(matcher.match(page, budget)));
+          linePredicate.retain(page, rows, budget);
+        };
+    RecordsInOrder.Visitor visitor =
+        new RecordsInOrder.Visitor() {
+          @Override
+          public void begin(Supplier<ResultStatistics> statistics) {
+            warnings = () -> statistics.get().warnings();
+          }
+
+          @Override
+          public boolean record(RecordPage page, int row) {
+            return emitLine(page, row, sink);
+          }
+        };
+    var _ = index.scan(call.tenant(), scan, selection, call.budget(), visitor);
+  }
+
+  /** The index uses a scan's filter only to skip pages, so searches are also applied to rows. */
+  private static Optional<PageMatcher> search(Request request) {
+    List<Filter> searches = LineFilters.searches(request.matchers());
+    return searches.isEmpty()
+        ? Optional.empty()
+        : Optional.of(PageMatcher.of(new Filter.And(searches)));
+  }
+
+  private boolean emitLine(RecordPage page, int row, Sink sink) {
+    ByteOutput text = texts.render(page, row);
+    return sink.accept(
+        new LogLine(
+            page.orderTimes().at(row),
+            text.array(),
+            0,
+            text.length(),
+            labels.stream(page, row),
+            labels.own(page, row)));
+  }
+
+  @Override
+  public <A extends LineAccumulator<A>> A aggregate(Request request, Supplier<A> accumulators) {
+    TimeRange range = new TimeRange(request.startUnixNanos(), request.endUnixNanos());
+    LineFilters filters = LineFilters.of(index, call, range);
+    Optional<PageMatcher> search = search(request);
+    Aggregated<RecordAccumulator<A>> result =
+        index.aggregate(
+            call.tenant(),
+            range,
+            filters.of(request),
+            call.budget(),
+            () ->
+                new RecordAccumulator<>(
+                    accumulators.get(), shard, search, filters::areTalliesByLabel, call.budget()));
+    warnings = result.statistics()::warnings;
+    return result.merged().lines();
+  }
+}

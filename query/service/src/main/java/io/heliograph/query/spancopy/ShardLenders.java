@@ -1,0 +1,193 @@
+package io.heliograph.query.spancopy;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallShards;
+import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.shard.ShardCall;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.shard.Period;
+import io.heliograph.storage.shard.Periods;
+import io.heliograph.storage.shard.ShardMap;
+import io.heliograph.tracestore.TraceStore;
+import io.heliograph.tracestore.lending.Lenders;
+import io.heliograph.tracestore.lending.LentExtents;
+import io.heliograph.tracestore.lending.Loan;
+import io.heliograph.tracestore.span.TraceId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
+
+/** Borrows spans from the other homes of traces, for one read on one shard. Thread-safe. */
+public final class ShardLenders implements Lenders {
+
+  private final Shards shards;
+  private final ShardMap map;
+  private final Call call;
+  private final Call borrowing;
+  private final Optional<LogEnds> pinned;
+
+  /** The shards that are not queried: this one, and those that the cursor does not list. */
+  private final Set<Integer> skipped = new HashSet<>();
+
+  private ShardLenders(Shards shards, ShardMap map, Call call, Optional<LogEnds> pinned) {
+    this.shards = shards;
+    this.map = map;
+    this.call = call;
+    this.borrowing = pinned.isPresent() ? onAnyReplica(call) : call;
+    this.pinned = pinned;
+    pinned.ifPresent(ends -> {
+      skipped.addAll(map.numbers());
+      ends.positions().forEach(end -> skipped.remove(end.partition()));
+    });
+    skipped.add(borrower());
+  }
+
+  /**
+   * Every replica lends the same spans of pinned frames. So a strong read needs no further wait,
+   * and the choice of replicas must not keep the call's result out of the cache.
+   */
+  private static Call onAnyReplica(Call call) {
+    CallShards.Policy policy =
+        call.shards().policy().needsAll() ? CallShards.Policy.COMPLETE : CallShards.Policy.PARTIAL;
+    return new Call(call.tenant(), call.budget(), false, new CallShards(policy.nested()));
+  }
+
+  /** This server's store, for a read of traces by ID, which may be in any shard. */
+  public static TraceStore forLookups(Shards shards, Call call) {
+    TraceStore store = shards.local().traces();
+    if (!shards.isSingle() && !call.shards().policy().isStrong()) {
+      // A stale map may name no other shard, and then no remote call adds this warning.
+      shards.directory().lagWarning().ifPresent(call.shards()::warn);
+    }
+    return shards.isSingle()
+        ? store
+        : store.borrowingFrom(new ShardLenders(shards, shards.map(), call, Optional.empty()));
+  }
+
+  /** A shard's store, for a read that runs on every shard and needs whole traces. */
+  public static TraceStore forScans(LocalShard shard, Call call) {
+    return forScans(shard, call, Optional.empty());
+  }
+
+  /**
+   * @param pinned the frames that the read sees, by shard; empty for all
+   */
+  public static TraceStore forScans(LocalShard shard, Call call, Optional<LogEnds> pinned) {
+    ShardMap map = shard.shards().map();
+    return !isLending(map, call)
+        ? shard.traces()
+        : shard.traces().borrowingFrom(new ShardLenders(shard.shards(), map, call, pinned));
+  }
+
+  /**
+   * Pins the frames for a scan of whole traces; empty if nothing is lent. The homes of a trace then
+   * agree on its spans and on which of them counts it, even while spans arrive.
+   */
+  public static Optional<LogEnds> pin(Shards shards, Call call) {
+    return isLending(shards.map(), call)
+        ? Optional.of(LendingCalls.applied(shards, call))
+        : Optional.empty();
+  }
+
+  private static boolean isLending(ShardMap map, Call call) {
+    return !map.spans().isSingle() && ShardMap.isRouted(call.tenant());
+  }
+
+  @Override
+  public int borrower() {
+    return shards.local().number();
+  }
+
+  @Override
+  public Optional<LogEnds> pinned() {
+    return LendingCalls.ownFrames(shards.local(), pinned);
+  }
+
+  @Override
+  public List<Loan> borrow(Collection<TraceId> traceIds) {
+    ListMultimap<Integer, TraceId> byLender = ArrayListMultimap.create();
+    traceIds.forEach(traceId -> homes(traceId).forEach(home -> byLender.put(home, traceId)));
+    return request(
+        available(byLender.keySet()),
+        LendingCalls.SPANS,
+        lender -> new LendingCalls.Spans(byLender.get(lender), pinned));
+  }
+
+  private List<Integer> homes(TraceId traceId) {
+    return map.homesOfTrace(call.tenant(), traceId.high(), traceId.low());
+  }
+
+  @Override
+  public List<String> gapWarnings(TraceId traceId, TimeRange range) {
+    return LendingCalls.gapWarnings(shards, call, available(homes(traceId)), range);
+  }
+
+  @Override
+  public Object placement() {
+    return map.spans();
+  }
+
+  @Override
+  public List<LentExtents> extents(IntToLongFunction fromOffset, long rowsMax) {
+    List<Integer> lenders = available(partners(map.spans(), borrower()));
+    return request(
+        lenders,
+        LendingCalls.EXTENTS,
+        lender ->
+            new LendingCalls.Extents(
+                borrower(),
+                map.spans(),
+                fromOffset.applyAsLong(lender),
+                rowsMax / lenders.size(),
+                pinned));
+  }
+
+  /**
+   * The shards that are a home of some key of which {@code shard} is a home too. With the jump
+   * hash, a key in a longer list of shards has either its index in the shorter list, or an index
+   * beyond that list.
+   */
+  static Set<Integer> partners(Periods periods, int shard) {
+    Set<Integer> partners = new TreeSet<>();
+    for (Period own : periods.all()) {
+      int index = own.shards().indexOf(shard);
+      if (index < 0) {
+        continue;
+      }
+      for (Period period : periods.all()) {
+        List<Integer> other = period.shards();
+        if (index >= other.size()) {
+          partners.addAll(other);
+        } else {
+          partners.add(other.get(index));
+          partners.addAll(other.subList(Math.min(own.shards().size(), other.size()), other.size()));
+        }
+      }
+    }
+    partners.remove(shard);
+    return partners;
+  }
+
+  private List<Integer> available(Collection<Integer> lenders) {
+    return lenders.stream().filter(lender -> !skipped.contains(lender)).sorted().toList();
+  }
+
+  private <Q, R> List<R> request(
+      List<Integer> lenders, ShardCall<Q, R> method, IntFunction<Q> request) {
+    if (lenders.isEmpty()) {
+      return List.of();
+    }
+    List<R> lent = shards.on(borrowing, lenders, method, request).values();
+    borrowing.shards().report().missing().forEach(call.shards()::missing);
+    return lent;
+  }
+}

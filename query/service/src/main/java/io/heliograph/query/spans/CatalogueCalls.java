@@ -1,0 +1,80 @@
+package io.heliograph.query.spans;
+
+import io.heliograph.query.shard.ShardCall;
+import io.heliograph.query.shard.codec.ShardCodecs;
+import io.heliograph.storage.count.AttributeKey;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.view.StorageTotals;
+import io.heliograph.tracestore.catalogue.AttributeValueCount;
+import io.heliograph.tracestore.catalogue.AttributeValueRequest;
+import io.heliograph.tracestore.catalogue.Listing;
+import io.heliograph.tracestore.catalogue.RedRequest;
+import io.heliograph.tracestore.catalogue.RedSums;
+import io.heliograph.tracestore.catalogue.ServiceCount;
+import io.heliograph.tracestore.red.StepSums;
+
+/** The per-shard calls that list and sum spans. None of them needs whole traces. */
+final class CatalogueCalls {
+
+  record Services(Listing<ServiceCount> listing) {}
+
+  record KeyRequest(TimeRange range, Filter filter) {}
+
+  record Keys(Listing<AttributeKey> listing) {}
+
+  record Values(Listing<AttributeValueCount> listing) {}
+
+  record Sum(RedRequest request) {}
+
+  record Holdings() {}
+
+  private static final ShardCodecs CODECS =
+      ShardCodecs.DEFAULT.with(StepSums.class, StepSums::encode, StepSums::decode);
+
+  static final ShardCall<TimeRange, Services> SERVICES =
+      ShardCall.of(
+          "traces.services",
+          TimeRange.class,
+          Services.class,
+          (shard, call, range) ->
+              new Services(shard.traces().services(call.tenant(), range, call.budget())));
+
+  static final ShardCall<KeyRequest, Keys> KEYS =
+      ShardCall.of(
+          "traces.attributeKeys",
+          KeyRequest.class,
+          Keys.class,
+          (shard, call, request) ->
+              new Keys(
+                  shard
+                      .traces()
+                      .attributeKeys(
+                          call.tenant(), request.range(), request.filter(), call.budget())));
+
+  static final ShardCall<AttributeValueRequest, Values> VALUES =
+      ShardCall.of(
+          "traces.attributeValues",
+          AttributeValueRequest.class,
+          Values.class,
+          (shard, call, request) ->
+              new Values(shard.traces().attributeValues(call.tenant(), request, call.budget())));
+
+  static final ShardCall<Sum, RedSums> SUMS =
+      ShardCall.of(
+          "traces.sums",
+          Sum.class,
+          RedSums.class,
+          CODECS,
+          (shard, call, sum) -> shard.traces().sums(call.tenant(), sum.request(), call.budget()));
+
+  static final ShardCall<Holdings, StorageTotals> HOLDINGS =
+      ShardCall.of(
+              "traces.holdings",
+              Holdings.class,
+              StorageTotals.class,
+              (shard, call, _) -> shard.traces().storageTotals(call.tenant()))
+          .light();
+
+  private CatalogueCalls() {}
+}

@@ -1,0 +1,166 @@
+package io.heliograph.query.spans;
+
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.Precondition;
+import io.heliograph.query.call.StoreWaits;
+import io.heliograph.query.shard.Partials;
+import io.heliograph.query.shard.ShardMethod;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.query.spancopy.LendingCalls;
+import io.heliograph.query.spancopy.ShardLenders;
+import io.heliograph.storage.count.AttributeKey;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.view.StorageTotals;
+import io.heliograph.tracestore.TraceStore;
+import io.heliograph.tracestore.catalogue.AttributeKeys;
+import io.heliograph.tracestore.catalogue.AttributeValueCount;
+import io.heliograph.tracestore.catalogue.AttributeValueRequest;
+import io.heliograph.tracestore.catalogue.AttributeValues;
+import io.heliograph.tracestore.catalogue.Listing;
+import io.heliograph.tracestore.catalogue.RedCatalogue;
+import io.heliograph.tracestore.catalogue.ServiceCount;
+import io.heliograph.tracestore.catalogue.Services;
+import io.heliograph.tracestore.read.ReadOutcome;
+import io.heliograph.tracestore.read.StoredTree;
+import io.heliograph.tracestore.read.TraceParts;
+import io.heliograph.tracestore.read.TraceRead;
+import io.heliograph.tracestore.search.TraceSearch;
+import io.heliograph.tracestore.search.TraceSearchResult;
+import io.heliograph.tracestore.span.SpanId;
+import io.heliograph.tracestore.span.TraceId;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Reads the spans of all shards, with the results that one {@link TraceStore} with all those spans
+ * would give. Methods are documented there. Thread-safe.
+ *
+ * <p>A trace that is read by ID is assembled on this server, from the pages that its homes lend.
+ * Every other read runs on each shard, and limits apply after the merge.
+ */
+public final class Traces {
+
+  /** The parts that run on shards. */
+  public static final List<ShardMethod> SHARD_METHODS =
+      List.of(
+          SearchCalls.SEARCH,
+          SearchCalls.SLOWEST,
+          CatalogueCalls.SERVICES,
+          CatalogueCalls.KEYS,
+          CatalogueCalls.VALUES,
+          CatalogueCalls.SUMS,
+          CatalogueCalls.HOLDINGS);
+
+  private final Shards shards;
+
+  public Traces(Shards shards) {
+    this.shards = shards;
+  }
+
+  public TraceRead trace(Call call, TraceId traceId, TraceParts parts) {
+    return byId(call).trace(call.tenant(), traceId, call.budget(), parts);
+  }
+
+  public TraceRead spans(Call call, TraceId traceId, Set<SpanId> spanIds, TraceParts parts) {
+    return byId(call).spans(call.tenant(), traceId, spanIds, call.budget(), parts);
+  }
+
+  public TraceRead skeleton(
+      Call call, TraceId traceId, boolean withSpanIds, Consumer<ByteBuffer> parts) {
+    return byId(call).skeleton(call.tenant(), traceId, withSpanIds, call.budget(), parts);
+  }
+
+  public ReadOutcome trees(Call call, List<TraceId> traceIds, Consumer<StoredTree> visitor) {
+    return byId(call).trees(call.tenant(), traceIds, call.budget(), visitor);
+  }
+
+  private TraceStore byId(Call call) {
+    return ShardLenders.forLookups(shards, call);
+  }
+
+  /**
+   * @param search its matcher is {@link TraceMatcher#ALL} or a {@link SpansetSearch}
+   */
+  public TraceSearchResult search(Call call, TraceSearch search) {
+    return SearchCalls.search(shards, call, search);
+  }
+
+  /** Waits until this server has the frames that the cursor of a search pins. */
+  public Precondition ofCursor(String cursor) {
+    return new StoreWaits(shards.local().traces().searchable()).ofCursor(cursor);
+  }
+
+  public TraceSearchResult slowest(Call call, TimeRange range, Filter filter, int limit) {
+    return SearchCalls.slowest(shards, call, range, filter, limit);
+  }
+
+  public Listing<ServiceCount> services(Call call, TimeRange range) {
+    return merge(
+        call,
+        shards.all(call, CatalogueCalls.SERVICES, range),
+        CatalogueCalls.Services::listing,
+        Services::merge);
+  }
+
+  public Listing<AttributeKey> attributeKeys(Call call, TimeRange range, Filter filter) {
+    return merge(
+        call,
+        shards.all(call, CatalogueCalls.KEYS, new CatalogueCalls.KeyRequest(range, filter)),
+        CatalogueCalls.Keys::listing,
+        keys -> AttributeKeys.merge(keys, call.budget()));
+  }
+
+  /** The most frequent values of a field, in that order. */
+  public Listing<AttributeValueCount> attributeValues(Call call, AttributeValueRequest request) {
+    return AttributeValues.top(
+        merge(
+            call,
+            shards.all(call, CatalogueCalls.VALUES, request),
+            CatalogueCalls.Values::listing,
+            AttributeValues::merge),
+        request.limit());
+  }
+
+  private static <R, T> Listing<T> merge(
+      Call call,
+      Partials<R> partials,
+      Function<R, Listing<T>> listing,
+      Function<Stream<T>, List<T>> merge) {
+    List<Listing<T>> all = partials.values().stream().map(listing).toList();
+    return new Listing<>(
+        all.size() == 1
+            ? all.getFirst().entries()
+            : merge.apply(all.stream().flatMap(one -> one.entries().stream())),
+        ReadOutcome.merge(all.stream().map(Listing::outcome), call.budget()));
+  }
+
+  /** Queries the rate, errors and duration of operations, services and calls between services. */
+  public RedCatalogue red(Call call) {
+    return new RedCatalogue(
+        request -> shards.all(call, CatalogueCalls.SUMS, new CatalogueCalls.Sum(request)).values(),
+        !shards.isSingle(),
+        call.budget());
+  }
+
+  public StorageTotals storageTotals(Call call) {
+    return shards
+        .all(call, CatalogueCalls.HOLDINGS, new CatalogueCalls.Holdings())
+        .values()
+        .stream()
+        .reduce(StorageTotals.NONE, StorageTotals::plus);
+  }
+
+  /** Warnings for all ingest log gaps of the shards that a read of a trace by ID consults. */
+  public List<String> gapWarnings(Call call, TraceId traceId) {
+    Set<Integer> numbers =
+        new TreeSet<>(shards.map().homesOfTrace(call.tenant(), traceId.high(), traceId.low()));
+    numbers.add(shards.local().number());
+    return LendingCalls.gapWarnings(shards, call, numbers, TimeRange.ALL);
+  }
+}
