@@ -2,8 +2,10 @@ package io.heliograph.server;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -12,7 +14,10 @@ import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.heliograph.query.call.GatewayApi;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -389,9 +394,33 @@ class ArchitectureTest {
             .because("stores and log work on bytes"));
   }
 
+  /** At each depth, a package counts together with its subpackages. */
   @Test
-  void packages_have_no_cycles() {
-    check(slices().matching("io.heliograph.(**)").should().beFreeOfCycles());
+  void packages_have_no_cycles_at_any_depth() {
+    int deepest = classes.stream().mapToInt(type -> path(type).size()).max().orElseThrow();
+    for (int depth = 1; depth <= deepest; depth++) {
+      check(slices().assignedFrom(new PackagesAtDepth(depth)).should().beFreeOfCycles());
+    }
+  }
+
+  private record PackagesAtDepth(int depth) implements SliceAssignment {
+
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      return type.getPackageName().startsWith("io.heliograph.")
+          ? SliceIdentifier.of(path(type).stream().limit(depth).collect(joining(".")))
+          : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "packages at depth " + depth;
+    }
+  }
+
+  /** The parts of a class's package name after {@code io.heliograph}. */
+  private static List<String> path(JavaClass type) {
+    return Splitter.on('.').splitToStream(type.getPackageName()).skip(2).toList();
   }
 
   private static void forbid(
