@@ -24,7 +24,16 @@ class DocumentationLinksTest {
   void everyLink_leadsToAFileAndHeadingThatExist() throws IOException {
     List<Path> pages = new ArrayList<>();
     for (String directory :
-        List.of("", "docs", "docs/adr", "docs/format", "bench", "bench/results", "clients", "ui")) {
+        List.of(
+            "",
+            "docs",
+            "docs/adr",
+            "docs/format",
+            "docs/internals",
+            "bench",
+            "bench/results",
+            "clients",
+            "ui")) {
       pages.addAll(pagesIn(directory));
     }
     List<String> broken = new ArrayList<>();
