@@ -1,10 +1,10 @@
-import { loadavg } from "node:os";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { FixtureServer } from "../test/fixture/server";
 import { FixtureStore } from "../test/fixture/store";
 import { DIST, openBrowser, type OpenBrowser } from "../test/support/browser";
 import { measureWaterfall, type WaterfallTimes } from "../test/support/measure";
+import { idleLoad } from "./idle";
 import { writeResults } from "./results";
 import { figuresOf, TARGETS, type Figure } from "./targets";
 import { generateTrace } from "./traceGenerator";
@@ -21,7 +21,7 @@ let server: FixtureServer;
 let browser: OpenBrowser;
 let page: Page;
 let small: string;
-const load = loadavg()[0];
+const load = await idleLoad();
 const ids = new Map<number, string>();
 const results: { spanCount: number; figures: Figure[] }[] = [];
 

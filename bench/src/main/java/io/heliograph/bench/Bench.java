@@ -10,13 +10,10 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     subcommands = {
       MicroCommand.class,
-      ReceiveCommand.class,
       IngestCommand.class,
-      LanesCommand.class,
       HistoryCommand.class,
       KafkaCommand.class,
       ShardsCommand.class,
-      AccessCommand.class,
       StartCommand.class,
       WarmUpCommand.class,
       SeriesCommand.class,
@@ -33,7 +30,8 @@ import picocli.CommandLine.Command;
       GaugesCommand.class,
       PatternsBenchCommand.class,
       RootCauseBenchCommand.class,
-      AllCommand.class
+      AllCommand.class,
+      ReadmeCommand.class
     })
 public final class Bench {
 

@@ -4,20 +4,18 @@ import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.DataSetSize;
 import io.heliograph.bench.data.Otlpload;
 import io.heliograph.bench.process.DirectoryTree;
+import io.heliograph.bench.process.IdleMachine;
 import io.heliograph.bench.process.ServerCommandLine;
+import io.heliograph.bench.result.ReadmeTable;
 import io.heliograph.bench.result.Result;
 import io.heliograph.bench.result.ResultFiles;
 import io.heliograph.bench.result.RunEnvironment;
 import io.heliograph.bench.result.Section;
-import io.heliograph.ingestlog.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -45,7 +43,8 @@ final class BenchOptions {
   @Option(
       names = "--results",
       paramLabel = "DIR",
-      description = "where results are written (bench/results)")
+      description =
+          "where results are written (bench/results; bench/target/results for a quick or partial run, or with --no-wait)")
   private @Nullable Path results;
 
   @Option(
@@ -65,6 +64,11 @@ final class BenchOptions {
       description = "use the built-in generator even if otlpload is available")
   private boolean isBuiltIn;
 
+  @Option(names = "--no-wait", description = "start even if the machine is busy")
+  private boolean skipsWait;
+
+  private boolean isPartial;
+
   boolean isQuick() {
     return isQuick;
   }
@@ -73,7 +77,7 @@ final class BenchOptions {
     return seed;
   }
 
-  private static Path root() {
+  static Path root() {
     return Path.of(System.getProperty("heliograph.root", "."));
   }
 
@@ -125,6 +129,8 @@ final class BenchOptions {
 
   /** Generates a data set of the given size, even in a quick run. */
   DataSet dataSetOf(DataSetSize size) throws IOException, InterruptedException {
+    // Wait before the timestamps are fixed, or a long wait would make the data old.
+    awaitIdleMachine();
     Optional<Path> otlpload = isBuiltIn ? Optional.empty() : Otlpload.find(root());
     if (otlpload.isEmpty() && !isBuiltIn) {
       System.err.println("skipped: no otlpload with Go; the built-in generator makes the data");
@@ -132,24 +138,39 @@ final class BenchOptions {
     return DataSet.make(workDirectory("data"), size, seed, otlpload);
   }
 
-  /** Captures the environment of a run that starts now. */
+  /** Waits until the machine is idle, and captures the environment of a run that starts then. */
   RunEnvironment runEnvironment(String data) throws IOException, InterruptedException {
+    awaitIdleMachine();
     List<String> arguments =
         command == null ? List.of() : command.root().commandLine().getParseResult().originalArgs();
     return RunEnvironment.now("./heliograph bench " + String.join(" ", arguments), data);
   }
 
-  /** Returns a result's name. A partial result's name includes the measured signals. */
-  static String resultName(String command, List<Signal> signals) {
-    Set<Signal> measured = EnumSet.copyOf(signals);
-    return measured.size() == Signal.values().length
-        ? command
-        : measured.stream()
-            .map(DataSet::nameOf)
-            .collect(Collectors.joining("-", command + "-", ""));
+  private void awaitIdleMachine() throws IOException, InterruptedException {
+    if (!isQuick && !skipsWait) {
+      IdleMachine.await();
+    }
   }
 
-  /** Writes a result's two files and prints the Markdown. */
+  /**
+   * Marks the run as covering only part of a benchmark, so that it replaces no published result.
+   */
+  void markPartial() {
+    isPartial = true;
+  }
+
+  /**
+   * Writes each signal's section as the result NAME-SIGNAL. A run of one signal and a run of all
+   * therefore replace the same files.
+   */
+  void writeEach(String name, String title, RunEnvironment runEnvironment, List<Section> signals)
+      throws IOException {
+    for (Section signal : signals) {
+      write(name + "-" + signal.title(), title, runEnvironment, List.of(signal));
+    }
+  }
+
+  /** Writes a result's two files, prints the Markdown, and updates the README's table. */
   void write(String name, String title, RunEnvironment runEnvironment, List<Section> sections)
       throws IOException {
     String shownTitle = isQuick ? title + " (quick: not to be quoted)" : title;
@@ -157,14 +178,16 @@ final class BenchOptions {
     ResultFiles.write(result, results());
     System.out.println(ResultFiles.markdown(result));
     System.err.println("written: " + results().resolve(name + ".md"));
-  }
-
-  /** Writes a chart to the results directory. */
-  void writePicture(String fileName, String svg) throws IOException {
-    Files.writeString(Files.createDirectories(results()).resolve(fileName), svg);
+    if (results().equals(root().resolve(ReadmeTable.RESULTS))) {
+      ReadmeTable.update(root());
+    }
   }
 
   private Path results() {
-    return results == null ? root().resolve("bench/results") : results;
+    if (results != null) {
+      return results;
+    }
+    return root()
+        .resolve(isQuick || skipsWait || isPartial ? "bench/target/results" : ReadmeTable.RESULTS);
   }
 }

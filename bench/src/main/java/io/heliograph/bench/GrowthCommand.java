@@ -3,12 +3,8 @@ package io.heliograph.bench;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.RequestItemCount;
 import io.heliograph.bench.growth.GrowthBench;
-import io.heliograph.bench.result.Figure;
-import io.heliograph.bench.result.GrowthChart;
 import io.heliograph.bench.result.RunEnvironment;
-import io.heliograph.bench.result.Section;
 import io.heliograph.ingestlog.Signal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -55,7 +51,7 @@ final class GrowthCommand implements Callable<Integer> {
       names = "--signal",
       paramLabel = "S",
       split = ",",
-      description = "traces, logs, metrics (all); a subset writes separate result files")
+      description = "traces, logs, metrics (all)")
   private List<Signal> signals = List.of(Signal.values());
 
   @Option(
@@ -77,12 +73,8 @@ final class GrowthCommand implements Callable<Integer> {
             options.workDirectory("growth"),
             sizes(),
             options.isQuick() ? QUICK_READS : READS);
-    List<Section> sections = new ArrayList<>(bench.run(signals));
-    String name = BenchOptions.resultName("growth", signals);
-    String chart = name + ".svg";
-    options.writePicture(chart, chart(sections));
-    sections.add(new Section("Chart", List.of(), List.of("![Growth](" + chart + ")")));
-    options.write(name, "How cost grows with the number of items", runEnvironment, sections);
+    options.writeEach(
+        "growth", "How cost grows with the number of items", runEnvironment, bench.run(signals));
     return 0;
   }
 
@@ -91,24 +83,5 @@ final class GrowthCommand implements Callable<Integer> {
       return options.isQuick() ? QUICK_ITEMS : ITEMS;
     }
     return items.stream().sorted().distinct().toList();
-  }
-
-  /** Charts the figures whose limits matter, omitting medians and the counts of missing data. */
-  private static String chart(List<Section> sections) {
-    List<Section> drawn =
-        sections.stream()
-            .map(section ->
-                new Section(
-                    section.title(),
-                    section.figures().stream().filter(GrowthCommand::isDrawn).toList(),
-                    List.of()))
-            .toList();
-    return GrowthChart.svg(drawn, subject -> RequestItemCount.parse(subject).items());
-  }
-
-  private static boolean isDrawn(Figure figure) {
-    return !figure.measure().endsWith(" p50")
-        && !figure.unit().equals("reads")
-        && !figure.unit().equals("items");
   }
 }

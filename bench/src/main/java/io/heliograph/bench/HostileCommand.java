@@ -27,7 +27,7 @@ final class HostileCommand implements Callable<Integer> {
       names = "--signal",
       paramLabel = "S",
       split = ",",
-      description = "traces, logs, metrics (all); a subset writes separate result files")
+      description = "traces, logs, metrics (all)")
   private List<Signal> signals = List.of(Signal.values());
 
   @Option(
@@ -48,11 +48,8 @@ final class HostileCommand implements Callable<Integer> {
             options.workDirectory("hostile"),
             new HostileBench.Options(
                 queries, options.isQuick() ? QUICK_PHASE : PHASE, options.seed()));
-    options.write(
-        BenchOptions.resultName("hostile", signals),
-        "Ingest under hostile queries",
-        runEnvironment,
-        bench.run(signals));
+    options.writeEach(
+        "hostile", "Ingest under hostile queries", runEnvironment, bench.run(signals));
     return 0;
   }
 }

@@ -44,7 +44,7 @@ final class IngestCommand implements Callable<Integer> {
       names = "--signal",
       paramLabel = "S",
       split = ",",
-      description = "traces, logs, metrics (all); a subset writes separate result files")
+      description = "traces, logs, metrics (all)")
   private List<Signal> signals = List.of(Signal.values());
 
   @Option(names = "--http", description = "send to Heliograph over HTTP instead of gRPC")
@@ -93,11 +93,7 @@ final class IngestCommand implements Callable<Integer> {
     RunEnvironment runEnvironment = options.runEnvironment(data.origin());
     IngestBench bench =
         new IngestBench(BenchOptions.server(), data, options.workDirectory("ingest"), ingest);
-    options.write(
-        BenchOptions.resultName("ingest", signals),
-        "Ingest and reads, end to end",
-        runEnvironment,
-        bench.run(signals));
+    options.writeEach("ingest", "Ingest and reads, end to end", runEnvironment, bench.run(signals));
   }
 
   private void measureWarmCost(IngestOptions ingest, int items)
@@ -111,8 +107,8 @@ final class IngestCommand implements Callable<Integer> {
             options.workDirectory("ingest"),
             ingest,
             options.isQuick() ? QUICK_ROUND : ROUND);
-    options.write(
-        BenchOptions.resultName("ingest-" + items + "-items", signals),
+    options.writeEach(
+        "ingest-" + items + "-items",
         "Requests of " + items + " items, warm",
         runEnvironment,
         bench.run(data, signals));

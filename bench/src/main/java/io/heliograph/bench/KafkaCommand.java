@@ -13,7 +13,6 @@ import io.heliograph.ingestlog.Signal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,28 +43,27 @@ final class KafkaCommand implements Callable<Integer> {
 
   @Option(
       names = "--partition-only",
-      description =
-          "measure only one partition, in under three minutes; writes separate result files")
+      description = "measure only one partition, in under three minutes")
   private boolean isPartitionOnly;
 
   @Override
   public Integer call() throws Exception {
     DataSet data = options.dataSet(ROUND);
     RunEnvironment runEnvironment = options.runEnvironment(data.origin());
-    List<Section> sections = new ArrayList<>();
     try (Brokers brokers = Brokers.start(options.workDirectory("kafka-brokers"))) {
       if (!isPartitionOnly) {
-        sections.addAll(servers(brokers).run(data, signals));
+        options.write(
+            "kafka", "A server on Kafka", runEnvironment, servers(brokers).run(data, signals));
       }
       // Last, when the brokers' JVM is warm.
       RequestFile traces = data.open(Signal.TRACES);
       Path work = options.workDirectory("kafka-partition");
       Duration length = options.isQuick() ? QUICK_PARTITION : PARTITION;
       Section limit = new PartitionLimitBench(brokers, traces, work, length.dividedBy(2)).run();
-      sections.addAll(0, List.of(new PartitionBench(brokers, traces, work, length).run(), limit));
+      Section partition = new PartitionBench(brokers, traces, work, length).run();
+      options.write(
+          "kafka-partition", "Kafka as the log", runEnvironment, List.of(partition, limit));
     }
-    String name = isPartitionOnly ? "kafka-partition" : BenchOptions.resultName("kafka", signals);
-    options.write(name, "Kafka as the log", runEnvironment, sections);
     return 0;
   }
 

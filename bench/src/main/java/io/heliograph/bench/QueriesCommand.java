@@ -75,17 +75,21 @@ final class QueriesCommand implements Callable<Integer> {
     RunEnvironment runEnvironment =
         options.runEnvironment("otlpload, seed " + options.seed() + ", scale " + scaleText);
     QueryRace queries = new QueryRace(BenchOptions.server(), options.otlpload(), race);
-    List<Section> sections = new ArrayList<>();
-    for (Signal signal : signals) {
-      String name =
-          "queries-" + DataSet.nameOf(signal) + "-x" + scaleText + "-seed" + options.seed();
-      sections.addAll(
-          queries.run(
-              signal, reusesData ? options.keptDirectory(name) : options.workDirectory(name)));
+    if (!only.isEmpty()) {
+      options.markPartial();
     }
-    String result =
-        BenchOptions.resultName("queries", signals) + (scale == 1 ? "" : "-x" + scaleText);
-    options.write(result, "Queries against the peers", runEnvironment, sections);
+    for (Signal signal : signals) {
+      String name = "queries-" + DataSet.nameOf(signal);
+      String data = name + "-x" + scaleText + "-seed" + options.seed();
+      List<Section> sections =
+          queries.run(
+              signal, reusesData ? options.keptDirectory(data) : options.workDirectory(data));
+      options.write(
+          scale == 1 ? name : name + "-x" + scaleText,
+          "Queries against the peers",
+          runEnvironment,
+          sections);
+    }
     return 0;
   }
 }

@@ -3,8 +3,8 @@
  * freshness, and read latency.
  *
  * <p>Start with {@link io.heliograph.bench.ingest.IngestBench}. {@link
- * io.heliograph.bench.ingest.WarmCostBench} and {@link io.heliograph.bench.ingest.AccessBench}
- * compare servers that receive load in turn. Confined to one thread.
+ * io.heliograph.bench.ingest.WarmCostBench} measures small requests in warm servers. Confined to
+ * one thread.
  */
 @NullMarked
 package io.heliograph.bench.ingest;

@@ -5,16 +5,17 @@ import static java.util.Objects.requireNonNull;
 import com.sun.management.OperatingSystemMXBean;
 import io.heliograph.bench.data.TelemetryGenerator;
 import io.heliograph.bench.process.DirectoryTree;
-import io.heliograph.bench.receive.ReceiveServer;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.file.FileIngestLog;
+import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.ingestlog.file.PayloadCompression;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -98,7 +99,17 @@ public class IngestLogBenchmark {
   public void open() throws IOException {
     payload = payload(requestBytes);
     directory = Files.createTempDirectory("ingest-log-benchmark");
-    log = ReceiveServer.openLog(directory, compression);
+    FileIngestLogConfig preset = FileIngestLogConfig.DEFAULT;
+    FileIngestLogConfig config =
+        new FileIngestLogConfig(
+            preset.segmentBytes(),
+            preset.budgetBytes(),
+            preset.freeBytesReserve(),
+            preset.groupBytesMax(),
+            compression,
+            preset.retryAfter(),
+            preset.retryIntervalMax());
+    log = FileIngestLog.open(config, directory, 0, new SecureRandom(), System::nanoTime);
   }
 
   /** Returns concatenated requests, like a collector's batch. */

@@ -18,7 +18,7 @@ public record Result(
   public Result {
     requireNonNull(name, "name");
     requireNonNull(title, "title");
-    requireNonNull(runEnvironment, "circumstances");
+    requireNonNull(runEnvironment, "runEnvironment");
     sections = List.copyOf(sections);
   }
 }

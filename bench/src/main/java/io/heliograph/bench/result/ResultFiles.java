@@ -2,12 +2,18 @@ package io.heliograph.bench.result;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
-/** Writes a result as NAME.md and NAME.json. */
+/** Stores a result as NAME.md and NAME.json. */
 public final class ResultFiles {
 
   private ResultFiles() {}
@@ -17,6 +23,31 @@ public final class ResultFiles {
     Files.createDirectories(directory);
     Files.writeString(directory.resolve(result.name() + ".md"), markdown(result));
     Files.writeString(directory.resolve(result.name() + ".json"), json(result));
+  }
+
+  /** Reads NAME.json, which has neither the title nor the notes. */
+  static Result read(String name, Path directory) throws IOException {
+    JsonNode json = new ObjectMapper().readTree(directory.resolve(name + ".json").toFile());
+    List<RunEnvironment.Fact> facts =
+        json.required("circumstances").properties().stream()
+            .map(fact -> new RunEnvironment.Fact(fact.getKey(), fact.getValue().asText()))
+            .toList();
+    Map<String, List<Figure>> figures = new LinkedHashMap<>();
+    for (JsonNode figure : json.required("figures")) {
+      figures
+          .computeIfAbsent(figure.required("section").asText(), section -> new ArrayList<>())
+          .add(
+              new Figure(
+                  figure.required("subject").asText(),
+                  figure.required("measure").asText(),
+                  figure.required("value").asDouble(Double.NaN),
+                  figure.required("error").asDouble(),
+                  figure.required("unit").asText(),
+                  figure.required("target").asText()));
+    }
+    List<Section> sections = new ArrayList<>();
+    figures.forEach((title, list) -> sections.add(new Section(title, list, List.of())));
+    return new Result(name, name, new RunEnvironment(facts), sections);
   }
 
   /** Formats a result as Markdown. */

@@ -51,6 +51,15 @@ public record RunEnvironment(List<Fact> facts) {
     return new RunEnvironment(facts);
   }
 
+  /** Returns a fact's value, or "unknown". */
+  String fact(String name) {
+    return facts.stream()
+        .filter(fact -> fact.name().equals(name))
+        .map(Fact::value)
+        .findFirst()
+        .orElse("unknown");
+  }
+
   private static String memory() {
     return ProcFile.bytes("/proc/meminfo", "MemTotal").stream()
         .mapToObj(bytes -> bytes / MIB + " MiB")
@@ -58,13 +67,16 @@ public record RunEnvironment(List<Fact> facts) {
         .orElse("unknown");
   }
 
-  /** Returns the commit, marked as dirty if the clone has changes outside bench/results. */
+  /**
+   * Returns the commit, marked as dirty if the clone has changes outside the results and the
+   * README.
+   */
   private static String commit() throws IOException, InterruptedException {
     if (!Files.exists(root().resolve(".git"))) {
       return "unknown";
     }
     String commit = git("rev-parse", "--short=12", "HEAD");
-    String changes = git("status", "--porcelain", "--", ".", ":!bench/results");
+    String changes = git("status", "--porcelain", "--", ".", ":!bench/results", ":!README.md");
     return commit + (changes.isEmpty() ? "" : "-dirty");
   }
 
