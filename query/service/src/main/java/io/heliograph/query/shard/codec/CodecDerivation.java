@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the codec of one type and of all types that it contains. Confined to one thread. */
@@ -23,11 +22,11 @@ final class CodecDerivation {
 
   private record Key(Class<?> type, List<ShardCodec<Object>> arguments) {}
 
-  private final Map<Class<?>, Function<CodecDerivation, ShardCodec<?>>> custom;
+  private final Map<Class<?>, ShardCodecs.Custom> custom;
   private final Map<Key, ShardCodec<Object>> finished = new HashMap<>();
   private final Map<Key, ShardCodec<Object>> forwarding = new HashMap<>();
 
-  CodecDerivation(Map<Class<?>, Function<CodecDerivation, ShardCodec<?>>> custom) {
+  CodecDerivation(Map<Class<?>, ShardCodecs.Custom> custom) {
     this.custom = custom;
   }
 
@@ -55,7 +54,7 @@ final class CodecDerivation {
   private ShardCodec<?> derive(Class<?> type, List<ShardCodec<Object>> arguments) {
     Optional<ShardCodec<?>> known =
         Optional.ofNullable(custom.get(type))
-            .<ShardCodec<?>>map(factory -> factory.apply(this))
+            .<ShardCodec<?>>map(added -> added.factory().apply(this))
             .or(() -> ValueCodecs.of(type))
             .or(() -> ContainerCodecs.of(type, arguments));
     if (known.isPresent()) {

@@ -5,6 +5,7 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CorruptBytesException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -19,10 +20,15 @@ public final class ShardCodecs {
 
   public static final ShardCodecs DEFAULT = new ShardCodecs(Map.of());
 
-  private final Map<Class<?>, Function<CodecDerivation, ShardCodec<?>>> custom;
+  /**
+   * @param sent the type that is sent in its place, or the type itself if it has its own encoding
+   */
+  record Custom(Class<?> sent, Function<CodecDerivation, ShardCodec<?>> factory) {}
+
+  private final Map<Class<?>, Custom> custom;
   private final Map<Class<?>, ShardCodec<?>> derived = new ConcurrentHashMap<>();
 
-  private ShardCodecs(Map<Class<?>, Function<CodecDerivation, ShardCodec<?>>> custom) {
+  private ShardCodecs(Map<Class<?>, Custom> custom) {
     this.custom = custom;
   }
 
@@ -32,22 +38,32 @@ public final class ShardCodecs {
    */
   public <T> ShardCodecs with(
       Class<T> type, BiConsumer<T, ByteOutput> writer, Function<ByteInput, T> reader) {
-    return and(new ShardCodecs(Map.of(type, _ -> new ShardCodec<>(writer, reader).delimited())));
+    Custom own = new Custom(type, _ -> new ShardCodec<>(writer, reader).delimited());
+    return and(new ShardCodecs(Map.of(type, own)));
   }
 
   /** Adds a type that is sent as another type. */
   public <T, W> ShardCodecs via(
       Class<T> type, Class<W> sent, Function<T, W> to, Function<W, T> from) {
-    return and(new ShardCodecs(Map.of(type, derivation -> derivation.of(sent).map(to, from))));
+    Custom mapped = new Custom(sent, derivation -> derivation.of(sent).map(to, from));
+    return and(new ShardCodecs(Map.of(type, mapped)));
   }
 
   /** Adds the types of {@code other}, which take precedence. */
   public ShardCodecs and(ShardCodecs other) {
     return new ShardCodecs(
-        ImmutableMap.<Class<?>, Function<CodecDerivation, ShardCodec<?>>>builder()
+        ImmutableMap.<Class<?>, Custom>builder()
             .putAll(custom)
             .putAll(other.custom)
             .buildKeepingLast());
+  }
+
+  /**
+   * Returns the type that is sent for one added with {@link #via}, the type itself for one added
+   * with {@link #with}, and empty for any other.
+   */
+  public Optional<Class<?>> sentAs(Class<?> type) {
+    return Optional.ofNullable(custom.get(type)).map(Custom::sent);
   }
 
   /**

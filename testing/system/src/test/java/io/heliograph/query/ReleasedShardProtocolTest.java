@@ -1,0 +1,62 @@
+package io.heliograph.query;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.query.shard.ShardCall;
+import io.heliograph.query.shard.ShardMethod;
+import io.heliograph.query.shard.ShardRound;
+import io.heliograph.query.shard.ShardSession;
+import io.heliograph.query.shard.ShardStream;
+import io.heliograph.query.shard.codec.ShardCodecs;
+import io.heliograph.query.shard.transport.Roster;
+import io.heliograph.query.shard.transport.ShardProtocol;
+import io.heliograph.query.shard.transport.ShardRequest;
+import io.heliograph.query.shard.transport.ShardResponse;
+import io.heliograph.testkit.release.Releases;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** During a rolling upgrade, servers of a release and of these sources call each other. */
+class ReleasedShardProtocolTest {
+
+  @Test
+  void every_released_method_sends_compatible_types() throws IOException {
+    WireSchema present = schema();
+    for (Path file : Releases.files("shard-protocol.txt", present.text().getBytes(UTF_8))) {
+      assertThat(WireCompatibility.problems(WireSchema.parse(Files.readString(file)), present))
+          .as("changes that break a rolling upgrade from %s", Releases.of(file))
+          .isEmpty();
+    }
+  }
+
+  static List<ShardMethod> methods() {
+    return ShardQueries.methods();
+  }
+
+  private static WireSchema schema() {
+    WireSchemaBuilder schema = new WireSchemaBuilder();
+    ShardCodecs plain = ShardCodecs.DEFAULT;
+    String call = ShardProtocol.CALL.getFullMethodName();
+    String roster = ShardProtocol.ROSTER.getFullMethodName();
+    schema.method(call, "grpc", ShardRequest.class, ShardResponse.class, plain);
+    schema.method(roster, "grpc", Roster.class, Roster.class, plain);
+    for (ShardMethod method : methods()) {
+      ShardMethod.Signature<?, ?> wire = method.signature();
+      schema.method(wire.name(), kind(method), wire.request(), wire.result(), wire.codecs());
+    }
+    return schema.build();
+  }
+
+  private static String kind(ShardMethod method) {
+    return switch (method) {
+      case ShardCall<?, ?> _ -> "call";
+      case ShardSession<?, ?, ?> _ -> "session";
+      case ShardRound<?, ?, ?> _ -> "round";
+      case ShardStream<?, ?> _ -> "stream";
+    };
+  }
+}
