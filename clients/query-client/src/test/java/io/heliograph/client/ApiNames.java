@@ -10,12 +10,15 @@ import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Every name of an API that is defined in {@code .proto} files, with all that a program's generated
  * code and its JSON depend on.
  */
 final class ApiNames {
+
+  private static final Pattern UNDERSCORE = Pattern.compile("_(.)");
 
   private final SortedMap<String, String> names = new TreeMap<>();
 
@@ -63,8 +66,7 @@ final class ApiNames {
                 ? ", one of " + message.getOneofDecl(field.getOneofIndex()).getName()
                 : "";
     return "field %d, %s %s%s, in JSON %s"
-        .formatted(
-            field.getNumber(), word(field.getLabel().name()), type, among, field.getJsonName());
+        .formatted(field.getNumber(), word(field.getLabel().name()), type, among, jsonName(field));
   }
 
   /** Omits the prefix that all constants share. */
@@ -92,5 +94,14 @@ final class ApiNames {
                   method.getServerStreaming() ? "stream of " : "",
                   method.getOutputType().substring(1)));
     }
+  }
+
+  /** The descriptors in generated code omit the default name; those that protoc writes have it. */
+  private static String jsonName(FieldDescriptorProto field) {
+    return field.hasJsonName()
+        ? field.getJsonName()
+        : UNDERSCORE
+            .matcher(field.getName())
+            .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT));
   }
 }
