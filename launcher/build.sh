@@ -107,7 +107,7 @@ maven() {
 maven_passed="heliograph: Maven has succeeded"
 
 maven_has_passed() {
-  [ "$(tail -n 1 "$1")" = "$maven_passed" ]
+  [ -n "$1" ] && [ "$(tail -n 1 "$1")" = "$maven_passed" ]
 }
 
 # Prints build progress, derived from Maven's output.

@@ -67,3 +67,18 @@ changes_on_a_branch() (
   changed_files
 )
 prints "committed, modified and new files count as changed" "committed pom.xml untracked" changes_on_a_branch
+
+modules_of_workflow() {
+  sed -n 's/^ *part: \[\(.*\)]$/\1/p' "$repository/.github/workflows/ci.yml" | tr -d , | xargs -n 1 |
+    while read -r part; do modules_of_part "$part"; done | sort
+}
+
+prints "the workflow's parts test every module once" "$(all_modules | sort | xargs)" modules_of_workflow
+
+# The commits that fetch-conformance.sh downloads but CONTRIBUTING.md does not list.
+unlisted_commits() {
+  sed -n 's/^fetch \([^ ]*\) \(.......\).*/\1,.*| \2 |/p' "$repository/testing/fetch-conformance.sh" |
+    while read -r row; do grep -q "$row" "$repository/CONTRIBUTING.md" || echo "$row"; done
+}
+
+prints "the conformance suites are fetched at the documented commits" "" unlisted_commits

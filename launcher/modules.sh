@@ -26,6 +26,16 @@ modules_named() {
   done
 }
 
+# The modules of a part of "heliograph test --part". Every module is in exactly one part.
+modules_of_part() {
+  case $1 in
+    modules) java_modules | grep -vx testing/system ;;
+    system) echo testing/system ;;
+    ui) echo ui ;;
+    tools) echo launcher ;;
+  esac
+}
+
 # Files that differ from the point where this branch left its upstream (or main), including
 # uncommitted and new ones.
 changed_files() {

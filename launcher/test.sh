@@ -2,13 +2,14 @@
 
 test_usage() {
   cat <<'END'
-Usage: heliograph test [--quick | MODULE...] [--third-party DIR] [--seed HEX] [--coverage]
-                       [--allowed-skips FILE] [--long]
+Usage: heliograph test [--quick | --part PART | MODULE...] [--third-party DIR] [--seed HEX]
+                       [--coverage] [--allowed-skips FILE] [--long]
 
 Without a module, builds and tests everything: Java, packages, clients and the UI.
 
   MODULE             lint and all tests of a module, such as promql, query/gateway, ui or launcher
   --quick            lint and unit tests of the modules changed on this branch, and their dependents
+  --part PART        a part of all tests, for parallel jobs: modules, system, ui or tools
   --third-party DIR  other projects' conformance suites (CONTRIBUTING.md); skipped without it
   --seed HEX         another seed for randomized tests than the fixed default
   --coverage         write reports to MODULE/target/site/jacoco and ui/test-output/coverage
@@ -20,6 +21,7 @@ END
 read_test_options() {
   selected=
   quick=
+  part=
   third_party=
   allowed_skips=
   maven_options=
@@ -30,6 +32,14 @@ read_test_options() {
   while [ $# -gt 0 ]; do
     case $1 in
       --quick) quick=yes ;;
+      --part)
+        part=${2:-}
+        case $part in
+          modules | system | ui | tools) ;;
+          *) fail "--part: '$part' (expected: modules, system, ui or tools)" ;;
+        esac
+        shift
+        ;;
       --coverage) maven_options="$maven_options -Pcoverage" ui_options=--coverage ;;
       --third-party)
         [ -d "${2:-}" ] || fail "--third-party: '${2:-}' is not a directory"
@@ -60,6 +70,8 @@ read_test_options() {
     shift
   done
   [ -z "$quick" ] || [ -z "$selected" ] || fail "--quick selects modules itself; omit it or the modules"
+  [ -z "$part" ] || [ -z "$quick$selected" ] || fail "--part cannot be combined with --quick or modules"
+  [ -z "$part" ] || selected=$(modules_of_part "$part" | xargs)
 }
 
 run_test() {
@@ -87,7 +99,13 @@ run_test() {
     selected=$(printf '%s\n' "$changed" | owning_modules | with_dependents | xargs)
     say "changed modules and their dependents: ${selected:-none}"
   fi
-  if [ -n "$quick$selected" ]; then test_selected; else test_everything; fi
+  if [ "$part" = tools ]; then
+    test_tools
+  elif [ -n "$quick$selected" ]; then
+    test_selected
+  else
+    test_everything
+  fi
   print_times
   repeat_java_failures
   set -- "$stamps/test.txt" "$root"/*/target/*-reports/TEST-*.xml \
@@ -121,6 +139,21 @@ test_everything() {
   timed "the UI's browser tests" run_ui_tests --only=browser
   count_ui_reports
   stop_test_server
+}
+
+# The stages of test_everything that belong to neither a Java module nor the UI. The clients and the
+# packages both build proto here, so they cannot run in parallel.
+test_tools() {
+  timed "the launcher" test_launcher
+  start_test_server
+  start_clients
+  timed "the clients" finish_clients
+  stop_test_server
+  timed "the packages" test_packages
+  timed "the commands in the docs" test_docs
+  sh "$root/testing/lint/lint.sh" >"$stamps/lint.txt" 2>"$stamps/lint-output.txt" &
+  lint=$!
+  timed "the lint" finish_lint
 }
 
 test_selected() {

@@ -4,6 +4,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  # Vulnerabilities are also published while the code does not change.
+  schedule:
+    - cron: "17 5 * * 1"
 
 permissions:
   contents: read
@@ -14,41 +17,36 @@ concurrency:
 
 jobs:
   test:
+    name: test ${{ matrix.part }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [modules, system, ui, tools]
     steps:
       # The tests of released clients read them from the history.
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 22
-          cache: npm
-          cache-dependency-path: ui/package-lock.json
-      - uses: actions/setup-go@v6
-        with:
-          go-version-file: bench/otlpload/go.mod
-          cache-dependency-path: "**/go.sum"
+      - uses: ./.github/actions/setup
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq zsh fish
       - run: ./heliograph doctor
-      - run: ./heliograph test --coverage
+      - run: sh testing/fetch-conformance.sh "$RUNNER_TEMP/third-party"
+      - name: Run the tests
+        run: |
+          cat .ci/allowed-skips.txt .github/allowed-skips.txt >"$RUNNER_TEMP/allowed-skips.txt"
+          ./heliograph test --part ${{ matrix.part }} --coverage \
+            --third-party "$RUNNER_TEMP/third-party" --allowed-skips "$RUNNER_TEMP/allowed-skips.txt"
       - uses: actions/upload-artifact@v4
         if: always()
         with:
-          name: reports
+          name: reports-${{ matrix.part }}
           path: |
             **/target/*-reports/
-            ui/test-output/*.xml
-      - uses: actions/upload-artifact@v4
-        with:
-          name: coverage
-          path: |
             **/target/site/jacoco/
+            target/launcher/times.txt
+            ui/test-output/*.xml
             ui/test-output/coverage/
 
   package:
@@ -56,18 +54,25 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 22
-          cache: npm
-          cache-dependency-path: ui/package-lock.json
+      - uses: ./.github/actions/setup
       - run: ./heliograph package
       - uses: actions/upload-artifact@v4
         with:
           name: packages
           path: dist/
+
+  dependencies:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup
+      # It lists the exact libraries that are shipped, including transitive ones.
+      - name: Extract the bill of materials
+        run: |
+          archive=$(./heliograph package archive --fast)
+          tar -xOf "$archive" --wildcards '*/sbom.cdx.json' >"$RUNNER_TEMP/sbom.cdx.json"
+      - name: Scan for known vulnerabilities
+        run: |
+          go run github.com/google/osv-scanner/v2/cmd/osv-scanner@v2.2.2 scan source \
+            --lockfile "$RUNNER_TEMP/sbom.cdx.json" --lockfile ui/package-lock.json

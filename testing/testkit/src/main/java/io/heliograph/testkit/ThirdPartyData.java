@@ -16,8 +16,9 @@ public final class ThirdPartyData {
   private ThirdPartyData() {}
 
   /**
-   * Resolves {@code path} against that directory. Skips the calling test if none was given, and
-   * fails it if the directory lacks {@code path}.
+   * Resolves {@code path} against that directory. Skips the calling test if none was given, or if a
+   * data set is missing, because some have no public source. Fails it if a conformance suite is
+   * missing.
    */
   public static Path resolve(String path) {
     String directory = System.getProperty(PROPERTY, "");
@@ -26,7 +27,10 @@ public final class ThirdPartyData {
     }
     Path resolved = Path.of(directory, path);
     if (!Files.exists(resolved)) {
-      throw new IllegalStateException(resolved + " is missing; CONTRIBUTING.md names its source");
+      String problem = resolved + " is missing; CONTRIBUTING.md names its source";
+      throw path.startsWith("data/")
+          ? new TestAbortedException(problem)
+          : new IllegalStateException(problem);
     }
     return resolved;
   }
