@@ -176,10 +176,12 @@ record Backend(
     sharding.ifPresent(present -> present.rates().add(limit, buckets));
   }
 
-  /** The part of this server's heartbeats that concerns shards. */
+  /** The part of this server's heartbeats that concerns shards and backups. */
   ShardingReport shardingReport() {
     return new ShardingReport(
-        role == Role.RECEIVER, sharding.map(present -> present.rates().demand()).orElse(Map.of()));
+        role == Role.RECEIVER,
+        sharding.map(present -> present.rates().demand()).orElse(Map.of()),
+        archive.flatMap(ArchiveReport::health));
   }
 
   ConsumerAgents agents() {

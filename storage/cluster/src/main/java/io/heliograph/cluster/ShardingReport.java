@@ -6,6 +6,7 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The fields that versions with shards append to a heartbeat. Older versions ignore them, and the
@@ -15,14 +16,21 @@ import java.util.Map;
  *     serves neither queries nor snapshots
  * @param demand the rate at which each rate-limited tenant sends to this server, by the name of the
  *     limit and then by tenant; empty unless the cluster has shards
+ * @param archive empty if the server writes to no object store, or its version does not report this
  */
-public record ShardingReport(boolean isReceiver, Map<String, Map<String, Long>> demand) {
+public record ShardingReport(
+    boolean isReceiver, Map<String, Map<String, Long>> demand, Optional<ArchiveHealth> archive) {
 
   /** The report of a server that has all stores and no demand. */
   public static final ShardingReport IDLE = new ShardingReport(false, Map.of());
 
   public ShardingReport {
     demand = ImmutableSortedMap.copyOf(Maps.transformValues(demand, ImmutableSortedMap::copyOf));
+  }
+
+  /** The report of a server without an object store. */
+  public ShardingReport(boolean isReceiver, Map<String, Map<String, Long>> demand) {
+    this(isReceiver, demand, Optional.empty());
   }
 
   void encode(ByteOutput out) {
@@ -36,6 +44,8 @@ public record ShardingReport(boolean isReceiver, Map<String, Map<String, Long>> 
         out.varint(perSecond);
       });
     });
+    out.u8(archive.isPresent() ? 1 : 0);
+    archive.ifPresent(health -> health.encode(out));
   }
 
   static ShardingReport decode(ByteInput in) {
@@ -48,6 +58,8 @@ public record ShardingReport(boolean isReceiver, Map<String, Map<String, Long>> 
         tenants.put(in.string(), in.varint());
       }
     }
-    return new ShardingReport(isReceiver, demand);
+    boolean hasArchive = in.remaining() > 0 && in.u8() != 0;
+    return new ShardingReport(
+        isReceiver, demand, hasArchive ? Optional.of(ArchiveHealth.decode(in)) : Optional.empty());
   }
 }

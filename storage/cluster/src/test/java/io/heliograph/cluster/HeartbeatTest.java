@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -47,8 +48,31 @@ class HeartbeatTest {
     Heartbeat beat = old.with(new ShardingReport(true, Map.of("l", Map.of("t", 300L))));
 
     assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(HexFormat.of().formatHex(payload(old)) + "01" + "01016c" + "010174ac02");
+        .isEqualTo(HexFormat.of().formatHex(payload(old)) + "01" + "01016c" + "010174ac02" + "00");
     assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
+  }
+
+  /** Release 77075f8 ends the heartbeat after the demand, and ignores the rest. */
+  @Test
+  void archiveHealth_isAppended() {
+    Heartbeat old = beat("a", Heartbeat.LeaseRequest.RENEW, 9);
+    Heartbeat beat =
+        old.with(
+            new ShardingReport(
+                false, Map.of(), Optional.of(new ArchiveHealth(5, 6, List.of("e")))));
+    IngestFrame frame = beat.toFrame(Instant.EPOCH);
+
+    assertThat(HexFormat.of().formatHex(payload(beat)))
+        .isEqualTo(
+            HexFormat.of().formatHex(payload(old))
+                + "0000"
+                + "01"
+                + "0500000000000000"
+                + "0600000000000000"
+                + "010165");
+    assertThat(Heartbeat.of(frame)).contains(beat);
+    assertThat(Heartbeat.of(frame.withPayload(frame.payload(), 0, payload(old).length + 2)))
+        .contains(old.with(ShardingReport.IDLE));
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.heliograph.api.v1.ShippedLogStatus;
 import io.heliograph.archive.Archive;
 import io.heliograph.archive.ArchiveProgress;
 import io.heliograph.archive.log.LogShipper;
+import io.heliograph.cluster.ArchiveHealth;
 import io.heliograph.objectstore.RequestCounts;
 import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.storage.UnixNanos;
@@ -71,7 +72,7 @@ public final class ArchiveReport {
         ArchiveStatus.newBuilder()
             .setUrl(source.store().url())
             .setIsReadOnly(source.isReadOnly())
-            .setSnapshotUnixNano(progress.newestSnapshot().map(UnixNanos::of).orElse(0L))
+            .setSnapshotUnixNano(snapshotUnixNanos(progress))
             .setObjectCount(progress.objects())
             .setSizeBytes(progress.sizeBytes())
             .setCacheSizeBytes(source.cache().statistics().heldBytes())
@@ -81,12 +82,35 @@ public final class ArchiveReport {
       status.addSignals(signal(signal, units.getOrDefault(signal, ArchiveProgress.Units.NONE)));
     }
     archive.flatMap(Archive::shipper).map(ArchiveReport::log).ifPresent(status::setLog);
-    progress
-        .errors()
-        .forEach((task, reason) ->
-            status.addTroubles(
-                task + ": " + (hidesNames ? "failing; see the server's log" : reason)));
-    return status.build();
+    return status.addAllTroubles(errors(progress)).build();
+  }
+
+  /** The archive's part of the heartbeats; empty if the server only reads. */
+  public Optional<ArchiveHealth> health() {
+    return archive
+        .map(Archive::progress)
+        .map(progress ->
+            new ArchiveHealth(snapshotUnixNanos(progress), logUnixNanos(), errors(progress)));
+  }
+
+  private long logUnixNanos() {
+    return archive
+        .flatMap(Archive::shipper)
+        .map(shipper -> shipper.oldestWaitingUnixNanos().orElse(UnixNanos.of(clock.instant())))
+        .orElse(0L);
+  }
+
+  private static long snapshotUnixNanos(ArchiveProgress progress) {
+    return progress.newestSnapshot().map(UnixNanos::of).orElse(0L);
+  }
+
+  private List<String> errors(ArchiveProgress progress) {
+    return progress.errors().entrySet().stream()
+        .map(error ->
+            error.getKey()
+                + ": "
+                + (hidesNames ? "failing; see the server's log" : error.getValue()))
+        .toList();
   }
 
   private static ArchivedSignal signal(String name, ArchiveProgress.Units units) {

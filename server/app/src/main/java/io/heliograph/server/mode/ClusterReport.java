@@ -1,13 +1,16 @@
 package io.heliograph.server.mode;
 
+import io.heliograph.api.v1.BackupStatus;
 import io.heliograph.api.v1.ClusterServer;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.api.v1.ClusterStore;
 import io.heliograph.api.v1.KafkaReplica;
 import io.heliograph.api.v1.KafkaStatus;
+import io.heliograph.cluster.ArchiveHealth;
 import io.heliograph.cluster.LeaseState;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.ServerReport;
+import io.heliograph.cluster.ShardingReport;
 import io.heliograph.kafkalog.KafkaIngestLog;
 import io.heliograph.kafkalog.TopicState;
 import java.util.List;
@@ -27,7 +30,13 @@ final class ClusterReport {
 
   private static ClusterServer server(Member member, String ownName) {
     ServerReport report = member.report();
-    return ClusterServer.newBuilder()
+    ClusterServer.Builder server = ClusterServer.newBuilder();
+    member
+        .sharding()
+        .flatMap(ShardingReport::archive)
+        .map(ClusterReport::backup)
+        .ifPresent(server::setBackup);
+    return server
         .setName(member.name())
         .setAddress(report.identity().address())
         .setVersion(report.identity().version())
@@ -39,6 +48,14 @@ final class ClusterReport {
         .setLagNanos(report.lag().toNanos())
         .setTrouble(report.failure())
         .addAllStores(report.stores().stream().map(ClusterReport::store).toList())
+        .build();
+  }
+
+  private static BackupStatus backup(ArchiveHealth archive) {
+    return BackupStatus.newBuilder()
+        .setSnapshotUnixNano(archive.snapshotUnixNanos())
+        .setLogUnixNano(archive.logUnixNanos())
+        .addAllErrors(archive.errors())
         .build();
   }
 
