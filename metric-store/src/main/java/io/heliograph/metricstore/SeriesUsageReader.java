@@ -45,6 +45,7 @@ final class SeriesUsageReader implements ReadSource.Places {
   private record Counted(int series, Sum service, Sum metric) {}
 
   private final ReadSession session;
+  private final Filter filter;
   private final Function<OtlpBytes, String> serviceOfResource;
   private final SearchBudget budget;
   private final DistinctSeries distinct;
@@ -63,8 +64,12 @@ final class SeriesUsageReader implements ReadSource.Places {
   private boolean hasPartialOverlap;
 
   SeriesUsageReader(
-      ReadSession session, Function<OtlpBytes, String> serviceOfResource, SearchBudget budget) {
+      ReadSession session,
+      Filter filter,
+      Function<OtlpBytes, String> serviceOfResource,
+      SearchBudget budget) {
     this.session = session;
+    this.filter = filter;
     this.serviceOfResource = serviceOfResource;
     this.budget = budget;
     this.distinct = new DistinctSeries(budget);
@@ -121,7 +126,7 @@ final class SeriesUsageReader implements ReadSource.Places {
     Map<Integer, Sum> ofResources = new HashMap<>();
     Map<Integer, Sum> ofMetrics = new HashMap<>();
     source.forEachSeries(
-        Filter.ALL,
+        filter,
         index,
         series -> {
           Sum service =

@@ -144,8 +144,20 @@ public sealed class StoredMetrics permits MetricStore {
       long endUnixNanos,
       Function<OtlpBytes, String> serviceOfResource,
       SearchBudget budget) {
+    return usage(tenant, Filter.ALL, startUnixNanos, endUnixNanos, serviceOfResource, budget);
+  }
+
+  /** The storage used by the points of the series that match a filter. */
+  public SeriesUsage usage(
+      String tenant,
+      Filter filter,
+      long startUnixNanos,
+      long endUnixNanos,
+      Function<OtlpBytes, String> serviceOfResource,
+      SearchBudget budget) {
     try (ReadSession session = session(tenant, startUnixNanos, endUnixNanos, budget)) {
-      return new SeriesUsageReader(session, serviceOfResource, budget).read(readsOf(tenant));
+      return new SeriesUsageReader(session, filter, serviceOfResource, budget)
+          .read(readsOf(tenant));
     }
   }
 

@@ -28,6 +28,9 @@ public final class SpanSeriesFilter {
 
   private static final Field SCOPE_NAME = Field.intrinsic("scope_name");
 
+  /** Matches all generated series. */
+  public static final Filter GENERATED = Filter.equal(SCOPE_NAME, Value.of(StepMetrics.SCOPE));
+
   private final Predicate<Map<String, Bytes>> matches;
   private final TimeRange range;
 
@@ -62,7 +65,7 @@ public final class SpanSeriesFilter {
             case NODE -> Filter.or(in("client", values), in("server", values));
           });
     });
-    return Filter.and(Filter.equal(SCOPE_NAME, Value.of(StepMetrics.SCOPE)), new Filter.Or(any));
+    return Filter.and(GENERATED, new Filter.Or(any));
   }
 
   private static Filter in(String label, List<Value> values) {

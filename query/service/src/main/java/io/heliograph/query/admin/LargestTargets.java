@@ -7,11 +7,13 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.api.v1.TargetSize;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.SeriesUsage;
+import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CapacityExceededException;
+import io.heliograph.storage.filter.Filter;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.time.Duration;
@@ -22,7 +24,8 @@ import java.util.Map;
 
 /**
  * Finds the targets with the most series on this shard. All series of a target are in one shard, so
- * a large target causes skew. Thread-safe.
+ * a large target causes skew. Span metrics belong to no target: every shard has a part of them.
+ * Thread-safe.
  */
 final class LargestTargets {
 
@@ -58,6 +61,7 @@ final class LargestTargets {
       SeriesUsage usage =
           metrics.usage(
               tenant,
+              new Filter.Not(SpanSeriesFilter.GENERATED),
               newestUnixNanos - RANGE.toNanos(),
               Long.MAX_VALUE,
               resource -> name(resource.array()),

@@ -40,7 +40,8 @@ public final class ShardStatuses {
 
   /** A missing shard is reported in its entry, so the call's own warnings stay empty. */
   static GetStatusResponse of(Shards shards, Call call) {
-    GetStatusResponse own = shards.local().shared(ServerStatus.class).of(call.tenant());
+    ServerStatus server = shards.local().shared(ServerStatus.class);
+    GetStatusResponse own = server.of(call.tenant());
     if (shards.isSingle()) {
       return own;
     }
@@ -54,8 +55,16 @@ public final class ShardStatuses {
             _ -> GetStatusRequest.getDefaultInstance());
     GetStatusResponse.Builder status = own.toBuilder().clearStores();
     for (int shard : map.numbers()) {
-      ShardStatus entry = partials.of(shard).orElseGet(() -> missing(shards, shard, responses));
-      status.addShards(entry.toBuilder().setNumber(shard));
+      ShardStatus.Builder entry =
+          partials.of(shard).orElseGet(() -> missing(shards, shard, responses)).toBuilder();
+      if (shard != 0) {
+        // The replica that responded has marked itself.
+        entry
+            .getClusterBuilder()
+            .getServersBuilderList()
+            .forEach(ClusterServer.Builder::clearIsSelf);
+      }
+      status.addShards(entry.setNumber(shard).setWriteError(server.writeFailure(shard).orElse("")));
     }
     for (StoreStatus store : own.getStoresList()) {
       status.addStores(total(store, partials.values(), periods(map, store.getSignal())));
