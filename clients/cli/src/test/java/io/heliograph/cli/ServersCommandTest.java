@@ -3,13 +3,16 @@ package io.heliograph.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.AdminServiceGrpc;
+import io.heliograph.api.v1.BackupStatus;
 import io.heliograph.api.v1.ClusterServer;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.api.v1.ClusterStore;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.KafkaReplica;
 import io.heliograph.api.v1.KafkaStatus;
+import io.heliograph.api.v1.ShardStatus;
 import io.heliograph.cli.option.ExitStatus;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -103,6 +106,9 @@ class ServersCommandTest {
             a       logs      1099511628274  1099511628264     2 frames  1.5 GB
             b       logs                 70             60  catching up  1.5 GB
             c       logs      1099511627876  1099511627866               1.5 GB
+
+            Backups
+            none: no object store is configured
             """);
     assertThat(console.err()).isEqualTo("b: disk full\n");
   }
@@ -130,6 +136,71 @@ class ServersCommandTest {
 
     assertThat(console.out()).contains("topic heliograph, no response").doesNotContain("BROKER");
     assertThat(console.err()).startsWith("Kafka is unreachable");
+  }
+
+  private static BackupStatus.Builder backup(long ageSeconds) {
+    return BackupStatus.newBuilder()
+        .setSnapshotUnixNano(NOW_UNIX_NANOS - ageSeconds * 1_000_000_000L)
+        .setLogUnixNano(NOW_UNIX_NANOS - ageSeconds * 100_000_000L);
+  }
+
+  private static ShardStatus.Builder shard(int number, BackupStatus.Builder... backups) {
+    ClusterStatus.Builder cluster = cluster();
+    cluster.getServersBuilder(1).clearTrouble();
+    for (int i = 0; i < backups.length; i++) {
+      cluster.getServersBuilder(i).setBackup(backups[i]);
+    }
+    return ShardStatus.newBuilder().setNumber(number).setCluster(cluster);
+  }
+
+  private int run(ShardStatus.Builder... shards) {
+    GetStatusResponse.Builder status =
+        GetStatusResponse.newBuilder().setCluster(shards[0].getCluster());
+    Stream.of(shards).forEach(status::addShards);
+    console.api.answer(AdminServiceGrpc.getGetStatusMethod(), status.build());
+    return console.run("servers");
+  }
+
+  @Test
+  void backups_show_the_newest_snapshot_and_the_errors_of_running_servers() {
+    int status =
+        run(
+            shard(0, backup(4_000), backup(45), backup(1).addErrors("of a silent server")),
+            shard(1, backup(600), backup(4_200).addErrors("snapshot: access denied")),
+            shard(2, backup(30_000)),
+            shard(3, BackupStatus.newBuilder()),
+            shard(4));
+
+    assertThat(status).isZero();
+    assertThat(console.out())
+        .endsWith(
+            """
+            Backups
+            SHARD  NEWEST SNAPSHOT  LOG UPLOADED  OBJECT STORE
+                0  45 s ago         4 s ago       no errors
+                1  10 min ago       60 s ago      errors on b
+                2  8 h ago          50 min ago    no errors
+                3  none             none          no errors
+                4  unknown          unknown       not reported
+            """);
+    assertThat(console.err()).isEqualTo("shard 1: b: object store: snapshot: access denied\n");
+  }
+
+  @Test
+  void unavailable_shard_fails_the_command() {
+    ShardStatus.Builder unavailable =
+        ShardStatus.newBuilder().setNumber(2).setFailure("connection refused");
+
+    assertThat(run(shard(0), shard(1).setWriteError("no such topic"), unavailable))
+        .isEqualTo(ExitStatus.FAILED);
+
+    assertThat(console.out()).containsPattern("2 +unavailable");
+    assertThat(console.err())
+        .isEqualTo(
+            """
+            shard 1 cannot be written, so exports are rejected: no such topic
+            shard 2 is unavailable, so results are incomplete: connection refused
+            """);
   }
 
   @Test

@@ -30,11 +30,17 @@ public record ShardStatusView(GetStatusResponse status) {
     new ClusterView(status.getCluster()).show(page);
   }
 
-  /** The problems of the shards other than 0. The caller must escape the strings. */
+  /**
+   * The shards' problems, except those of the front servers. The caller must escape the strings.
+   */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     for (ShardStatus shard : status.getShardsList()) {
       String name = "shard " + shard.getNumber();
+      if (!shard.getWriteError().isEmpty()) {
+        warnings.add(
+            name + " cannot be written, so exports are rejected: " + shard.getWriteError());
+      }
       if (!shard.getFailure().isEmpty()) {
         warnings.add(name + " is unavailable, so results are incomplete: " + shard.getFailure());
       } else if (shard.getNumber() != 0) {
