@@ -81,7 +81,7 @@ final class StatusReport implements ServerStatus, Readiness {
     if (isShared && disk.isExhausted()) {
       errors.put("disk", diskFull());
     }
-    sharding.flatMap(Sharding::failure).ifPresent(failure -> errors.put("shard map", failure));
+    sharding.map(Sharding::exportErrors).ifPresent(errors::putAll);
     return redacted(errors);
   }
 
@@ -175,6 +175,11 @@ final class StatusReport implements ServerStatus, Readiness {
         .addStores(metrics(tenant))
         .setDocuments(documents(tenant))
         .build();
+  }
+
+  @Override
+  public Optional<String> writeFailure(int shard) {
+    return sharding.flatMap(present -> present.writeFailure(shard));
   }
 
   private String address(ConfigKey key, int port) {

@@ -8,7 +8,6 @@ import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.ChangeShardsRequest;
 import io.heliograph.api.v1.ShardSpec;
 import io.heliograph.cluster.Member;
-import io.heliograph.cluster.Peers;
 import io.heliograph.cluster.ServerReport;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.kafkalog.TopicException;
@@ -27,9 +26,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -40,21 +36,19 @@ final class ShardAdministration {
 
   private static final Logger LOG = LoggerFactory.getLogger(ShardAdministration.class);
 
-  private static final int ADDRESSES_MAX = 16;
   private static final int ADDRESS_LENGTH_MAX = 300;
-
-  /** Each shard that is being checked has a Kafka consumer. */
-  private static final int CONCURRENT_CHECKS_MAX = 32;
 
   private final Settings settings;
   private final Sharding sharding;
   private final Sharding.Dependencies dependencies;
+  private final ShardDiscovery discovery;
   private final DocumentChanges changes;
 
   ShardAdministration(Settings settings, Sharding sharding, DocumentChanges changes) {
     this.settings = settings;
     this.sharding = sharding;
     this.dependencies = sharding.dependencies();
+    this.discovery = new ShardDiscovery(sharding);
     this.changes = changes;
   }
 
@@ -83,6 +77,7 @@ final class ShardAdministration {
     }
   }
 
+  /** A shard's topic and addresses are empty unless the request names them. */
   private List<Shard> requested(ChangeShardsRequest request, Set<Integer> removed) {
     Set<Integer> numbers = new HashSet<>(removed);
     List<Shard> shards = new ArrayList<>();
@@ -91,23 +86,30 @@ final class ShardAdministration {
       checkArgument(
           numbers.add(number), "shard %s is named twice", Integer.toUnsignedString(number));
       checkArgument(
-          spec.getAddressesCount() <= ADDRESSES_MAX,
+          spec.getAddressesCount() <= ShardDiscovery.ADDRESSES_MAX,
           "shard %s has too many addresses (expected: at most %s)",
           number,
-          ADDRESSES_MAX);
-      String topic =
-          spec.getTopic().isEmpty() ? Shard.topicOf(number, frontTopic()) : spec.getTopic();
-      checkArgument(
-          topic.equals(frontTopic()) == (number == 0),
-          "invalid topic of shard %s (expected: %s for shard 0, and for no other)",
-          number,
-          frontTopic());
-      var _ = dependencies.log().topic().config().withTopic(topic);
+          ShardDiscovery.ADDRESSES_MAX);
+      if (!spec.getTopic().isEmpty()) {
+        checkTopic(number, spec.getTopic());
+      }
       List<String> addresses = List.copyOf(spec.getAddressesList());
       shards.add(
-          new Shard(number, topic, addresses.stream().map(ShardAdministration::address).toList()));
+          new Shard(
+              number,
+              spec.getTopic(),
+              addresses.stream().map(ShardAdministration::address).toList()));
     }
     return shards;
+  }
+
+  private void checkTopic(int shard, String topic) {
+    checkArgument(
+        topic.equals(discovery.frontTopic()) == (shard == 0),
+        "invalid topic of shard %s (expected: %s for shard 0, and for no other)",
+        shard,
+        discovery.frontTopic());
+    var _ = dependencies.log().topic().config().withTopic(topic);
   }
 
   private static String address(String text) {
@@ -127,57 +129,62 @@ final class ShardAdministration {
   }
 
   private List<Shard> withReadyServers(List<Shard> shards) throws InterruptedException {
-    try (ExecutorService threads =
-        Executors.newFixedThreadPool(
-            CONCURRENT_CHECKS_MAX, Thread.ofVirtual().name("shard-check-", 0).factory())) {
-      List<Future<Shard>> checks =
-          threads.invokeAll(
-              shards.stream().<Callable<Shard>>map(shard -> () -> withReadyServer(shard)).toList());
-      List<String> errors =
-          checks.stream()
-              .filter(check -> check.state() == Future.State.FAILED)
-              .map(check -> String.valueOf(check.exceptionNow().getMessage()))
-              .toList();
-      if (!errors.isEmpty()) {
-        throw failure(Status.FAILED_PRECONDITION, String.join("; ", errors));
-      }
-      return checks.stream().map(Future::resultNow).toList();
+    List<Future<Shard>> checks = ShardDiscovery.forEach(shards, this::locate);
+    List<String> errors =
+        checks.stream()
+            .filter(check -> check.state() == Future.State.FAILED)
+            .map(check -> String.valueOf(check.exceptionNow().getMessage()))
+            .toList();
+    if (!errors.isEmpty()) {
+      throw failure(Status.FAILED_PRECONDITION, String.join("; ", errors));
     }
+    return checks.stream().map(Future::resultNow).toList();
   }
 
   /**
-   * Heartbeats in the topic prove that the shard's servers consume what this server would write.
+   * Finds the topic with a ready server of the shard. Heartbeats in it prove that the shard's
+   * servers consume what this server would write.
    */
-  private Shard withReadyServer(Shard shard) throws InterruptedException, IOException {
+  private Shard locate(Shard shard) throws InterruptedException, IOException {
     if (shard.number() == 0) {
-      return front();
+      return discovery.front();
     }
-    String advice =
-        "shard %d has no ready server; start one with %s=%d"
-            .formatted(shard.number(), ConfigKey.CLUSTER_SHARD.key(), shard.number());
-    List<ServerReport> servers;
-    try {
-      servers = Peers.of(sharding.topics().heartbeats(shard.topic(), Peers.ROUND));
-    } catch (TopicException e) {
-      throw new IOException(advice + " (" + e.getMessage() + ")", e);
+    List<String> reasons = new ArrayList<>();
+    for (String topic : candidateTopics(shard)) {
+      try {
+        List<ServerReport> servers = discovery.servers(topic);
+        if (!servers.isEmpty() && servers.getFirst().isReady()) {
+          List<String> advertised = ShardDiscovery.addresses(servers.stream());
+          return new Shard(
+              shard.number(), topic, shard.addresses().isEmpty() ? advertised : shard.addresses());
+        }
+        reasons.add(
+            servers.isEmpty() ? "no heartbeat in topic " + topic : servers.getFirst().failure());
+      } catch (TopicException e) {
+        reasons.add(String.valueOf(e.getMessage()));
+      }
     }
-    if (servers.isEmpty() || !servers.getFirst().isReady()) {
-      String reason =
-          servers.isEmpty()
-              ? "no heartbeat in topic " + shard.topic()
-              : servers.getFirst().failure();
-      throw new IOException(advice + " (" + reason + ")");
-    }
-    return shard.addresses().isEmpty()
-        ? new Shard(shard.number(), shard.topic(), addresses(servers.stream()))
-        : shard;
+    throw new IOException(
+        "shard %d has no ready server; start one with %s=%d (%s)"
+            .formatted(
+                shard.number(),
+                ConfigKey.CLUSTER_SHARD.key(),
+                shard.number(),
+                String.join("; ", reasons)));
   }
 
-  private static List<String> addresses(Stream<ServerReport> servers) {
-    return servers
-        .map(server -> server.identity().address())
-        .sorted()
-        .limit(ADDRESSES_MAX)
+  /**
+   * The requested topic. If there is none: the topic in the map, then the default one, which the
+   * shard uses after all servers have moved to a new topic.
+   */
+  private List<String> candidateTopics(Shard shard) {
+    if (!shard.topic().isEmpty()) {
+      return List.of(shard.topic());
+    }
+    return Stream.concat(
+            sharding.map().shard(shard.number()).map(Shard::topic).stream(),
+            Stream.of(Shard.topicOf(shard.number(), discovery.frontTopic())))
+        .distinct()
         .toList();
   }
 
@@ -230,19 +237,9 @@ final class ShardAdministration {
   }
 
   private ShardMap withFrontServers(ShardMap map) {
-    List<Shard> shards = Stream.concat(Stream.of(front()), map.shards().stream().skip(1)).toList();
+    List<Shard> shards =
+        Stream.concat(Stream.of(discovery.front()), map.shards().stream().skip(1)).toList();
     return new ShardMap(map.version(), shards, map.spans(), map.logs(), map.points());
-  }
-
-  private Shard front() {
-    Stream<Member> servers =
-        dependencies.log().membership().members().stream()
-            .filter(member -> member.isRunning() && !member.isReceiver());
-    return new Shard(0, frontTopic(), addresses(servers.map(Member::report)));
-  }
-
-  private String frontTopic() {
-    return dependencies.log().topic().config().topic();
   }
 
   /** Marks the topic as sharded first, so that older servers stop before they reach the map. */

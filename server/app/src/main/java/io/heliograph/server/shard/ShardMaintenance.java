@@ -27,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The lease holder's periodic work in a cluster with shards: it divides the tenants' series and
- * size limits among the shards, and removes expired periods and shards from the map.
+ * The lease holder's periodic work in a cluster with shards: it keeps the addresses in the map
+ * current, removes expired periods and shards from the map, and divides the tenants' series and
+ * size limits among the shards.
  *
  * <p>While a shard is unavailable, the last allowances stay in force. Thread-safe.
  */
@@ -43,6 +44,7 @@ public final class ShardMaintenance implements AutoCloseable {
 
   private final Sharding sharding;
   private final Shards shards;
+  private final ShardAddresses addresses;
   private final DocumentChanges changes;
   private final Settings settings;
   private final MetricStoreConfig metrics;
@@ -55,6 +57,7 @@ public final class ShardMaintenance implements AutoCloseable {
       Settings settings, Sharding sharding, Shards shards, DocumentChanges changes) {
     this.sharding = sharding;
     this.shards = shards;
+    this.addresses = new ShardAddresses(new ShardDiscovery(sharding), shards.directory());
     this.changes = changes;
     this.settings = settings;
     this.metrics = StoreConfigs.metrics(settings);
@@ -93,8 +96,9 @@ public final class ShardMaintenance implements AutoCloseable {
 
   private boolean tryRound(ShardMap map) throws InterruptedException {
     try {
-      removeExpired(map);
-      divideLimits(map);
+      refreshAddresses(map);
+      removeExpired(sharding.map());
+      divideLimits(sharding.map());
       isFailing = false;
     } catch (RuntimeException | ExecutionException e) {
       if (!isFailing && !isClosed) {
@@ -107,6 +111,19 @@ public final class ShardMaintenance implements AutoCloseable {
     return !isFailing;
   }
 
+  private void refreshAddresses(ShardMap map) throws InterruptedException {
+    ShardMap next = addresses.refresh(map);
+    if (replace(map, next)) {
+      next.shards().stream()
+          .filter(shard -> !map.shards().contains(shard))
+          .forEach(shard ->
+              LOG.atInfo()
+                  .addKeyValue("shard", shard.number())
+                  .addKeyValue("addresses", shard.addresses())
+                  .log("updated the addresses in the shard map"));
+    }
+  }
+
   private void removeExpired(ShardMap map) throws InterruptedException {
     long now = sharding.dependencies().storage().guard().limit(nowUnixNanos());
     ShardMap next =
@@ -114,13 +131,18 @@ public final class ShardMaintenance implements AutoCloseable {
             expiry(StoreConfigs.tracesRetention(settings), now),
             expiry(StoreConfigs.logsRetention(settings), now),
             expiry(metrics.retention(), now));
-    if (!next.equals(map)
-        && sharding.failure().isEmpty()
-        && StoredShardMap.write(next, "", changes) instanceof ChangeResult.Done) {
+    if (replace(map, next)) {
       LOG.atInfo()
           .addKeyValue("shards", next.numbers())
           .log("removed expired periods from the shard map");
     }
+  }
+
+  /** Returns whether it wrote the next map. After a conflict, the next round tries again. */
+  private boolean replace(ShardMap map, ShardMap next) throws InterruptedException {
+    return !next.equals(map)
+        && sharding.failure().isEmpty()
+        && StoredShardMap.write(next, "", changes) instanceof ChangeResult.Done;
   }
 
   private static long expiry(Retention retention, long nowUnixNanos) {

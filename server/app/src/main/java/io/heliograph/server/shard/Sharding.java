@@ -13,6 +13,7 @@ import io.heliograph.receiver.routing.ShardRouter;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.shard.Shard;
 import io.heliograph.storage.shard.ShardMap;
 import io.opentelemetry.api.common.AttributeKey;
@@ -21,7 +22,9 @@ import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -30,6 +33,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -137,6 +141,40 @@ public final class Sharding implements AutoCloseable {
   /** Why this server's map cannot be read, if it cannot. */
   public Optional<String> failure() {
     return map.failure();
+  }
+
+  /**
+   * Why this server rejects exports that its own topic would accept, by component; empty if it
+   * accepts them. A topic counts only while its shard receives new data, and only once its writes
+   * have failed, not during backpressure. No error needs an export to end: the topics are probed.
+   */
+  public Map<String, String> exportErrors() {
+    Map<String, String> errors = new LinkedHashMap<>();
+    if (isMapStale()) {
+      errors.put(
+          "shard map",
+          failure().orElse("the document store lags behind Kafka, so data points are rejected"));
+    }
+    ShardMap current = map();
+    long now = UnixNanos.of(dependencies.clock().instant());
+    Stream.of(current.spans(), current.logs(), current.points())
+        .flatMap(periods -> periods.at(now).shards().stream())
+        .filter(shard -> shard != 0)
+        .distinct()
+        .forEach(shard ->
+            writeFailure(shard)
+                .ifPresent(failure -> errors.put("shard " + shard, withAdvice(failure, shard))));
+    return errors;
+  }
+
+  private static String withAdvice(String failure, int shard) {
+    return "%s; check Kafka, or run 'heliograph shards add %d' if the shard has moved to another topic"
+        .formatted(failure, shard);
+  }
+
+  /** Why this server cannot write to a shard of the map; empty if it can. */
+  public Optional<String> writeFailure(int shard) {
+    return map().shard(shard).flatMap(this::writeFailure);
   }
 
   /** A warning for query results if this server's map may lack a shard that has data. */

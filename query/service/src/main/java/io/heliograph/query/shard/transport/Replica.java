@@ -57,6 +57,12 @@ public final class Replica {
     return now != Health.DOWN && now != Health.BEHIND;
   }
 
+  /** Whether the replica responds to probes in time. */
+  public boolean isReachable() {
+    Health now = health;
+    return now == Health.READY || now == Health.BEHIND;
+  }
+
   public void health(Health now) {
     health = now;
   }

@@ -148,6 +148,11 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
   }
 
   @Override
+  public synchronized List<String> advertised(int shard) {
+    return reported.getOrDefault(shard, List.of());
+  }
+
+  @Override
   public ShardMap map() {
     ShardMap own = owner.map();
     ShardMap received = learned;

@@ -27,6 +27,11 @@ public interface ShardDirectory {
   /** The replicas of another shard. Repeated calls return the same objects. */
   List<Replica> replicas(int shard);
 
+  /** The addresses of a shard's running servers, as a ready replica last reported them. */
+  default List<String> advertised(int shard) {
+    return List.of();
+  }
+
   /** Offers a map that came with a request. Shard servers have no other source for it. */
   default void learn(ShardMap map) {}
 

@@ -1,0 +1,147 @@
+package io.heliograph.server;
+
+import static io.heliograph.server.ClusterFixture.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.heliograph.api.v1.ChangeShardsRequest;
+import io.heliograph.api.v1.ClusterServer;
+import io.heliograph.api.v1.ListShardsRequest;
+import io.heliograph.api.v1.ShardSpec;
+import io.heliograph.kafkabrokers.LocalBrokers;
+import io.heliograph.server.storage.Closeables;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster with shards whose servers and topics change, as its operator sees it. */
+@Timeout(400)
+class ShardMembershipIT {
+
+  private static LocalBrokers brokers;
+
+  private final Closeables open = new Closeables();
+  private final ServedItems items = new ServedItems();
+  private ClusterFixture cluster;
+
+  @BeforeAll
+  static void startBroker(@TempDir Path data) {
+    brokers = LocalBrokers.start(data, 1);
+  }
+
+  @AfterAll
+  static void stopBroker() {
+    brokers.close();
+  }
+
+  @BeforeEach
+  void chooseTopic(@TempDir Path directory) {
+    cluster = new ClusterFixture(brokers, directory);
+  }
+
+  @AfterEach
+  void stopServers() {
+    open.close();
+  }
+
+  @Test
+  void every_server_is_replaced_without_a_command() {
+    HeliographServer frontA = start("front-a", 0, Map.of());
+    HeliographServer oneA = start("one-a", 1, Map.of());
+    ServerClient viaA = client(frontA);
+    ClusterFixture.changeShards(viaA, add(ShardSpec.newBuilder()));
+    ClusterFixture.send(items, viaA, 12);
+
+    HeliographServer oneB = start("one-b", 1, Map.of());
+    awaitAddresses(viaA, 1, oneA, oneB);
+    oneA.close();
+    HeliographServer frontB = start("front-b", 0, Map.of());
+    frontA.close();
+    ServerClient viaB = client(frontB);
+    ClusterFixture.awaitAllShards(viaB);
+    items.check(viaB);
+
+    // No front server sees this replacement, so only the shard's topic has the new address.
+    frontB.close();
+    HeliographServer oneC = start("one-c", 1, Map.of());
+    oneB.close();
+    HeliographServer restarted = start("front-b", 0, Map.of());
+    ServerClient client = client(restarted);
+    ClusterFixture.awaitAllShards(client);
+    items.check(client);
+    awaitAddresses(client, 1, oneC);
+    awaitAddresses(client, 0, restarted);
+  }
+
+  @Test
+  void status_has_the_backups_of_every_shard_and_marks_one_server() throws Exception {
+    Path bucket = cluster.directory().resolve("bucket");
+    Map<String, String> settings =
+        Map.of("object-store.url", bucket.toString(), "object-store.snapshot-interval", "1s");
+    ServerClient client = client(start("front", 0, settings));
+    start("one", 1, settings);
+    ClusterFixture.changeShards(client, add(ShardSpec.newBuilder()));
+
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> servers(client).allMatch(server -> server.getBackup().getSnapshotUnixNano() > 0));
+    assertThat(servers(client).filter(ClusterServer::getIsSelf))
+        .extracting(ClusterServer::getName)
+        .containsExactly("front");
+
+    Files.move(bucket.resolve("shard-1"), bucket.resolveSibling("lost"));
+    Files.createFile(bucket.resolve("shard-1"));
+
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(servers(client).filter(server -> server.getBackup().getErrorsCount() > 0))
+                .extracting(ClusterServer::getName)
+                .containsExactly("one"));
+  }
+
+  private HeliographServer start(String name, int shard, Map<String, String> others) {
+    Map<String, String> settings =
+        cluster.settings(name, shard, Map.of("ingest-log.kafka.replicas", "1"));
+    settings.putAll(others);
+    return open.add(RunningServer.start(cluster.directory().resolve(name), settings));
+  }
+
+  private ServerClient client(HeliographServer server) {
+    return open.add(ServerClient.of(server));
+  }
+
+  private static ChangeShardsRequest add(ShardSpec.Builder shard) {
+    return ChangeShardsRequest.newBuilder().addAdd(shard.setNumber(1)).setNow(true).build();
+  }
+
+  private static Stream<ClusterServer> servers(ServerClient client) {
+    return client.status().getShardsList().stream()
+        .flatMap(shard -> shard.getCluster().getServersList().stream());
+  }
+
+  private static void awaitAddresses(ServerClient client, int shard, HeliographServer... servers) {
+    List<String> expected =
+        Stream.of(servers).map(server -> "http://127.0.0.1:" + server.queryPort()).toList();
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(
+                    client
+                        .cluster()
+                        .listShards(ListShardsRequest.getDefaultInstance())
+                        .getShards(shard)
+                        .getAddressesList())
+                .containsExactlyInAnyOrderElementsOf(expected));
+  }
+}
