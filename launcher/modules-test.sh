@@ -82,3 +82,19 @@ unlisted_commits() {
 }
 
 prints "the conformance suites are fetched at the documented commits" "" unlisted_commits
+
+# Prints which stages "heliograph test" selects for the given options, without running them.
+stages_of() (
+  stamps=$root/stamps
+  . "$parts/test.sh"
+  require_java() { :; }
+  forget_access() { :; }
+  test_tools() { echo tools && exit; }
+  test_selected() { echo "$selected" && exit; }
+  test_everything() { echo everything && exit; }
+  run_test "$@"
+)
+
+prints "the part tools runs its stages" tools stages_of --part tools
+prints "the part system selects its module" testing/system stages_of --part system
+prints "no option runs everything" everything stages_of

@@ -21,7 +21,7 @@ END
 read_test_options() {
   selected=
   quick=
-  part=
+  test_part=
   third_party=
   allowed_skips=
   maven_options=
@@ -33,10 +33,10 @@ read_test_options() {
     case $1 in
       --quick) quick=yes ;;
       --part)
-        part=${2:-}
-        case $part in
+        test_part=${2:-}
+        case $test_part in
           modules | system | ui | tools) ;;
-          *) fail "--part: '$part' (expected: modules, system, ui or tools)" ;;
+          *) fail "--part: '$test_part' (expected: modules, system, ui or tools)" ;;
         esac
         shift
         ;;
@@ -70,8 +70,8 @@ read_test_options() {
     shift
   done
   [ -z "$quick" ] || [ -z "$selected" ] || fail "--quick selects modules itself; omit it or the modules"
-  [ -z "$part" ] || [ -z "$quick$selected" ] || fail "--part cannot be combined with --quick or modules"
-  [ -z "$part" ] || selected=$(modules_of_part "$part" | xargs)
+  [ -z "$test_part" ] || [ -z "$quick$selected" ] || fail "--part cannot be combined with --quick or modules"
+  [ -z "$test_part" ] || selected=$(modules_of_part "$test_part" | xargs)
 }
 
 run_test() {
@@ -99,7 +99,7 @@ run_test() {
     selected=$(printf '%s\n' "$changed" | owning_modules | with_dependents | xargs)
     say "changed modules and their dependents: ${selected:-none}"
   fi
-  if [ "$part" = tools ]; then
+  if [ "$test_part" = tools ]; then
     test_tools
   elif [ -n "$quick$selected" ]; then
     test_selected
