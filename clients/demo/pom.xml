@@ -6,6 +6,7 @@
   <description>A small trading system, instrumented with the OpenTelemetry SDK, that sends real telemetry</description>
 
   <dependencies>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-syntax</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk</artifactId></dependency>
     <dependency>
       <groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp</artifactId>

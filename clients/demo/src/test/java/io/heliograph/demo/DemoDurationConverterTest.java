@@ -15,6 +15,8 @@ class DemoDurationConverterTest {
     assertThat(converter.convert("90s")).isEqualTo(Duration.ofSeconds(90));
     assertThat(converter.convert("5m")).isEqualTo(Duration.ofMinutes(5));
     assertThat(converter.convert("2h")).isEqualTo(Duration.ofHours(2));
+    assertThat(converter.convert("1d12h")).isEqualTo(Duration.ofHours(36));
+    assertThat(converter.convert("0s")).isZero();
   }
 
   @Test

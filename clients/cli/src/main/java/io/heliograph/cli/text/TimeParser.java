@@ -1,6 +1,6 @@
 package io.heliograph.cli.text;
 
-import java.math.BigDecimal;
+import io.heliograph.syntax.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses human-readable times and durations. */
 public final class TimeParser {
-
-  private static final Pattern AMOUNT =
-      Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ns|us|µs|ms|s|m|h|d|w)");
 
   private static final Pattern DATE_AND_TIME =
       Pattern.compile(
@@ -74,33 +71,11 @@ public final class TimeParser {
    * @throws IllegalArgumentException if {@code text} is not a positive duration
    */
   public static Duration duration(String text) {
-    Matcher amounts = AMOUNT.matcher(text);
-    Duration sum = Duration.ZERO;
-    int end = 0;
-    while (amounts.find() && amounts.start() == end) {
-      end = amounts.end();
-      BigDecimal nanos =
-          new BigDecimal(amounts.group(1)).multiply(BigDecimal.valueOf(nanosOf(amounts.group(2))));
-      sum = sum.plusNanos(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
-    }
-    if (end < text.length() || !sum.isPositive()) {
+    long nanos = GoDuration.clamped(text).orElse(0);
+    if (nanos <= 0) {
       throw new IllegalArgumentException(
           "'" + text + "' (expected: a duration such as 30s or 1h30m)");
     }
-    return sum;
-  }
-
-  private static long nanosOf(String unit) {
-    return switch (unit) {
-      case "ns" -> 1;
-      case "us", "µs" -> 1_000;
-      case "ms" -> 1_000_000;
-      case "s" -> 1_000_000_000;
-      case "m" -> 60_000_000_000L;
-      case "h" -> 3_600_000_000_000L;
-      case "d" -> 86_400_000_000_000L;
-      case "w" -> 604_800_000_000_000L;
-      default -> throw new IllegalStateException("unexpected duration unit: " + unit);
-    };
+    return Duration.ofNanos(nanos);
   }
 }

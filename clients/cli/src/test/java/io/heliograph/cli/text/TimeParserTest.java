@@ -19,6 +19,8 @@ class TimeParserTest {
     "now, 2026-10-02T09:30:00.5Z",
     "15m, 2026-10-02T09:15:00.5Z",
     "1d12h, 2026-09-30T21:30:00.5Z",
+    "1y, 2025-10-02T09:30:00.5Z",
+    "2w1µs, 2026-09-18T09:30:00.499999Z",
     "0.5s, 2026-10-02T09:30:00Z",
     "2026-10-01, 2026-10-01T00:00:00Z",
     "2026-10-01T23:59, 2026-10-01T23:59:00Z",
@@ -38,18 +40,7 @@ class TimeParserTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "",
-        "15",
-        "m",
-        "15 m",
-        "-5m",
-        "0s",
-        "5m!",
-        "2026-13-01",
-        "2026-10-01T25:00",
-        "9999999999s"
-      })
+      strings = {"", "15", "m", "15 m", "-5m", "0s", "5m!", "2026-13-01", "2026-10-01T25:00"})
   void invalid_time_is_rejected_with_the_expected_format(String text) {
     assertThatThrownBy(() -> TimeParser.time(text, NOW))
         .isInstanceOf(IllegalArgumentException.class)
