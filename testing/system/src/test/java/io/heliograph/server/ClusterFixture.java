@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -24,19 +25,19 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 
 /** Shared setup for cluster tests, each with its own topic. */
-record ClusterFixture(LocalBrokers brokers, String topic, Path directory) {
+record ClusterFixture(List<String> brokers, String topic, Path directory) {
 
   static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private static final AtomicInteger TOPICS = new AtomicInteger();
 
   ClusterFixture(LocalBrokers brokers, Path directory) {
-    this(brokers, "log-" + TOPICS.incrementAndGet(), directory);
+    this(brokers.addresses(), "log-" + TOPICS.incrementAndGet(), directory);
   }
 
   Map<String, String> settings(String name, Map<String, String> others) {
     Map<String, String> settings = new HashMap<>(others);
-    settings.put("ingest-log.kafka.brokers", String.join(",", brokers.addresses()));
+    settings.put("ingest-log.kafka.brokers", String.join(",", brokers));
     settings.put("ingest-log.kafka.topic", topic);
     settings.put("cluster.server-name", name);
     return settings;
@@ -92,8 +93,7 @@ record ClusterFixture(LocalBrokers brokers, String topic, Path directory) {
 
   /** Does what retention would, to all that the topic has now. */
   void dropAllRecords() throws Exception {
-    try (Admin admin =
-        Admin.create(Map.of("bootstrap.servers", String.join(",", brokers.addresses())))) {
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", String.join(",", brokers)))) {
       admin
           .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(-1)))
           .all()

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -46,7 +45,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -203,7 +201,7 @@ class SendDataIT {
 
   @Test
   void prometheus_itself_writes() throws Exception {
-    Path program = installed("prometheus");
+    Path program = Programs.installed("prometheus");
     Files.writeString(
         file("rules.yml"),
         "groups: [{name: a, rules: [{record: of_prometheus, expr: vector(8)}]}]\n");
@@ -297,7 +295,7 @@ class SendDataIT {
 
   @Test
   void collector_itself_passesOn() throws Exception {
-    Path program = installed("otelcol", "otelcol-contrib");
+    Path program = CollectorProcess.program();
     String receiver = "127.0.0.1:" + ReservedPorts.next();
     Files.writeString(
         file("collector.yaml"),
@@ -371,7 +369,7 @@ class SendDataIT {
 
   @Test
   void hostMetrics_itself_reportsThisHost() throws Exception {
-    Path program = installed("otelcol-contrib", "otelcol");
+    Path program = CollectorProcess.program();
     Files.writeString(
         file("hosts.yaml"),
         ShownConfiguration.of("hosts.yaml", server.otlpGrpcPort()).with("15s", "1s").text());
@@ -382,8 +380,8 @@ class SendDataIT {
 
   @Test
   void nodeExporter_itself_reportsThisHost() throws Exception {
-    Path exporter = installed("node_exporter", "prometheus-node-exporter");
-    Path prometheus = installed("prometheus");
+    Path exporter = Programs.installed("node_exporter", "prometheus-node-exporter");
+    Path prometheus = Programs.installed("prometheus");
     String target = "127.0.0.1:" + ReservedPorts.next();
     Files.writeString(
         file("node.yml"),
@@ -425,24 +423,6 @@ class SendDataIT {
         program.destroyForcibly().waitFor();
       }
     }
-  }
-
-  private static Path installed(String... names) {
-    Optional<Path> program =
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .flatMap(folder -> Stream.of(names).map(name -> Path.of(folder, name)))
-            .filter(Files::isExecutable)
-            .findFirst();
-    require(program.isPresent(), "no " + names[0]);
-    return program.orElseThrow().toAbsolutePath();
-  }
-
-  @SuppressWarnings("SystemOut") // a skipped test must say so
-  private static void require(boolean isThere, String otherwise) {
-    if (!isThere) {
-      System.out.println("skipped: " + otherwise);
-    }
-    assumeTrue(isThere, otherwise);
   }
 
   private static Process run(Path program, String... arguments) throws IOException {

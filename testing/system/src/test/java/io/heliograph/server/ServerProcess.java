@@ -138,15 +138,16 @@ final class ServerProcess implements AutoCloseable {
 
   /** Sends a signal such as STOP or CONT. */
   void signal(String name) throws IOException, InterruptedException {
-    String command = "kill -" + name + " " + running().pid();
-    if (new ProcessBuilder("sh", "-c", command).start().waitFor() != 0) {
-      throw new IllegalStateException("failed: " + command);
-    }
+    Programs.signal(running(), name);
   }
 
   /** The log since the last start. */
   String output() throws IOException {
     return Files.readString(output);
+  }
+
+  int grpcPort() {
+    return grpcPort;
   }
 
   int queryPort() {

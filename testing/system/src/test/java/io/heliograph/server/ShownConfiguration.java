@@ -7,29 +7,33 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.heliograph.testkit.Repository;
 import java.io.IOException;
+import java.util.List;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/**
- * A YAML file from the "Send data" page, for a port with all security options enabled. Immutable.
- */
+/** A configuration or script from the "Send data" page. Immutable. */
 record ShownConfiguration(String text) {
 
   /**
+   * For a port with all security options enabled.
+   *
    * @param file the name of a file in ui/src/home/commands
    */
   static ShownConfiguration of(String file, int port) throws IOException, InterruptedException {
-    Process shown =
-        new ProcessBuilder(
-                "sh",
-                Repository.resolve("clients/shown.sh").toString(),
-                file,
-                "https://localhost:" + port,
-                "token",
-                "tls",
-                "certificate")
-            .redirectErrorStream(true)
-            .start();
+    return show(file, "https://localhost:" + port, "token", "tls", "certificate");
+  }
+
+  /** For a port without TLS and authentication. */
+  static ShownConfiguration plain(String file, int port) throws IOException, InterruptedException {
+    return show(file, "http://127.0.0.1:" + port);
+  }
+
+  private static ShownConfiguration show(String... arguments)
+      throws IOException, InterruptedException {
+    ProcessBuilder command =
+        new ProcessBuilder("sh", Repository.resolve("clients/shown.sh").toString());
+    command.command().addAll(List.of(arguments));
+    Process shown = command.redirectErrorStream(true).start();
     String text = new String(shown.getInputStream().readAllBytes(), UTF_8);
     assertThat(shown.waitFor()).as(text).isZero();
     return new ShownConfiguration(text);
