@@ -1,11 +1,14 @@
-// Command otelcol is an OpenTelemetry Collector with only the components that the "Send data" page
-// configures for OTLP and host metrics. Tests run it; no registry has the official binary.
+// Command otelcol is an OpenTelemetry Collector with only the components that tests run, most of
+// them from the recipes of the "Send data" page. No registry has the official binary.
 package main
 
 import (
 	"os"
 
+	"github.com/open-telemetry/opentelemetry-collector-contrib/extension/storage/filestorage"
 	"github.com/open-telemetry/opentelemetry-collector-contrib/processor/resourcedetectionprocessor"
+	"github.com/open-telemetry/opentelemetry-collector-contrib/processor/tailsamplingprocessor"
+	"github.com/open-telemetry/opentelemetry-collector-contrib/receiver/filelogreceiver"
 	"github.com/open-telemetry/opentelemetry-collector-contrib/receiver/hostmetricsreceiver"
 	"go.opentelemetry.io/collector/component"
 	"go.opentelemetry.io/collector/confmap"
@@ -13,7 +16,10 @@ import (
 	"go.opentelemetry.io/collector/confmap/provider/fileprovider"
 	"go.opentelemetry.io/collector/confmap/provider/yamlprovider"
 	"go.opentelemetry.io/collector/exporter/otlpexporter"
+	"go.opentelemetry.io/collector/exporter/otlphttpexporter"
 	"go.opentelemetry.io/collector/otelcol"
+	"go.opentelemetry.io/collector/processor/batchprocessor"
+	"go.opentelemetry.io/collector/processor/memorylimiterprocessor"
 	"go.opentelemetry.io/collector/receiver/otlpreceiver"
 	"go.opentelemetry.io/collector/service/telemetry/otelconftelemetry"
 )
@@ -37,14 +43,22 @@ func main() {
 
 func factories() (all otelcol.Factories, err error) {
 	all.Telemetry = otelconftelemetry.NewFactory()
-	all.Receivers, err = otelcol.MakeFactoryMap(otlpreceiver.NewFactory(), hostmetricsreceiver.NewFactory())
+	all.Receivers, err = otelcol.MakeFactoryMap(
+		otlpreceiver.NewFactory(), hostmetricsreceiver.NewFactory(),
+		filelogreceiver.NewFactory())
 	if err != nil {
 		return all, err
 	}
-	all.Processors, err = otelcol.MakeFactoryMap(resourcedetectionprocessor.NewFactory())
+	all.Processors, err = otelcol.MakeFactoryMap(
+		batchprocessor.NewFactory(), memorylimiterprocessor.NewFactory(),
+		resourcedetectionprocessor.NewFactory(), tailsamplingprocessor.NewFactory())
 	if err != nil {
 		return all, err
 	}
-	all.Exporters, err = otelcol.MakeFactoryMap(otlpexporter.NewFactory())
+	all.Extensions, err = otelcol.MakeFactoryMap(filestorage.NewFactory())
+	if err != nil {
+		return all, err
+	}
+	all.Exporters, err = otelcol.MakeFactoryMap(otlpexporter.NewFactory(), otlphttpexporter.NewFactory())
 	return all, err
 }
