@@ -143,6 +143,11 @@ final class PointIngest implements LogConsumer {
     return frames.omitted();
   }
 
+  @Override
+  public long duplicates() {
+    return log.retries().duplicates(FrameKind.METRICS);
+  }
+
   /** The outcomes of deletions. */
   Outcomes<DeletedSeries> deletions() {
     return deletions;
@@ -228,13 +233,9 @@ final class PointIngest implements LogConsumer {
         endGenerations(position);
       }
       log.spans().pass(frame, spanMetrics(frame, position));
-      switch (frame.kind()) {
-        case METRICS -> take(frame, position);
-        case TRACES -> countSpans(frame, position);
-        case LOGS -> log.spans().takeRecords(frame, position, frames);
-        case DELETION -> delete(frame, position);
-        case TIME -> applyTimeFrame(frame, position);
-        case DOCUMENT, LANES, HEARTBEAT, FENCED -> {}
+      IngestFrame fresh = log.retries().filter(frame, position);
+      if (fresh != null) {
+        dispatch(fresh, position);
       }
       log.end(frame, position);
       appliedUnixNanos = log.unixNanos(position.partition());
@@ -244,6 +245,17 @@ final class PointIngest implements LogConsumer {
       if (isInNewWindow) {
         heads.awaitSealing(log);
       }
+    }
+  }
+
+  private void dispatch(IngestFrame frame, LogPosition position) {
+    switch (frame.kind()) {
+      case METRICS -> take(frame, position);
+      case TRACES -> countSpans(frame, position);
+      case LOGS -> log.spans().takeRecords(frame, position, frames);
+      case DELETION -> delete(frame, position);
+      case TIME -> applyTimeFrame(frame, position);
+      case DOCUMENT, LANES, HEARTBEAT, FENCED -> {}
     }
   }
 
@@ -420,6 +432,7 @@ final class PointIngest implements LogConsumer {
     synchronized (applyLock) {
       checkHealthy();
       log.advance(partition, appliedOffset);
+      log.retries().checkpointed(partition, checkpointedOffset(partition));
       Instant now = clock.instant();
       if (guard.areWritesRejected() && Intervals.isOver(lastRetention, RETENTION_INTERVAL, now)) {
         lastRetention = now;

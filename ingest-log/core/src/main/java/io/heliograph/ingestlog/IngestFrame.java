@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param payloadOffset index of the payload's first byte in {@code payload}
  * @param payloadLength the payload's length in bytes, at most {@link #PAYLOAD_BYTES_MAX}
  * @param requestId identifies the change for a caller that waits for its outcome or retries it;
- *     null if no caller does
+ *     null if no caller does. For an export request, its digest
  */
 // The array is deliberate: frames pass from socket to store without a copy, and are never compared.
 @SuppressWarnings("ArrayRecordComponent")
@@ -111,6 +111,12 @@ public record IngestFrame(
   public IngestFrame withPayload(byte[] array, int offset, int length) {
     return new IngestFrame(
         kind, tenant, receivedUnixNanos, formatVersion, array, offset, length, requestId);
+  }
+
+  /** Returns this frame with a different request ID. */
+  public IngestFrame withRequestId(@Nullable UUID id) {
+    return new IngestFrame(
+        kind, tenant, receivedUnixNanos, formatVersion, payload, payloadOffset, payloadLength, id);
   }
 
   /**

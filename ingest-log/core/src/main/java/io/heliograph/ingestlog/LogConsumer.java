@@ -32,6 +32,14 @@ public interface LogConsumer {
   }
 
   /**
+   * The number of requests of the consumer's signal that were skipped as retries since startup.
+   * Called from any thread.
+   */
+  default long duplicates() {
+    return 0;
+  }
+
+  /**
    * The first offset whose frame the consumer would need again after a crash. Never decreases. The
    * log may delete the frames below it. Called from any thread.
    */

@@ -6,6 +6,8 @@ import io.heliograph.ingestlog.LogConsumerContractTest.OpenStore;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.ingestlog.file.PayloadCompression;
+import io.heliograph.ingestlog.retry.JoinedRequests;
+import io.heliograph.ingestlog.retry.RequestDigests;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.DiskFault;
@@ -13,6 +15,7 @@ import io.heliograph.testkit.fs.FaultFileSystem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +61,7 @@ final class FollowedStore implements AutoCloseable {
   private long lastTimeFrame = clock.unixNanos();
   private long next;
   private int logs;
+  private final List<IngestFrame> retriable = new ArrayList<>();
 
   /** The dead-lettered frames. They survive any fault of the store. */
   private final Set<LogPosition> broken = new HashSet<>();
@@ -134,6 +138,40 @@ final class FollowedStore implements AutoCloseable {
     pass(Duration.ofMillis(pace.nextInt(4_000)));
     append(frames.frame(next++, clock.unixNanos()));
     takeAll();
+  }
+
+  /**
+   * Like {@link #give}, but the frame has a digest, and some earlier frames are retried: before it,
+   * or joined with it.
+   */
+  void giveWithRetries(SplittableRandom random) {
+    pass(Duration.ofMillis(pace.nextInt(4_000)));
+    IngestFrame frame = frames.frame(next++, clock.unixNanos());
+    if (frame.kind().isExport()) {
+      frame = RequestDigests.stamp(frame, next);
+    }
+    if (frame.requestId() != null) {
+      retriable.add(frame);
+    }
+    append(withRetries(frame, random));
+    takeAll();
+  }
+
+  private IngestFrame withRetries(IngestFrame frame, SplittableRandom random) {
+    List<IngestFrame> joined = new ArrayList<>(List.of(frame));
+    for (int left = retriable.isEmpty() ? 0 : random.nextInt(4); left > 0; left--) {
+      IngestFrame retry =
+          retriable.get(random.nextInt(retriable.size())).receivedAt(clock.unixNanos());
+      if (retry.kind().isExport()
+          && retry.kind() == frame.kind()
+          && retry.tenant().equals(frame.tenant())
+          && retry.formatVersion() == frame.formatVersion()) {
+        joined.add(random.nextInt(joined.size() + 1), retry);
+      } else {
+        append(retry);
+      }
+    }
+    return JoinedRequests.join(joined);
   }
 
   /** Routes later frames to 1, 2 or 5 lanes. */

@@ -30,6 +30,11 @@ public class ForwardingConsumer implements LogConsumer {
   }
 
   @Override
+  public long duplicates() {
+    return consumer.duplicates();
+  }
+
+  @Override
   public long checkpointedOffset(int partition) {
     return consumer.checkpointedOffset(partition);
   }

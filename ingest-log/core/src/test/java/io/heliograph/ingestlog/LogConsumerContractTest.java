@@ -123,6 +123,31 @@ public abstract class LogConsumerContractTest {
   }
 
   @Test
+  void retries_areAppliedOnce_acrossKillsAndRestarts() {
+    for (int history = 0; history < HISTORIES / 2; history++) {
+      long seed = random.nextLong();
+      try (FollowedStore calm = start(seed);
+          FollowedStore retried = start(seed)) {
+        for (int i = 0; i < FRAMES; i++) {
+          calm.give();
+          switch (random.nextInt(24)) {
+            case 0 -> retried.changeLanes(random);
+            case 1 -> {
+              retried.survive();
+              retried.reopen();
+            }
+            case 2, 3, 4, 5 -> retried.crashWithin(random.nextInt(40), random);
+            default -> {}
+          }
+          retried.giveWithRetries(random);
+        }
+        retried.survive();
+        assertThat(retried.content()).isEqualTo(calm.content());
+      }
+    }
+  }
+
+  @Test
   void frame_thatBreaksTheStore_isTheOnlyOneOmitted() {
     for (int history = 0; history < HISTORIES; history++) {
       long seed = random.nextLong();

@@ -17,13 +17,16 @@ import java.util.TreeMap;
  * @param spans the open steps of span metrics; see {@link
  *     io.heliograph.metricstore.span.SpanSteps#encode}
  * @param series the server-wide series limit
+ * @param retries the digests of recent requests; see {@link
+ *     io.heliograph.ingestlog.retry.RetryFilter#encode}
  */
 public record LogState(
     Map<Integer, Long> positions,
     Map<String, Long> tenants,
     ConsumerLogState log,
     Bytes spans,
-    SeriesBudget series) {
+    SeriesBudget series,
+    Bytes retries) {
 
   public static final LogState EMPTY =
       new LogState(Map.of(), Map.of(), new ConsumerLogState(), Bytes.EMPTY);
@@ -36,7 +39,7 @@ public record LogState(
   /** The state of a log without a server-wide series limit. */
   public LogState(
       Map<Integer, Long> positions, Map<String, Long> tenants, ConsumerLogState log, Bytes spans) {
-    this(positions, tenants, log, spans, SeriesBudget.NONE);
+    this(positions, tenants, log, spans, SeriesBudget.NONE, Bytes.EMPTY);
   }
 
   /** Returns a snapshot of a mutable log state. */
@@ -50,7 +53,7 @@ public record LogState(
   public LogState behind(int partition, long offset) {
     Map<Integer, Long> next = new TreeMap<>(positions);
     next.merge(partition, offset + 1, Math::max);
-    return new LogState(next, tenants, log, spans, series);
+    return new LogState(next, tenants, log, spans, series, retries);
   }
 
   /** The minimum of the log's time over all partitions; 0 before the first frame. */

@@ -20,8 +20,11 @@ import java.util.TreeMap;
 /** Encodes the manifest's payload; {@code docs/format/metric-manifest.md} describes the fields. */
 final class ManifestCodec {
 
-  /** The newest version. It has a shard's series allowance. */
-  static final int VERSION = 8;
+  /** The newest version. It has the digests of recent requests. */
+  static final int VERSION = 9;
+
+  /** The first version with a shard's series allowance. */
+  private static final int WITH_ALLOWANCE = 8;
 
   /** The first version whose open steps of span metrics have a version of their own. */
   private static final int WITH_VERSIONED_SPANS = 7;
@@ -44,8 +47,11 @@ final class ManifestCodec {
 
   /** The version that {@link #encode} writes for a manifest. */
   static int version(Manifest manifest) {
-    if (!manifest.log().series().allowance().equals(SeriesAllowance.WHOLE)) {
+    if (manifest.log().retries().length() > 0) {
       return VERSION;
+    }
+    if (!manifest.log().series().allowance().equals(SeriesAllowance.WHOLE)) {
+      return WITH_ALLOWANCE;
     }
     if (SpanSteps.hasVersion(manifest.log().spans())) {
       return WITH_VERSIONED_SPANS;
@@ -87,8 +93,11 @@ final class ManifestCodec {
     if (version(manifest) >= WITH_SERIES) {
       manifest.log().series().encode(out);
     }
-    if (version(manifest) >= VERSION) {
+    if (version(manifest) >= WITH_ALLOWANCE) {
       manifest.log().series().allowance().encode(out);
+    }
+    if (version(manifest) >= VERSION) {
+      out.byteString(manifest.log().retries().unsafeArray());
     }
   }
 
@@ -160,8 +169,9 @@ final class ManifestCodec {
     Bytes spans = version < WITH_SPANS ? SpanSteps.HISTORY : Bytes.copyOf(in.byteString());
     Map<TenantDay, Long> postponed = version < WITH_POSTPONED ? Map.of() : decodePostponed(in);
     SeriesBudget series = version < WITH_SERIES ? SeriesBudget.NONE : SeriesBudget.decode(in);
-    series = version < VERSION ? series : series.with(SeriesAllowance.decode(in));
-    LogState log = new LogState(positions, tenants, followed, spans, series);
+    series = version < WITH_ALLOWANCE ? series : series.with(SeriesAllowance.decode(in));
+    Bytes retries = version < VERSION ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
+    LogState log = new LogState(positions, tenants, followed, spans, series, retries);
     return new Manifest(log, numbers, settledWindow, blocks, deletions, postponed);
   }
 

@@ -4,12 +4,14 @@ import io.heliograph.ingestlog.ConsumerLogState;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
+import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.manifest.LogState;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.page.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,6 +48,7 @@ public final class AppliedLog {
   private final Map<Integer, Long> firstOffsets = new ConcurrentHashMap<>();
 
   private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
+  private final RetryFilter retries = new RetryFilter();
   private volatile ConsumerLogState log;
   private volatile SpanSteps spans;
   private volatile SeriesBudget series;
@@ -62,6 +65,7 @@ public final class AppliedLog {
     this.log = LogState.copy(begin.log());
     this.spans = SpanSteps.decode(begin.spans());
     this.series = begin.series();
+    retries.restore(begin.retries().unsafeArray());
     offsets.putAll(begin.positions());
     tenants.putAll(begin.tenants());
   }
@@ -76,12 +80,24 @@ public final class AppliedLog {
     log = LogState.copy(begin.log());
     spans = SpanSteps.decode(begin.spans());
     series = begin.series();
+    retries.restore(begin.retries().unsafeArray());
     before.forEach((partition, end) -> await(partition, end, reason));
   }
 
   /** The current state. */
   public LogState state() {
-    return new LogState(offsets, tenants, LogState.copy(log), spans.encode(), series);
+    return new LogState(
+        offsets,
+        tenants,
+        LogState.copy(log),
+        spans.encode(),
+        series,
+        Bytes.copyOf(retries.encode()));
+  }
+
+  /** The filter for retried requests. */
+  public RetryFilter retries() {
+    return retries;
   }
 
   /** The open steps of span metrics. Any thread may call their thread-safe methods. */
@@ -204,6 +220,7 @@ public final class AppliedLog {
   public void missing(LogEntry.Gap gap) {
     hasChanges = true;
     log.missing(gap);
+    retries.missing(gap);
   }
 
   /** The ranges of missing frames. Thread-safe. */

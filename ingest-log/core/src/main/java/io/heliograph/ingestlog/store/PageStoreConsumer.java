@@ -195,6 +195,11 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   }
 
   @Override
+  public long duplicates() {
+    return logState.retries().duplicates(FrameKind.of(signal));
+  }
+
+  @Override
   public long checkpointedOffset(int partition) {
     return store.checkpointed().end(partition);
   }
@@ -209,13 +214,18 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
     change(() -> {
       logState.log().given(position.partition(), frame.receivedUnixNanos());
       store.received(position, frame.receivedUnixNanos());
+      IngestFrame fresh = logState.retries().filter(frame, position);
       switch (frame.kind()) {
         case DELETION -> delete(frame, position);
         case LANES -> changeLanes(frame, position);
         case TIME ->
             SizeCutoff.in(frame, signal)
                 .ifPresent(cutoff -> store.cutOff(cutoff.tenant(), cutoff.unixNanos()));
-        default -> addRows(frame, position);
+        default -> {
+          if (fresh != null) {
+            addRows(fresh, position);
+          }
+        }
       }
       if (nanoTime.getAsLong() - publishedNanos >= publishIntervalNanos) {
         publishApplied(position.partition(), position.offset() + 1);
@@ -275,6 +285,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   @Override
   public void missing(LogEntry.Gap gap) {
     logState.log().missing(gap);
+    logState.retries().missing(gap);
     store.changes().reset();
   }
 
@@ -293,6 +304,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
         intake.tick(store);
       }
       store.work();
+      logState.retries().checkpointed(partition, checkpointedOffset(partition));
     });
     if (store.needsSealingRetry()) {
       throw new RollBackException(

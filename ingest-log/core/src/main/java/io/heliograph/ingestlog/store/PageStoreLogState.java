@@ -1,6 +1,7 @@
 package io.heliograph.ingestlog.store;
 
 import io.heliograph.ingestlog.ConsumerLogState;
+import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -12,13 +13,14 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The log state that a page store commits: its missing frames and its pending deletions. Confined
- * to the consumer's thread, except for {@link #missing}.
+ * The log state that a page store commits: its missing frames, its pending deletions and the
+ * digests of recent requests. Confined to the consumer's thread, except for {@link #missing}.
  */
 final class PageStoreLogState implements ConsumerState {
 
   private volatile ConsumerLogState log = new ConsumerLogState();
   private final List<PendingDeletion> deletions = new ArrayList<>();
+  private final RetryFilter retries = new RetryFilter();
 
   /** The longest retention of any tenant; zero if any tenant keeps its rows forever. */
   private final Duration longestAge;
@@ -39,11 +41,17 @@ final class PageStoreLogState implements ConsumerState {
     return deletions;
   }
 
+  /** The filter for retried requests. */
+  RetryFilter retries() {
+    return retries;
+  }
+
   @Override
   public void restore(byte[] committed) {
     deletions.clear();
     if (committed.length == 0) {
       log = new ConsumerLogState();
+      retries.restore(committed);
       return;
     }
     ByteInput in = new ByteInput(committed);
@@ -51,6 +59,7 @@ final class PageStoreLogState implements ConsumerState {
     for (int remaining = in.count(); remaining > 0; remaining--) {
       deletions.add(PendingDeletion.decode(in));
     }
+    retries.restore(in.bytes(in.remaining()));
   }
 
   @Override
@@ -59,6 +68,7 @@ final class PageStoreLogState implements ConsumerState {
     log.encode(out);
     out.varint(deletions.size());
     deletions.forEach(deletion -> deletion.encode(out));
+    out.bytes(retries.encode());
     return out.toByteArray();
   }
 

@@ -1,0 +1,194 @@
+package io.heliograph.ingestlog.retry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.LogEntry.Gap;
+import io.heliograph.ingestlog.LogEntry.GapReason;
+import io.heliograph.ingestlog.RowDeletion;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.ingestlog.TimeFrames;
+import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.testkit.Rounds;
+import io.heliograph.testkit.Seeds;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class RetryFilterTest {
+
+  private final RetryFilter filter = new RetryFilter();
+  private long offset;
+  private long unixNanos = 1;
+
+  @Test
+  void sameBytes_areRemoved_onlyForTheSameTenantAndSignal() {
+    assertThat(apply(request("a"))).containsExactly("a");
+    assertThat(apply(request("a"))).isEmpty();
+    assertThat(apply(request(Signal.TRACES, "other", "a"))).containsExactly("a");
+    assertThat(apply(request(Signal.LOGS, "t", "a"))).containsExactly("a");
+    assertThat(filter.duplicates(FrameKind.TRACES)).isOne();
+    assertThat(filter.duplicates(FrameKind.LOGS)).isZero();
+  }
+
+  @Test
+  void joinedRequests_areRemovedIndividually_unlessTheyHaveNoDigest() {
+    IngestFrame plain = request("plain").withRequestId(null);
+
+    assertThat(apply(JoinedRequests.join(List.of(request("a"), plain, request("a")))))
+        .containsExactly("a", "plain");
+    assertThat(apply(JoinedRequests.join(List.of(request("b"), request("a"), plain))))
+        .containsExactly("b", "plain");
+    assertThat(apply(request("b"))).isEmpty();
+  }
+
+  @Test
+  void retry_isRemovedForThePeriod_alsoIfItsGenerationBeganEarlier() {
+    apply(request("first of its generation"));
+    pass(Duration.ofSeconds(149));
+    apply(request("a"));
+
+    pass(DigestWindow.PERIOD);
+    assertThat(apply(request("a"))).isEmpty();
+
+    pass(Duration.ofSeconds(2));
+    filter.checkpointed(0, offset);
+    assertThat(filter.encode()).isEmpty();
+    assertThat(apply(request("a"))).containsExactly("a");
+  }
+
+  @Test
+  void digests_ofAClockThatWasAhead_expire() {
+    apply(request("a").receivedAt(Duration.ofDays(365).toNanos()));
+
+    pass(Duration.ofSeconds(10));
+
+    assertThat(filter.encode()).isEmpty();
+  }
+
+  @Test
+  void flood_dropsTheOldestDigests_andNoDistinctRequest() {
+    int capacity = DigestWindow.GENERATIONS_MAX * DigestSet.SIZE_MAX;
+    for (int i = 0; i <= capacity; i++) {
+      var _ = filter.filter(request("" + i), new LogPosition(0, offset++));
+    }
+    assertThat(filter.duplicates(FrameKind.TRACES)).isZero();
+    byte[] committed = filter.encode();
+    filter.restore(committed);
+
+    assertThat(committed).hasSizeLessThan(6 << 20);
+    assertThat(apply(request("" + DigestSet.SIZE_MAX))).isEmpty();
+    assertThat(apply(request("" + capacity))).isEmpty();
+    assertThat(apply(request("" + (DigestSet.SIZE_MAX - 1)))).hasSize(1);
+  }
+
+  @Test
+  void replay_fromBeforeTheCommittedState_repeatsTheDecisions() {
+    List<IngestFrame> frames = List.of(request("a"), request("b"), request("a"));
+    List<List<String>> first = frames.stream().map(this::apply).toList();
+    pass(Duration.ofHours(1));
+
+    filter.restore(filter.encode());
+    offset = 0;
+
+    assertThat(frames.stream().map(this::apply).toList())
+        .isEqualTo(first)
+        .containsExactly(List.of("a"), List.of("b"), List.of());
+    assertThat(filter.duplicates(FrameKind.TRACES)).isOne();
+  }
+
+  @Test
+  void retry_ofAFrameThatTheReplayLacks_isApplied() {
+    apply(request("a"));
+    filter.missing(new Gap(0, 1, 2, GapReason.CORRUPT, "a later frame", 0, 0));
+    assertThat(apply(request("a"))).isEmpty();
+
+    filter.missing(new Gap(0, 0, 1, GapReason.CORRUPT, "the first attempt", 0, 0));
+
+    assertThat(apply(request("a"))).containsExactly("a");
+  }
+
+  @Test
+  void deletion_letsItsTenantSendItsSignalAgain_once() {
+    List<IngestFrame> unaffected =
+        List.of(request(Signal.TRACES, "other", "a"), request(Signal.LOGS, "t", "a"));
+    unaffected.forEach(this::apply);
+    apply(request("a"));
+
+    apply(deletion());
+    filter.restore(filter.encode());
+
+    assertThat(apply(request("a"))).containsExactly("a");
+    assertThat(apply(request("a"))).isEmpty();
+    assertThat(unaffected).allMatch(frame -> apply(frame).isEmpty());
+  }
+
+  /** Servers of different versions must compute the same digests, and read this state. */
+  @Test
+  void formats_haveTheirGoldenBytes() {
+    IngestFrame joined = JoinedRequests.join(List.of(request("a"), request("a")));
+    apply(joined);
+    apply(deletion());
+
+    assertThat(HexFormat.of().formatHex(joined.payload(), 0, 24)).isEqualTo("fa7f1469435a3c8eae1f533043d0c1010000000100000061");
+    assertThat(HexFormat.of().formatHex(filter.encode())).isEqualTo("01" + "010002" + "01000001" + "0101" + "01010000000000000001" + "69435a3c8eae1f533043d0c1" + "01017401");
+  }
+
+  @Test
+  void joinedFrame_withAnyBytes_isPassedOnOrSeparated() {
+    SplittableRandom random = Seeds.random("RetryFilterTest");
+    IngestFrame joined = JoinedRequests.join(List.of(request("first"), request("second")));
+    for (int round = Rounds.of(5_000, 500_000); round > 0; round--) {
+      byte[] bytes = Arrays.copyOf(joined.payload(), 1 + random.nextInt(joined.payloadLength()));
+      bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+
+      List<IngestFrame> requests =
+          JoinedRequests.separate(joined.withPayload(bytes, 0, bytes.length));
+
+      assertThat(bytes.length - requests.stream().mapToInt(IngestFrame::payloadLength).sum())
+          .isIn(0, requests.size() * JoinedRequests.HEADER_BYTES);
+    }
+  }
+
+  private List<String> apply(IngestFrame frame) {
+    IngestFrame fresh = filter.filter(frame, new LogPosition(0, offset++));
+    return fresh == null
+        ? List.of()
+        : JoinedRequests.separate(fresh).stream()
+            .map(one -> new String(one.payload(), one.payloadOffset(), one.payloadLength(), UTF_8))
+            .toList();
+  }
+
+  private void pass(Duration time) {
+    unixNanos += time.toNanos();
+    apply(TimeFrames.frame(Instant.EPOCH.plusNanos(unixNanos)));
+  }
+
+  private IngestFrame deletion() {
+    Filter all = Filter.equal(Field.intrinsic("service"), Value.of("a"));
+    byte[] payload = new RowDeletion(Signal.TRACES, all, 0, 1).toPayload();
+    return new IngestFrame(
+        FrameKind.DELETION, "t", unixNanos, RowDeletion.FORMAT, payload, 0, payload.length, null);
+  }
+
+  private IngestFrame request(String payload) {
+    return request(Signal.TRACES, "t", payload);
+  }
+
+  private IngestFrame request(Signal signal, String tenant, String payload) {
+    byte[] bytes = payload.getBytes(UTF_8);
+    return RequestDigests.stamp(
+        new IngestFrame(
+            signal, tenant, unixNanos, IngestFrame.OTLP_PROTOBUF, bytes, 0, bytes.length),
+        0);
+  }
+}
