@@ -8,8 +8,11 @@ import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.ingestlog.retry.RequestDigests;
+import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.receiver.ingest.RandomRequests;
 import io.heliograph.receiver.routing.ShardRouter;
+import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.shard.Periods;
 import io.heliograph.storage.shard.ShardKeys;
 import io.heliograph.storage.shard.ShardMap;
@@ -192,6 +195,73 @@ class ShardRouterTest {
   }
 
   @Test
+  void log_request_with_a_digest_has_one_shard_whenever_it_is_sent_even_if_that_fails() {
+    IngestFrame frame =
+        RequestDigests.stamp(
+            frame(Signal.LOGS, "t", new RandomRequests(random, 100).request(Signal.LOGS)), 0);
+    for (int minute = 0; minute < 60; minute++) {
+      var _ = router.append(frame.receivedAt(TimeUnit.MINUTES.toNanos(minute)));
+    }
+    List<RecordingLog> homes = logs.stream().filter(log -> !log.frames().isEmpty()).toList();
+    assertThat(homes).hasSize(1);
+
+    homes.getFirst().reject(FAILING);
+
+    assertThat(router.append(frame)).isCompletedWithValue(FAILING);
+    assertThat(allFrames()).hasSize(60);
+  }
+
+  @Test
+  void retry_after_a_failed_part_stores_every_span_once_though_it_is_joined_with_others() {
+    router = router(timers::add);
+    IngestFrame request = RequestDigests.stamp(spans("t", 100), 0);
+    CompletableFuture<AppendResult> first = router.append(request);
+    logs.get(1).reject(FAILING);
+    runTimers();
+    assertThat(first).isCompletedWithValue(FAILING);
+
+    logs.get(1).accept();
+    var _ = router.append(RequestDigests.stamp(spans("t", 70), 0));
+    var _ = router.append(request);
+    runTimers();
+
+    assertThat(allFrames().stream().mapToLong(ShardRouterTest::validItems).sum())
+        .isGreaterThan(170);
+    assertThat(storedItems()).isEqualTo(170);
+  }
+
+  @Test
+  void retry_after_a_change_of_the_map_loses_no_span_of_a_failed_part() {
+    IngestFrame request = RequestDigests.stamp(spans("t", 100), 0);
+    router = router(timers::add);
+    var _ = router.append(request);
+    logs.get(3).reject(FAILING);
+    runTimers();
+    long stored = storedItems();
+
+    map = ShardMap.ofCount(3);
+    var _ = router.append(request);
+    runTimers();
+
+    assertThat(stored).isPositive();
+    assertThat(storedItems()).isEqualTo(stored + 100);
+  }
+
+  /** The valid items that the shards' stores apply. */
+  private long storedItems() {
+    long items = 0;
+    for (RecordingLog log : logs) {
+      RetryFilter filter = new RetryFilter();
+      long offset = 0;
+      for (IngestFrame frame : log.frames()) {
+        IngestFrame fresh = filter.filter(frame, new LogPosition(0, offset++));
+        items += fresh == null ? 0 : validItems(fresh);
+      }
+    }
+    return items;
+  }
+
+  @Test
   void stale_map_rejects_only_data_points() {
     map = ShardMap.SINGLE;
     isMapStale = true;
@@ -281,7 +351,7 @@ class ShardRouterTest {
   private static long validItems(IngestFrame frame) {
     ItemValidator validator = new ItemValidator();
     return frame.kind() == FrameKind.TRACES
-        ? validator.traces(frame.payload(), 0, frame.payloadLength()).accepted()
+        ? validator.traces(frame.payload(), frame.payloadOffset(), frame.payloadLength()).accepted()
         : validator.metrics(frame.payload(), 0, frame.payloadLength()).accepted();
   }
 
@@ -314,7 +384,10 @@ class ShardRouterTest {
   private static ResourceSpans.Builder resourceSpans(int traces) {
     ScopeSpans.Builder scope = ScopeSpans.newBuilder();
     for (int id = 1; id <= traces; id++) {
-      scope.addSpans(Span.newBuilder().setTraceId(ByteString.fromHex("%032x".formatted(id))));
+      scope.addSpans(
+          Span.newBuilder()
+              .setTraceId(ByteString.fromHex("%032x".formatted(id)))
+              .setSpanId(ByteString.fromHex("%016x".formatted(id))));
     }
     return ResourceSpans.newBuilder().addScopeSpans(scope);
   }

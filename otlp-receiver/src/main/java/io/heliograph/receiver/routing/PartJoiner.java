@@ -4,7 +4,7 @@ import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.ShardWriter;
-import io.heliograph.wire.WireWriter;
+import io.heliograph.ingestlog.retry.JoinedRequests;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 
 /**
  * Joins small parts of different requests into one frame, because small frames compress badly and
- * cost more CPU per byte. Concatenated OTLP requests are a valid request. Thread-safe.
+ * cost more CPU per byte. Thread-safe.
  */
 final class PartJoiner {
 
@@ -41,20 +41,10 @@ final class PartJoiner {
     }
 
     void write() {
-      IngestFrame joined = joined();
+      IngestFrame joined = JoinedRequests.join(parts);
       // The timer's task and the listener outlive the write, and must not retain the payloads.
       parts.clear();
       writer.append(joined, result -> listeners.forEach(listener -> listener.completed(result)));
-    }
-
-    private IngestFrame joined() {
-      if (parts.size() == 1) {
-        return parts.getFirst();
-      }
-      WireWriter payload = new WireWriter(bytes);
-      parts.forEach(
-          part -> payload.raw(part.payload(), part.payloadOffset(), part.payloadLength()));
-      return parts.getLast().withPayload(payload.array(), 0, bytes);
     }
   }
 
@@ -69,8 +59,9 @@ final class PartJoiner {
   /** Appends a part, and reports the result of the frame that contains it. */
   void append(RoutedFrame routed, ShardWriter writer, AppendListener listener) {
     IngestFrame part = routed.frame();
+    int joinedBytes = JoinedRequests.HEADER_BYTES + part.payloadLength();
     // An open batch is below FULL_BYTES, so the second bound keeps it within the log's limit.
-    if (part.payloadLength() >= Math.min(FULL_BYTES, payloadBytesMax - FULL_BYTES)) {
+    if (joinedBytes >= Math.min(FULL_BYTES, payloadBytesMax - FULL_BYTES)) {
       writer.append(part, listener);
       return;
     }
@@ -83,7 +74,7 @@ final class PartJoiner {
       isFirst = batch.parts.isEmpty();
       batch.parts.add(part);
       batch.listeners.add(listener);
-      batch.bytes += part.payloadLength();
+      batch.bytes += joinedBytes;
       isFull = batch.bytes >= FULL_BYTES && open.remove(key, batch);
     }
     if (isFull) {

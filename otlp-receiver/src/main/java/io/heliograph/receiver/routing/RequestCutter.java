@@ -6,6 +6,7 @@ import static io.heliograph.receiver.routing.RequestLevels.SCOPE;
 
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.retry.RequestDigests;
 import io.heliograph.storage.shard.Period;
 import io.heliograph.storage.shard.Periods;
 import io.heliograph.storage.shard.ShardKeys;
@@ -94,7 +95,8 @@ final class RequestCutter {
     }
     List<RoutedFrame> routed = new ArrayList<>(parts.size());
     for (Part part : parts) {
-      IngestFrame cut = frame.withPayload(part.out.array(), 0, part.out.size());
+      IngestFrame cut =
+          RequestDigests.stampPart(frame.withPayload(part.out.array(), 0, part.out.size()));
       routed.add(new RoutedFrame(part.shard, cut, true));
     }
     return Optional.of(routed);

@@ -29,9 +29,10 @@ import java.util.function.Supplier;
  * methods concern shard 0. With one shard, nothing is cut or joined.
  *
  * <p>An append succeeds when every part is durable; its position is then that of any one part. If a
- * part fails, the client repeats the whole request, which duplicates the other parts. A request is
- * therefore rejected before any part is written while a shard that it needs is known to fail. Log
- * records go to another shard instead, because no query depends on their shard. Thread-safe.
+ * part fails, the client repeats the whole request. The retry goes to the same shards, which
+ * recognize the parts that they have by their digests. A request is rejected before any part is
+ * written while a shard that it needs is known to fail. A log request without a digest goes to
+ * another shard instead, because no query depends on its shard. Thread-safe.
  */
 public final class ShardRouter extends ForwardingLog {
 
@@ -87,7 +88,8 @@ public final class ShardRouter extends ForwardingLog {
     if (!isRouted || map.isSingle()) {
       shardZero.appendAll(frames, listener);
     } else if (first.kind() == FrameKind.LOGS) {
-      int shard = shardOfLogs(first, map);
+      boolean hasDigest = frames.stream().anyMatch(frame -> frame.requestId() != null);
+      int shard = hasDigest ? homeOfLogs(first, map) : shardOfLogs(first, map);
       write(
           frames.stream().map(frame -> new RoutedFrame(shard, frame, false)).toList(),
           map,
@@ -95,6 +97,16 @@ public final class ShardRouter extends ForwardingLog {
     } else {
       splitAndWrite(frames, map, listener);
     }
+  }
+
+  /**
+   * The only shard that can recognize a retry of the request. It must not depend on the attempt, so
+   * the key has the first record's time, and a failing shard is not avoided: a write that timed out
+   * may still reach it.
+   */
+  private static int homeOfLogs(IngestFrame frame, ShardMap map) {
+    long key = ShardKeys.ofLogRequest(firstResource(frame), firstRecordUnixNanos(frame));
+    return map.logs().at(frame.receivedUnixNanos()).home(key);
   }
 
   /** The request's home shard or, if that is failing, a healthy shard if there is one. */
@@ -112,9 +124,26 @@ public final class ShardRouter extends ForwardingLog {
   }
 
   private static Slice firstResource(IngestFrame frame) {
+    return firstField(firstResourceLogs(frame), OtlpTag.ResourceItems.RESOURCE);
+  }
+
+  /** The later of the first record's time and observed time, either of which may be absent. */
+  private static long firstRecordUnixNanos(IngestFrame frame) {
+    Slice scope = firstField(firstResourceLogs(frame), OtlpTag.ResourceItems.SCOPE_ITEMS);
+    WireCursor fields = new WireCursor().reset(firstField(scope, OtlpTag.ScopeItems.ITEMS));
+    long unixNanos = 0;
+    while (fields.nextField()) {
+      if (fields.tag() == OtlpTag.LogRecord.TIME_UNIX_NANO
+          || fields.tag() == OtlpTag.LogRecord.OBSERVED_TIME_UNIX_NANO) {
+        unixNanos = Math.max(unixNanos, fields.fixed64());
+      }
+    }
+    return unixNanos;
+  }
+
+  private static Slice firstResourceLogs(IngestFrame frame) {
     Slice message = new Slice().wrap(frame.payload(), frame.payloadOffset(), frame.payloadLength());
-    return firstField(
-        firstField(message, OtlpTag.Request.RESOURCE), OtlpTag.ResourceItems.RESOURCE);
+    return firstField(message, OtlpTag.Request.RESOURCE);
   }
 
   private static Slice firstField(Slice message, int tag) {

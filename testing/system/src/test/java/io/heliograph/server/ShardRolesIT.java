@@ -151,6 +151,25 @@ class ShardRolesIT {
   }
 
   @Test
+  void retries_through_another_front_server_count_once_on_every_replica() throws Exception {
+    List<ServerClient> fronts =
+        List.of(
+            open.add(ServerClient.of(start("first", Map.of()))),
+            open.add(ServerClient.of(start("second", Map.of()))));
+    start("one", Map.of("cluster.shard", "1"));
+    ClusterFixture.changeShards(fronts.getFirst(), add(1).setNow(true).build());
+    fronts.forEach(ClusterFixture::awaitAllShards);
+    RetriedRequests requests = new RetriedRequests();
+
+    fronts.forEach(requests::send);
+
+    for (ServerClient front : fronts) {
+      requests.assertCounted(front, 1);
+    }
+    assertThat(exports(1)).contains("default TRACES");
+  }
+
+  @Test
   void map_is_written_only_when_the_cluster_is_ready_for_it() throws Exception {
     HeliographServer front = start("front", Map.of());
     ServerClient client = open.add(ServerClient.of(front));

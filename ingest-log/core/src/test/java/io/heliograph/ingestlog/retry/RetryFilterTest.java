@@ -139,8 +139,17 @@ class RetryFilterTest {
     apply(joined);
     apply(deletion());
 
-    assertThat(HexFormat.of().formatHex(joined.payload(), 0, 24)).isEqualTo("fa7f1469435a3c8eae1f533043d0c1010000000100000061");
-    assertThat(HexFormat.of().formatHex(filter.encode())).isEqualTo("01" + "010002" + "01000001" + "0101" + "01010000000000000001" + "69435a3c8eae1f533043d0c1" + "01017401");
+    assertThat(HexFormat.of().formatHex(joined.payload(), 0, 24))
+        .isEqualTo("fa7f1469435a3c8eae1f533043d0c1010000000100000061");
+    assertThat(HexFormat.of().formatHex(filter.encode()))
+        .isEqualTo(
+            "01"
+                + "010002"
+                + "01000001"
+                + "0101"
+                + "01010000000000000001"
+                + "69435a3c8eae1f533043d0c1"
+                + "01017401");
   }
 
   @Test

@@ -28,6 +28,8 @@ public enum ConfigKey {
       "Total size of requests in flight before backpressure"),
   OTLP_REQUEST_TIMEOUT(
       "otlp.request-timeout", Kind.DURATION, "60s", "Time limit for receiving a complete request"),
+  OTLP_DEDUPLICATE(
+      "otlp.deduplicate", Kind.SWITCH, "true", "Store a request once if its exporter retries it"),
   OTLP_ALLOWED_ORIGINS(
       "otlp.allowed-origins",
       Kind.LIST,

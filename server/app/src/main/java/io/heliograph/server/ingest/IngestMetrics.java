@@ -103,6 +103,13 @@ public final class IngestMetrics implements IngestListener {
         .setUnit("{frame}")
         .buildWithCallback(measurement -> recordOmitted(measurement, stores));
     meter
+        .counterBuilder("heliograph.store.duplicate_requests")
+        .setDescription("Requests that the store skipped because they were retries")
+        .setUnit("{request}")
+        .buildWithCallback(measurement ->
+            stores.forEach(store ->
+                measurement.record(store.duplicates(), Attributes.of(STORE, store.name()))));
+    meter
         .gaugeBuilder("heliograph.store.frames.set_aside")
         .ofLongs()
         .setDescription(

@@ -47,8 +47,8 @@ public final class ShardKeys {
   }
 
   /** The key of a log request. It changes every minute, so that no stream stays on one shard. */
-  public static long ofLogRequest(Slice firstResource, long receivedUnixNanos) {
-    long minute = TimeUnit.NANOSECONDS.toMinutes(receivedUnixNanos);
+  public static long ofLogRequest(Slice firstResource, long unixNanos) {
+    long minute = TimeUnit.NANOSECONDS.toMinutes(unixNanos);
     return ByteHash.hash(
         firstResource.array(),
         firstResource.offset(),

@@ -1,0 +1,53 @@
+package io.heliograph.receiver.retry;
+
+import io.heliograph.ingestlog.AppendListener;
+import io.heliograph.ingestlog.ForwardingLog;
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.retry.RequestDigests;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A log that gives a digest to each export request whose bytes can only arrive again as a retry.
+ * Spans have IDs, and a data point is identified by its series and time. Log records need {@link
+ * LogRequestIdentity evidence}. Thread-safe.
+ */
+public final class DigestingLog extends ForwardingLog {
+  private final IngestLog log;
+  private final BooleanSupplier isEnabled;
+
+  /**
+   * @param log the delegate, which the caller closes
+   * @param isEnabled called for every request
+   */
+  public DigestingLog(IngestLog log, BooleanSupplier isEnabled) {
+    super(log);
+    this.log = log;
+    this.isEnabled = isEnabled;
+  }
+
+  @Override
+  public void append(IngestFrame frame, AppendListener listener) {
+    log.append(stamp(frame, 0), listener);
+  }
+
+  @Override
+  public void appendAll(List<IngestFrame> frames, AppendListener listener) {
+    List<IngestFrame> stamped = new ArrayList<>(frames.size());
+    for (IngestFrame frame : frames) {
+      stamped.add(stamp(frame, stamped.size()));
+    }
+    log.appendAll(stamped, listener);
+  }
+
+  private IngestFrame stamp(IngestFrame frame, int index) {
+    boolean isIdentified =
+        isEnabled.getAsBoolean()
+            && frame.kind().isExport()
+            && (frame.kind() != FrameKind.LOGS || LogRequestIdentity.isUnique(frame));
+    return isIdentified ? RequestDigests.stamp(frame, index) : frame;
+  }
+}
