@@ -1,10 +1,12 @@
 package io.heliograph.server;
 
+import com.google.common.base.Suppliers;
 import io.heliograph.cluster.ShardingReport;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.TimeFrames;
+import io.heliograph.receiver.retry.DigestingLog;
 import io.heliograph.server.archive.ArchiveReport;
 import io.heliograph.server.archive.ArchiveSource;
 import io.heliograph.server.archive.Archiving;
@@ -36,6 +38,7 @@ import io.heliograph.storage.shard.ShardMap;
 import io.opentelemetry.api.metrics.Meter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -161,9 +164,21 @@ record Backend(
     return storage.ingestLog();
   }
 
-  /** The log for received telemetry, which routes it to the shards. */
-  IngestLog routedLog() {
-    return sharding.map(Sharding::router).orElseGet(this::ingestLog);
+  /** The log for received telemetry, which adds digests to it and routes it to the shards. */
+  IngestLog receiverLog(Settings settings) {
+    IngestLog routed = sharding.map(Sharding::router).orElseGet(this::ingestLog);
+    if (!settings.enabled(ConfigKey.OTLP_DEDUPLICATE)) {
+      return routed;
+    }
+    Supplier<Boolean> doReplicasAgree =
+        Suppliers.memoizeWithExpiration(
+            () ->
+                running
+                    .sharedLog()
+                    .map(log -> log.membership().doOthersRemoveRetries())
+                    .orElse(true),
+            Duration.ofSeconds(1));
+    return new DigestingLog(routed, doReplicasAgree::get);
   }
 
   /** The current shard map. A shard server does not read it, and has {@link ShardMap#SINGLE}. */

@@ -14,7 +14,6 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.Safeguards;
 import io.heliograph.receiver.ingest.IngestPolicy;
-import io.heliograph.receiver.retry.DigestingLog;
 import io.heliograph.server.access.Access;
 import io.heliograph.server.access.Port;
 import io.heliograph.server.access.ServerTls;
@@ -193,7 +192,6 @@ public final class HeliographServer implements AutoCloseable {
         IngestPolicySettings.read(settings, storage.root(), backend.meter(), backend::shareRate);
     TenantIngestUsage ledger =
         new TenantIngestUsage(settings, UnixNanos.of(startTime), policy, System::nanoTime);
-    boolean deduplicates = settings.enabled(ConfigKey.OTLP_DEDUPLICATE);
     IngestFeedRing feed = new IngestFeedRing();
     IngestMetrics metrics =
         IngestMetrics.register(backend.telemetry().api(), storage, backend.agents());
@@ -201,7 +199,7 @@ public final class HeliographServer implements AutoCloseable {
         OtlpReceiver.open(
             StoreConfigs.receiver(settings),
             new Safeguards(access.guard(Port.OTLP_GRPC), access.guard(Port.OTLP_HTTP), policy),
-            new DigestingLog(backend.routedLog(), () -> deduplicates),
+            backend.receiverLog(settings),
             event -> {
               feed.onRequest(event);
               metrics.onRequest(event);

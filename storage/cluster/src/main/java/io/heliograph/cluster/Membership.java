@@ -146,6 +146,24 @@ public final class Membership implements Lease, AutoCloseable {
   }
 
   /**
+   * Whether every other running server skips retried requests, as far as this one knows. If one
+   * does not, a request with a digest could make the replicas diverge.
+   */
+  public boolean doOthersRemoveRetries() {
+    return others().stream().filter(Member::isRunning).allMatch(this::removesRetries);
+  }
+
+  /**
+   * A heartbeat from before the start may come from the roster file, which omits its last fields.
+   */
+  private boolean removesRetries(Member member) {
+    return member
+        .sharding()
+        .map(ShardingReport::removesRetries)
+        .orElse(member.heardUnixNanos() < options.startUnixNanos());
+  }
+
+  /**
    * How far one store is behind the log. Like the server's lag, it grows while the log is
    * unreachable. Measured from the first call; the caller must then call regularly.
    */

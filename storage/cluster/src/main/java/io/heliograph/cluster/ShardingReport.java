@@ -17,15 +17,26 @@ import java.util.Optional;
  * @param demand the rate at which each rate-limited tenant sends to this server, by the name of the
  *     limit and then by tenant; empty unless the cluster has shards
  * @param archive empty if the server writes to no object store, or its version does not report this
+ * @param removesRetries whether its version skips retried requests. Exactly these versions report
+ *     the archive
  */
 public record ShardingReport(
-    boolean isReceiver, Map<String, Map<String, Long>> demand, Optional<ArchiveHealth> archive) {
+    boolean isReceiver,
+    Map<String, Map<String, Long>> demand,
+    Optional<ArchiveHealth> archive,
+    boolean removesRetries) {
 
   /** The report of a server that has all stores and no demand. */
   public static final ShardingReport IDLE = new ShardingReport(false, Map.of());
 
   public ShardingReport {
     demand = ImmutableSortedMap.copyOf(Maps.transformValues(demand, ImmutableSortedMap::copyOf));
+  }
+
+  /** The report of a server of this version. */
+  public ShardingReport(
+      boolean isReceiver, Map<String, Map<String, Long>> demand, Optional<ArchiveHealth> archive) {
+    this(isReceiver, demand, archive, true);
   }
 
   /** The report of a server without an object store. */
@@ -58,8 +69,12 @@ public record ShardingReport(
         tenants.put(in.string(), in.varint());
       }
     }
-    boolean hasArchive = in.remaining() > 0 && in.u8() != 0;
+    if (in.remaining() == 0) {
+      return new ShardingReport(isReceiver, demand, Optional.empty(), false);
+    }
     return new ShardingReport(
-        isReceiver, demand, hasArchive ? Optional.of(ArchiveHealth.decode(in)) : Optional.empty());
+        isReceiver,
+        demand,
+        in.u8() != 0 ? Optional.of(ArchiveHealth.decode(in)) : Optional.empty());
   }
 }

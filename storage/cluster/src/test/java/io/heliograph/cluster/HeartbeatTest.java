@@ -72,7 +72,7 @@ class HeartbeatTest {
                 + "010165");
     assertThat(Heartbeat.of(frame)).contains(beat);
     assertThat(Heartbeat.of(frame.withPayload(frame.payload(), 0, payload(old).length + 2)))
-        .contains(old.with(ShardingReport.IDLE));
+        .contains(old.with(new ShardingReport(false, Map.of(), Optional.empty(), false)));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.heliograph.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.ingestlog.file.FileIngestLog;
@@ -226,6 +227,26 @@ class LeaseTest {
 
     assertThat(second.membership.lagFailure()).isPresent();
     assertThat(second.membership.isHeld()).isTrue();
+  }
+
+  /** Release 77075f8 omits the heartbeat's last byte, and 2aa342c the last three. */
+  @Test
+  void retries_areNotRemoved_whileAnOlderVersionRuns() throws Exception {
+    for (int omittedBytes : List.of(1, 3)) {
+      rounds(10, first, second);
+      assertThat(first.membership.doOthersRemoveRetries()).isTrue();
+
+      IngestFrame beat =
+          new Heartbeat(Heartbeat.LeaseRequest.NONE, 0, false, second.membership.report())
+              .with(ShardingReport.IDLE)
+              .toFrame(clock.instant());
+      log.append(beat.withPayload(beat.payload(), 0, beat.payloadLength() - omittedBytes)).join();
+      first.listen();
+      assertThat(first.membership.doOthersRemoveRetries()).isFalse();
+
+      rounds(10, first);
+      assertThat(first.membership.doOthersRemoveRetries()).as("once it is silent").isTrue();
+    }
   }
 
   @Test
