@@ -198,7 +198,7 @@ public final class RuleService implements AutoCloseable {
   private void watch() {
     try {
       while (!closing.await(WATCH_INTERVAL.toMillis(), MILLISECONDS)) {
-        look();
+        refresh();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -206,7 +206,7 @@ public final class RuleService implements AutoCloseable {
   }
 
   /** Reloads the files if they have changed, and marks abandoned series stale. */
-  void look() {
+  void refresh() {
     groupsLock.lock();
     try {
       if (!files.versions().equals(versions)) {

@@ -54,11 +54,11 @@ class RuleServiceTest {
       assertThat(names(service)).containsExactly("b");
 
       write("a.yml", ALERT.formatted("a"));
-      service.look();
+      service.refresh();
       assertThat(names(service)).containsExactly("a", "b");
 
       Files.delete(directory.resolve("b.yml"));
-      service.look();
+      service.refresh();
       assertThat(names(service)).containsExactly("a");
     }
   }
@@ -69,14 +69,14 @@ class RuleServiceTest {
     try (RuleService service = open()) {
       write("a.yml", ALERT.formatted("changed"));
       write("b.yml", "groups: [{name: b, rules: [{alert: A, expr: 'up =='}]}]");
-      service.look();
+      service.refresh();
 
       assertThat(names(service)).containsExactly("a");
       assertThat(service.problem()).contains("b.yml: 1:").contains("group \"b\", rule 1, \"A\"");
       assertThatThrownBy(service::reload).isInstanceOf(RuleFileException.class);
 
       write("b.yml", ALERT.formatted("b"));
-      service.look();
+      service.refresh();
       assertThat(names(service)).containsExactly("changed", "b");
       assertThat(service.problem()).isEmpty();
     }

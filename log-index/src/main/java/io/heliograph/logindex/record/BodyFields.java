@@ -26,8 +26,8 @@ final class BodyFields {
   private static final ColumnKey BOOLS = ColumnKey.intrinsic("bool");
 
   /** Searches the body in a slice of a byte array. */
-  interface Look {
-    void into(BodyFieldReader reader, byte[] source, int offset, int length);
+  interface Search {
+    void run(BodyFieldReader reader, byte[] source, int offset, int length);
   }
 
   /** Values and the entry that each was found in. */
@@ -43,13 +43,13 @@ final class BodyFields {
     this.found = found;
   }
 
-  static BodyFields find(String path, TypedBodies bodies, int rowCount, Look look) {
+  static BodyFields find(String path, TypedBodies bodies, int rowCount, Search search) {
     try (Collector collector = new Collector()) {
       BodyFieldReader reader = new BodyFieldReader(path, collector);
       BytesColumn column = bodies.column();
       for (int entry = 0; entry < column.entryCount(); entry++) {
         collector.entry = entry;
-        look.into(reader, column.data(), column.start(entry), column.length(entry));
+        search.run(reader, column.data(), column.start(entry), column.length(entry));
       }
       return new BodyFields(
           bodies, collector.found(bodies.rowsOfEntries(rowCount), column.entryCount()));

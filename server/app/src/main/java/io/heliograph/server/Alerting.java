@@ -184,7 +184,7 @@ record Alerting(
     IncidentWatch watch =
         new IncidentWatch(
             dependencies.storage().documents(), incidents, notifier, dependencies.clock());
-    rules.everySecond(watch::look);
+    rules.everySecond(watch::forwardChanges);
     return watch;
   }
 

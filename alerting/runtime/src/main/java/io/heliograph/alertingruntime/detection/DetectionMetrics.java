@@ -47,7 +47,7 @@ final class DetectionMetrics {
                 .tenants()
                 .forEach((tenant, tenantDetection) ->
                     measurement.record(
-                        tenantDetection.look(Detector::operationsOmitted),
+                        tenantDetection.read(Detector::operationsOmitted),
                         Attributes.of(TENANT, tenant))));
     meter
         .gaugeBuilder("heliograph.detection.incidents.open")

@@ -52,12 +52,12 @@ final class Health {
     return health
         .setModel(model.active().text())
         .addAllServices(
-            tenantDetection.look(Detector::health).stream()
+            tenantDetection.read(Detector::health).stream()
                 .map(service -> service(tenant, service, recent, scored))
                 .toList())
         .setScoredUnixNano(scored)
-        .setStopped(tenantDetection.look(Detector::isStopped) ? STOPPED : "")
-        .setOperationsLeftOut(tenantDetection.look(Detector::operationsOmitted))
+        .setStopped(tenantDetection.read(Detector::isStopped) ? STOPPED : "")
+        .setOperationsLeftOut(tenantDetection.read(Detector::operationsOmitted))
         .build();
   }
 

@@ -80,7 +80,7 @@ public final class ServerDetection implements AutoCloseable {
       BooleanSupplier areDocumentsReady,
       Incidents incidents,
       IncidentNotifier notifier,
-      ClusterRole sharing,
+      ClusterRole role,
       InstantSource clock) {}
 
   private ServerDetection(Path directory, Dependencies dependencies) {
@@ -89,12 +89,11 @@ public final class ServerDetection implements AutoCloseable {
     this.decisions = new Decisions(dependencies.documents, dependencies.changes);
     this.models = new ModelDocuments(dependencies.documents, dependencies.changes);
     this.calendars = new CalendarDocuments(dependencies.documents, dependencies.changes);
-    Decisions leaderDecisions =
-        new Decisions(dependencies.documents, dependencies.sharing.changes());
+    Decisions leaderDecisions = new Decisions(dependencies.documents, dependencies.role.changes());
     this.retraining = new Retraining(leaderDecisions, dependencies.incidents);
     this.learning =
         new ThresholdLearning(
-            leaderDecisions, dependencies.incidents, retraining, dependencies.sharing);
+            leaderDecisions, dependencies.incidents, retraining, dependencies.role);
     this.thread =
         new LowPriorityThreads(Thread.ofPlatform().name("detection").daemon().factory())
             .newThread(this::run);
@@ -111,7 +110,7 @@ public final class ServerDetection implements AutoCloseable {
     return started;
   }
 
-  /** Opens without starting the thread, for a caller that runs {@link #look} itself. */
+  /** Opens without starting the thread, for a caller that runs {@link #scoreNext} itself. */
   static ServerDetection open(Path directory, Dependencies dependencies) {
     try {
       DurableFiles.createDirectories(directory);
@@ -129,7 +128,7 @@ public final class ServerDetection implements AutoCloseable {
         }
       }
       while (closing.getCount() > 0) {
-        if (!look()) {
+        if (!scoreNext()) {
           var _ = closing.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
       }
@@ -143,7 +142,7 @@ public final class ServerDetection implements AutoCloseable {
    *
    * @return whether there are more
    */
-  boolean look() throws InterruptedException {
+  boolean scoreNext() throws InterruptedException {
     boolean isBehind = false;
     for (String tenant : dependencies.spans.tenants()) {
       long start = System.nanoTime();
@@ -152,8 +151,8 @@ public final class ServerDetection implements AutoCloseable {
         if (detection.advance()) {
           isBehind = true;
         } else {
-          learning.look(tenant, detection);
-          if (dependencies.sharing.isLeader()) {
+          learning.learnIfDue(tenant, detection);
+          if (dependencies.role.isLeader()) {
             isBehind |= retraining.advance(tenant, detection);
           } else {
             retraining.abandon();
@@ -183,8 +182,8 @@ public final class ServerDetection implements AutoCloseable {
             models,
             calendars,
             new IncidentWriter(
-                tenant, dependencies.incidents, dependencies.notifier, dependencies.sharing),
-            dependencies.sharing,
+                tenant, dependencies.incidents, dependencies.notifier, dependencies.role),
+            dependencies.role,
             dependencies.clock));
   }
 

@@ -64,13 +64,13 @@ final class ShadowScores {
             .filter(incident -> incident.getOpenedUnixNano() >= model.unixSeconds() * NANOS)
             .map(ShadowScores::found)
             .toList();
-    List<ServiceHealth> services = detection.look(Detector::health);
+    List<ServiceHealth> services = detection.read(Detector::health);
     long scored = detection.scoredUnixSeconds();
     if (model.hasShadow()) {
       double weeks = weeks(services, model, scored, service -> true);
       return new ModelComparison(
           score(notified, labels, weeks),
-          score(detection.lookAtAll(both -> both.shadowIncidents(model)), labels, weeks));
+          score(detection.readAll(both -> both.shadowIncidents(model)), labels, weeks));
     }
     Predicate<String> isCandidates = ServiceSettings::isCandidates;
     return new ModelComparison(

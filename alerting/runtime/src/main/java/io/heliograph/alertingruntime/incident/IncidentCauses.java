@@ -160,7 +160,7 @@ public final class IncidentCauses implements AutoCloseable {
         wake.drainPermits();
         long start = nanoTime.getAsLong();
         pauseNanos =
-            !isClosed && look()
+            !isClosed && analyseNext()
                 ? PAUSE_FACTOR * (nanoTime.getAsLong() - start)
                 : IDLE_POLL_INTERVAL.toNanos();
       }
@@ -174,7 +174,7 @@ public final class IncidentCauses implements AutoCloseable {
    *
    * @return whether there was one
    */
-  boolean look() throws InterruptedException {
+  boolean analyseNext() throws InterruptedException {
     try {
       List<Due> due = isLeader.getAsBoolean() ? due(clock.instant()) : List.of();
       if (!due.isEmpty()) {

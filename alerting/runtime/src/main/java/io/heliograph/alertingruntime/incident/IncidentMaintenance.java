@@ -31,7 +31,7 @@ final class IncidentMaintenance {
   }
 
   /** Runs the tasks that are due. */
-  void look(Instant now) throws InterruptedException {
+  void runDue(Instant now) throws InterruptedException {
     if (Intervals.isOver(lastLabelledAt, LABEL_INTERVAL, now)) {
       lastLabelledAt = now;
       label(now);

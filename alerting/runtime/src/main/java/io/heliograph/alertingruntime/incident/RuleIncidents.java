@@ -124,7 +124,7 @@ public final class RuleIncidents implements IncidentRecorder, AutoCloseable {
     try {
       while (!closing.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
         if (isReady.getAsBoolean()) {
-          look();
+          reconcile();
         }
       }
       write();
@@ -134,14 +134,14 @@ public final class RuleIncidents implements IncidentRecorder, AutoCloseable {
   }
 
   /** Writes pending changes, closes incidents whose rules are silent, deletes old ones. */
-  void look() throws InterruptedException {
+  void reconcile() throws InterruptedException {
     Instant now = clock.instant();
     synchronized (lock) {
       incidents.tenants().forEach(this::loadOpenIncidents);
       endSilent(now);
     }
     write();
-    maintenance.look(now);
+    maintenance.runDue(now);
   }
 
   /** When an incident closes, unless its rule reports it again. */

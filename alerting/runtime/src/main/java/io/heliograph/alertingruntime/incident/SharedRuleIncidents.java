@@ -137,9 +137,9 @@ public final class SharedRuleIncidents implements AutoCloseable {
   private void run() {
     try {
       while (!closing.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-        look();
+        reconcile();
       }
-      look();
+      reconcile();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -149,7 +149,7 @@ public final class SharedRuleIncidents implements AutoCloseable {
    * Drops old episodes. The leader also writes incidents, closes those of silent rules, and deletes
    * old ones.
    */
-  void look() throws InterruptedException {
+  void reconcile() throws InterruptedException {
     Instant now = clock.instant();
     long epoch = lease.epoch();
     List<RuleIncident> due = List.of();
@@ -172,7 +172,7 @@ public final class SharedRuleIncidents implements AutoCloseable {
     }
     forget(now);
     if (epoch != 0) {
-      maintenance.look(now);
+      maintenance.runDue(now);
     } else {
       withoutAlertSince = Map.of();
     }

@@ -46,7 +46,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
   long epoch;
 
   private final List<DetectionFixture> servers;
-  private final ClusterRole sharing;
+  private final ClusterRole role;
   private final MetricStore metrics;
   private final DocumentStore documents;
   private final Path directory;
@@ -66,7 +66,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
 
   private DetectionFixture(Path directory, List<DetectionFixture> servers, boolean isShared) {
     this.servers = servers;
-    this.sharing =
+    this.role =
         isShared
             ? new ClusterRole(true, () -> epoch, this::changeAsHolder)
             : new ClusterRole(false, () -> 1, this::change);
@@ -89,9 +89,9 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
             documents,
             this::change,
             () -> true,
-            new Incidents(documents, sharing.changes()),
+            new Incidents(documents, role.changes()),
             this,
-            sharing,
+            role,
             this::now));
   }
 
@@ -157,7 +157,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
 
   /** Scores all that there is. */
   void score() throws InterruptedException {
-    while (detection.look()) {
+    while (detection.scoreNext()) {
       // The next slice.
     }
   }
@@ -172,12 +172,12 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
 
   /** All that the detector has learned. */
   byte[] state() {
-    return detection.of(TENANT).orElseThrow().look(detector -> detector.encode());
+    return detection.of(TENANT).orElseThrow().read(detector -> detector.encode());
   }
 
   /** The state and findings of the candidate in shadow mode; empty if there is none. */
   byte[] shadowState() {
-    return detection.of(TENANT).orElseThrow().lookAtAll(Detectors::encodeShadow);
+    return detection.of(TENANT).orElseThrow().readAll(Detectors::encodeShadow);
   }
 
   ServerDetection detection() {

@@ -74,7 +74,7 @@ class RetrainingTest {
         .detection()
         .of(TENANT)
         .orElseThrow()
-        .look(detector -> detector.only("ledger").encode());
+        .read(detector -> detector.only("ledger").encode());
   }
 
   @Test
@@ -91,7 +91,7 @@ class RetrainingTest {
       callNoise(server, night - DAY);
       receive(server, night + 60, night + DAY + 60);
       List<String> reasons = new ArrayList<>();
-      while (server.detection().look()) {
+      while (server.detection().scoreNext()) {
         reasons.add(server.queries.health(TENANT).getServices(0).getRelearning());
       }
       assertThat(reasons).contains("2 incidents in the last two weeks were labelled as noise");

@@ -92,7 +92,7 @@ class SharedDetectionTest {
     now += 60;
     pass(120, 0.3);
     String id = incidents().getFirst().getId();
-    assertThat(second.detection().of(TENANT).orElseThrow().look(Detector::incidents))
+    assertThat(second.detection().of(TENANT).orElseThrow().read(Detector::incidents))
         .singleElement()
         .matches(own -> !own.id().equals(id));
 

@@ -96,7 +96,7 @@ class IncidentCausesTest {
 
   private boolean lookAfter(Duration time) throws InterruptedException {
     clock.advance(time);
-    return causes.look();
+    return causes.analyseNext();
   }
 
   private GetIncidentResponse label(String service) throws InterruptedException {
@@ -130,13 +130,13 @@ class IncidentCausesTest {
   @Test
   void weakEvidence_doesNotReplaceStrongEvidence() throws Exception {
     detect("a");
-    causes.look();
+    causes.analyseNext();
     result = () -> cause("other", true);
 
     assertThat(lookAfter(Duration.ofMinutes(3))).isTrue();
 
     assertThat(causes.ofIncident(TENANT, "a")).isEqualTo(new Cause(false, "It is risk"));
-    assertThat(causes.look()).as("repeated").isFalse();
+    assertThat(causes.analyseNext()).as("repeated").isFalse();
   }
 
   @Test
@@ -147,9 +147,9 @@ class IncidentCausesTest {
     open("b", Incident.newBuilder().setRule(rule.putLabels("pod", "b")));
     assertThat(causes.ofAlert(TENANT, rule.build(), 1).isPending()).isTrue();
 
-    causes.look();
+    causes.analyseNext();
 
-    assertThat(causes.look()).isFalse();
+    assertThat(causes.analyseNext()).isFalse();
     assertThat(requests).extracting(FindRootCauseRequest::getService).containsExactly("shop");
     assertThat(causes.ofAlert(TENANT, rule.build(), 1)).isEqualTo(new Cause(false, "It is risk"));
   }
@@ -164,7 +164,7 @@ class IncidentCausesTest {
         };
     assertThat(causes.ofIncident(TENANT, "a").isPending()).isTrue();
 
-    causes.look();
+    causes.analyseNext();
     lookAfter(IncidentCauses.WAIT);
 
     assertThat(causes.ofIncident(TENANT, "a")).isEqualTo(Cause.UNKNOWN);
@@ -178,7 +178,7 @@ class IncidentCausesTest {
   void followers_andOldIncidents_causeNoAnalysis() throws Exception {
     detect("a");
     isLeader = false;
-    assertThat(causes.look()).isFalse();
+    assertThat(causes.analyseNext()).isFalse();
     assertThat(causes.ofIncident(TENANT, "a")).isEqualTo(Cause.UNKNOWN);
 
     isLeader = true;
@@ -189,7 +189,7 @@ class IncidentCausesTest {
   @Test
   void label_recordsTheRankOfTheTrueCause_andMakesTheSuspectsFinal() throws Exception {
     detect("a");
-    causes.look();
+    causes.analyseNext();
 
     assertThat(Stream.of(label("risk"), label("second"), label("dns")))
         .extracting(known -> known.getIncident().getRootCauseLabel().getRank())
@@ -205,6 +205,6 @@ class IncidentCausesTest {
             "root cause set to second",
             "root cause set to dns",
             "root cause label removed");
-    assertThat(causes.look()).isTrue();
+    assertThat(causes.analyseNext()).isTrue();
   }
 }

@@ -85,7 +85,7 @@ class RuleIncidentsTest {
             .putAnnotations("summary", "Checkout is burning its error budget")
             .build();
     String id = rules.fired(TENANT, rule, START);
-    rules.look();
+    rules.reconcile();
     assertThat(find(id).getIncident().getSummary())
         .isEqualTo("SLO: Checkout is burning its error budget");
   }
@@ -95,11 +95,11 @@ class RuleIncidentsTest {
     String id = rules.fired(TENANT, rule("ledger"), START);
     assertThat(rules.fired(TENANT, rule("ledger"), START)).isEqualTo(id);
     assertThat(rules.fired(TENANT, rule("orders"), START)).isNotEqualTo(id);
-    rules.look();
+    rules.reconcile();
     assertThat(find(id).getIncident().getSummary()).isEqualTo("TooSlow: p99 is 3 s");
 
     rules.resolved(TENANT, rule("ledger"), START.plusSeconds(60));
-    rules.look();
+    rules.reconcile();
 
     GetIncidentResponse closed = find(id);
     assertThat(closed.getIncident().getClosedUnixNano())
@@ -114,14 +114,14 @@ class RuleIncidentsTest {
   void openIncident_continuesAfterARestart_orClosesIfNoRuleReportsIt() throws Exception {
     String reportedId = rules.fired(TENANT, rule("ledger"), START);
     String silent = rules.fired(TENANT, rule("orders"), START);
-    rules.look();
+    rules.reconcile();
 
     rules = new RuleIncidents(incidents, () -> true, clock);
-    rules.look();
+    rules.reconcile();
     clock.advance(Duration.ofMinutes(10));
     assertThat(rules.fired(TENANT, rule("ledger"), clock.instant())).isEqualTo(reportedId);
     clock.advance(Duration.ofMinutes(6));
-    rules.look();
+    rules.reconcile();
 
     assertThat(find(reportedId).getIncident().getClosedUnixNano()).isZero();
     assertThat(find(silent).getIncident().getClosedUnixNano()).isPositive();
@@ -134,17 +134,17 @@ class RuleIncidentsTest {
         rule("ledger").toBuilder().setIntervalNanos(Duration.ofHours(1).toNanos()).build();
     String id = rules.fired(TENANT, hourly, START);
     clock.advance(Duration.ofHours(1));
-    rules.look();
+    rules.reconcile();
     assertThat(find(id).getIncident().getClosedUnixNano()).isZero();
 
     rules = new RuleIncidents(incidents, () -> true, clock);
-    rules.look();
+    rules.reconcile();
     clock.advance(Duration.ofHours(1));
-    rules.look();
+    rules.reconcile();
     assertThat(find(id).getIncident().getClosedUnixNano()).isZero();
 
     clock.advance(Duration.ofMinutes(16));
-    rules.look();
+    rules.reconcile();
     assertThat(find(id).getIncident().getClosedUnixNano()).isPositive();
   }
 
@@ -160,9 +160,9 @@ class RuleIncidentsTest {
           TENANT, found.getId(), "", known -> Incidents.with(known, found, START, "noticed", ""));
     }
     rules.fired(TENANT, rule("ledger"), START);
-    rules.look();
+    rules.reconcile();
     clock.advance(Duration.ofMinutes(1));
-    rules.look();
+    rules.reconcile();
 
     IncidentLabel label = find("of-ledger").getIncident().getLabel();
     assertThat(label.getVerdict()).isEqualTo(IncidentLabel.Verdict.VERDICT_PROBLEM);
@@ -176,7 +176,7 @@ class RuleIncidentsTest {
         known ->
             known.toBuilder().setIncident(known.getIncident().toBuilder().clearLabel()).build());
     clock.advance(Duration.ofMinutes(1));
-    rules.look();
+    rules.reconcile();
     assertThat(find("of-ledger").getIncident().hasLabel()).as("removed by a user").isFalse();
   }
 
@@ -184,11 +184,11 @@ class RuleIncidentsTest {
   void incident_isWrittenLater_ifTheLogIsFull() throws Exception {
     isLogFull = true;
     String id = rules.fired(TENANT, rule("ledger"), START);
-    rules.look();
+    rules.reconcile();
     assertThat(incidents.find(TENANT, id)).isEmpty();
 
     isLogFull = false;
-    rules.look();
+    rules.reconcile();
     assertThat(find(id).getIncident().getRule()).isEqualTo(rule("ledger"));
   }
 
@@ -199,7 +199,7 @@ class RuleIncidentsTest {
       rules.fired(TENANT, rule("s" + i), START);
       rules.resolved(TENANT, rule("s" + i), START.plusSeconds(i));
     }
-    rules.look();
+    rules.reconcile();
     incidents.prune(START.plusSeconds(60));
     assertThat(incidents.all(TENANT))
         .extracting(GetIncidentResponse::getIncident)

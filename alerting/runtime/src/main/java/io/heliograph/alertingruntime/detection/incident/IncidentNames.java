@@ -15,13 +15,13 @@ import java.util.SequencedSet;
 final class IncidentNames {
 
   /** The maximum number of remembered IDs; far more than the incidents open at one time. */
-  private static final int OWN_IDS_MAX = 10_000;
+  private static final int LOCAL_IDS_MAX = 10_000;
 
   private final String tenant;
   private final Incidents incidents;
 
   /** The IDs that this detector has assigned, oldest first. Each is a distinct incident. */
-  private final SequencedSet<String> own = new LinkedHashSet<>();
+  private final SequencedSet<String> localIds = new LinkedHashSet<>();
 
   IncidentNames(String tenant, Incidents incidents) {
     this.tenant = tenant;
@@ -29,10 +29,10 @@ final class IncidentNames {
   }
 
   /** Records an ID that this detector has assigned. */
-  void own(String id) {
-    own.addLast(id);
-    if (own.size() > OWN_IDS_MAX) {
-      own.removeFirst();
+  void markLocal(String id) {
+    localIds.addLast(id);
+    if (localIds.size() > LOCAL_IDS_MAX) {
+      localIds.removeFirst();
     }
   }
 
@@ -42,8 +42,8 @@ final class IncidentNames {
       return found.getId();
     }
     return incidents.stream(tenant)
-        .filter(
-            stored -> !stored.hasRule() && !own.contains(stored.getId()) && isSame(stored, found))
+        .filter(stored ->
+            !stored.hasRule() && !localIds.contains(stored.getId()) && isSame(stored, found))
         .max(Comparator.comparingLong(Incident::getOpenedUnixNano).thenComparing(Incident::getId))
         .orElse(found)
         .getId();

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /**
  * Sends notifications for anomaly detection incidents in a cluster, based on their documents,
- * whichever server wrote them. Thread-safe; {@link #look} is confined to one thread.
+ * whichever server wrote them. Thread-safe; {@link #forwardChanges} is confined to one thread.
  */
 public final class IncidentWatch implements IncidentNotifier {
 
@@ -47,12 +47,12 @@ public final class IncidentWatch implements IncidentNotifier {
   }
 
   /** Forwards the open incidents, and those that have closed since the last call. */
-  public void look() {
-    documents.tenants().forEach(this::look);
+  public void forwardChanges() {
+    documents.tenants().forEach(this::forwardChanges);
     isFirst = false;
   }
 
-  private void look(String tenant) {
+  private void forwardChanges(String tenant) {
     Map<String, Boolean> before = areOpen.getOrDefault(tenant, Map.of());
     Map<String, Boolean> now = new HashMap<>();
     for (GetIncidentResponse known : incidents.all(tenant)) {

@@ -63,14 +63,14 @@ public final class IncidentWriter {
    *
    * @param endUnixSeconds when the step ended
    */
-  public void found(List<Incident> changed, long endUnixSeconds, ServiceVersions versions) {
+  public void enqueue(List<Incident> changed, long endUnixSeconds, ServiceVersions versions) {
     for (Incident incident : changed) {
       waiting
           .computeIfAbsent(incident.id(), _ -> new ArrayList<>())
           .add(update(incident, endUnixSeconds, versions));
     }
     changed.forEach(incident -> waitingSince.remove(incident.id()));
-    own(changed);
+    markLocal(changed);
   }
 
   private static IncidentUpdate update(
@@ -92,7 +92,7 @@ public final class IncidentWriter {
   public void refresh(List<Incident> open, long endUnixSeconds, ServiceVersions versions) {
     if (clusterRole.isLeader()) {
       List<Incident> due = open.stream().filter(one -> isDue(one, endUnixSeconds)).toList();
-      found(due, endUnixSeconds, versions);
+      enqueue(due, endUnixSeconds, versions);
     }
   }
 
@@ -106,9 +106,9 @@ public final class IncidentWriter {
   }
 
   /** Records that this server's detector found these incidents. */
-  public void own(List<Incident> known) {
+  public void markLocal(List<Incident> known) {
     if (clusterRole.isShared()) {
-      known.forEach(incident -> names.own(incident.id()));
+      known.forEach(incident -> names.markLocal(incident.id()));
     }
   }
 
@@ -151,7 +151,7 @@ public final class IncidentWriter {
    * @param isRecent whether the incidents are recent enough to notify of
    * @return whether all are stored
    */
-  public boolean keep(boolean isRecent) throws InterruptedException {
+  public boolean flush(boolean isRecent) throws InterruptedException {
     if (!clusterRole.isLeader()) {
       waiting.values().removeIf(this::isStored);
       return waiting.isEmpty();
@@ -195,7 +195,7 @@ public final class IncidentWriter {
    *
    * @param known the detector's open incidents
    */
-  public void endOthers(List<Incident> known, long unixSeconds) throws InterruptedException {
+  public void closeUnknown(List<Incident> known, long unixSeconds) throws InterruptedException {
     Set<String> ids = known.stream().map(this::name).collect(Collectors.toSet());
     Instant at = Instant.ofEpochSecond(unixSeconds);
     for (io.heliograph.api.v1.Incident incident : open()) {

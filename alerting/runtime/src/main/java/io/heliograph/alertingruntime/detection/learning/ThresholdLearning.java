@@ -58,7 +58,7 @@ public final class ThresholdLearning {
   }
 
   /** Learns thresholds if the day has changed since the last call, so never on the first call. */
-  public void look(String tenant, TenantDetection detection) throws InterruptedException {
+  public void learnIfDue(String tenant, TenantDetection detection) throws InterruptedException {
     long day = detection.scoredUnixSeconds() / DAY_SECONDS;
     Long last = days.put(tenant, day);
     if (last != null && day > last) {

@@ -60,8 +60,8 @@ public final class TenantDetection {
   private final Decisions decisions;
   private final ModelDocuments models;
   private final CalendarDocuments calendars;
-  private final IncidentWriter found;
-  private final ClusterRole sharing;
+  private final IncidentWriter incidents;
+  private final ClusterRole role;
   private final Path file;
   private final InstantSource clock;
   private final ReentrantLock lock = new ReentrantLock();
@@ -91,8 +91,8 @@ public final class TenantDetection {
       Decisions decisions,
       ModelDocuments models,
       CalendarDocuments calendars,
-      IncidentWriter found,
-      ClusterRole sharing,
+      IncidentWriter incidents,
+      ClusterRole role,
       InstantSource clock) {}
 
   private TenantDetection(String tenant, Path file, Parts parts) {
@@ -104,8 +104,8 @@ public final class TenantDetection {
     this.decisions = parts.decisions;
     this.models = parts.models;
     this.calendars = parts.calendars;
-    this.found = parts.found;
-    this.sharing = parts.sharing;
+    this.incidents = parts.incidents;
+    this.role = parts.role;
     this.clock = parts.clock;
     this.retrained = new RetrainedModels(tenant, decisions, calendars, steps, memory);
     this.savedAtMillis = clock.millis();
@@ -128,7 +128,7 @@ public final class TenantDetection {
           tenant,
           e.getMessage());
     }
-    parts.found.resume();
+    parts.incidents.resume();
     return opened;
   }
 
@@ -137,7 +137,7 @@ public final class TenantDetection {
     entries = state.entries();
     scoredUnixSeconds = state.scoredUnixSeconds();
     savedUnixSeconds = scoredUnixSeconds;
-    found.own(detectors.active().incidents());
+    incidents.markLocal(detectors.active().incidents());
   }
 
   /**
@@ -154,9 +154,9 @@ public final class TenantDetection {
         handleClockSetBack(end);
       }
       if (end <= scoredUnixSeconds) {
-        if (sharing.isShared() && sharing.isLeader() && end > 0) {
+        if (role.isShared() && role.isLeader() && end > 0) {
           // This server may have become the leader since the last step.
-          var _ = keep(end, false);
+          var _ = storeIncidents(end, false);
         }
         return false;
       }
@@ -173,9 +173,10 @@ public final class TenantDetection {
       boolean isBehind = sliceEnd < end;
       if (!isBehind) {
         Detector active = detectors.active();
-        found.refresh(active.incidents(), active.unixSeconds() + Step.SECONDS, entries.versions());
+        incidents.refresh(
+            active.incidents(), active.unixSeconds() + Step.SECONDS, entries.versions());
       }
-      if ((!isBehind || isSavingDue()) && keep(end, isBehind) && isSavingDue()) {
+      if ((!isBehind || isSavingDue()) && storeIncidents(end, isBehind) && isSavingDue()) {
         save();
       }
       return isBehind;
@@ -201,15 +202,16 @@ public final class TenantDetection {
   }
 
   /** Stores the pending incidents, and returns whether all are stored. */
-  private boolean keep(long endUnixSeconds, boolean isBehind) throws InterruptedException {
-    long epoch = sharing.epoch().getAsLong();
+  private boolean storeIncidents(long endUnixSeconds, boolean isBehind)
+      throws InterruptedException {
+    long epoch = role.epoch().getAsLong();
     boolean isRecent =
         !isBehind
             && clock.instant().getEpochSecond() - endUnixSeconds < NOTIFICATION_AGE_SECONDS_MAX;
-    found.expire(endUnixSeconds);
-    boolean areStored = found.keep(isRecent);
+    incidents.expire(endUnixSeconds);
+    boolean areStored = incidents.flush(isRecent);
     if (areStored && !isBehind && epoch != 0 && epoch != reconciledEpoch) {
-      found.endOthers(detectors.active().incidents(), endUnixSeconds);
+      incidents.closeUnknown(detectors.active().incidents(), endUnixSeconds);
       reconciledEpoch = epoch;
     }
     return areStored;
@@ -217,7 +219,7 @@ public final class TenantDetection {
 
   /** The step from which a decision made {@linkplain #betweenSteps between steps} takes effect. */
   public long decidedFrom() {
-    return sharing.decidedFrom(scoredUnixSeconds(), spans.endUnixNanos(tenant) / NANOS);
+    return role.decidedFrom(scoredUnixSeconds(), spans.endUnixNanos(tenant) / NANOS);
   }
 
   /** The retrained models of services. Confined to the scoring thread. */
@@ -232,7 +234,7 @@ public final class TenantDetection {
       read = steps.read(start, endUnixSeconds, Filter.ALL, Filter.ALL, budget);
     }
     List<Decision> all = decisions.all(tenant);
-    if (sharing.isShared()) {
+    if (role.isShared()) {
       late.before(start, all).forEach(detectors::decide);
     }
     List<Decision> due = all.stream().filter(decision -> decision.unixSeconds() >= start).toList();
@@ -244,7 +246,7 @@ public final class TenantDetection {
       while (decided < due.size() && due.get(decided).unixSeconds() <= seen.unixSeconds()) {
         detectors.decide(due.get(decided++));
       }
-      found.found(
+      incidents.enqueue(
           detectors.step(entries.step(seen), history),
           seen.unixSeconds() + Step.SECONDS,
           entries.versions());
@@ -297,7 +299,7 @@ public final class TenantDetection {
   public void close() throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      if (found.keep(false)) {
+      if (incidents.flush(false)) {
         save();
       }
     } finally {
@@ -326,12 +328,12 @@ public final class TenantDetection {
   }
 
   /** Applies a function to the active detector. */
-  public <T> T look(Function<Detector, T> view) {
-    return lookAtAll(all -> view.apply(all.active()));
+  public <T> T read(Function<Detector, T> view) {
+    return readAll(all -> view.apply(all.active()));
   }
 
   /** Applies a function to both the active detector and the shadow. */
-  public <T> T lookAtAll(Function<Detectors, T> view) {
+  public <T> T readAll(Function<Detectors, T> view) {
     lock.lock();
     try {
       return view.apply(detectors);
@@ -342,7 +344,7 @@ public final class TenantDetection {
 
   /** The latest deploys and rollbacks of each service. */
   public List<VersionChange> versionChanges() {
-    return lookAtAll(_ -> entries.versions().changes());
+    return readAll(_ -> entries.versions().changes());
   }
 
   /** The end of the last scored step; 0 before the first. */

@@ -58,7 +58,7 @@ public final class EditedPages implements Closeable {
     long bytes = 0;
     while (!remaining.isEmpty() && bytes < BYTES_MAX) {
       PageAddress page = remaining.remove();
-      edits.look(page);
+      edits.scan(page);
       bytes += edits.pages().contains(page) ? page.length() : 0;
     }
     return edits.pages().isEmpty() ? Optional.empty() : Optional.of(write(reader, edits));

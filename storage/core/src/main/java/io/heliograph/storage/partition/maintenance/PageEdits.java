@@ -38,7 +38,7 @@ final class PageEdits {
   }
 
   /** Finds the rows to delete in a page. */
-  void look(PageAddress page) {
+  void scan(PageAddress page) {
     RowSet rows;
     try (SearchBudget budget =
         SearchBudget.unlimited(new MemoryBudget(Long.MAX_VALUE), System::nanoTime)) {

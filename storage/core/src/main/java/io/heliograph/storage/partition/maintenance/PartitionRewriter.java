@@ -45,7 +45,7 @@ public final class PartitionRewriter {
   static long rewrite(
       SealedPartition old, Path target, PageEdit edit, long belowOffset, long nowUnixNanos) {
     PageEdits edits = new PageEdits(old.reader(), edit);
-    PageEdits.candidates(old.reader(), edit, belowOffset).forEach(edits::look);
+    PageEdits.candidates(old.reader(), edit, belowOffset).forEach(edits::scan);
     if (!edits.pages().isEmpty()) {
       PartitionManifest manifest = old.manifest();
       write(old.reader(), target, edits, manifest.signal(), manifest.tenant(), nowUnixNanos);
@@ -63,7 +63,7 @@ public final class PartitionRewriter {
     PageEdits edits = new PageEdits(partition, edit);
     for (PageAddress page : PageEdits.candidates(partition, edit, belowOffset)) {
       progress.run();
-      edits.look(page);
+      edits.scan(page);
       if (edits.deletedRows() > 0) {
         return true;
       }
