@@ -318,7 +318,7 @@ public final class TraceStore implements AutoCloseable {
    * @throws IllegalArgumentException if the request's filter is malformed
    */
   public RedSums sums(String tenant, RedRequest request, SearchBudget budget) {
-    RollupView view = rollups.view();
+    RollupView view = rollups.view(tenant);
     return read(tenant, budget, reads -> request.read(new RedReads(view, reads)));
   }
 

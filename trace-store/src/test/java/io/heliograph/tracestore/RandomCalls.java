@@ -1,137 +1,187 @@
 package io.heliograph.tracestore;
 
+import static io.heliograph.tracestore.TestSpans.text;
+import static io.opentelemetry.proto.trace.v1.Span.SpanKind.SPAN_KIND_CLIENT;
+import static io.opentelemetry.proto.trace.v1.Span.SpanKind.SPAN_KIND_CONSUMER;
+import static io.opentelemetry.proto.trace.v1.Span.SpanKind.SPAN_KIND_PRODUCER;
+import static io.opentelemetry.proto.trace.v1.Span.SpanKind.SPAN_KIND_SERVER;
+
 import com.google.protobuf.ByteString;
-import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
-import io.opentelemetry.proto.resource.v1.Resource;
-import io.opentelemetry.proto.trace.v1.ResourceSpans;
-import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import io.opentelemetry.proto.trace.v1.Status;
 import io.opentelemetry.proto.trace.v1.TracesData;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Traces of services that call each other, a database and a topic, with their expected service
- * graph. Each service exports separately, so a trace may arrive in fragments.
+ * Traces of services that call each other, a database and a topic in each way that docs/services.md
+ * describes, with the calls that the service graph must have.
  */
 final class RandomCalls {
 
-  private static final int SERVICES = 5;
-  private static final int DEPTH_MAX = 4;
+  static final String DATABASE = "orders-db";
+  static final int SERVICES = 5;
+
+  private static final int DEPTH_MAX = 3;
+  private static final String SAMPLED = "ot=th:c";
 
   /** A call as the graph counts it. */
-  record Call(String from, String to, long startUnixNanos, long durationNanos, boolean isError) {}
+  record Call(
+      String from, String to, long startUnixNanos, long nanos, int weight, boolean isError) {}
+
+  /** A span and its service. */
+  record Emitted(String service, Span span) {}
 
   private final SplittableRandom random;
   private final List<Call> calls = new ArrayList<>();
-  private final List<TracesData> unsent = new ArrayList<>();
+  private final List<Emitted> spans = new ArrayList<>();
 
   RandomCalls(SplittableRandom random) {
     this.random = random;
   }
 
-  /** All calls made so far, the unsent ones included. */
+  /** The calls of all traces so far. */
   List<Call> calls() {
     return calls;
   }
 
-  /** Makes a trace, and returns what was not sent yet, in any order. */
-  List<TracesData> trace(long startUnixNanos) {
-    Span root = span(id(16), ByteString.EMPTY, SpanKind.SPAN_KIND_SERVER, startUnixNanos).build();
-    serve(root, random.nextInt(SERVICES), 0);
-    List<TracesData> requests = new ArrayList<>();
-    while (!unsent.isEmpty()) {
-      requests.add(unsent.remove(random.nextInt(unsent.size())));
-    }
-    return requests;
+  static String service(int number) {
+    return "service-" + number;
   }
 
-  private void serve(Span server, int service, int depth) {
-    send(service, server);
+  static TracesData request(List<Emitted> spans) {
+    TracesData.Builder request = TracesData.newBuilder();
+    spans.forEach(one -> request.mergeFrom(TestSpans.request(one.service(), List.of(one.span()))));
+    return request.build();
+  }
+
+  /** Makes a trace, and returns its spans. */
+  List<Emitted> trace(long startUnixNanos) {
+    spans.clear();
+    Span outside =
+        Span.newBuilder()
+            .setTraceId(id(16))
+            .setSpanId(random.nextInt(4) == 0 ? id(8) : ByteString.EMPTY)
+            .setTraceState(random.nextInt(4) == 0 ? SAMPLED : "")
+            .setStartTimeUnixNano(startUnixNanos)
+            .build();
+    serve(anyService(), child(outside, SPAN_KIND_SERVER), 0);
+    return List.copyOf(spans);
+  }
+
+  private void serve(String service, Span server, int depth) {
+    emit(service, server);
     for (int i = random.nextInt(4); i > 0; i--) {
-      long start = server.getStartTimeUnixNano() + random.nextLong(1_000_000);
-      switch (random.nextInt(depth < DEPTH_MAX ? 5 : 2)) {
-        case 0 -> call(service, server, start, "db.system.name", "postgresql", "10.0.0.1");
-        case 1 -> message(service, server, start);
-        default -> {
-          int callee = random.nextInt(SERVICES);
-          Span client = call(service, server, start, "peer.service", name(callee), name(callee));
-          serve(random.nextInt(3) == 0 ? sharing(client) : answering(client), callee, depth + 1);
-        }
+      switch (random.nextInt(depth < DEPTH_MAX ? 6 : 2)) {
+        case 0 -> query(service, server);
+        case 1 -> message(service, server);
+        case 2 -> callWithoutClient(service, server, depth);
+        default -> call(service, server, depth);
       }
     }
   }
 
-  private Span answering(Span client) {
-    return span(
-            client.getTraceId(),
-            client.getSpanId(),
-            SpanKind.SPAN_KIND_SERVER,
-            client.getStartTimeUnixNano())
-        // Otherwise the call's status would depend on whether both spans are in one page.
-        .setStatus(client.getStatus())
-        .build();
-  }
-
-  /** A server's span as Zipkin's clients make it: it has the ID and the parent of its client's. */
-  private Span sharing(Span client) {
-    return answering(client).toBuilder()
-        .setSpanId(client.getSpanId())
-        .setParentSpanId(client.getParentSpanId())
-        .build();
-  }
-
-  private Span call(int service, Span parent, long start, String key, String value, String peer) {
+  /** A client span, perhaps inside others and perhaps without a peer name, and its server span. */
+  private void call(String service, Span parent, int depth) {
+    String callee = anyService();
     Span client =
-        span(parent.getTraceId(), parent.getSpanId(), SpanKind.SPAN_KIND_CLIENT, start)
-            .addAttributes(attribute("server.address", "10.0.0.1"))
-            .addAttributes(attribute(key, value))
-            .build();
-    expect(name(service), peer, client);
-    send(service, client);
-    return client;
+        random.nextBoolean()
+            ? child(parent, SPAN_KIND_CLIENT, text("server.address", "10.0.0.1"))
+            : child(parent, SPAN_KIND_CLIENT);
+    while (random.nextInt(3) == 0) {
+      client = child(emit(service, client), SPAN_KIND_CLIENT);
+    }
+    emit(service, client);
+    Span server = child(client, SPAN_KIND_SERVER);
+    // Zipkin's instrumentation gives a server span the ID and the parent of its client span.
+    if (!callee.equals(service) && random.nextInt(3) == 0) {
+      server =
+          server.toBuilder()
+              .setSpanId(client.getSpanId())
+              .setParentSpanId(client.getParentSpanId())
+              .build();
+    }
+    expect(service, callee, client, isError(server));
+    serve(callee, server, depth + 1);
   }
 
-  private void message(int service, Span parent, long start) {
-    int receiver = random.nextInt(SERVICES);
-    KeyValue topic = attribute("messaging.destination.name", "orders");
-    Span sent =
-        span(parent.getTraceId(), parent.getSpanId(), SpanKind.SPAN_KIND_PRODUCER, start)
-            .addAttributes(topic)
-            .build();
-    Span received =
-        span(parent.getTraceId(), sent.getSpanId(), SpanKind.SPAN_KIND_CONSUMER, start + 5)
-            .addAttributes(topic)
-            .build();
-    expect(name(service), "orders", sent);
-    expect("orders", name(receiver), received);
-    send(service, sent);
-    send(receiver, received);
+  private void callWithoutClient(String service, Span parent, int depth) {
+    String callee = anyService();
+    Span inner = emit(service, child(parent, SpanKind.SPAN_KIND_INTERNAL));
+    Span server = child(inner, SPAN_KIND_SERVER);
+    if (!callee.equals(service)) {
+      expect(service, callee, server, false);
+    }
+    serve(callee, server, depth + 1);
   }
 
-  private void expect(String from, String to, Span span) {
-    calls.add(
-        new Call(
-            from,
-            to,
-            span.getStartTimeUnixNano(),
-            span.getEndTimeUnixNano() - span.getStartTimeUnixNano(),
-            span.getStatus().getCodeValue() == 2));
+  /** A query, perhaps sent over an instrumented HTTP client. */
+  private void query(String service, Span parent) {
+    KeyValue address = text("server.address", DATABASE);
+    Span query = emit(service, child(parent, SPAN_KIND_CLIENT, text("db.system", "h2"), address));
+    switch (random.nextInt(3)) {
+      case 0 -> emit(service, child(query, SPAN_KIND_CLIENT, text("server.address", "proxy")));
+      case 1 ->
+          query = emit(service, child(query, SPAN_KIND_CLIENT, text("db.system", "h2"), address));
+      default -> {}
+    }
+    expect(service, DATABASE, query, false);
   }
 
-  private Span.Builder span(ByteString traceId, ByteString parentId, SpanKind kind, long start) {
+  /** A message whose consumer may not name the topic. */
+  private void message(String service, Span parent) {
+    KeyValue topic = text("messaging.destination.name", "orders");
+    Span sent = emit(service, child(parent, SPAN_KIND_PRODUCER, topic));
+    expect(service, "orders", sent, false);
+    for (int i = random.nextInt(3); i > 0; i--) {
+      String consumer = anyService();
+      Span received =
+          random.nextBoolean()
+              ? child(sent, SPAN_KIND_CONSUMER, topic)
+              : child(sent, SPAN_KIND_CONSUMER);
+      expect("orders", consumer, emit(consumer, received), false);
+    }
+  }
+
+  private Span emit(String service, Span span) {
+    spans.add(new Emitted(service, span));
+    return span;
+  }
+
+  private void expect(String from, String to, Span span, boolean hasCalleeFailed) {
+    long start = span.getStartTimeUnixNano();
+    int weight = span.getTraceState().equals(SAMPLED) ? 4 : 1;
+    boolean isError = isError(span) || hasCalleeFailed;
+    calls.add(new Call(from, to, start, span.getEndTimeUnixNano() - start, weight, isError));
+  }
+
+  private static boolean isError(Span span) {
+    return span.getStatus().getCode() == Status.StatusCode.STATUS_CODE_ERROR;
+  }
+
+  /** A child that starts with its parent, or before or after it, up to two minutes apart. */
+  private Span child(Span parent, SpanKind kind, KeyValue... attributes) {
+    long range = List.of(1L, 1_000_000L, Duration.ofMinutes(2).toNanos()).get(random.nextInt(3));
+    long start = parent.getStartTimeUnixNano() + random.nextLong(-range / 4, range);
     return Span.newBuilder()
-        .setTraceId(traceId)
+        .setTraceId(parent.getTraceId())
         .setSpanId(id(8))
-        .setParentSpanId(parentId)
+        .setParentSpanId(parent.getSpanId())
+        .setTraceState(parent.getTraceState())
         .setKind(kind)
         .setStartTimeUnixNano(start)
         .setEndTimeUnixNano(start + random.nextLong(1_000_000_000))
-        .setStatus(Status.newBuilder().setCodeValue(random.nextInt(4) == 0 ? 2 : 0));
+        .setStatus(Status.newBuilder().setCodeValue(random.nextInt(4) == 0 ? 2 : 0))
+        .addAllAttributes(List.of(attributes))
+        .build();
+  }
+
+  private String anyService() {
+    return service(random.nextInt(SERVICES));
   }
 
   private ByteString id(int length) {
@@ -139,39 +189,5 @@ final class RandomCalls {
     random.nextBytes(id);
     id[0] |= 1;
     return ByteString.copyFrom(id);
-  }
-
-  private static String name(int service) {
-    return "service-" + service;
-  }
-
-  private static KeyValue attribute(String key, String value) {
-    return KeyValue.newBuilder()
-        .setKey(key)
-        .setValue(AnyValue.newBuilder().setStringValue(value))
-        .build();
-  }
-
-  private void send(int service, Span span) {
-    TracesData request =
-        TracesData.newBuilder()
-            .addResourceSpans(
-                ResourceSpans.newBuilder()
-                    .setResource(
-                        Resource.newBuilder()
-                            .addAttributes(attribute("service.name", name(service))))
-                    .addScopeSpans(ScopeSpans.newBuilder().addSpans(span)))
-            .build();
-    if (!unsent.isEmpty() && isSharedWith(unsent.getLast(), span)) {
-      unsent.add(unsent.removeLast().toBuilder().mergeFrom(request).build());
-    } else {
-      unsent.add(request);
-    }
-  }
-
-  /** Two such spans can be paired only within one page. */
-  private static boolean isSharedWith(TracesData before, Span span) {
-    ResourceSpans last = before.getResourceSpans(before.getResourceSpansCount() - 1);
-    return last.getScopeSpans(0).getSpans(0).getSpanId().equals(span.getSpanId());
   }
 }

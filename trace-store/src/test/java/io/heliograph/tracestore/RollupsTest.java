@@ -148,7 +148,7 @@ class RollupsTest {
 
   private List<Path> rollupFiles() throws IOException {
     try (Stream<Path> all = Files.walk(files.path("/traces-rollups"))) {
-      return all.filter(Files::isRegularFile).toList();
+      return all.filter(Files::isRegularFile).sorted().toList();
     }
   }
 

@@ -1,91 +1,390 @@
 package io.heliograph.tracestore;
 
+import static io.heliograph.tracestore.TestStore.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Maps;
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.encoding.CheckedFile;
+import io.heliograph.storage.file.StorageException;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.remote.MemoryObjects;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;
+import io.heliograph.tracestore.RandomCalls.Emitted;
+import io.heliograph.tracestore.catalogue.Dependency;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.ServiceCall;
-import io.opentelemetry.proto.trace.v1.TracesData;
+import io.heliograph.tracestore.dependency.CallSample;
+import io.heliograph.tracestore.dependency.StatementScan;
+import io.heliograph.tracestore.red.Red;
+import io.heliograph.tracestore.red.Steps;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The service graph agrees with a list of all calls, in however many pieces traces come. */
+/** The service graph is the same wherever the spans of a call are stored. */
 class ServiceGraphRandomizedTest {
 
-  private record Pair(String from, String to) {}
-
-  private record Sums(long calls, long errors, long durationNanos) {
-    Sums plus(Sums other) {
-      return new Sums(
-          calls + other.calls, errors + other.errors, durationNanos + other.durationNanos);
-    }
-  }
+  private static final long MINUTE = Duration.ofMinutes(1).toNanos();
+  private static final long START = RandomTraces.BASE_UNIX_NANOS;
 
   private final SplittableRandom random = Seeds.random("ServiceGraphRandomizedTest");
   private final RandomCalls traces = new RandomCalls(random);
+  private final MemoryObjects objects =
+      new MemoryObjects(FaultFileSystem.create().path("/scratch"));
+  private final FaultFileSystem files = FaultFileSystem.create();
+  private final TestStore store = new TestStore(TestStore.SMALL, files);
+  private final List<Emitted> unsent = new ArrayList<>();
+  private final List<Emitted> stored = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
 
   @Test
-  void graph_afterAnyStage_agreesWithReference() {
-    try (TestStore store = new TestStore(TestStore.SMALL, FaultFileSystem.create())) {
-      for (int round = 0; round < 40; round++) {
-        long start = RandomTraces.BASE_UNIX_NANOS + round * 1_000_000_000L;
-        for (TracesData request : traces.trace(start)) {
-          store.send(request);
-          if (random.nextInt(20) == 0) {
-            store.checkpoint();
-          }
-        }
-        switch (random.nextInt(5)) {
-          case 0 -> store.pass(Duration.ofMinutes(2));
-          case 1 -> store.reopen();
-          case 2 -> store.changeLanes(random);
-          default -> store.tick();
-        }
-        store.tick();
-        if (round % 3 != 0) {
-          store.rollUp();
-        }
-        check(store, TimeRange.ALL);
-        long from = RandomTraces.BASE_UNIX_NANOS + random.nextLong(40_000_000_000L);
-        check(store, new TimeRange(from, from + random.nextLong(20_000_000_000L)));
+  void graph_withLateSpans_afterAnyStage_hasEveryCall() throws IOException {
+    for (int round = 0; round < Rounds.of(12, 60); round++) {
+      generate(8);
+      for (int part = 0; part < 3; part++) {
+        send(part < 2 ? unsent.size() / 2 : unsent.size());
+        disturb();
+      }
+      check(TimeRange.ALL);
+      check(anyRange());
+    }
+  }
+
+  /** With this many traces in a few minutes, pages are compared instead of looked up. */
+  @Test
+  void graph_ofManyTraces_hasEveryCall_andReadsNoPageOnceRolledUp() throws IOException {
+    for (int trace = 0; trace < 400; trace++) {
+      unsent.addAll(traces.trace(START + random.nextLong(3 * MINUTE)));
+    }
+    for (int part = 3; part > 0; part--) {
+      store.rollUp();
+      send(unsent.size() / part);
+      if (part > 1) {
+        store.pass(Duration.ofMinutes(2));
+      }
+    }
+    check(TimeRange.ALL);
+    check(new TimeRange(START + MINUTE, START + 2 * MINUTE));
+
+    commitAndRollUp();
+    assertThat(check(TimeRange.ALL)).isZero();
+    store.store().rollups().save();
+    store.reopen();
+    assertThat(check(TimeRange.ALL)).isZero();
+  }
+
+  /** Spans are missing here, so the reference is a store that has the same spans in one page. */
+  @Test
+  void graph_ofIncompleteTraces_afterDeletions_equalsThatOfOnePage() throws IOException {
+    for (int round = 0; round < Rounds.of(12, 60); round++) {
+      generate(6);
+      send(unsent.size() / 2);
+      if (random.nextInt(4) == 0) {
+        // An exporter's retry.
+        unsent.addAll(stored.subList(stored.size() - 5, stored.size()));
+      }
+      disturb();
+      if (random.nextInt(3) == 0) {
+        delete(RandomCalls.service(random.nextInt(RandomCalls.SERVICES)), anyRange());
+      }
+      checkAgainstOnePage();
+    }
+  }
+
+  @Test
+  void deletionOfACallee_changesTheCallsOfAnotherPartition() {
+    generate(20);
+    sendByService();
+    commitAndRollUp();
+
+    for (TimeRange range : List.of(new TimeRange(0, START + 20 * MINUTE), TimeRange.ALL)) {
+      delete(RandomCalls.service(1), range);
+      checkAgainstOnePage();
+      commitAndRollUp();
+      checkAgainstOnePage();
+    }
+  }
+
+  @Test
+  void lateSpans_whileTheObjectStoreIsDown_areJoinedOnceItIsBack() throws IOException {
+    generate(20);
+    send(unsent.size() / 2);
+    store.pass(Duration.ofMinutes(2));
+    store.rollUp();
+    evict();
+    send(unsent.size());
+    store.checkpoint();
+    store.tick();
+
+    objects.unavailableWhen(() -> true);
+    assertThatThrownBy(store::rollUp).isInstanceOf(StorageException.class);
+    assertThat(graph(store, TimeRange.ALL).outcome().isComplete()).isFalse();
+
+    objects.unavailableWhen(() -> false);
+    store.rollUp();
+    assertThat(check(TimeRange.ALL)).isZero();
+  }
+
+  /** A crash can come between a rollup and the manifest. */
+  @Test
+  void rollupsThatDoNotMatchTheManifest_areNotUsed_andAreRebuilt() throws IOException {
+    generate(20);
+    send(unsent.size() / 2);
+    store.pass(Duration.ofMinutes(2));
+    store.rollUp();
+    Path manifest = rollupFiles().getLast();
+    byte[] older = Files.readAllBytes(manifest);
+    send(unsent.size());
+    store.pass(Duration.ofMinutes(2));
+    store.rollUp();
+
+    for (byte[] content : List.of(older, new byte[3])) {
+      Files.write(manifest, content);
+      store.reopen();
+      assertThat(check(TimeRange.ALL)).isPositive();
+      store.rollUp();
+      assertThat(check(TimeRange.ALL)).isZero();
+    }
+  }
+
+  @Test
+  void rollupsOfVersion2_serveOnlySpans_untilTheyAreRebuilt_evenIfEvicted() throws IOException {
+    generate(20);
+    sendByService();
+    store.rollUp();
+    evict();
+    for (Path file : rollupFiles()) {
+      if (file.equals(rollupFiles().getLast())) {
+        Files.delete(file);
+      } else {
+        Files.write(file, version2(Files.readAllBytes(file)));
+      }
+    }
+    store.reopen();
+
+    int reads = objects.reads();
+    assertThat(
+            store
+                .read(budget ->
+                    store.store().red(TENANT, budget).operations(Optional.empty(), TimeRange.ALL))
+                .entries())
+        .isNotEmpty();
+    assertThat(objects.reads()).isEqualTo(reads);
+    assertThat(check(TimeRange.ALL)).isPositive();
+    store.rollUp();
+    assertThat(check(TimeRange.ALL)).isZero();
+  }
+
+  /** Removes the generation from a rollup file. */
+  private static byte[] version2(byte[] file) {
+    ByteInput in = new ByteInput(file);
+    ByteOutput directory = new ByteOutput(file.length);
+    var _ =
+        new CheckedFile("HGRU", 3)
+            .decode(
+                Path.of("rollup"),
+                in.bytes(in.u32()),
+                fields -> {
+                  directory.varint(fields.varint());
+                  directory.bytes(fields.bytes(2 * Long.BYTES));
+                  long generation = fields.varint();
+                  directory.bytes(fields.bytes(fields.remaining()));
+                  return generation;
+                });
+    byte[] checked = new CheckedFile("HGRU", 2).encode(directory);
+    ByteOutput out = new ByteOutput(file.length);
+    out.u32(checked.length);
+    out.bytes(checked);
+    out.bytes(in.bytes(in.remaining()));
+    return out.toByteArray();
+  }
+
+  /** The manifest is the last. */
+  private List<Path> rollupFiles() throws IOException {
+    try (Stream<Path> all = Files.walk(files.path("/traces-rollups"))) {
+      return all.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+
+  private void generate(int count) {
+    for (int trace = 0; trace < count; trace++) {
+      unsent.addAll(traces.trace(START + random.nextLong(4) * 25 * MINUTE));
+    }
+  }
+
+  private TimeRange anyRange() {
+    long from = START + random.nextLong(-MINUTE, 77 * MINUTE);
+    return new TimeRange(from, from + random.nextLong(MINUTE, 60 * MINUTE));
+  }
+
+  /** Sends some of the unsent spans, in any order. */
+  private void send(int count) {
+    Collections.shuffle(unsent, random);
+    for (int left = count; left > 0; ) {
+      List<Emitted> some = unsent.subList(0, Math.min(left, random.nextInt(1, 40)));
+      left -= some.size();
+      store.send(RandomCalls.request(some));
+      stored.addAll(some);
+      some.clear();
+    }
+    store.tick();
+  }
+
+  /** Sends the spans of each service to a partition of their own. */
+  private void sendByService() {
+    for (int number = 0; number < RandomCalls.SERVICES; number++) {
+      String service = RandomCalls.service(number);
+      store.send(
+          RandomCalls.request(unsent.stream().filter(s -> s.service().equals(service)).toList()));
+      store.pass(Duration.ofMinutes(2));
+    }
+    stored.addAll(unsent);
+    unsent.clear();
+  }
+
+  private void disturb() throws IOException {
+    switch (random.nextInt(8)) {
+      case 0 -> store.pass(Duration.ofMinutes(2));
+      case 1 -> store.pass(Duration.ofSeconds(2));
+      case 2 -> store.reopen();
+      case 3 -> {
+        store.store().rollups().save();
+        store.reopen();
+      }
+      case 4 -> store.changeLanes(random);
+      case 5 -> evict();
+      case 6 -> store.checkpoint();
+      default -> {}
+    }
+    store.tick();
+    if (random.nextInt(3) > 0) {
+      store.rollUp();
+    }
+  }
+
+  private void evict() throws IOException {
+    objects.evictAll(store.sealedStore(objects), store::tick);
+  }
+
+  private void commitAndRollUp() {
+    store.checkpoint();
+    store.tick();
+    store.rollUp();
+  }
+
+  private void delete(String service, TimeRange range) {
+    var outcome = store.delete(Filter.equal(Field.intrinsic("service"), Value.of(service)), range);
+    while (!outcome.isDone()) {
+      store.tick();
+    }
+    assertThat(outcome).isCompleted();
+    stored.removeIf(
+        one -> one.service().equals(service) && range.contains(one.span().getStartTimeUnixNano()));
+  }
+
+  /** Compares the graph with the list of all calls, and returns the number of pages read. */
+  private int check(TimeRange range) {
+    Listing<ServiceCall> graph = graph(store, range);
+    assertThat(edges(graph)).isEqualTo(expected(range, call -> call.from() + " " + call.to()));
+    checkStatements(graph.entries(), range);
+    if (!range.equals(TimeRange.ALL)) {
+      checkSeries(graph.entries(), new Steps(range, 7 * MINUTE));
+    }
+    return graph.outcome().statistics().pagesDecoded();
+  }
+
+  private <K> Map<K, List<Object>> expected(TimeRange range, Function<RandomCalls.Call, K> group) {
+    Map<K, Red> sums = new TreeMap<>();
+    for (RandomCalls.Call call : traces.calls()) {
+      if (range.contains(call.startUnixNanos())) {
+        sums.computeIfAbsent(group.apply(call), _ -> new Red(_ -> {}))
+            .count(call.weight(), call.isError(), call.nanos());
+      }
+    }
+    return Maps.transformValues(sums, ServiceGraphRandomizedTest::figures);
+  }
+
+  private void checkSeries(List<ServiceCall> edges, Steps steps) {
+    Map<Long, List<Object>> found = new TreeMap<>();
+    store
+        .read(budget -> store.store().red(TENANT, budget).callSeries(edges, steps))
+        .entries()
+        .forEach(step -> found.put(step.startUnixNanos(), figures(step.red())));
+    assertThat(found)
+        .isEqualTo(
+            expected(steps.range(), call -> steps.startUnixNanos(steps.of(call.startUnixNanos()))));
+  }
+
+  private void checkStatements(List<ServiceCall> graph, TimeRange range) {
+    for (Dependency dependency : Dependency.of(graph, _ -> {})) {
+      StatementScan scan = new StatementScan(CallSample.all(dependency.measured(), range));
+      Red sum = new Red(_ -> {});
+      store
+          .read(budget -> store.store().analyze(TENANT, scan, budget))
+          .statements()
+          .forEach(statement -> sum.include(statement.red()));
+      assertThat(figures(sum)).isEqualTo(figures(dependency.red()));
+    }
+  }
+
+  private void checkAgainstOnePage() {
+    try (TestStore onePage = new TestStore(TraceStoreConfig.DEFAULT, FaultFileSystem.create())) {
+      onePage.send(RandomCalls.request(stored));
+      onePage.checkpoint();
+      onePage.tick();
+      for (TimeRange range : List.of(TimeRange.ALL, anyRange())) {
+        assertThat(edges(graph(store, range))).isEqualTo(edges(graph(onePage, range)));
       }
     }
   }
 
-  private void check(TestStore store, TimeRange range) {
-    Listing<ServiceCall> graph =
-        store.read(budget ->
-            store.store().red(TestStore.TENANT, budget).serviceGraph(Optional.empty(), range));
-    assertThat(graph.outcome().warnings()).isEmpty();
-    Map<Pair, Sums> expected =
-        traces.calls().stream()
-            .filter(call -> range.contains(call.startUnixNanos()))
-            .collect(
-                Collectors.toMap(
-                    call -> new Pair(call.from(), call.to()),
-                    call -> new Sums(1, call.isError() ? 1 : 0, call.durationNanos()),
-                    Sums::plus));
-    assertThat(sums(graph.entries())).isEqualTo(expected);
+  private static Listing<ServiceCall> graph(TestStore store, TimeRange range) {
+    return store.read(
+        budget -> store.store().red(TENANT, budget).serviceGraph(Optional.empty(), range));
   }
 
-  /** Compares by name, because a node's type depends on the other spans in the range. */
-  private static Map<Pair, Sums> sums(List<ServiceCall> graph) {
-    return graph.stream()
-        .collect(
-            Collectors.toMap(
-                call -> new Pair(call.from().name(), call.to().name()),
-                call ->
-                    new Sums(
-                        call.red().spanCount(),
-                        call.red().errorCount(),
-                        call.red().durationNanos()),
-                Sums::plus));
+  private static Map<String, List<Object>> edges(Listing<ServiceCall> graph) {
+    assertThat(graph.outcome().warnings()).isEmpty();
+    Map<String, List<Object>> edges = new TreeMap<>();
+    for (ServiceCall edge : graph.entries()) {
+      edges.put(edge.from().name() + " " + edge.to().name(), figures(edge.red()));
+    }
+    return edges;
+  }
+
+  private static List<Object> figures(Red red) {
+    return List.of(
+        red.storedSpanCount(),
+        red.storedErrorCount(),
+        red.spanCount(),
+        red.errorCount(),
+        red.durationNanos(),
+        red.durations().offset(),
+        Arrays.toString(red.durations().counts()));
   }
 }

@@ -16,10 +16,10 @@ import java.util.function.LongConsumer;
 /**
  * Aggregates the calls between services. Confined to one thread.
  *
- * <p>If the callee's span is in a different page than the caller's, as with late spans, or was not
- * sampled, the page has only the peer name that the caller reported, such as an address. Such a
- * call is attributed to the service that handled most of this caller's calls to that name,
- * otherwise to the service with that name, otherwise to the name itself.
+ * <p>If the callee's span has not arrived or was not sampled, a call has only the peer name that
+ * the caller reported, such as an address. Such a call is attributed to the service that handled
+ * most of this caller's calls to that name, otherwise to the service with that name, otherwise to
+ * the name itself.
  */
 final class ServiceGraph {
 

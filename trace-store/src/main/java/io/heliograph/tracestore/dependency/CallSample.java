@@ -67,29 +67,38 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
       TraceReads reads, BiFunction<SpanPage, List<PageCall>, T> evaluation, Consumer<T> sink) {
     Filter peers = PeerFilter.of(keys);
     SharedPageFilter namesPeer = SharedPageFilter.compile(peers);
-    Candidates candidates =
-        Candidates.allOf(
-            List.of(ofServices(), CandidateDerivation.derive(peers, SpanFields.INSTANCE)));
+    Candidates withPeer = CandidateDerivation.derive(peers, SpanFields.INSTANCE);
+    CallChanges changes = new CallChanges(keys, range);
     reads.run(() ->
         reads.evaluateAll(
-            pages(reads, candidates),
+            isPartial() ? sample(reads, withPeer) : join(reads, withPeer, changes),
             scanned -> {
               SpanPage page = new SpanPage(scanned.open());
-              if (namesPeer.evaluate(new SpanResolver(page), reads.budget()).isEmpty()) {
-                return Optional.empty();
-              }
-              return Optional.of(new PageSums(page).calls(keys, range))
+              List<PageCall> inPage =
+                  namesPeer.evaluate(new SpanResolver(page), reads.budget()).isEmpty()
+                      ? List.of()
+                      : new PageSums(page).calls(keys, range);
+              return Optional.of(changes.apply(scanned, inPage))
                   .filter(calls -> !calls.isEmpty())
                   .map(calls -> evaluation.apply(page, calls));
             },
             sink));
   }
 
-  private PageScan pages(TraceReads reads, Candidates candidates) {
-    PageScan scan = reads.scan(candidates, range, ScanOrder.SCATTERED);
-    if (!isPartial()) {
-      return scan;
-    }
+  /** Joins the calls across pages, and returns all pages that may then have selected calls. */
+  private PageScan join(TraceReads reads, Candidates withPeer, CallChanges changes) {
+    // A span can inherit its peer from a span in another page.
+    PageScan scan = reads.scan(ofServices(), range, ScanOrder.SCATTERED);
+    List<ScannedPage> pages = scan.rest();
+    changes.find(reads, pages);
+    return scan.again(
+        pages.stream().filter(page -> changes.has(page) || page.canMatch(withPeer)).toList());
+  }
+
+  /** A sample is not joined: that would read all pages, and its counts are scaled anyway. */
+  private PageScan sample(TraceReads reads, Candidates withPeer) {
+    PageScan scan =
+        reads.scan(Candidates.allOf(List.of(ofServices(), withPeer)), range, ScanOrder.SCATTERED);
     List<ScannedPage> pages = scan.rest();
     return scan.again(pages.subList(0, (int) Math.ceil(share * pages.size())));
   }

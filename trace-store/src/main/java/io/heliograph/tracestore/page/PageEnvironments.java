@@ -8,12 +8,14 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.wire.trace.EnvironmentKeys;
+import java.util.Arrays;
 
 /** The deployment environment of each resource of a page. Immutable once constructed. */
 final class PageEnvironments {
 
   private final BytesDictionary names = new BytesDictionary();
   private final int[] environmentByResource;
+  private final String[] texts;
 
   PageEnvironments(SpanPage page) {
     AttributeColumns resources = page.attributes(Level.RESOURCE);
@@ -28,6 +30,8 @@ final class PageEnvironments {
             }
           });
     }
+    texts = new String[names.size()];
+    Arrays.setAll(texts, number -> names.entry(number).utf8());
   }
 
   private void fill(int[] resources, BytesColumn values) {
@@ -47,6 +51,6 @@ final class PageEnvironments {
 
   /** An environment's name; empty for resources without one. */
   String name(int number) {
-    return names.entry(number).utf8();
+    return texts[number];
   }
 }

@@ -4,13 +4,15 @@ import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.storage.table.LongNumbers;
 import io.heliograph.tracestore.red.GraphNode;
+import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.TraceCalls;
 import io.heliograph.wire.trace.SpanPeer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/** Numbers the service graph nodes of one page. Confined to the thread of the page reader. */
+/** Numbers the service graph nodes of some pages. Confined to the thread of their reader. */
 final class PageNodes {
 
   private final BytesDictionary names = new BytesDictionary();
@@ -18,8 +20,14 @@ final class PageNodes {
   private final List<GraphNode> nodes = new ArrayList<>();
   private final BitSet qualified = new BitSet();
 
-  /** The number of the service in an entry of the column. */
-  int service(BytesColumn services, int entry) {
+  /** The number of each resource's service. */
+  int[] services(BytesColumn services) {
+    int[] byResource = new int[services.count()];
+    Arrays.setAll(byResource, resource -> service(services, services.entryOf(resource)));
+    return byResource;
+  }
+
+  private int service(BytesColumn services, int entry) {
     int name = names.add(services.data(), services.start(entry), services.length(entry));
     return number(GraphNode.Type.SERVICE, name, false);
   }
@@ -44,12 +52,13 @@ final class PageNodes {
     return number;
   }
 
-  /** See {@link SpanPeer#isQualified}. */
-  boolean isQualified(int number) {
-    return number != TraceCalls.NONE && qualified.get(number);
+  /** The key of a call, given the numbers of {@link TraceCalls.Visitor}. */
+  RedKey.Calls key(String environment, int from, int to, int peer) {
+    boolean isQualified = peer != TraceCalls.NONE && qualified.get(peer);
+    return new RedKey.Calls(environment, at(from), at(to), at(peer), isQualified);
   }
 
-  GraphNode at(int number) {
+  private GraphNode at(int number) {
     return number == TraceCalls.NONE ? GraphNode.NONE : nodes.get(number);
   }
 }

@@ -17,7 +17,8 @@ import java.util.Set;
 
 /**
  * Aggregates the spans and calls of a page. Rollups and scans both use this class, so they give the
- * same result. Confined to the thread of the page reader.
+ * same result. Calls are found within the page; a join then corrects those of split traces.
+ * Confined to the thread of the page reader.
  */
 public final class PageSums {
 
@@ -87,17 +88,16 @@ public final class PageSums {
   public void addCalls(RowSet rows, RedSink sink) {
     PageNodes nodes = new PageNodes();
     PageCells cells = new PageCells(sink, callKeys(nodes));
-    calls(nodes)
-        .find(
-            page.parentRows(RowSet.all(kinds.length)),
-            (row, callee, from, to, peer) -> {
-              long slot = rows.contains(row) ? sink.slot(starts[row]) : RedSink.SKIPPED;
-              Red red =
-                  slot == RedSink.SKIPPED ? null : cells.of(slot, environment(row), from, to, peer);
-              if (red != null) {
-                red.count(weight(row), isError(row) || isError(callee), durations[row]);
-              }
-            });
+    findCalls(
+        nodes,
+        (row, callee, from, to, peer) -> {
+          long slot = rows.contains(row) ? sink.slot(starts[row]) : RedSink.SKIPPED;
+          Red red =
+              slot == RedSink.SKIPPED ? null : cells.of(slot, environment(row), from, to, peer);
+          if (red != null) {
+            red.count(weight(row), isError(row) || isError(callee), durations[row]);
+          }
+        });
   }
 
   /** Lists the calls that start in a range and that {@link #addCalls} counts under given keys. */
@@ -107,35 +107,28 @@ public final class PageSums {
     TupleNumbers tuples = new TupleNumbers();
     List<Boolean> isWanted = new ArrayList<>();
     List<PageCall> found = new ArrayList<>();
-    calls(nodes)
-        .find(
-            page.parentRows(RowSet.all(kinds.length)),
-            (row, callee, from, to, peer) -> {
-              int tuple = tuples.number(environment(row), from, to, peer);
-              if (tuple == isWanted.size()) {
-                isWanted.add(wanted.contains(keys.of(environment(row), from, to, peer)));
-              }
-              if (isWanted.get(tuple) && range.contains(starts[row])) {
-                boolean isError = isError(row) || isError(callee);
-                found.add(new PageCall(row, weight(row), isError, starts[row], durations[row]));
-              }
-            });
+    findCalls(
+        nodes,
+        (row, callee, from, to, peer) -> {
+          int tuple = tuples.number(environment(row), from, to, peer);
+          if (tuple == isWanted.size()) {
+            isWanted.add(wanted.contains(keys.of(environment(row), from, to, peer)));
+          }
+          if (isWanted.get(tuple) && range.contains(starts[row])) {
+            boolean isError = isError(row) || isError(callee);
+            found.add(new PageCall(row, weight(row), isError, starts[row], durations[row]));
+          }
+        });
     return found;
   }
 
   private PageCells.Keys callKeys(PageNodes nodes) {
     return (environment, from, to, peer) ->
-        new RedKey.Calls(
-            environments.name(environment),
-            nodes.at(from),
-            nodes.at(to),
-            nodes.at(peer),
-            nodes.isQualified(peer));
+        nodes.key(environments.name(environment), from, to, peer);
   }
 
-  private TraceCalls calls(PageNodes nodes) {
-    int[] nodeByResource = new int[services.count()];
-    Arrays.setAll(nodeByResource, resource -> nodes.service(services, services.entryOf(resource)));
+  private void findCalls(PageNodes nodes, TraceCalls.Visitor visitor) {
+    int[] nodeByResource = nodes.services(services);
     int[] nodeByRow = new int[resources.length];
     Arrays.setAll(nodeByRow, row -> nodeByResource[resources[row]]);
     TraceCalls calls = new TraceCalls(nodeByRow, kinds);
@@ -147,18 +140,38 @@ public final class PageSums {
         calls.peer(row, peer.role(), peer.type(), node);
       }
     }
-    return calls;
+    calls.find(page.parentRows(RowSet.all(kinds.length)), this::start, page::spanId, visitor);
   }
 
   private int environment(int row) {
     return environments.of(resources[row]);
   }
 
-  private double weight(int row) {
+  String environmentName(int row) {
+    return environments.name(environment(row));
+  }
+
+  int resource(int row) {
+    return resources[row];
+  }
+
+  int kind(int row) {
+    return kinds[row];
+  }
+
+  long start(int row) {
+    return starts[row];
+  }
+
+  long duration(int row) {
+    return durations[row];
+  }
+
+  double weight(int row) {
     return states.length == 0 ? 1 : weights[states[row]];
   }
 
-  private boolean isError(int row) {
+  boolean isError(int row) {
     return statuses[row] == SpanPageBuilder.STATUS_ERROR;
   }
 }

@@ -2,6 +2,7 @@ package io.heliograph.tracestore.red;
 
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /** A weighted histogram of span durations over {@link DurationBuckets}. Confined to one thread. */
@@ -72,6 +73,25 @@ public final class DurationHistogram {
     zeroCount *= factor;
     for (int i = 0; i < counts.length; i++) {
       counts[i] *= factor;
+    }
+  }
+
+  /** Empties the buckets whose spans were all retracted. A span's weight is at least 1. */
+  void trim() {
+    zeroCount = zeroCount < 0.5 ? 0 : zeroCount;
+    int from = counts.length;
+    int to = 0;
+    for (int i = 0; i < counts.length; i++) {
+      if (counts[i] < 0.5) {
+        counts[i] = 0;
+      } else {
+        from = Math.min(from, i);
+        to = i + 1;
+      }
+    }
+    if (to - from < counts.length) {
+      counts = to == 0 ? NO_COUNTS : Arrays.copyOfRange(counts, from, to);
+      offset = to == 0 ? 0 : offset + from;
     }
   }
 

@@ -76,10 +76,33 @@ public final class Red {
 
   /** Counts a span that represents {@code weight} spans. */
   public void count(double weight, boolean isError, long spanNanos) {
-    storedSpans++;
+    add(1, weight, isError, spanNanos);
+  }
+
+  /**
+   * Takes back a span that was counted here, or in sums that these are added to. Call {@link
+   * #normalize} on the total before reading or encoding it.
+   */
+  public void retract(double weight, boolean isError, long spanNanos) {
+    add(-1, -weight, isError, spanNanos);
+  }
+
+  /** Removes the rounding errors of retracted weights, and returns whether any span is left. */
+  public boolean normalize() {
+    if (storedErrors <= 0) {
+      storedErrors = 0;
+      errors = 0;
+    }
+    nanos = Math.max(0, nanos);
+    durations.trim();
+    return storedSpans > 0;
+  }
+
+  private void add(int stored, double weight, boolean isError, long spanNanos) {
+    storedSpans += stored;
     spans += weight;
     if (isError) {
-      storedErrors++;
+      storedErrors += stored;
       errors += weight;
     }
     if (spanNanos > 0) {

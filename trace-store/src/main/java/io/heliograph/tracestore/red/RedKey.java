@@ -18,7 +18,7 @@ public sealed interface RedKey {
   /**
    * The calls from one node to another.
    *
-   * @param to the callee, or {@link GraphNode#NONE} if its span is not in the caller's page
+   * @param to the callee, or {@link GraphNode#NONE} if it has no span
    * @param peer the peer that the caller named, if it may be an alias of {@code to}; otherwise
    *     {@link GraphNode#NONE}
    * @param isPeerQualified whether the peer is a database whose name was composed as {@code

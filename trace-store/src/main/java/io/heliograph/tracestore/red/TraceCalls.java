@@ -3,16 +3,17 @@ package io.heliograph.tracestore.red;
 import io.heliograph.wire.trace.NestedCall;
 import io.heliograph.wire.trace.SpanPeer;
 import java.util.Arrays;
+import java.util.function.IntToLongFunction;
 
 /**
- * Finds the calls between services among the spans of a page. The user of this class assigns the
- * node numbers. Confined to one thread.
+ * Finds the calls between services among some spans, in any order. The user of this class assigns
+ * the node numbers. Confined to one thread.
  *
  * <p>A call is counted once, at the client or producer span that makes it; {@link NestedCall}
- * chooses among nested ones. The callee is the service of that span's child. If the child is in
- * another page, only the peer name that the caller reported is known. A message counts as one call
- * to its destination and one from there to each consumer, whose span may be in another trace. If a
- * parent is not a client or producer, a child from another service counts as a call itself.
+ * chooses among nested ones. The callee is the service of that span's child. Without a child, only
+ * the peer name that the caller reported is known. A message counts as one call to its destination
+ * and one from there to each consumer, whose span may be in another trace. If a parent is not a
+ * client or producer, a child from another service counts as a call itself.
  */
 public final class TraceCalls {
 
@@ -82,24 +83,59 @@ public final class TraceCalls {
    * Passes the calls to the visitor. Call once.
    *
    * @param parents the number of each span's parent; negative if the parent is absent
+   * @param starts returns a span's start. Of a caller's children, the earliest is its callee
+   * @param spanIds returns a span's ID, which decides between children with the same start
    */
-  public void find(int[] parents, Visitor visitor) {
+  public void find(
+      int[] parents, IntToLongFunction starts, IntToLongFunction spanIds, Visitor visitor) {
+    nestAll(parents);
+    int[] called = new int[kinds.length];
+    int calledCount = 0;
     for (int span = 0; span < kinds.length; span++) {
       int parent = parents[span];
-      if (parent < 0 || parent == span) {
-        continue;
+      if (isCalled(span, parent)) {
+        called[calledCount++] = span;
+        if (isCaller(parent)
+            && !isSent(parent)
+            && (callees[parent] == NONE || isBefore(span, callees[parent], starts, spanIds))) {
+          callees[parent] = span;
+        }
       }
-      if (isNested(span, parent)) {
-        nest(span, parent);
-      } else if (!isConsumed(span) && isCalled(span, parent)) {
-        link(span, parent, visitor);
-      }
+    }
+    for (int i = 0; i < calledCount; i++) {
+      link(called[i], parents[called[i]], visitor);
     }
     for (int span = 0; span < kinds.length; span++) {
       if (callees[span] != NONE) {
         visitor.call(span, callees[span], services[span], services[callees[span]], peers[span]);
       } else if (peers[span] != NONE && !isRedundant[span]) {
         callPeer(span, visitor);
+      }
+    }
+  }
+
+  private static boolean isBefore(
+      int span, int other, IntToLongFunction starts, IntToLongFunction spanIds) {
+    int order = Long.compare(starts.applyAsLong(span), starts.applyAsLong(other));
+    return order != 0
+        ? order < 0
+        : Long.compareUnsigned(spanIds.applyAsLong(span), spanIds.applyAsLong(other)) < 0;
+  }
+
+  /** Nests outer spans first, because inner spans inherit their peers. */
+  private void nestAll(int[] parents) {
+    boolean[] isVisited = new boolean[kinds.length];
+    int[] path = new int[kinds.length];
+    for (int first = 0; first < kinds.length; first++) {
+      int depth = 0;
+      for (int span = first;
+          !isVisited[span] && isNested(span, parents[span]);
+          span = parents[span]) {
+        isVisited[span] = true;
+        path[depth++] = span;
+      }
+      while (depth-- > 0) {
+        nest(path[depth], parents[path[depth]]);
       }
     }
   }
@@ -128,6 +164,8 @@ public final class TraceCalls {
 
   private boolean isNested(int span, int parent) {
     return roles[span] != SpanPeer.Role.NONE
+        && parent >= 0
+        && parent != span
         && roles[span] == roles[parent]
         && services[span] == services[parent];
   }
@@ -146,17 +184,19 @@ public final class TraceCalls {
   }
 
   private boolean isCalled(int span, int parent) {
+    if (parent < 0 || parent == span || isNested(span, parent) || isConsumed(span)) {
+      return false;
+    }
     return services[span] != services[parent]
         || (isCaller(parent) && (kinds[span] == SERVER || kinds[span] == CONSUMER));
   }
 
+  /** Counts the call of a child, unless it is the callee of its parent's call. */
   private void link(int span, int parent, Visitor visitor) {
     if (isSent(parent)) {
       visitor.call(span, span, peers[parent], services[span], NONE);
-    } else if (isCaller(parent) && callees[parent] == NONE) {
-      callees[parent] = span;
     } else if (!isCaller(parent)
-        || kinds[parent] == PRODUCER
+        || (kinds[parent] == PRODUCER && callees[parent] != span)
         || services[callees[parent]] != services[span]) {
       visitor.call(span, span, services[parent], services[span], NONE);
     }

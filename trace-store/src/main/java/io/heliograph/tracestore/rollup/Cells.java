@@ -23,7 +23,7 @@ record Cells(int sizeBytes, Supplier<byte[]> bytes) {
     return new Cells(bytes.length, () -> bytes);
   }
 
-  /** Encodes sums by key number. */
+  /** Encodes sums by key number, and omits those whose spans were all retracted. */
   static Cells of(Map<Integer, Red> sums) {
     int[] keys = Ints.toArray(sums.keySet());
     Arrays.sort(keys);
@@ -31,11 +31,14 @@ record Cells(int sizeBytes, Supplier<byte[]> bytes) {
     ByteOutput cell = new ByteOutput(256);
     int previous = 0;
     for (int key : keys) {
-      cell.clear();
-      requireNonNull(sums.get(key)).encode(cell);
-      out.varint(key - previous);
-      out.byteString(cell);
-      previous = key;
+      Red red = requireNonNull(sums.get(key));
+      if (red.normalize()) {
+        cell.clear();
+        red.encode(cell);
+        out.varint(key - previous);
+        out.byteString(cell);
+        previous = key;
+      }
     }
     return of(out.toByteArray());
   }

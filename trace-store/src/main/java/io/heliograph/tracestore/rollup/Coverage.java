@@ -35,6 +35,11 @@ record Coverage(long endOffset, long fingerprint, long revision) {
     return new Coverage(endOffset, fingerprint, revision(closed));
   }
 
+  /** Whether the page at an offset is covered, provided that the partition still matches. */
+  boolean covers(long pageOffset) {
+    return revision != 0 || pageOffset < endOffset;
+  }
+
   /** The offset below which a partition's pages are covered; empty if those pages have changed. */
   OptionalLong endIn(PartitionReader partition) {
     if (partition.state().isClosed() && revision == revision(partition.state())) {

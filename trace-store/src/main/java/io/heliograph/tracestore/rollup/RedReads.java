@@ -13,6 +13,8 @@ import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.summary.TermProbe;
+import io.heliograph.tracestore.join.CallJoin;
+import io.heliograph.tracestore.join.PageSource;
 import io.heliograph.tracestore.page.PageSums;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanResolver;
@@ -27,7 +29,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
@@ -63,29 +67,48 @@ public final class RedReads {
     RestOfPages rest = new RestOfPages(new CandidatePages(new TermProbe(candidates), range));
     RedTotals<G> totals = new RedTotals<>(query, reads.budget());
     Queue<RedTotals<G>> scanned = new ConcurrentLinkedQueue<>();
+    Set<ScannedPage> pages = ConcurrentHashMap.newKeySet();
     reads.run(() -> {
       if (filter.equals(Filter.ALL)) {
-        reads.snapshot().partitions().forEach(each -> addRollup(each, query, totals, rest));
+        addRollups(query, totals, rest);
       }
       PageScan scan = reads.snapshot().scan(rest, range, ScanOrder.OLDEST_FIRST, reads.budget());
-      reads.snapshot().sweepByWorker(scan, () -> scanner(query, filter, rest, scanned));
+      reads.snapshot().sweepByWorker(scan, () -> scanner(query, filter, rest, scanned, pages));
+      if (query.table() == RedTable.CALLS) {
+        joinCalls(new QueryCalls(range, rest, pages, totals));
+      }
     });
     scanned.forEach(totals::add);
     return totals.groups();
   }
 
-  private <G> void addRollup(
-      PartitionReader partition, RedQuery<G> query, RedTotals<G> totals, RestOfPages rest) {
-    PartitionState state = partition.state();
-    if (query.steps().range().meets(state.minTimeUnixNanos(), state.maxTimeUnixNanos())) {
-      reads.budget().checkTime();
-      rollups
-          .read(partition.directory(), rollup -> plan(rollup, partition, query))
-          .ifPresent(plan -> {
-            totals.add(plan);
-            rest.limit(partition, plan.rest());
-          });
+  private <G> void addRollups(RedQuery<G> query, RedTotals<G> totals, RestOfPages rest) {
+    List<PartitionReader> partitions = reads.snapshot().partitions();
+    RollupView usable = query.table() == RedTable.CALLS ? rollups.validate(partitions) : rollups;
+    for (PartitionReader partition : partitions) {
+      PartitionState state = partition.state();
+      if (query.steps().range().meets(state.minTimeUnixNanos(), state.maxTimeUnixNanos())) {
+        reads.budget().checkTime();
+        usable
+            .read(partition.directory(), query.table(), rollup -> plan(rollup, partition, query))
+            .ifPresent(plan -> {
+              totals.add(plan);
+              rest.limit(partition, plan.rest());
+            });
+      }
     }
+  }
+
+  /** Corrects the calls of the scanned pages, and those in rollups that newer spans change. */
+  private void joinCalls(QueryCalls calls) {
+    CallJoin join =
+        new CallJoin(
+            PageSource.of(reads, calls.range()),
+            rollups.hashes(),
+            reads.budget(),
+            calls,
+            new CallJoin.Offsets(rollups.manifest().joinedOffset(), Long.MAX_VALUE));
+    join.run(calls.scanned(), calls.rest().hasRollups() ? join.newPages(calls.range()) : List.of());
   }
 
   private static Optional<RollupPlan> plan(
@@ -103,9 +126,18 @@ public final class RedReads {
         : Optional.of(new RollupPlan(rollup, end.getAsLong(), query.table(), query.steps()));
   }
 
-  /** Creates the page visitor of one thread, and adds its partial result to {@code partials}. */
+  /**
+   * Creates the page visitor of one thread.
+   *
+   * @param partials receives its partial result
+   * @param pages receives the pages that it has counted
+   */
   private <G> Consumer<ScannedPage> scanner(
-      RedQuery<G> query, Filter filter, RestOfPages rest, Queue<RedTotals<G>> partials) {
+      RedQuery<G> query,
+      Filter filter,
+      RestOfPages rest,
+      Queue<RedTotals<G>> partials,
+      Set<ScannedPage> pages) {
     RedTotals<G> partial = new RedTotals<>(query, reads.budget());
     partials.add(partial);
     PageFilter compiled = PageFilter.compile(filter);
@@ -117,6 +149,7 @@ public final class RedReads {
       }
       if (!rows.isEmpty()) {
         query.table().add(new PageSums(page), rows, partial);
+        pages.add(scanned);
       }
     };
   }

@@ -1,6 +1,7 @@
 package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.RedSink;
@@ -74,8 +75,18 @@ final class RedTotals<G> implements RedSink {
     other.groups.forEach((group, steps) -> groups.merge(group, steps, StepSums::sum));
   }
 
+  /** Adds or retracts a call that starts in the query's range. */
+  void change(RedKey.Calls key, PageCall call, boolean isRetracted) {
+    int step = query.steps().of(call.startUnixNanos());
+    steps(key).ifPresent(steps -> call.applyTo(at(steps, step), isRetracted));
+  }
+
   /** The non-empty steps of each group. */
   Map<G, SortedMap<Integer, Red>> groups() {
+    if (query.table() == RedTable.CALLS) {
+      groups.values().forEach(steps -> steps.values().removeIf(red -> !red.normalize()));
+      groups.values().removeIf(Map::isEmpty);
+    }
     return groups;
   }
 }

@@ -68,6 +68,24 @@ final class RestOfPages implements PageSelector {
     return candidates.choose(rows);
   }
 
+  /** Whether a rollup covers a page. */
+  boolean isCovered(ScannedPage page) {
+    return page.key() instanceof PageKey.Written(ReadableFile file, long offset)
+        && offset < rest(file).endOffset();
+  }
+
+  /** Whether a slice has counted a span of a page, provided that it is in the query's range. */
+  boolean isInSlice(ScannedPage page, long startUnixNanos) {
+    return page.key() instanceof PageKey.Written(ReadableFile file, long offset)
+        && offset < rest(file).endOffset()
+        && !rest(file).isCut(startUnixNanos);
+  }
+
+  /** Whether the query got anything from a rollup. */
+  boolean hasRollups() {
+    return !rests.isEmpty();
+  }
+
   /** The rows of a selected page that no slice has counted. */
   RowSet rows(ScannedPage page, LongColumn starts) {
     RowSet all = RowSet.all(starts.count());

@@ -2,6 +2,7 @@ package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.PageSums;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.red.Red;
@@ -20,8 +21,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extends a rollup by a batch of pages. Only the slices that get spans are encoded again. Confined
- * to one thread.
+ * Extends a rollup by a batch of pages, or corrects its calls. Only the slices that get spans are
+ * encoded again. Confined to one thread.
  */
 final class RollupBuilder {
 
@@ -69,7 +70,7 @@ final class RollupBuilder {
   /** The sums, keyed by the number of the interval of the smallest width. */
   private final Map<Long, Sums> slots = new HashMap<>();
 
-  private final RedSink sink = new Sink();
+  private final Sink sink = new Sink();
   private Coverage coverage;
 
   /**
@@ -90,6 +91,11 @@ final class RollupBuilder {
     coverage = coverage.with(address);
   }
 
+  /** Adds or retracts a call of a page that the rollup covers. */
+  void change(RedKey.Calls key, PageCall call, boolean isRetracted) {
+    call.applyTo(sink.of(key).apply(sink.slot(call.startUnixNanos())), isRetracted);
+  }
+
   /** The extended rollup; empty if it has too many keys or hours to be worth its memory. */
   Optional<Rollup> build() {
     if (keys.weight() > KEYS_MAX) {
@@ -98,7 +104,7 @@ final class RollupBuilder {
     List<TimeSlice> hours = merge(base.hours(), slots.values(), 0, _ -> {});
     return hours.size() > HOURS_MAX
         ? Optional.empty()
-        : Optional.of(new Rollup(coverage, keys.list(), hours));
+        : Optional.of(new Rollup(coverage, base.generation(), keys.list(), hours));
   }
 
   /**

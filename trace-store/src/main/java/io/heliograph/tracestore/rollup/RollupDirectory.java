@@ -1,7 +1,10 @@
 package io.heliograph.tracestore.rollup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.hash.Hashing;
+import io.heliograph.storage.encoding.CheckedFile;
 import io.heliograph.storage.file.StorageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RollupDirectory {
 
+  private static final CheckedFile MANIFEST = new CheckedFile("HGRM", 1);
   private static final Logger LOG = LoggerFactory.getLogger(RollupDirectory.class);
 
   private final Path store;
@@ -67,12 +71,39 @@ final class RollupDirectory {
     unreadable.remove(partition);
   }
 
-  /** Deletes all files but those of the given partitions. */
-  void retain(Set<Path> partitions) throws IOException {
+  private Path manifestFile(String tenant) {
+    // No tenant's directory is named "manifest".
+    return root.resolve("manifest").resolve(Hashing.sha256().hashString(tenant, UTF_8).toString());
+  }
+
+  /** A tenant's manifest; an empty one if its file is missing or unreadable. */
+  RollupManifest readManifest(String tenant) {
+    try {
+      return MANIFEST
+          .read(manifestFile(tenant), in -> RollupManifest.decode(in, store))
+          .orElse(RollupManifest.EMPTY);
+    } catch (StorageException e) {
+      LOG.warn("cannot read {}; rollups will be rebuilt: {}", manifestFile(tenant), e.toString());
+      return RollupManifest.EMPTY;
+    }
+  }
+
+  void writeManifest(String tenant, RollupManifest manifest) throws IOException {
+    if (manifest.partitions().isEmpty()) {
+      var _ = Files.deleteIfExists(manifestFile(tenant));
+    } else {
+      MANIFEST.write(manifestFile(tenant), manifest.encode(store));
+    }
+  }
+
+  /** Deletes all files but those of the given tenants and partitions. */
+  void retain(Set<String> tenants, Set<Path> partitions) throws IOException {
     if (!Files.isDirectory(root)) {
       return;
     }
-    Set<Path> kept = partitions.stream().map(this::file).collect(Collectors.toSet());
+    Set<Path> kept =
+        Stream.concat(tenants.stream().map(this::manifestFile), partitions.stream().map(this::file))
+            .collect(Collectors.toSet());
     try (Stream<Path> all = Files.walk(root)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
         if (!kept.contains(file)) {

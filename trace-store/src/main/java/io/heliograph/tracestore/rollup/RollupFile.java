@@ -27,7 +27,11 @@ import java.util.function.Function;
  */
 final class RollupFile {
 
-  private static final CheckedFile DIRECTORY = new CheckedFile("HGRU", 2);
+  private static final CheckedFile DIRECTORY = new CheckedFile("HGRU", 3);
+
+  /** Has no generation, because its calls were not joined across pages. */
+  private static final CheckedFile DIRECTORY_V2 = new CheckedFile("HGRU", 2);
+
   private static final int SPANS = 0;
   private static final int CALLS = 1;
 
@@ -48,6 +52,7 @@ final class RollupFile {
     directory.varint(rollup.coverage().endOffset());
     directory.u64(rollup.coverage().fingerprint());
     directory.u64(rollup.coverage().revision());
+    directory.varint(rollup.generation());
     directory.varint(rollup.keys().size());
     rollup.keys().forEach(key -> encode(key, directory));
     encode(rollup.hours(), directory, cells);
@@ -108,7 +113,9 @@ final class RollupFile {
       int length = new ByteInput(read(file, 0, Integer.BYTES)).u32();
       byte[] directory = read(file, Integer.BYTES, length);
       RollupFile decoder = new RollupFile(file, (long) Integer.BYTES + length);
-      return reader.apply(DIRECTORY.decode(path, directory, decoder::rollup));
+      boolean isV2 = length > Integer.BYTES && directory[Integer.BYTES] == DIRECTORY_V2.version();
+      CheckedFile format = isV2 ? DIRECTORY_V2 : DIRECTORY;
+      return reader.apply(format.decode(path, directory, in -> decoder.rollup(in, isV2)));
     }
   }
 
@@ -121,13 +128,14 @@ final class RollupFile {
     return bytes;
   }
 
-  private Rollup rollup(ByteInput in) {
+  private Rollup rollup(ByteInput in, boolean isV2) {
     Coverage coverage = new Coverage(in.varint(), in.u64(), in.u64());
+    long generation = isV2 ? 0 : in.varint();
     List<RedKey> keys = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
       keys.add(key(in));
     }
-    return new Rollup(coverage, keys, slices(in, 0));
+    return new Rollup(coverage, generation, keys, slices(in, 0));
   }
 
   private static RedKey key(ByteInput in) {

@@ -83,6 +83,15 @@ final class RollupPlan {
       return page.offset() >= endOffset || !cutsIn(page.summary()).isEmpty();
     }
 
+    boolean isCut(long unixNanos) {
+      for (TimeRange cut : cuts) {
+        if (cut.contains(unixNanos)) {
+          return true;
+        }
+      }
+      return false;
+    }
+
     List<TimeRange> cutsIn(PageSummary page) {
       return cuts.stream()
           .filter(cut -> cut.meets(page.minTimeUnixNanos(), page.maxTimeUnixNanos()))

@@ -1,27 +1,71 @@
 package io.heliograph.tracestore.rollup;
 
+import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.tracestore.join.TraceHashes;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The rollups at one moment. A query takes its view before its snapshot, so that no rollup in
- * memory covers pages that the snapshot lacks. Immutable.
+ * A tenant's rollups at one moment. A query takes its view before its snapshot, so that no rollup
+ * in memory has counted spans that the snapshot lacks. Immutable.
  */
 public final class RollupView {
 
   private final Map<Path, Rollup> growing;
+  private final RollupManifest manifest;
   private final RollupDirectory files;
+  private final TraceHashes hashes;
 
-  RollupView(Map<Path, Rollup> growing, RollupDirectory files) {
-    this.growing = growing;
+  /**
+   * @param growing the rollups in memory, by partition directory
+   */
+  RollupView(
+      Map<Path, Rollup> growing,
+      RollupManifest manifest,
+      RollupDirectory files,
+      TraceHashes hashes) {
+    this.growing = Map.copyOf(growing);
+    this.manifest = manifest;
     this.files = files;
+    this.hashes = hashes;
   }
 
-  /** Applies a function to the rollup of a partition directory; empty if it has none. */
-  <T> Optional<T> read(Path partition, Function<Rollup, Optional<T>> reader) {
+  Map<Path, Rollup> growing() {
+    return growing;
+  }
+
+  RollupManifest manifest() {
+    return manifest;
+  }
+
+  TraceHashes hashes() {
+    return hashes;
+  }
+
+  RollupView with(Map<Path, Rollup> inMemory, RollupManifest next) {
+    return new RollupView(inMemory, next, files, hashes);
+  }
+
+  /** Returns a view without the calls that are stale; see {@link RollupManifest#validate}. */
+  RollupView validate(List<PartitionReader> partitions) {
+    return with(growing, manifest.validate(partitions));
+  }
+
+  /**
+   * Applies a function to the rollup of a partition directory.
+   *
+   * @return empty if there is no rollup, or if the table is that of calls and they are stale
+   */
+  <T> Optional<T> read(Path partition, RedTable table, Function<Rollup, Optional<T>> reader) {
+    Function<Rollup, Optional<T>> ifCurrent =
+        rollup ->
+            table == RedTable.SPANS || manifest.isCurrent(partition, rollup)
+                ? reader.apply(rollup)
+                : Optional.empty();
     Rollup inMemory = growing.get(partition);
-    return inMemory != null ? reader.apply(inMemory) : files.read(partition, reader);
+    return inMemory != null ? ifCurrent.apply(inMemory) : files.read(partition, ifCurrent);
   }
 }

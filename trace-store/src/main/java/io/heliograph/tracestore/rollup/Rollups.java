@@ -1,27 +1,19 @@
 package io.heliograph.tracestore.rollup;
 
+import com.google.common.base.Throwables;
 import io.heliograph.storage.engine.PageStore;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.index.PageAddress;
-import io.heliograph.storage.page.DecodeMeter;
+import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.partition.PartitionReader;
-import io.heliograph.storage.partition.format.PartitionState;
 import io.heliograph.storage.search.SearchSnapshot;
-import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.tracestore.join.TraceHashes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a rollup for each partition of a trace store: in memory while it grows, and in a file once
@@ -30,28 +22,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Rollups {
 
-  /** Pages are aggregated in batches of this many spans, which bounds the builder's memory. */
-  private static final int BATCH_SPANS = 1 << 16;
-
-  /** An update returns after this many spans, so that it does not hold partitions for long. */
-  private static final int UPDATE_SPANS = 1 << 21;
-
-  /** Above this size, the rollups in memory lose their sparse slices early. */
-  private static final long GROWING_BYTES = 32L << 20;
-
-  private static final Logger LOG = LoggerFactory.getLogger(Rollups.class);
-
   private final PageStore<?> store;
   private final RollupDirectory files;
-
-  /** By partition directory, like the next map. */
-  private final Map<Path, Rollup> growing = new ConcurrentHashMap<>();
-
-  /** The state of each partition when it last needed no more work. */
-  private final Map<Path, PartitionState> current = new HashMap<>();
+  private final TraceHashes hashes = new TraceHashes();
+  private final Map<String, TenantRollups> tenants = new ConcurrentHashMap<>();
 
   private Optional<Set<Path>> lastPartitions = Optional.empty();
-  private long spansLeft;
 
   /**
    * @param directory the store's directory
@@ -61,158 +37,82 @@ public final class Rollups {
     this.files = new RollupDirectory(directory);
   }
 
-  public RollupView view() {
-    return new RollupView(Map.copyOf(growing), files);
+  public RollupView view(String tenant) {
+    TenantRollups known = tenants.get(tenant);
+    return known != null ? known.view() : storedView(tenant);
+  }
+
+  private RollupView storedView(String tenant) {
+    return new RollupView(Map.of(), files.readManifest(tenant), files, hashes);
   }
 
   /**
-   * Drops the rollups whose spans were deleted, and adds committed pages, newest partition first.
-   * Evicted partitions are not downloaded.
+   * Drops the rollups whose spans were deleted, adds committed pages, newest partition first, and
+   * joins their calls. An evicted partition is read only for the traces of new spans, and to
+   * rebuild a rollup whose calls are stale.
    *
    * @return whether pages are left for another call
    * @throws IOException if a file cannot be written or deleted; a later call retries
+   * @throws StorageException likewise, and if the object store is unavailable
    */
   public boolean update() throws IOException {
-    List<PartitionReader> partitions = new ArrayList<>();
+    Map<String, CommittedPages> pages = new HashMap<>();
     try {
-      store.tenants().forEach(tenant -> retainPartitions(tenant, partitions));
-      forgetAllBut(partitions.stream().map(PartitionReader::directory).collect(Collectors.toSet()));
-      partitions.sort(Comparator.comparingLong(partition -> -partition.id().startOffset()));
-      List<PartitionReader> behind = new ArrayList<>();
-      for (PartitionReader partition : partitions) {
-        if (!isCurrent(partition) && validate(partition)) {
-          behind.add(partition);
+      for (String tenant : store.tenants()) {
+        try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+          pages.put(tenant, CommittedPages.retain(snapshot));
         }
       }
-      spansLeft = UPDATE_SPANS;
-      for (int next = 0; next < behind.size() && spansLeft > 0; next++) {
-        extend(behind.get(next));
-      }
-      return !behind.stream().allMatch(this::isCurrent);
+      forgetAllBut(pages);
+      return update(pages);
     } finally {
-      partitions.forEach(PartitionReader::release);
+      pages.values().forEach(CommittedPages::close);
     }
   }
 
-  /** The snapshot is closed at once, because it also holds the spans in memory. */
-  private void retainPartitions(String tenant, List<PartitionReader> into) {
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
-      for (PartitionReader partition : snapshot.partitions()) {
-        partition.retain();
-        into.add(partition);
+  /** Updates all tenants, even if one fails. */
+  private boolean update(Map<String, CommittedPages> pages) throws IOException {
+    boolean hasMore = false;
+    Exception failure = null;
+    for (Map.Entry<String, CommittedPages> tenant : pages.entrySet()) {
+      String name = tenant.getKey();
+      try {
+        hasMore |=
+            tenants
+                .computeIfAbsent(name, _ -> new TenantRollups(name, files, storedView(name)))
+                .update(tenant.getValue());
+      } catch (IOException | StorageException e) {
+        failure = e;
       }
     }
+    if (failure != null && !hasMore) {
+      Throwables.throwIfInstanceOf(failure, IOException.class);
+      Throwables.throwIfUnchecked(failure);
+    }
+    return hasMore;
   }
 
-  private void forgetAllBut(Set<Path> partitions) throws IOException {
-    growing.keySet().retainAll(partitions);
-    current.keySet().retainAll(partitions);
+  private void forgetAllBut(Map<String, CommittedPages> pages) throws IOException {
+    Set<Path> partitions =
+        pages.values().stream()
+            .flatMap(tenant -> tenant.partitions().stream())
+            .map(PartitionReader::directory)
+            .collect(Collectors.toSet());
+    tenants.keySet().retainAll(pages.keySet());
     if (!lastPartitions.map(partitions::containsAll).orElse(false)) {
-      files.retain(partitions);
+      files.retain(pages.keySet(), partitions);
     }
     lastPartitions = Optional.of(partitions);
     for (Path partition : files.unreadable()) {
       files.delete(partition);
-      current.remove(partition);
-    }
-  }
-
-  private boolean isCurrent(PartitionReader partition) {
-    return partition.state().equals(current.get(partition.directory()));
-  }
-
-  /** Drops the partition's rollup if it is stale, and returns whether the partition needs work. */
-  private boolean validate(PartitionReader partition) throws IOException {
-    Path directory = partition.directory();
-    long end =
-        new RollupView(growing, files)
-            .read(directory, rollup -> resume(partition, rollup))
-            .orElse(0L);
-    if (end == 0) {
-      growing.remove(directory);
-      files.delete(directory);
-    }
-    if (end == Coverage.WHOLE || partition.isEvicted()) {
-      growing.remove(directory);
-      current.put(directory, partition.state());
-      return false;
-    }
-    return true;
-  }
-
-  /** Returns the end of the rollup's pages, and keeps the rollup in memory if it can grow. */
-  private Optional<Long> resume(PartitionReader partition, Rollup rollup) {
-    OptionalLong end = rollup.coverage().endIn(partition);
-    if (end.isPresent() && end.getAsLong() != Coverage.WHOLE) {
-      growing.computeIfAbsent(partition.directory(), _ -> rollup.load());
-    }
-    return end.stream().boxed().findAny();
-  }
-
-  private void extend(PartitionReader partition) throws IOException {
-    Path directory = partition.directory();
-    boolean isWhole = false;
-    try {
-      List<PageAddress> pages = uncovered(partition);
-      while (!pages.isEmpty() && spansLeft > 0 && addBatch(partition, pages)) {
-        pruneIfLarge();
-      }
-      isWhole = pages.isEmpty();
-      if (!isWhole && spansLeft <= 0) {
-        return;
-      }
-    } catch (CorruptFileException e) {
-      LOG.warn("cannot roll up all of {}; queries will scan the rest: {}", directory, e.toString());
-    }
-    Rollup rollup = growing.get(directory);
-    if (rollup != null && partition.state().isClosed()) {
-      files.write(directory, isWhole ? rollup.finish(partition.state()) : rollup.pruneOlder());
-      growing.remove(directory);
-    }
-    current.put(directory, partition.state());
-  }
-
-  private Rollup rollup(PartitionReader partition) {
-    return growing.getOrDefault(partition.directory(), Rollup.EMPTY);
-  }
-
-  private List<PageAddress> uncovered(PartitionReader partition) {
-    long end = rollup(partition).coverage().endOffset();
-    return partition.pages().stream()
-        .filter(page -> page.offset() >= end)
-        .sorted(Comparator.comparingLong(PageAddress::offset))
-        .collect(Collectors.toCollection(ArrayList::new));
-  }
-
-  /** Moves the first pages from the list to the rollup. Returns false if the rollup is full. */
-  private boolean addBatch(PartitionReader partition, List<PageAddress> pages) {
-    RollupBuilder builder = new RollupBuilder(rollup(partition));
-    int count = 0;
-    int spans = 0;
-    for (; count < pages.size() && spans < BATCH_SPANS; count++) {
-      PageAddress page = pages.get(count);
-      builder.add(page, new SpanPage(partition.open(page, DecodeMeter.NONE)));
-      spans += page.summary().rowCount();
-    }
-    Optional<Rollup> extended = builder.build();
-    if (extended.isPresent()) {
-      growing.put(partition.directory(), extended.get());
-      pages.subList(0, count).clear();
-      spansLeft -= spans;
-    }
-    return extended.isPresent();
-  }
-
-  private void pruneIfLarge() {
-    if (growing.values().stream().mapToLong(Rollup::sizeBytes).sum() > GROWING_BYTES) {
-      growing.replaceAll((_, rollup) -> rollup.pruneOlder());
+      tenants.values().forEach(tenant -> tenant.invalidate(partition));
     }
   }
 
   /** Writes the rollups of open partitions, so that the next start need not rebuild them. */
   public void save() throws IOException {
-    for (Map.Entry<Path, Rollup> open : growing.entrySet()) {
-      files.write(open.getKey(), open.getValue().pruneOlder());
+    for (TenantRollups tenant : tenants.values()) {
+      tenant.save();
     }
   }
 }

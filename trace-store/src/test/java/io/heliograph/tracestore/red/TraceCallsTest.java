@@ -56,6 +56,8 @@ class TraceCallsTest {
     List<String> found = new ArrayList<>();
     calls.find(
         parents,
+        span -> span,
+        span -> span,
         (span, callee, from, to, peer) ->
             found.add("%d/%d: %d %d %d".formatted(span, callee, from, to, peer)));
     return found;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -57,6 +58,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -120,13 +122,24 @@ class ShardedTracesRandomizedTest {
   }
 
   @Test
-  void serviceGraph_ofTracesInOnePage_equalsThatOfOneServer() {
-    both.send(IntStream.range(0, 80).mapToObj(_ -> newTrace()).flatMap(List::stream).toList());
-
+  void serviceGraph_ofTracesInManyPages_equalsThatOfOneServer() throws IOException {
+    List<ReferenceSpan> spans = new ArrayList<>();
+    IntStream.range(0, 80).forEach(_ -> spans.addAll(newTrace()));
+    Collections.shuffle(spans, random);
     var request = GetServiceGraphRequest.newBuilder().setLimit(7).setWithHistograms(true).build();
 
+    for (List<ReferenceSpan> part : Lists.partition(spans, spans.size() / 8)) {
+      both.send(part);
+      QueryFixture shard = both.cluster.replica(random.nextInt(2), 0);
+      shard.checkpoint();
+      shard.tick();
+      if (random.nextBoolean()) {
+        var _ = shard.shards().local().traces().rollups().update();
+      }
+      check(api -> api.getServiceGraph(request));
+    }
+
     assertThat(both.expected.getServiceGraph(request).getCallsList()).hasSize(7);
-    check(api -> api.getServiceGraph(request));
   }
 
   /** With more than 1,024 matches a shard ranks by its cached outlines. */

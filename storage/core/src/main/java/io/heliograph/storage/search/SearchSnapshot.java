@@ -9,8 +9,10 @@ import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.summary.TermProbe;
+import io.heliograph.storage.view.LiveSource;
 import io.heliograph.storage.view.StorageTotals;
 import io.heliograph.storage.view.StripeView;
+import io.heliograph.storage.view.StripeView.UncommittedPages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +72,22 @@ public final class SearchSnapshot implements AutoCloseable {
    */
   public LogEnds applied() {
     return applied;
+  }
+
+  /** The offset below which all of the tenant's rows are in the pages of {@link #partitions}. */
+  public long committedOffset(int logPartition) {
+    long offset = applied.end(logPartition);
+    for (StripeView view : views) {
+      if (view.logPartition() == logPartition) {
+        for (var page : view.uncommitted().map(UncommittedPages::pages).orElse(List.of())) {
+          offset = Math.min(offset, page.summary().minLogOffset());
+        }
+        for (LiveSource rows : view.live()) {
+          offset = Math.min(offset, rows.summary().minLogOffset());
+        }
+      }
+    }
+    return offset;
   }
 
   /**

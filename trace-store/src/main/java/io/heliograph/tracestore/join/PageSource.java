@@ -1,0 +1,54 @@
+package io.heliograph.tracestore.join;
+
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.PageSelector;
+import io.heliograph.storage.search.ScanOrder;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.read.TraceReads;
+import java.util.List;
+
+/** The pages of one tenant in which a join looks for spans. Confined to one thread. */
+public interface PageSource {
+
+  /** Lists the selected pages without opening them. It may omit those outside the range. */
+  List<ScannedPage> pages(PageSelector selector, TimeRange range);
+
+  /** Reports an unreadable page, without which the join continues unless this method throws. */
+  void skip(CorruptFileException failure);
+
+  /** Runs an action that reads a page, and skips the page if it is unreadable. */
+  default void read(Runnable action) {
+    try {
+      action.run();
+    } catch (CorruptFileException e) {
+      skip(e);
+    }
+  }
+
+  /**
+   * The pages of a query's snapshot, including the spans in memory.
+   *
+   * @param subject the query's range. A join also reads around it, but reports only its gaps
+   */
+  static PageSource of(TraceReads reads, TimeRange subject) {
+    reads.snapshot().limitGapsTo(subject);
+    PageScan warnings = reads.scan(Candidates.NONE, subject, ScanOrder.OLDEST_FIRST);
+    return new PageSource() {
+      @Override
+      public List<ScannedPage> pages(PageSelector selector, TimeRange range) {
+        return reads
+            .snapshot()
+            .scan(selector, range, ScanOrder.OLDEST_FIRST, reads.budget())
+            .rest();
+      }
+
+      @Override
+      public void skip(CorruptFileException failure) {
+        warnings.skip(failure);
+      }
+    };
+  }
+}

@@ -1,0 +1,92 @@
+package io.heliograph.tracestore.join;
+
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.tracestore.join.CountedCalls.Basis;
+import io.heliograph.tracestore.page.CallSpan;
+import io.heliograph.tracestore.page.CallSpans;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the calls of one trace twice, as they were counted and among all its spans, and reports the
+ * difference. Used once, by one thread.
+ */
+final class TraceChanges {
+
+  private final CallSpans reader;
+  private final CountedCalls counts;
+  private final Set<ScannedPage> pages;
+
+  /** Positive for a call to add, and negative for one to retract. */
+  private final Map<CallSpans.Call, Integer> changes = new LinkedHashMap<>();
+
+  /**
+   * @param pages only the calls of these pages are corrected
+   */
+  TraceChanges(CallSpans reader, CountedCalls counts, Set<ScannedPage> pages) {
+    this.reader = reader;
+    this.counts = counts;
+    this.pages = pages;
+  }
+
+  /**
+   * @param fragments the trace's spans, by page
+   */
+  void report(List<List<CallSpan>> fragments, CallJoin.Offsets offsets) {
+    Set<Basis> bases = EnumSet.noneOf(Basis.class);
+    for (List<CallSpan> fragment : fragments) {
+      Set<Basis> own = bases(fragment);
+      if (own.contains(Basis.PAGE)) {
+        count(fragment, Set.of(Basis.PAGE), -1);
+      }
+      if (!own.isEmpty()) {
+        ScannedPage page = fragment.getFirst().page();
+        fragments.forEach(other -> counts.dependsOn(page, other.getFirst().page()));
+      }
+      bases.addAll(own);
+    }
+    if (bases.contains(Basis.JOINED)) {
+      count(below(fragments, offsets.from()), Set.of(Basis.JOINED), -1);
+    }
+    if (!bases.isEmpty()) {
+      count(below(fragments, offsets.to()), bases, 1);
+    }
+    changes.forEach((call, change) -> {
+      for (int i = 0; i < Math.abs(change); i++) {
+        counts.change(call.span().page(), reader.key(call), call.measured(), change < 0);
+      }
+    });
+  }
+
+  private Set<Basis> bases(List<CallSpan> spans) {
+    Set<Basis> bases = EnumSet.noneOf(Basis.class);
+    spans.forEach(span -> bases.add(basis(span)));
+    bases.remove(Basis.NONE);
+    return bases;
+  }
+
+  private Basis basis(CallSpan span) {
+    return pages.contains(span.page())
+        ? counts.basis(span.page(), span.startUnixNanos())
+        : Basis.NONE;
+  }
+
+  /** Counts the calls among some spans, if their span has one of the bases. */
+  private void count(List<CallSpan> spans, Set<Basis> bases, int sign) {
+    for (CallSpans.Call call : reader.calls(spans)) {
+      if (bases.contains(basis(call.span()))) {
+        changes.merge(call, sign, Integer::sum);
+      }
+    }
+  }
+
+  private static List<CallSpan> below(List<List<CallSpan>> fragments, long offset) {
+    return fragments.stream()
+        .flatMap(List::stream)
+        .filter(span -> span.logOffset() < offset)
+        .toList();
+  }
+}

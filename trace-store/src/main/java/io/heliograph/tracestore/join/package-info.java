@@ -1,0 +1,12 @@
+/**
+ * Finds the calls of the service graph whose spans are in different pages. Calls are first counted
+ * page by page. This package computes the changes that turn those counts into the counts of whole
+ * traces. See docs/adr/0029-calls-across-pages.md.
+ *
+ * <p>Entry point: {@link io.heliograph.tracestore.join.CallJoin}, which runs on the thread of a
+ * query or on the thread that updates the rollups.
+ */
+@NullMarked
+package io.heliograph.tracestore.join;
+
+import org.jspecify.annotations.NullMarked;

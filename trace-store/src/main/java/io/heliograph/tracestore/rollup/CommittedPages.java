@@ -1,0 +1,103 @@
+package io.heliograph.tracestore.rollup;
+
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.page.DecodeMeter;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.remote.RemoteReadException;
+import io.heliograph.storage.search.PageKey;
+import io.heliograph.storage.search.PageSelector;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.SearchSnapshot;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.join.PageSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A tenant's committed pages. Unlike a snapshot, it does not hold the spans in memory, so it can
+ * stay open for long. Confined to one thread.
+ *
+ * @param partitions newest first; retained until {@link #close}
+ * @param endOffset all of the tenant's spans below this log offset are in these partitions
+ */
+record CommittedPages(List<PartitionReader> partitions, long endOffset)
+    implements PageSource, AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CommittedPages.class);
+
+  /** A page of one of the partitions. */
+  record Page(PartitionReader partition, PageAddress address) implements ScannedPage {
+
+    @Override
+    public PageSummary summary() {
+      return address.summary();
+    }
+
+    @Override
+    public PageKey key() {
+      return new PageKey.Written(partition.pageFile(), address.offset());
+    }
+
+    @Override
+    public int logPartition() {
+      return partition.id().logPartition();
+    }
+
+    @Override
+    public PageReader open() {
+      return partition.open(address, DecodeMeter.NONE);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Page page
+          && partition.equals(page.partition)
+          && address.offset() == page.address.offset();
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * partition.hashCode() + Long.hashCode(address.offset());
+    }
+  }
+
+  static CommittedPages retain(SearchSnapshot snapshot) {
+    List<PartitionReader> partitions = new ArrayList<>(snapshot.partitions());
+    partitions.sort(Comparator.comparingLong(partition -> -partition.id().startOffset()));
+    partitions.forEach(PartitionReader::retain);
+    // Frames of other tenants advance the applied offset, and must not cause updates.
+    long end = partitions.stream().mapToLong(each -> each.state().endOffset()).max().orElse(0);
+    return new CommittedPages(partitions, Math.min(end, snapshot.committedOffset(0)));
+  }
+
+  @Override
+  public List<ScannedPage> pages(PageSelector selector, TimeRange range) {
+    List<ScannedPage> pages = new ArrayList<>();
+    for (PartitionReader partition : partitions) {
+      if (!partition.isEvicted() || selector.canChoose(partition)) {
+        read(() -> selector.pages(partition).forEach(page -> pages.add(new Page(partition, page))));
+      }
+    }
+    return pages;
+  }
+
+  /** Fails the update if the object store is unavailable, because that is temporary. */
+  @Override
+  public void skip(CorruptFileException failure) {
+    if (RemoteReadException.isCauseOf(failure)) {
+      throw failure;
+    }
+    LOG.warn("rollups omit the spans of a corrupt page: {}", failure.toString());
+  }
+
+  @Override
+  public void close() {
+    partitions.forEach(PartitionReader::release);
+  }
+}

@@ -1,0 +1,40 @@
+package io.heliograph.tracestore.rollup;
+
+import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.join.CountedCalls;
+import io.heliograph.tracestore.page.PageCall;
+import io.heliograph.tracestore.red.RedKey;
+import java.util.Set;
+
+/**
+ * The calls that a query has counted from rollups and by its scan. Confined to the reading thread.
+ *
+ * @param scanned the pages that the scan has counted
+ */
+record QueryCalls(TimeRange range, RestOfPages rest, Set<ScannedPage> scanned, RedTotals<?> totals)
+    implements CountedCalls {
+
+  @Override
+  public Basis basis(ScannedPage page, long startUnixNanos) {
+    if (!range.contains(startUnixNanos)) {
+      return Basis.NONE;
+    }
+    if (rest.isInSlice(page, startUnixNanos)) {
+      return Basis.JOINED;
+    }
+    return scanned.contains(page) ? Basis.PAGE : Basis.NONE;
+  }
+
+  @Override
+  public boolean isJoined(ScannedPage page) {
+    PageSummary spans = page.summary();
+    return rest.isCovered(page) && range.meets(spans.minTimeUnixNanos(), spans.maxTimeUnixNanos());
+  }
+
+  @Override
+  public void change(ScannedPage page, RedKey.Calls key, PageCall call, boolean isRetracted) {
+    totals.change(key, call, isRetracted);
+  }
+}

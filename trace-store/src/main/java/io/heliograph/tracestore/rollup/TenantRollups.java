@@ -1,0 +1,186 @@
+package io.heliograph.tracestore.rollup;
+
+import com.google.common.collect.Sets;
+import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.partition.format.PartitionState;
+import io.heliograph.tracestore.rollup.RollupUpdate.Progress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates, updates and publishes the rollups of one tenant. {@link #view} is thread-safe; the
+ * other methods are confined to one thread at a time.
+ */
+final class TenantRollups {
+
+  /** An update returns after this many spans, so that it does not hold partitions for long. */
+  private static final int UPDATE_SPANS = 1 << 21;
+
+  /** Everything that an update depends on. */
+  private record Input(Map<Path, PartitionState> partitions, long endOffset) {}
+
+  private final String tenant;
+  private final RollupDirectory files;
+
+  /** The state of each partition when it last needed no more work, by directory. */
+  private final Map<Path, PartitionState> current = new HashMap<>();
+
+  /** The input of the last update, if that left nothing to do. */
+  private Optional<Input> finished = Optional.empty();
+
+  private volatile RollupView view;
+
+  TenantRollups(String tenant, RollupDirectory files, RollupView view) {
+    this.tenant = tenant;
+    this.files = files;
+    this.view = view;
+  }
+
+  RollupView view() {
+    return view;
+  }
+
+  /** Makes the next update validate a partition's rollup again. */
+  void invalidate(Path partition) {
+    if (current.remove(partition) != null) {
+      finished = Optional.empty();
+    }
+  }
+
+  /** See {@link Rollups#update}. */
+  boolean update(CommittedPages pages) throws IOException {
+    Map<Path, PartitionState> states = new HashMap<>();
+    pages.partitions().forEach(each -> states.put(each.directory(), each.state()));
+    Optional<Input> input = Optional.of(new Input(states, pages.endOffset()));
+    if (input.equals(finished)) {
+      return false;
+    }
+    finished = Optional.empty();
+    current.keySet().retainAll(states.keySet());
+    List<PartitionReader> behind = new ArrayList<>();
+    RollupView valid = validate(pages.partitions(), behind);
+    List<PartitionReader> evicted = behind.stream().filter(PartitionReader::isEvicted).toList();
+    behind.removeAll(evicted);
+    boolean hasMore = advance(valid, pages, behind, UPDATE_SPANS);
+    if (!hasMore && !evicted.isEmpty()) {
+      // Separately, so that an unavailable object store does not hold up the local partitions.
+      // An evicted partition can only have a whole rollup.
+      var _ = advance(view, pages, evicted.subList(0, 1), Long.MAX_VALUE);
+      hasMore = evicted.size() > 1;
+    }
+    finished = hasMore ? Optional.empty() : input;
+    return hasMore;
+  }
+
+  /**
+   * Returns the view without stale rollups. One whose calls alone are stale keeps its file, which
+   * serves the queries for spans until it is replaced.
+   *
+   * @param behind receives the partitions that need work
+   */
+  private RollupView validate(List<PartitionReader> partitions, List<PartitionReader> behind)
+      throws IOException {
+    RollupManifest manifest = view.manifest().validate(partitions);
+    Map<Path, Rollup> growing = new HashMap<>(view.growing());
+    growing.keySet().retainAll(manifest.partitions().keySet());
+    for (PartitionReader partition : partitions) {
+      Path directory = partition.directory();
+      if (partition.state().equals(current.get(directory))
+          && manifest.hasCalls(directory) == view.manifest().hasCalls(directory)) {
+        continue;
+      }
+      current.remove(directory);
+      Optional<Rollup> rollup = view.read(directory, RedTable.SPANS, Optional::of);
+      OptionalLong end =
+          rollup.map(found -> found.coverage().endIn(partition)).orElse(OptionalLong.empty());
+      boolean hasCalls = end.isPresent() && manifest.isCurrent(directory, rollup.orElseThrow());
+      if (!hasCalls) {
+        manifest = manifest.without(directory);
+        growing.remove(directory);
+      }
+      if (end.isEmpty() || (!hasCalls && !partition.state().isClosed())) {
+        files.delete(directory);
+      }
+      if (hasCalls ? end.getAsLong() == Coverage.WHOLE : partition.isEvicted() && end.isEmpty()) {
+        current.put(directory, partition.state());
+      } else {
+        behind.add(partition);
+      }
+    }
+    return view.with(growing, manifest);
+  }
+
+  /** Extends and joins rollups, publishes them, and returns whether pages are left. */
+  private boolean advance(
+      RollupView valid, CommittedPages pages, List<PartitionReader> behind, long spansMax)
+      throws IOException {
+    RollupUpdate update = new RollupUpdate(valid, pages);
+    Map<PartitionReader, Progress> progress = new HashMap<>();
+    for (PartitionReader partition : behind) {
+      progress.put(partition, update.extend(partition, spansMax));
+    }
+    update.join();
+    // Files are written before the manifest. After a failure they do not match it, and are rebuilt.
+    Map<Path, Rollup> growing = new HashMap<>(valid.growing());
+    for (PartitionReader partition : Sets.union(update.changed(), progress.keySet())) {
+      current.remove(partition.directory());
+      Progress reached = progress.get(partition);
+      if (reached != Progress.PAUSED || update.changed().contains(partition)) {
+        store(partition, update, reached, growing);
+      }
+    }
+    RollupManifest manifest = update.manifest();
+    files.writeManifest(tenant, manifest);
+    if (growing.values().stream().mapToLong(Rollup::sizeBytes).sum() > RollupUpdate.GROWING_BYTES) {
+      growing.replaceAll((_, rollup) -> rollup.pruneOlder());
+    }
+    view = valid.with(growing, manifest);
+    progress.forEach((partition, reached) -> {
+      if (reached.isFinal()) {
+        current.put(partition.directory(), partition.state());
+      }
+    });
+    return progress.containsValue(Progress.PAUSED);
+  }
+
+  /**
+   * Puts a rollup in its file if it cannot grow, and otherwise in memory.
+   *
+   * @param progress null if the update only corrected its calls
+   */
+  private void store(
+      PartitionReader partition,
+      RollupUpdate update,
+      @Nullable Progress progress,
+      Map<Path, Rollup> growing)
+      throws IOException {
+    Path directory = partition.directory();
+    Rollup rollup = update.result(partition).orElse(null);
+    growing.remove(directory);
+    if (rollup == null) {
+      files.delete(directory);
+    } else if (partition.state().isClosed() && (progress == null || progress.isFinal())) {
+      boolean isWhole = progress == Progress.WHOLE || rollup.coverage().revision() != 0;
+      files.write(directory, isWhole ? rollup.finish(partition.state()) : rollup.pruneOlder());
+    } else {
+      growing.put(directory, rollup);
+      if (update.changed().contains(partition)) {
+        files.delete(directory);
+      }
+    }
+  }
+
+  /** Writes the rollups that are in memory. */
+  void save() throws IOException {
+    for (Map.Entry<Path, Rollup> open : view.growing().entrySet()) {
+      files.write(open.getKey(), open.getValue().pruneOlder());
+    }
+  }
+}
