@@ -30,8 +30,8 @@ final class ShopTraces {
 
     /**
      * False for both spans of staging's call to orders, whose client names no peer. The service
-     * graph has such a call only if both spans are in one page, which for a late span depends on
-     * timing and on the shard map.
+     * graph has such a call only if both spans are in one shard, which for a late span depends on
+     * the shard map.
      */
     boolean mayBeLate() {
       return !(instance.environment().equals("staging") && span.getName().equals("place"));
@@ -49,7 +49,7 @@ final class ShopTraces {
   /**
    * @param isFaulty whether risk is slow and often fails
    * @param mayCalleesFail false if spans will arrive late. The service graph sees a callee's error
-   *     only if it is in the page of its caller, which depends on timing even on one server
+   *     only if it is in the shard of its caller, which a change of the map can prevent
    */
   List<Emitted> trace(
       List<Instance> running, long startUnixNanos, boolean isFaulty, boolean mayCalleesFail) {
