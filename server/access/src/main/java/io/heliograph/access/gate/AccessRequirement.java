@@ -1,6 +1,7 @@
 package io.heliograph.access.gate;
 
 import io.heliograph.access.Permission;
+import io.heliograph.api.v1.RpcPermission;
 
 /** The requirement for admitting a request: a permission and its scope. */
 record AccessRequirement(Scope scope, Permission permission) {
@@ -26,6 +27,24 @@ record AccessRequirement(Scope scope, Permission permission) {
   static final AccessRequirement CLUSTER =
       new AccessRequirement(Scope.CLUSTER, Permission.ADMINISTER);
 
+  /** Denied to every caller. */
+  static final AccessRequirement UNDECLARED =
+      new AccessRequirement(Scope.UNDECLARED, Permission.ADMINISTER);
+
+  /** The requirement for the option {@code permission} of an RPC. */
+  static AccessRequirement of(RpcPermission declared) {
+    return switch (declared) {
+      case PERMISSION_NONE -> OPTIONAL;
+      case PERMISSION_READ -> READ;
+      case PERMISSION_WRITE -> WRITE;
+      case PERMISSION_ADMINISTER -> ADMINISTER;
+      case PERMISSION_ADMINISTER_ANY_TENANT ->
+          new AccessRequirement(Scope.SOME_TENANT, Permission.ADMINISTER);
+      case PERMISSION_ADMINISTER_ALL_TENANTS -> ADMINISTER_ALL;
+      case PERMISSION_UNSPECIFIED, UNRECOGNIZED -> UNDECLARED;
+    };
+  }
+
   enum Scope {
     OPEN,
     OPTIONAL,
@@ -38,6 +57,8 @@ record AccessRequirement(Scope scope, Permission permission) {
     SOME_TENANT,
     ALL_TENANTS,
     /** Another server of the cluster. */
-    CLUSTER
+    CLUSTER,
+    /** Nobody. */
+    UNDECLARED
   }
 }

@@ -1,10 +1,13 @@
 package io.heliograph.access.gate;
 
-import com.google.common.base.Splitter;
+import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.toUnmodifiableMap;
+
 import com.google.common.collect.ImmutableMap;
 import com.linecorp.armeria.common.HttpMethod;
 import io.heliograph.access.Permission;
 import io.heliograph.access.gate.AccessRequirement.Scope;
+import io.heliograph.api.definition.ApiServices;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,96 +15,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The requirements of each method and each route. An unlisted one is only for administrators of all
- * tenants.
+ * The requirements of each method and each route. An RPC of the native API declares its own in its
+ * {@code .proto} file. An unlisted method is denied, and an unlisted route is only for
+ * administrators of all tenants.
  */
 public final class AccessRequirements {
 
-  private static final String API = "heliograph.v1.";
-
   private static final Map<String, AccessRequirement> METHODS =
-      new Table()
-          .add(
-              AccessRequirement.READ,
-              "TraceService",
-              "GetTrace GetTraceSkeleton GetSpans SearchTraces QueryTraceMetrics")
-          .add(
-              AccessRequirement.READ,
-              "TraceService",
-              "GetCriticalPath CompareTraces RankSpans ListServices ListOperations")
-          .add(
-              AccessRequirement.READ,
-              "TraceService",
-              "GetOperationMetrics GetServiceGraph ListAttributeKeys")
-          .add(AccessRequirement.READ, "TraceService", "ListAttributeValues")
-          .add(
-              AccessRequirement.READ,
-              "DependencyService",
-              "ListDependencies GetDependency RankStatements GetQueueDelay")
-          .add(
-              AccessRequirement.READ,
-              "LogService",
-              "SearchLogs QueryLogs ListLogStreams GetLogContext TailLogs")
-          .add(
-              AccessRequirement.READ,
-              "LogService",
-              "TailLogLines GetLogHistogram GetLogFacets GetLogPatterns ListLogFields")
-          .add(
-              AccessRequirement.READ,
-              "MetricService",
-              "ListMetrics ListLabels GetSeries ListExemplars Query ListSeries")
-          .add(
-              AccessRequirement.READ,
-              "MetricService",
-              "ListLabelNames ListLabelValues QueryExemplars GetCardinality ReadSamples")
-          .add(
-              AccessRequirement.READ,
-              "CorrelationService",
-              "Correlate CorrelateLogRecord CorrelateSeries GetChanges")
-          .add(AccessRequirement.READ, "CorrelationService", "Explain FindText FindRootCause")
-          .add(
-              AccessRequirement.READ,
-              "DetectionService",
-              "ListIncidents GetIncident GetExpectation GetDetectionHealth")
-          .add(AccessRequirement.READ, "DetectionService", "GetSeriesExpectation GetCalendar")
-          .add(
-              AccessRequirement.WRITE,
-              "DetectionService",
-              "SetCalendar LabelRootCause AcknowledgeIncident")
-          .add(AccessRequirement.WRITE, "DetectionService", "LabelIncident ChangeModel")
-          .add(
-              AccessRequirement.READ,
-              "DocumentService",
-              "GetDocument ListDocuments ListDocumentVersions WatchDocuments")
-          .add(AccessRequirement.WRITE, "DocumentService", "PutDocument DeleteDocument")
-          .add(AccessRequirement.READ, "ErrorService", "ListErrorGroups GetErrorGroup")
-          .add(AccessRequirement.WRITE, "ErrorService", "UpdateErrorGroup UpdateErrorNotifications")
-          .add(AccessRequirement.READ, "HostService", "ListHosts GetHost")
-          .add(AccessRequirement.READ, "NoteService", "ListNotes")
-          .add(AccessRequirement.WRITE, "NoteService", "CreateNote UpdateNote DeleteNote")
-          .add(AccessRequirement.READ, "SecretService", "ListSecrets")
-          .add(AccessRequirement.ADMINISTER, "SecretService", "PutSecret DeleteSecret")
-          .add(AccessRequirement.READ, "SloService", "ListSlos GetSlo PreviewSlo")
-          .add(AccessRequirement.WRITE, "SloService", "ImportSlos")
-          .add(AccessRequirement.READ, "AlertService", "PreviewRule")
-          .add(AccessRequirement.ADMINISTER, "AlertService", "TestReceiver")
-          .add(
-              AccessRequirement.READ,
-              "AdminService",
-              "GetStatus GetWatermark WatchIngest GetQueryPlan ListSlowQueries")
-          .add(AccessRequirement.READ, "AdminService", "GetUsage")
-          .add(
-              AccessRequirement.ADMINISTER,
-              "AdminService",
-              "Flush DeleteSpans DeleteLogRecords DeleteDataPoints")
-          .add(AccessRequirement.ADMINISTER_ALL, "AdminService", "ListTenantUsage")
-          .add(AccessRequirement.ADMINISTER_ALL, "ClusterService", "ListShards ChangeShards")
-          .add(AccessRequirement.OPTIONAL, "AccessService", "GetIdentity")
-          .add(
-              new AccessRequirement(Scope.SOME_TENANT, Permission.ADMINISTER),
-              "AccessService",
-              "CreateToken ListTokens RevokeToken")
-          .build();
+      ApiServices.methods().stream()
+          .collect(
+              toUnmodifiableMap(
+                  method -> method.call().getFullMethodName(),
+                  method -> AccessRequirement.of(method.permission())));
 
   /**
    * The requirements by name prefix. The query services call the native API, which authorizes them
@@ -173,7 +98,7 @@ public final class AccessRequirements {
 
   /** Whether a route has an explicit requirement. gRPC routes are {@code /SERVICE/METHOD}. */
   public static boolean isListed(HttpMethod method, String pattern) {
-    return findRoute(method, pattern).isPresent();
+    return findRoute(method, pattern).filter(not(AccessRequirement.UNDECLARED::equals)).isPresent();
   }
 
   /**
@@ -182,7 +107,7 @@ public final class AccessRequirements {
    */
   static AccessRequirement ofMethod(String name) {
     return METHOD_CACHE.computeIfAbsent(
-        name, methodName -> findMethod(methodName).orElse(AccessRequirement.ADMINISTER_ALL));
+        name, methodName -> findMethod(methodName).orElse(AccessRequirement.UNDECLARED));
   }
 
   /** Whether the route is one of the HTTP health checks. */
@@ -220,22 +145,5 @@ public final class AccessRequirements {
       }
     }
     return Optional.empty();
-  }
-
-  private static final class Table {
-
-    private final ImmutableMap.Builder<String, AccessRequirement> requirements =
-        ImmutableMap.builder();
-
-    Table add(AccessRequirement requirement, String service, String methods) {
-      Splitter.on(' ')
-          .split(methods)
-          .forEach(method -> requirements.put(API + service + "/" + method, requirement));
-      return this;
-    }
-
-    Map<String, AccessRequirement> build() {
-      return requirements.buildOrThrow();
-    }
   }
 }

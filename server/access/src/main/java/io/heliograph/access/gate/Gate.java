@@ -38,6 +38,10 @@ public final class Gate {
   private static final String DEFAULT_TENANT = "default";
   private static final String SELF_TENANT = "_self";
 
+  private static final Status UNDECLARED =
+      Status.PERMISSION_DENIED.withDescription(
+          "this RPC declares no permission; add the option (permission) to it in its .proto file");
+
   private static final Status MISSING =
       Status.UNAUTHENTICATED.withDescription(
           "authorization: missing (expected: 'Bearer TOKEN', a token as basic password, or a login)");
@@ -130,6 +134,7 @@ public final class Gate {
                   ? chosenTenant
                   : identity.onlyTenant(permission).orElse(DEFAULT_TENANT));
       case CLUSTER -> new AccessDecision.Rejected(ClusterToken.REJECTED, Optional.of(identity), "");
+      case UNDECLARED -> new AccessDecision.Rejected(UNDECLARED, Optional.of(identity), "");
       case SELF -> inTenant(permission, identity, SELF_TENANT);
       case SOME_TENANT ->
           identity.mayInAnyTenant(permission)

@@ -13,6 +13,8 @@ import io.heliograph.access.credential.AdminToken;
 import io.heliograph.access.credential.CredentialRegistry;
 import io.heliograph.access.credential.MapStore;
 import io.heliograph.access.credential.PresentedCredential;
+import io.heliograph.api.definition.ApiServices;
+import io.heliograph.api.v1.RpcPermission;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -94,9 +96,30 @@ class GateTest {
   }
 
   @Test
+  void every_rpc_declares_a_permission() {
+    assertThat(ApiServices.methods())
+        .isNotEmpty()
+        .extracting(method -> method.call().getFullMethodName())
+        .filteredOn(name -> AccessRequirements.ofMethod(name).equals(AccessRequirement.UNDECLARED))
+        .as("RPCs without the option (permission) in proto/heliograph/v1")
+        .isEmpty();
+  }
+
+  @Test
+  void rpc_without_a_permission_is_denied_to_administrators_too() {
+    Identity administrator = with(Grant.everywhere(Permission.ADMINISTER));
+
+    for (AccessRequirement requirement :
+        List.of(
+            AccessRequirement.of(RpcPermission.PERMISSION_UNSPECIFIED),
+            AccessRequirements.ofMethod("heliograph.v1.TraceService/New"))) {
+      assertThat(code(Gate.authorize(requirement, administrator, "default")))
+          .isEqualTo(Status.Code.PERMISSION_DENIED);
+    }
+  }
+
+  @Test
   void unlisted_routes_are_restricted() {
-    assertThat(AccessRequirements.ofMethod("heliograph.v1.TraceService/New"))
-        .isEqualTo(AccessRequirement.ADMINISTER_ALL);
     assertThat(AccessRequirements.ofRoute(HttpMethod.GET, "/new"))
         .isEqualTo(AccessRequirement.ADMINISTER_ALL);
     assertThat(AccessRequirements.isListed(HttpMethod.GET, "/new")).isFalse();
