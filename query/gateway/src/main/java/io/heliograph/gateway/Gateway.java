@@ -5,23 +5,6 @@ import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.encoding.EncodingService;
 import io.grpc.BindableService;
 import io.grpc.Channel;
-import io.grpc.ServiceDescriptor;
-import io.heliograph.api.v1.AccessServiceGrpc;
-import io.heliograph.api.v1.AdminServiceGrpc;
-import io.heliograph.api.v1.AlertServiceGrpc;
-import io.heliograph.api.v1.ClusterServiceGrpc;
-import io.heliograph.api.v1.CorrelationServiceGrpc;
-import io.heliograph.api.v1.DependencyServiceGrpc;
-import io.heliograph.api.v1.DetectionServiceGrpc;
-import io.heliograph.api.v1.DocumentServiceGrpc;
-import io.heliograph.api.v1.ErrorServiceGrpc;
-import io.heliograph.api.v1.HostServiceGrpc;
-import io.heliograph.api.v1.LogServiceGrpc;
-import io.heliograph.api.v1.MetricServiceGrpc;
-import io.heliograph.api.v1.NoteServiceGrpc;
-import io.heliograph.api.v1.SecretServiceGrpc;
-import io.heliograph.api.v1.SloServiceGrpc;
-import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.gateway.api.ApiGateway;
 import io.heliograph.gateway.api.ApiPaths;
 import io.heliograph.gateway.jaeger.JaegerApi;
@@ -39,26 +22,6 @@ import java.util.stream.Stream;
 public final class Gateway {
 
   private static final String API_ROOT = "/api/heliograph/v1";
-
-  /** The gRPC services that are exposed as JSON. */
-  static final List<ServiceDescriptor> API =
-      List.of(
-          TraceServiceGrpc.getServiceDescriptor(),
-          DependencyServiceGrpc.getServiceDescriptor(),
-          LogServiceGrpc.getServiceDescriptor(),
-          MetricServiceGrpc.getServiceDescriptor(),
-          HostServiceGrpc.getServiceDescriptor(),
-          CorrelationServiceGrpc.getServiceDescriptor(),
-          DetectionServiceGrpc.getServiceDescriptor(),
-          ErrorServiceGrpc.getServiceDescriptor(),
-          DocumentServiceGrpc.getServiceDescriptor(),
-          NoteServiceGrpc.getServiceDescriptor(),
-          SecretServiceGrpc.getServiceDescriptor(),
-          AlertServiceGrpc.getServiceDescriptor(),
-          SloServiceGrpc.getServiceDescriptor(),
-          AccessServiceGrpc.getServiceDescriptor(),
-          AdminServiceGrpc.getServiceDescriptor(),
-          ClusterServiceGrpc.getServiceDescriptor());
 
   private final Channel channel;
   private final InstantSource clock;
@@ -81,8 +44,8 @@ public final class Gateway {
   public void install(
       ServerBuilder builder, RuleEngine rules, HttpService readiness, String basePath) {
     new ApiPaths(channel).install(builder);
-    ReferencePaths.install(builder, API, basePath);
-    builder.serviceUnder(API_ROOT, new ApiGateway(channel, API));
+    ReferencePaths.install(builder, basePath);
+    builder.serviceUnder(API_ROOT, new ApiGateway(channel));
     // JSON lines and skeleton columns compress well, but are not among the default types.
     builder.decoratorUnder(
         API_ROOT, EncodingService.builder().encodableContentTypes(type -> true).newDecorator());

@@ -68,7 +68,8 @@ class DetectionPathsTest {
     String path = "/expectations?service=a&start=10000000000&end=20000000000&kind=";
     assertThat(server.get(path + "server").body()).contains("\"timesUnixNano\":[\"10000000000\"]");
     assertThat(server.get(path + "SPAN_KIND_SERVER").statusCode()).isEqualTo(200);
-    assertThat(server.get(path + "x").body()).contains("kind: 'x' (expected: server, client");
+    assertThat(server.get(path + "x").body())
+        .contains("kind: 'x' (expected: internal, server, client");
     assertThat(server.get("/detection").body()).contains("a test of default");
   }
 

@@ -10,6 +10,8 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.heliograph.api.definition.ApiMethod;
+import io.heliograph.api.definition.ApiServices;
 import io.heliograph.gateway.OpenApiContract.Operation;
 import io.heliograph.gateway.api.ApiPaths;
 import io.heliograph.query.Telemetry;
@@ -87,8 +89,8 @@ class OpenApiTest {
   @Test
   void everyRpc_hasAJsonForm() {
     List<String> rpcs =
-        Gateway.API.stream()
-            .flatMap(service -> service.getMethods().stream())
+        ApiServices.methods().stream()
+            .map(ApiMethod::call)
             .map(rpc -> "POST " + rpc.getFullMethodName().replace("heliograph.v1.", ROOT + "/"))
             .toList();
 
@@ -114,7 +116,6 @@ class OpenApiTest {
 
     assertThat(shortForms())
         .extracting(Operation::toString)
-        .as("the lines \"HTTP: VERB PATH\" in the RPC comments of proto/heliograph/v1")
         .containsExactlyInAnyOrderElementsOf(served);
   }
 
@@ -123,11 +124,7 @@ class OpenApiTest {
     Pattern rejection = Pattern.compile("unknown parameter \\(expected: ([^)]+)\\)");
     SoftAssertions softly = new SoftAssertions();
     for (Operation operation : shortForms()) {
-      if (operation.path().endsWith("/secrets/{name}")) {
-        continue; // reads no parameters
-      }
-      // Routes check their required values before they reject unknown parameters.
-      String path = withVariables(operation.path()) + "?language=search&unknown";
+      String path = withVariables(operation.path()) + "?unknown";
       HttpRequest.Builder request = server.at(path, "If-Match", "\"1\"");
       String body = server.send(request.method(verb(operation), BodyPublishers.noBody())).body();
       Matcher accepted = rejection.matcher(body);
@@ -145,7 +142,7 @@ class OpenApiTest {
           .forEachRemaining(documented::add);
       softly
           .assertThat(documented.isEmpty() ? List.of("none") : documented)
-          .as("\"Parameters:\" after \"HTTP: %s\" in proto/heliograph/v1", operation)
+          .as("%s", operation)
           .containsExactlyInAnyOrderElementsOf(Splitter.on(", ").split(accepted.group(1)));
     }
     softly.assertAll();
@@ -277,8 +274,8 @@ class OpenApiTest {
         .doesNotHaveDuplicates()
         .containsAll(matches(" href=\"#([^\"]+)\"", page))
         .containsAll(
-            Gateway.API.stream()
-                .flatMap(service -> service.getMethods().stream())
+            ApiServices.methods().stream()
+                .map(ApiMethod::call)
                 .map(rpc -> rpc.getFullMethodName().replace("heliograph.v1.", "").replace('/', '.'))
                 .toList());
     assertThat(page)

@@ -1,7 +1,5 @@
 package io.heliograph.gateway.api;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -16,15 +14,15 @@ import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.api.definition.ApiMethod;
+import io.heliograph.api.definition.ApiServices;
 import io.heliograph.gateway.bridge.CallBridge;
 import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.StreamFormat;
 import io.heliograph.query.call.ApiErrors;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -46,28 +44,23 @@ public final class ApiGateway implements HttpService {
   private static final int MAX_REQUEST_VALUES = 20_000;
 
   private final CallBridge bridge;
-  private final Map<String, MethodDescriptor<Message, Message>> methods = new HashMap<>();
+  private final Map<String, ApiMethod> methods = new HashMap<>();
 
   /**
-   * @param channel an in-process channel to {@code services}
-   * @param services the generated descriptors
+   * @param channel an in-process channel to the gRPC API
    */
-  public ApiGateway(Channel channel, List<ServiceDescriptor> services) {
+  public ApiGateway(Channel channel) {
     this.bridge = new CallBridge(channel);
-    for (ServiceDescriptor service : services) {
-      String shortName = service.getName().replaceFirst(".*\\.", "");
-      for (MethodDescriptor<?, ?> method : service.getMethods()) {
-        @SuppressWarnings("unchecked") // every API method takes and returns protobuf messages
-        MethodDescriptor<Message, Message> descriptor = (MethodDescriptor<Message, Message>) method;
-        methods.put(shortName + "/" + descriptor.getBareMethodName(), descriptor);
-      }
+    for (ApiMethod method : ApiServices.methods()) {
+      methods.put(
+          method.definition().getService().getName() + "/" + method.definition().getName(), method);
     }
   }
 
   @Override
   public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
     String name = context.mappedPath().replaceFirst("^/", "");
-    MethodDescriptor<Message, Message> method = methods.get(name);
+    ApiMethod method = methods.get(name);
     if (method == null) {
       return GrpcErrors.toResponse(
           Status.NOT_FOUND.withDescription(
@@ -100,8 +93,7 @@ public final class ApiGateway implements HttpService {
     return !site.equals("none") && !site.equals("same-origin");
   }
 
-  private HttpResponse call(
-      ServiceRequestContext context, MethodDescriptor<Message, Message> method, String json) {
+  private HttpResponse call(ServiceRequestContext context, ApiMethod method, String json) {
     // Once parsed, the smallest value takes about 100 times its size in memory.
     if (JsonLimits.hasMoreValuesThan(MAX_REQUEST_VALUES, json)) {
       return rejected("too many values (expected: at most " + MAX_REQUEST_VALUES + ")");
@@ -112,9 +104,9 @@ public final class ApiGateway implements HttpService {
     } catch (InvalidProtocolBufferException e) {
       return rejected(reason(e) + " (expected: a JSON request message)");
     }
-    return method.getType() == MethodDescriptor.MethodType.UNARY
-        ? bridge.unary(context, method, request)
-        : bridge.stream(context, method, request, new StreamFormat.JsonLines());
+    return method.call().getType() == MethodDescriptor.MethodType.UNARY
+        ? bridge.unary(context, method.call(), request)
+        : bridge.stream(context, method.call(), request, new StreamFormat.JsonLines());
   }
 
   private static HttpResponse rejected(String description) {
@@ -127,18 +119,11 @@ public final class ApiGateway implements HttpService {
     return String.valueOf(error.getMessage()).replaceFirst("^[\\w.]+Exception: ", "");
   }
 
-  private static Message parse(MethodDescriptor<Message, Message> method, String json)
+  private static Message parse(ApiMethod method, String json)
       throws InvalidProtocolBufferException {
-    Message.Builder builder = prototype(method).newBuilderForType();
+    Message.Builder builder = method.newRequest();
     JsonFormat.parser().merge(json.isBlank() ? "{}" : json, builder);
     return builder.build();
-  }
-
-  private static Message prototype(MethodDescriptor<Message, Message> method) {
-    return requireNonNull(
-        ((MethodDescriptor.PrototypeMarshaller<Message>) method.getRequestMarshaller())
-            .getMessagePrototype(),
-        "prototype of a generated message");
   }
 
   private static HttpResponse unsupported(@Nullable MediaType type) {

@@ -1,15 +1,11 @@
 package io.heliograph.gateway.api;
 
-import static io.heliograph.gateway.bridge.GrpcErrors.checked;
-
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpHeaderNames;
-import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.ResponseHeaders;
-import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.Status;
 import io.heliograph.api.v1.DeleteDocumentRequest;
@@ -28,10 +24,7 @@ import io.heliograph.gateway.bridge.MessageJson;
  * {@code /api/heliograph/v1/documents/{kind}/{name}}: a document's JSON as an HTTP resource, with
  * its version as the ETag. Thread-safe.
  */
-final class DocumentResource implements HttpService {
-
-  /** The API's limit on a document's size. */
-  private static final long BODY_BYTES_MAX = 1 << 20;
+final class DocumentResource {
 
   private final CallBridge bridge;
 
@@ -39,34 +32,10 @@ final class DocumentResource implements HttpService {
     this.bridge = bridge;
   }
 
-  @Override
-  public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
-    RestRequest restRequest = RestRequest.of(context);
-    return switch (request.method()) {
-      case GET, HEAD -> checked(() -> get(restRequest));
-      case PUT -> {
-        context.setMaxRequestLength(BODY_BYTES_MAX);
-        yield HttpResponse.of(
-            request
-                .aggregate()
-                .thenApply(
-                    body -> checked(() -> put(restRequest, Utf8Text.of(body.content(), "json")))));
-      }
-      case DELETE -> checked(() -> delete(restRequest));
-      default -> GrpcErrors.methodNotAllowed("GET, PUT, DELETE");
-    };
-  }
-
-  private HttpResponse get(RestRequest restRequest) {
-    GetDocumentRequest request =
-        GetDocumentRequest.newBuilder()
-            .setKey(DocumentPaths.key(restRequest))
-            .setVersion(restRequest.query().number("version"))
-            .build();
-    restRequest.query().rejectOthers();
-    EntityTags cachedTags = EntityTags.of(restRequest.context(), HttpHeaderNames.IF_NONE_MATCH);
+  HttpResponse get(ServiceRequestContext context, GetDocumentRequest request) {
+    EntityTags cachedTags = EntityTags.of(context, HttpHeaderNames.IF_NONE_MATCH);
     return bridge.unary(
-        restRequest.context(),
+        context,
         DocumentServiceGrpc.getGetDocumentMethod(),
         request,
         found -> document(found, cachedTags.has(found.getInfo().getVersion())));
@@ -86,17 +55,11 @@ final class DocumentResource implements HttpService {
         : toResponse(HttpStatus.OK, info, HttpData.ofUtf8(found.getJson()));
   }
 
-  private HttpResponse put(RestRequest restRequest, String json) {
+  HttpResponse put(ServiceRequestContext context, PutDocumentRequest unversioned) {
     PutDocumentRequest request =
-        PutDocumentRequest.newBuilder()
-            .setKey(DocumentPaths.key(restRequest))
-            .setBaseVersion(EntityTags.baseVersion(restRequest.context(), true))
-            .setRequestId(restRequest.query().text("request_id"))
-            .setJson(json)
-            .build();
-    restRequest.query().rejectOthers();
+        unversioned.toBuilder().setBaseVersion(EntityTags.baseVersion(context, true)).build();
     return bridge.unary(
-        restRequest.context(),
+        context,
         DocumentServiceGrpc.getPutDocumentMethod(),
         request,
         (PutDocumentResponse response) ->
@@ -105,16 +68,11 @@ final class DocumentResource implements HttpService {
                 response.getInfo()));
   }
 
-  private HttpResponse delete(RestRequest restRequest) {
+  HttpResponse delete(ServiceRequestContext context, DeleteDocumentRequest unversioned) {
     DeleteDocumentRequest request =
-        DeleteDocumentRequest.newBuilder()
-            .setKey(DocumentPaths.key(restRequest))
-            .setBaseVersion(EntityTags.baseVersion(restRequest.context(), false))
-            .setRequestId(restRequest.query().text("request_id"))
-            .build();
-    restRequest.query().rejectOthers();
+        unversioned.toBuilder().setBaseVersion(EntityTags.baseVersion(context, false)).build();
     return bridge.unary(
-        restRequest.context(),
+        context,
         DocumentServiceGrpc.getDeleteDocumentMethod(),
         request,
         (DeleteDocumentResponse response) -> changed(HttpStatus.OK, response.getInfo()));

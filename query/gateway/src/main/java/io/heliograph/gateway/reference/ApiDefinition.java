@@ -1,67 +1,69 @@
 package io.heliograph.gateway.reference;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.Collection;
+import io.heliograph.api.definition.ApiMethod;
+import io.heliograph.api.definition.ApiServices;
+import io.heliograph.api.definition.ProtoComments;
+import io.heliograph.api.definition.RequestField;
+import io.heliograph.gateway.api.ShortForm;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/**
- * The API's services and types, with their comments. Generated classes have no comments, so this is
- * read from a descriptor set that protoc writes during the build. Immutable.
- */
+/** The API's services and types, with their comments. Immutable. */
 record ApiDefinition(List<ServiceDescriptor> services, ProtoComments comments) {
 
   static final String ROOT = "/api/heliograph/v1";
 
-  /** See proto/pom.xml. */
-  private static final String DESCRIPTOR_SET = "/META-INF/heliograph/api.binpb";
-
   private static final String OTLP_PACKAGE = "opentelemetry.proto.";
 
-  static ApiDefinition load(List<io.grpc.ServiceDescriptor> exposed) {
-    Collection<FileDescriptor> files = readFiles();
-    Map<String, ServiceDescriptor> services = new HashMap<>();
-    for (FileDescriptor file : files) {
-      file.getServices().forEach(service -> services.put(service.getFullName(), service));
-    }
-    return new ApiDefinition(
-        exposed.stream().map(service -> requireNonNull(services.get(service.getName()))).toList(),
-        new ProtoComments(files));
+  /** Starts the paragraph of an RPC's comment that applies only to its short form. */
+  private static final Pattern SHORT_FORM_REMARKS = Pattern.compile("\n\nShort form: (.*)");
+
+  static ApiDefinition load() {
+    return new ApiDefinition(ApiServices.services(), new ProtoComments());
   }
 
-  private static Collection<FileDescriptor> readFiles() {
-    try (InputStream bytes = ApiDefinition.class.getResourceAsStream(DESCRIPTOR_SET)) {
-      if (bytes == null) {
-        throw new IllegalStateException(
-            DESCRIPTOR_SET + " is not on the class path; rebuild the module proto");
-      }
-      Map<String, FileDescriptor> files = new HashMap<>();
-      // protoc writes each file after its imports.
-      for (FileDescriptorProto file : FileDescriptorSet.parseFrom(bytes).getFileList()) {
-        FileDescriptor[] imports =
-            file.getDependencyList().stream().map(files::get).toArray(FileDescriptor[]::new);
-        files.put(file.getName(), FileDescriptor.buildFrom(file, imports));
-      }
-      return files.values();
-    } catch (IOException | DescriptorValidationException e) {
-      throw new IllegalStateException("failed to read " + DESCRIPTOR_SET, e);
+  static List<ApiMethod> methodsOf(ServiceDescriptor service) {
+    return ApiServices.methods().stream()
+        .filter(method -> method.definition().getService().equals(service))
+        .toList();
+  }
+
+  /** An RPC's comment and its permission, without the remarks on its short form. */
+  String description(ApiMethod method) {
+    String permission = method.permission().name().replace("PERMISSION_", "").replace('_', ' ');
+    return SHORT_FORM_REMARKS.matcher(comments.of(method.definition())).replaceFirst("")
+        + "\n\nPermission: "
+        + permission.toLowerCase(Locale.ROOT).replace("administer ", "administer in ")
+        + ".";
+  }
+
+  /** The remarks on a short form in its RPC's comment; empty if there are none. */
+  String remarks(ShortForm form) {
+    Matcher remarks = SHORT_FORM_REMARKS.matcher(comments.of(form.method().definition()));
+    return remarks.find() ? remarks.group(1) : "";
+  }
+
+  /** The note on a parameter's values, such as " (repeatable)"; empty if it needs none. */
+  static String note(RequestField field) {
+    List<String> notes = new ArrayList<>();
+    if (field.field().isRepeated()) {
+      notes.add("repeatable");
     }
+    if (field.field().getJavaType() == FieldDescriptor.JavaType.ENUM) {
+      notes.add(field.expected());
+    }
+    return notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")";
   }
 
   /** The messages and enums that the RPCs use, directly or not, sorted by {@link #name}. */

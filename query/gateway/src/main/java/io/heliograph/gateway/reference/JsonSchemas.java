@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
+import io.heliograph.api.definition.ProtoComments;
 
 /** The JSON Schemas of the API's types, as {@code MessageJson} encodes them. */
 final class JsonSchemas {

@@ -3,8 +3,9 @@ package io.heliograph.gateway.reference;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.heliograph.api.definition.ApiMethod;
+import io.heliograph.gateway.api.ShortForm;
 import java.util.Locale;
 
 /** Generates the OpenAPI 3.1 document: the JSON form of every RPC, and the short forms. */
@@ -34,24 +35,23 @@ final class OpenApiDocument {
       tags.addObject()
           .put("name", service.getName())
           .put("description", api.comments().of(service));
-      service.getMethods().forEach(method -> addOperations(paths, method, api.comments()));
+      ApiDefinition.methodsOf(service).forEach(method -> addOperations(paths, method, api));
     }
     addComponents(document.putObject("components"), api);
     return document.toString();
   }
 
-  private static void addOperations(
-      ObjectNode paths, MethodDescriptor method, ProtoComments comments) {
+  private static void addOperations(ObjectNode paths, ApiMethod method, ApiDefinition api) {
     paths
-        .putObject(ApiDefinition.jsonPath(method))
-        .set("post", OpenApiOperation.ofJsonForm(method, comments));
-    ShortForm.parse(comments.of(method), method.getInputType())
+        .putObject(ApiDefinition.jsonPath(method.definition()))
+        .set("post", OpenApiOperation.ofJsonForm(method, api));
+    ShortForm.of(method)
         .ifPresent(form ->
             paths
                 .withObjectProperty(form.path())
                 .set(
-                    form.verb().toLowerCase(Locale.ROOT),
-                    OpenApiOperation.ofShortForm(method, comments, form)));
+                    form.verb().name().toLowerCase(Locale.ROOT),
+                    OpenApiOperation.ofShortForm(form, api)));
   }
 
   private static void addComponents(ObjectNode components, ApiDefinition api) {

@@ -10,7 +10,11 @@ import com.google.common.collect.ImmutableMap;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import io.heliograph.gateway.reference.ShortForm.Parameter;
+import io.heliograph.api.definition.ApiMethod;
+import io.heliograph.api.definition.ProtoComments;
+import io.heliograph.api.definition.RequestField;
+import io.heliograph.gateway.api.ShortForm;
+import io.heliograph.gateway.api.ShortForm.Parameter;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -33,13 +37,11 @@ final class OpenApiOperation {
   private final MethodDescriptor method;
   private final ProtoComments comments;
 
-  private OpenApiOperation(
-      MethodDescriptor method, ProtoComments comments, String id, String remarks) {
-    this.method = method;
-    this.comments = comments;
+  private OpenApiOperation(ApiMethod rpc, ApiDefinition api, String id, String remarks) {
+    this.method = rpc.definition();
+    this.comments = api.comments();
     operation.put("operationId", id).put("summary", method.getName());
-    described(
-        operation, (ShortForm.withoutDeclaration(comments.of(method)) + "\n\n" + remarks).strip());
+    described(operation, (api.description(rpc) + "\n\n" + remarks).strip());
     operation.putArray("tags").add(method.getService().getName());
     for (String header : COMMON_HEADERS.keySet()) {
       addParameter().put("$ref", "#/components/parameters/" + header);
@@ -48,24 +50,28 @@ final class OpenApiOperation {
   }
 
   /** {@code POST /{Service}/{Method}}. */
-  static ObjectNode ofJsonForm(MethodDescriptor method, ProtoComments comments) {
+  static ObjectNode ofJsonForm(ApiMethod rpc, ApiDefinition api) {
+    MethodDescriptor method = rpc.definition();
     String id = method.getService().getName() + "_" + method.getName();
-    OpenApiOperation builder = new OpenApiOperation(method, comments, id, "");
+    OpenApiOperation builder = new OpenApiOperation(rpc, api, id, "");
     builder.setBody(JSON, reference(method.getInputType()));
     builder.addMessageResponse();
     return builder.operation;
   }
 
-  static ObjectNode ofShortForm(MethodDescriptor method, ProtoComments comments, ShortForm form) {
-    OpenApiOperation builder =
-        new OpenApiOperation(method, comments, method.getName(), form.remarks());
+  static ObjectNode ofShortForm(ShortForm form, ApiDefinition api) {
+    String id = form.method().definition().getName();
+    OpenApiOperation builder = new OpenApiOperation(form.method(), api, id, api.remarks(form));
     form.parameters().forEach(builder::addParameter);
-    builder.addShortFormContent();
+    if (!form.route().getBody().isEmpty()) {
+      builder.setBody("text/plain", type("string"));
+    }
+    builder.addShortFormContent(form);
     return builder.operation;
   }
 
   /** Most short forms return the same as the JSON form. The cases are the exceptions. */
-  private void addShortFormContent() {
+  private void addShortFormContent(ShortForm form) {
     ObjectNode message = reference(method.getOutputType());
     switch (method.getName()) {
       case "GetTrace" -> {
@@ -78,12 +84,6 @@ final class OpenApiOperation {
               .put("description", "The skeleton in its binary format.")
               .putObject("content")
               .putObject("application/vnd.heliograph.trace-skeleton");
-      case "TailLogs", "WatchDocuments", "WatchIngest" ->
-          addResponse(
-              "200",
-              "Server-sent events. The schema describes the data of one event.",
-              "text/event-stream",
-              message);
       case "GetDocument" -> {
         addHeader("If-None-Match", "The ETag of a version that the client already has.");
         addResponse("200", "The document.", JSON, type("object"));
@@ -100,10 +100,12 @@ final class OpenApiOperation {
         addHeader("If-Match", "The ETag of the current version.").put("required", true);
         addResponse("200", "The tombstone.", JSON, documentInfo());
       }
-      case "PutSecret" -> {
-        setBody("text/plain", type("string"));
-        addMessageResponse();
-      }
+      case String _ when form.route().getServerSentEvents() ->
+          addResponse(
+              "200",
+              "Server-sent events. The schema describes the data of one event.",
+              "text/event-stream",
+              message);
       default -> addMessageResponse();
     }
   }
@@ -145,27 +147,26 @@ final class OpenApiOperation {
   }
 
   private static ObjectNode schema(Parameter parameter) {
-    if (parameter.fields().isEmpty()) {
+    if (parameter.field().isEmpty()) {
       return type("string");
     }
-    FieldDescriptor field = parameter.fields().getLast();
+    FieldDescriptor field = parameter.field().get().field();
     // Short forms spell enum values without their prefix, as the parameter's note says.
     ObjectNode value =
         field.getJavaType() == JavaType.ENUM ? type("string") : JsonSchemas.ofValue(field);
-    return parameter.note().equals("repeatable") ? JsonSchemas.arrayOf(value) : value;
+    return field.isRepeated() ? JsonSchemas.arrayOf(value) : value;
   }
 
   private String description(Parameter parameter) {
-    String note = parameter.note().isEmpty() ? "" : "(" + parameter.note() + ")";
-    if (parameter.fields().isEmpty()) {
-      return note;
+    if (parameter.field().isEmpty()) {
+      return "";
     }
+    RequestField field = parameter.field().get();
     String path =
-        parameter.fields().stream()
-            .map(FieldDescriptor::getJsonName)
-            .collect(Collectors.joining("."));
-    String field = ("Sets the request field `" + path + "` " + note).strip();
-    return (field + ". " + comments.of(parameter.fields().getLast())).strip();
+        field.path().stream().map(FieldDescriptor::getJsonName).collect(Collectors.joining("."));
+    return "Sets the request field `%s`%s. %s"
+        .formatted(path, ApiDefinition.note(field), comments.of(field.field()))
+        .strip();
   }
 
   private ObjectNode addHeader(String name, String description) {

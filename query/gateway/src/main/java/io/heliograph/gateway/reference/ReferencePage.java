@@ -9,8 +9,12 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.heliograph.api.definition.ApiMethod;
+import io.heliograph.api.definition.ProtoComments;
+import io.heliograph.gateway.api.ShortForm;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Generates the API reference as one HTML page without scripts, which a browser can search, save
@@ -62,7 +66,7 @@ final class ReferencePage {
     ReferencePage page = new ReferencePage(api.comments(), basePath);
     page.html.append(page.paragraphs(api.comments().conventions()));
     page.addContents(api);
-    api.services().forEach(page::addService);
+    api.services().forEach(service -> page.addService(service, api));
     page.html.append("<h2>Messages and enums</h2>\n");
     api.types().forEach(page::addType);
     return page.html.toString();
@@ -79,10 +83,11 @@ final class ReferencePage {
     html.append("</table>\n");
   }
 
-  private void addService(ServiceDescriptor service) {
+  private void addService(ServiceDescriptor service, ApiDefinition api) {
     addHeading("h2", service);
     html.append(paragraphs(comments.of(service)));
-    for (MethodDescriptor method : service.getMethods()) {
+    for (ApiMethod rpc : ApiDefinition.methodsOf(service)) {
+      MethodDescriptor method = rpc.definition();
       addHeading("h3", method);
       html.append("<p><code>POST ")
           .append(escape(basePath + ApiDefinition.jsonPath(method)))
@@ -91,9 +96,31 @@ final class ReferencePage {
           .append(method.isServerStreaming() ? ". Response: stream of " : ". Response: ")
           .append(link(method.getOutputType()))
           .append(".</p>\n")
-          .append(
-              paragraphs(comments.of(method).replaceFirst("(?m)^(HTTP: [A-Z]+ /[^ ,]+) ", "$1\n")));
+          .append(paragraphs(api.description(rpc)));
+      ShortForm.of(rpc).ifPresent(form -> html.append(paragraphs(summary(form, api))));
     }
+  }
+
+  private static String summary(ShortForm form, ApiDefinition api) {
+    String parameters =
+        form.parameters().stream()
+            .filter(parameter -> parameter.place() != ShortForm.Place.PATH)
+            .map(parameter ->
+                parameter.name() + parameter.field().map(ApiDefinition::note).orElse(""))
+            .collect(Collectors.joining(", "));
+    StringBuilder text = new StringBuilder("HTTP: " + form.verb() + " " + form.path() + "\n");
+    if (!parameters.isEmpty()) {
+      text.append(form.hasForm() ? "Form fields: " : "Parameters: ")
+          .append(parameters)
+          .append(". ");
+    }
+    if (!form.route().getBody().isEmpty()) {
+      text.append("The request body is the field ").append(form.route().getBody()).append(". ");
+    }
+    if (form.route().getServerSentEvents()) {
+      text.append("Returns server-sent events. ");
+    }
+    return text.append(api.remarks(form)).toString().strip();
   }
 
   private void addType(GenericDescriptor type) {

@@ -10,7 +10,6 @@ import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServerBuilder;
-import io.grpc.ServiceDescriptor;
 import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.Parameters;
 import java.util.List;
@@ -28,21 +27,17 @@ public final class ReferencePaths {
   /**
    * Adds the routes to a server. Nothing is read or generated until a route is requested.
    *
-   * @param services the services that are exposed as JSON, in the order of the documentation
    * @param basePath the path of external-url, without a trailing slash; empty for none
    */
-  public static void install(
-      ServerBuilder builder, List<ServiceDescriptor> services, String basePath) {
+  public static void install(ServerBuilder builder, String basePath) {
     builder.service(
         ApiDefinition.ROOT + "/openapi.json",
         generatedOnce(
-            MediaType.JSON_UTF_8,
-            () -> OpenApiDocument.write(ApiDefinition.load(services), basePath)));
+            MediaType.JSON_UTF_8, () -> OpenApiDocument.write(ApiDefinition.load(), basePath)));
     builder.service(
         ApiDefinition.ROOT + "/reference",
         generatedOnce(
-            MediaType.HTML_UTF_8,
-            () -> ReferencePage.write(ApiDefinition.load(services), basePath)));
+            MediaType.HTML_UTF_8, () -> ReferencePage.write(ApiDefinition.load(), basePath)));
   }
 
   private static HttpService generatedOnce(MediaType type, Supplier<String> generator) {
@@ -52,7 +47,7 @@ public final class ReferencePaths {
         return GrpcErrors.methodNotAllowed(HttpMethod.GET);
       }
       return GrpcErrors.checked(() -> {
-        new Parameters(context.queryParams()).rejectOthers();
+        Parameters.rejectUnknown(context.queryParams(), List.of());
         return HttpResponse.of(
             CompletableFuture.supplyAsync(
                 () -> response(type, body.get()), context.blockingTaskExecutor()));

@@ -1,6 +1,5 @@
-package io.heliograph.gateway.reference;
+package io.heliograph.api.definition;
 
-import com.google.common.collect.ImmutableList;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
@@ -10,23 +9,22 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The comments of {@code .proto} files. A paragraph is one line, and an empty line separates
  * paragraphs. Immutable.
  */
-final class ProtoComments {
+public final class ProtoComments {
 
   private static final String CONVENTIONS_FILE = "heliograph/v1/common.proto";
 
@@ -38,31 +36,29 @@ final class ProtoComments {
 
     Position child(int fieldNumber, int index) {
       return new Position(
-          file, ImmutableList.<Integer>builder().addAll(path).add(fieldNumber, index).build());
+          file, Stream.concat(path.stream(), Stream.of(fieldNumber, index)).toList());
     }
   }
 
   private final Map<Position, Location> locations = new HashMap<>();
 
-  /**
-   * @param files the proto files, with their source code info
-   */
-  ProtoComments(Collection<FileDescriptor> files) {
-    for (FileDescriptor file : files) {
-      for (Location location : file.toProto().getSourceCodeInfo().getLocationList()) {
+  /** Reads the comments from the descriptor set of the build. */
+  public ProtoComments() {
+    for (FileDescriptorProto file : ApiServices.readFiles()) {
+      for (Location location : file.getSourceCodeInfo().getLocationList()) {
         locations.put(new Position(file.getName(), List.copyOf(location.getPathList())), location);
       }
     }
   }
 
   /** The comment above or beside an element; empty if it has none. */
-  String of(GenericDescriptor element) {
+  public String of(GenericDescriptor element) {
     Location location = at(position(element));
     return unwrap(location.getLeadingComments() + location.getTrailingComments());
   }
 
   /** A field's comment, followed by the rule of its oneof, if any. */
-  String ofField(FieldDescriptor field) {
+  public String ofField(FieldDescriptor field) {
     OneofDescriptor oneof = field.getRealContainingOneof();
     if (oneof == null) {
       return of(field);
@@ -75,7 +71,7 @@ final class ProtoComments {
   }
 
   /** The comment on the whole API, which precedes the first message of common.proto. */
-  String conventions() {
+  public String conventions() {
     Position first =
         new Position(CONVENTIONS_FILE, List.of(FileDescriptorProto.MESSAGE_TYPE_FIELD_NUMBER, 0));
     return unwrap(String.join("\n", at(first).getLeadingDetachedCommentsList()));
