@@ -1,5 +1,6 @@
 package io.heliograph.client;
 
+import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -190,6 +191,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
@@ -347,60 +349,64 @@ public final class HeliographClient implements AutoCloseable {
     return new HeliographClient(channel, options, authorization, false);
   }
 
-  private <S extends AbstractStub<S>> S with(S stub) {
-    return stub.withInterceptors(headers);
+  /**
+   * Returns a stub of any service, with this client's connection, credentials and options. For
+   * example: {@code client.stub(HostServiceGrpc::newBlockingStub).listHosts(request)}.
+   */
+  public <S extends AbstractStub<S>> S stub(Function<Channel, S> factory) {
+    return factory.apply(channel).withInterceptors(headers);
   }
 
   private AccessServiceGrpc.AccessServiceBlockingStub access() {
-    return with(AccessServiceGrpc.newBlockingStub(channel));
+    return stub(AccessServiceGrpc::newBlockingStub);
   }
 
   private TraceServiceGrpc.TraceServiceBlockingStub traces() {
-    return with(TraceServiceGrpc.newBlockingStub(channel));
+    return stub(TraceServiceGrpc::newBlockingStub);
   }
 
   private LogServiceGrpc.LogServiceBlockingStub logs() {
-    return with(LogServiceGrpc.newBlockingStub(channel));
+    return stub(LogServiceGrpc::newBlockingStub);
   }
 
   private MetricServiceGrpc.MetricServiceBlockingStub metrics() {
-    return with(MetricServiceGrpc.newBlockingStub(channel));
+    return stub(MetricServiceGrpc::newBlockingStub);
   }
 
   private CorrelationServiceGrpc.CorrelationServiceBlockingStub correlation() {
-    return with(CorrelationServiceGrpc.newBlockingStub(channel));
+    return stub(CorrelationServiceGrpc::newBlockingStub);
   }
 
   private DetectionServiceGrpc.DetectionServiceBlockingStub detection() {
-    return with(DetectionServiceGrpc.newBlockingStub(channel));
+    return stub(DetectionServiceGrpc::newBlockingStub);
   }
 
   private DocumentServiceGrpc.DocumentServiceBlockingStub documentStub() {
-    return with(DocumentServiceGrpc.newBlockingStub(channel));
+    return stub(DocumentServiceGrpc::newBlockingStub);
   }
 
   private ErrorServiceGrpc.ErrorServiceBlockingStub errors() {
-    return with(ErrorServiceGrpc.newBlockingStub(channel));
+    return stub(ErrorServiceGrpc::newBlockingStub);
   }
 
   private NoteServiceGrpc.NoteServiceBlockingStub noteStub() {
-    return with(NoteServiceGrpc.newBlockingStub(channel));
+    return stub(NoteServiceGrpc::newBlockingStub);
   }
 
   private SecretServiceGrpc.SecretServiceBlockingStub secretStub() {
-    return with(SecretServiceGrpc.newBlockingStub(channel));
+    return stub(SecretServiceGrpc::newBlockingStub);
   }
 
   private AlertServiceGrpc.AlertServiceBlockingStub alertStub() {
-    return with(AlertServiceGrpc.newBlockingStub(channel));
+    return stub(AlertServiceGrpc::newBlockingStub);
   }
 
   private SloServiceGrpc.SloServiceBlockingStub sloStub() {
-    return with(SloServiceGrpc.newBlockingStub(channel));
+    return stub(SloServiceGrpc::newBlockingStub);
   }
 
   private AdminServiceGrpc.AdminServiceBlockingStub admin() {
-    return with(AdminServiceGrpc.newBlockingStub(channel));
+    return stub(AdminServiceGrpc::newBlockingStub);
   }
 
   /** Streams a trace. The last message contains the query statistics. */
@@ -442,12 +448,12 @@ public final class HeliographClient implements AutoCloseable {
 
   /** Lists hosts or pods with their usage and services. */
   public ListHostsResponse hosts(ListHostsRequest request) {
-    return with(HostServiceGrpc.newBlockingStub(channel)).listHosts(request);
+    return stub(HostServiceGrpc::newBlockingStub).listHosts(request);
   }
 
   /** Returns the usage of one host or pod over time. */
   public GetHostResponse host(GetHostRequest request) {
-    return with(HostServiceGrpc.newBlockingStub(channel)).getHost(request);
+    return stub(HostServiceGrpc::newBlockingStub).getHost(request);
   }
 
   /** Evaluates a TraceQL metrics query. */
@@ -494,7 +500,7 @@ public final class HeliographClient implements AutoCloseable {
   }
 
   private DependencyServiceGrpc.DependencyServiceBlockingStub dependencyService() {
-    return with(DependencyServiceGrpc.newBlockingStub(channel));
+    return stub(DependencyServiceGrpc::newBlockingStub);
   }
 
   /** Lists span attribute keys. */
@@ -774,13 +780,13 @@ public final class HeliographClient implements AutoCloseable {
 
   /** Returns the cluster's shard map. */
   public ListShardsResponse shards() {
-    return with(ClusterServiceGrpc.newBlockingStub(channel))
+    return stub(ClusterServiceGrpc::newBlockingStub)
         .listShards(ListShardsRequest.getDefaultInstance());
   }
 
   /** Adds shards, or stops sending new data to them. Adding takes a few seconds. */
   public ChangeShardsResponse changeShards(ChangeShardsRequest request) {
-    return with(ClusterServiceGrpc.newBlockingStub(channel)).changeShards(request);
+    return stub(ClusterServiceGrpc::newBlockingStub).changeShards(request);
   }
 
   /** Lists the tokens of the tenants that the caller administers. */

@@ -25,19 +25,15 @@ record AnalysisTools(HeliographClient client) {
             new Schema()
                 .requiredText("query", "A TraceQL or LogQL metric query.")
                 .range("1h")
-                .text("step", "One row per group and step, such as 5m. Default: one row per group.")
-                .build(),
+                .text(
+                    "step", "One row per group and step, such as 5m. Default: one row per group."),
             this::analyze));
   }
 
   private void analyze(ToolArguments arguments, BoundedPage page) {
     Duration step = arguments.duration("step", Duration.ZERO);
     Aggregation result =
-        Aggregation.run(
-            client,
-            arguments.requiredText("query"),
-            arguments.range(Aggregation.DEFAULT_RANGE),
-            step);
+        Aggregation.run(client, arguments.requiredText("query"), arguments.range(), step);
     if (result.groups().isEmpty()) {
       page.note("nothing matches in the time range");
     } else {

@@ -17,13 +17,10 @@ import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.text.Table;
 import io.heliograph.cli.view.ServiceTables;
 import io.heliograph.client.HeliographClient;
-import java.time.Duration;
 import java.util.List;
 
 /** The tools that list services and attributes. */
 record CatalogueTools(HeliographClient client, Links links) {
-
-  private static final int MAX_VALUES = 1_000;
 
   List<Tool> all() {
     return List.of(services(), attributes());
@@ -38,12 +35,12 @@ record CatalogueTools(HeliographClient client, Links links) {
         durations. Includes databases, queues and external systems. With service: lists its \
         operations, callers and callees.\
         """,
-        new Schema().text("service", "Only this service, with its operations.").range("1h").build(),
+        new Schema().text("service", "Only this service, with its operations.").range("1h"),
         this::services);
   }
 
   private void services(ToolArguments arguments, BoundedPage page) {
-    TimeRange range = arguments.range(Duration.ofHours(1));
+    TimeRange range = arguments.range();
     String service = arguments.text("service");
     if (service.isEmpty()) {
       page.title("services");
@@ -93,14 +90,13 @@ record CatalogueTools(HeliographClient client, Links links) {
         record) and types; with key: its most frequent values. Use it before writing TraceQL or \
         a log search.\
         """,
-        new Schema()
+        new Schema(GetLogFacetsRequest.getDescriptor(), ListAttributeValuesRequest.getDescriptor())
             .choice("of", "spans (default) or logs.", "spans", "logs")
             .text(
                 "key",
                 "An attribute or a field such as service, name or severity, whose values to list.")
-            .range("all retained data")
-            .count("limit", 50, MAX_VALUES, "Values.")
-            .build(),
+            .openRange("all retained data")
+            .limit(50, 1_000, "Values."),
         this::attributes);
   }
 
@@ -144,12 +140,7 @@ record CatalogueTools(HeliographClient client, Links links) {
 
   private void logValues(String key, ToolArguments arguments, BoundedPage page) {
     GetLogFacetsResponse response =
-        client.logFacets(
-            GetLogFacetsRequest.newBuilder()
-                .addFields(key)
-                .setRange(arguments.range())
-                .setLimit(arguments.count("limit", 50, MAX_VALUES))
-                .build());
+        client.logFacets(arguments.fill(GetLogFacetsRequest.newBuilder()).addFields(key).build());
     page.table(
         values(
             response.getFacetsList().stream()
@@ -160,9 +151,7 @@ record CatalogueTools(HeliographClient client, Links links) {
 
   private Table spanValues(String key, ToolArguments arguments) {
     ListAttributeValuesRequest.Builder request =
-        ListAttributeValuesRequest.newBuilder()
-            .setRange(arguments.range())
-            .setLimit(arguments.count("limit", 50, MAX_VALUES));
+        arguments.fill(ListAttributeValuesRequest.newBuilder());
     boolean isField = List.of("service", "name", "kind", "status").contains(key);
     return values(
         client

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.CorrelateRequest;
 import io.heliograph.api.v1.CorrelateResponse;
 import io.heliograph.api.v1.CorrelateSeriesRequest;
 import io.heliograph.api.v1.CorrelateSeriesResponse;
+import io.heliograph.api.v1.ExplainRequest;
 import io.heliograph.api.v1.ExplainResponse;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
@@ -43,20 +44,15 @@ record ChangeTools(HeliographClient client, Links links) {
         with evidence from traces, logs and metrics. Says so when the evidence is weak. Start here \
         when investigating a problem.\
         """,
-        new Schema()
-            .text("service", "Only traces through this service, usually the one with the symptom.")
-            .range("15m")
-            .build(),
+        new Schema(FindRootCauseRequest.getDescriptor())
+            .field("service", "Only traces through this service, usually the one with the symptom.")
+            .range("15m"),
         this::rootCause);
   }
 
   private void rootCause(ToolArguments arguments, BoundedPage page) {
     FindRootCauseResponse found =
-        client.rootCause(
-            FindRootCauseRequest.newBuilder()
-                .setService(arguments.text("service"))
-                .setRange(arguments.range(Duration.ofMinutes(15)))
-                .build());
+        client.rootCause(arguments.fill(FindRootCauseRequest.newBuilder()).build());
     RootCause cause = found.getRootCause();
     RootCauseView.print(cause, page);
     page.incomplete(found.getStatistics());
@@ -78,27 +74,21 @@ record ChangeTools(HeliographClient client, Links links) {
         whose level shifted, and the slowest and latest failed traces. Begins with the \
         likely root cause.\
         """,
-        new Schema()
-            .text("service", "Only this service.")
-            .text("operation", "Only spans with this name.")
+        new Schema(GetChangesRequest.getDescriptor())
+            .field("service", "Only this service.")
+            .field("operation")
             .range("15m")
             .text(
                 "against",
                 "Baseline offset, such as 1d. Default: the last healthy period before the "
                     + "regression.")
-            .count("limit", 10, MAX_ITEMS, "Maximum entries per list.")
-            .build(),
+            .limit(10, MAX_ITEMS, "Maximum entries per list."),
         this::changes);
   }
 
   private void changes(ToolArguments arguments, BoundedPage page) {
-    TimeRange range = arguments.range(Duration.ofMinutes(15));
-    GetChangesRequest.Builder request =
-        GetChangesRequest.newBuilder()
-            .setService(arguments.text("service"))
-            .setOperation(arguments.text("operation"))
-            .setRange(range)
-            .setLimit(arguments.count("limit", 10, MAX_ITEMS));
+    GetChangesRequest.Builder request = arguments.fill(GetChangesRequest.newBuilder());
+    TimeRange range = request.getRange();
     long baselineOffsetNanos = arguments.duration("against", Duration.ZERO).toNanos();
     request.setHealthyBaseline(baselineOffsetNanos <= 0);
     if (baselineOffsetNanos > 0) {
@@ -122,27 +112,22 @@ record ChangeTools(HeliographClient client, Links links) {
         as one version, host or customer behind most errors. Select failed spans with { status = \
         error }, slow ones with { name = "POST /orders" && duration > 1s }.\
         """,
-        new Schema()
+        new Schema(ExplainRequest.getDescriptor())
             .requiredText(
                 "query",
                 "TraceQL in braces, with conditions on single spans; or a log search as for "
                     + "search_logs.")
             .text("against", "Baseline query. Default: all other items in the time range.")
             .range("1h")
-            .count("limit", 10, MAX_ITEMS, "Attributes.")
-            .build(),
+            .limit(10, MAX_ITEMS, "Attributes."),
         this::explain);
   }
 
   private void explain(ToolArguments arguments, BoundedPage page) {
-    ExplainResponse response =
-        client.explain(
-            Selections.explain(
-                    arguments.requiredText("query"),
-                    arguments.text("against"),
-                    arguments.range(Duration.ofHours(1)))
-                .setLimit(arguments.count("limit", 10, MAX_ITEMS))
-                .build());
+    ExplainRequest.Builder request =
+        Selections.explain(
+            arguments.requiredText("query"), arguments.text("against"), arguments.range());
+    ExplainResponse response = client.explain(arguments.fill(request).build());
     ExplanationView.print(response, page);
     page.incomplete(response.getStatistics());
   }
@@ -161,8 +146,7 @@ record ChangeTools(HeliographClient client, Links links) {
                 "what",
                 "A trace ID; a log record's id from search_logs; or a PromQL selector such as"
                     + " {\"queue.length\", service_name=\"orders\"}.")
-            .range("1h; only for a selector")
-            .build(),
+            .openRange("1h; only for a selector"),
         this::correlate);
   }
 

@@ -11,11 +11,6 @@ import java.util.List;
 /** The tools that list and read error groups. */
 record ErrorTools(HeliographClient client, Links links) {
 
-  private static final int DEFAULT_GROUPS = 20;
-  private static final int GROUPS_MAX = 1_000;
-
-  private static final List<String> STATUSES = List.of("open", "regressed", "resolved", "ignored");
-
   List<Tool> all() {
     return List.of(list(), read());
   }
@@ -29,34 +24,26 @@ record ErrorTools(HeliographClient client, Links links) {
         frames, the most frequent first. Set since_deploy to find the exceptions that a deploy \
         introduced. Each group has an id for read_error.\
         """,
-        new Schema()
-            .text("service", "Only exceptions of this service.")
-            .text("environment", "Only this deployment environment.")
-            .text("text", "Only groups with this text in the type, message or frames.")
+        new Schema(ListErrorGroupsRequest.getDescriptor())
+            .field("service", "Only exceptions of this service.")
+            .field("environment", "Only this deployment environment.")
+            .field("text")
             .text(
                 "since_deploy", "latest, or a service version: only groups new since that deploy.")
-            .choice("status", "Default: open and regressed.", STATUSES.toArray(String[]::new))
-            .range("1d")
-            .count("limit", DEFAULT_GROUPS, GROUPS_MAX, "Groups.")
-            .build(),
+            .field("status")
+            .openRange("1d")
+            .limit(20, 1_000, "Groups."),
         this::list);
   }
 
   private void list(ToolArguments arguments, BoundedPage page) {
     String deploy = arguments.text("since_deploy");
     ListErrorGroupsRequest.Builder request =
-        ListErrorGroupsRequest.newBuilder()
-            .setRange(arguments.range())
-            .setService(arguments.text("service"))
-            .setEnvironment(arguments.text("environment"))
-            .setText(arguments.text("text"))
+        arguments
+            .fill(ListErrorGroupsRequest.newBuilder())
             .setSinceDeploy(!deploy.isEmpty())
             .setVersion(deploy.equals("latest") ? "" : deploy)
-            .setSteps(ErrorGroupView.TREND_STEPS)
-            .setLimit(arguments.count("limit", DEFAULT_GROUPS, GROUPS_MAX));
-    STATUSES.stream()
-        .filter(arguments.text("status")::equals)
-        .forEach(name -> request.addStatus(ErrorGroupView.status(name)));
+            .setSteps(ErrorGroupView.TREND_STEPS);
     ListErrorGroupsResponse found = client.errorGroups(request.build());
     if (found.getGroupsCount() == 0) {
       page.note(ErrorGroupView.nothing(found, request.getSinceDeploy()));
@@ -77,21 +64,18 @@ record ErrorTools(HeliographClient client, Links links) {
         Shows one error group: its count and first and last occurrence by service version, a stack \
         trace with the root cause first, and example trace IDs for read_trace.\
         """,
-        new Schema()
-            .requiredText("id", "Group id from list_errors.")
-            .text("environment", "Only this deployment environment.")
-            .range("1d")
-            .build(),
+        new Schema(GetErrorGroupRequest.getDescriptor())
+            .requiredField("id", "Group id from list_errors.")
+            .field("environment", "Only this deployment environment.")
+            .openRange("1d"),
         this::read);
   }
 
   private void read(ToolArguments arguments, BoundedPage page) {
     GetErrorGroupResponse found =
         client.errorGroup(
-            GetErrorGroupRequest.newBuilder()
-                .setId(arguments.requiredText("id"))
-                .setRange(arguments.range())
-                .setEnvironment(arguments.text("environment"))
+            arguments
+                .fill(GetErrorGroupRequest.newBuilder())
                 .setSteps(ErrorGroupView.TREND_STEPS)
                 .build());
     ErrorGroupView.print(found, page);

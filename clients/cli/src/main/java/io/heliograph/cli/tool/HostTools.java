@@ -2,19 +2,18 @@ package io.heliograph.cli.tool;
 
 import io.heliograph.api.v1.GetHostRequest;
 import io.heliograph.api.v1.GetHostResponse;
+import io.heliograph.api.v1.Host;
+import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.view.HostTables;
 import io.heliograph.client.HeliographClient;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** The tool for hosts and pods. */
 record HostTools(HeliographClient client, Links links) {
-
-  private static final int HOSTS_DEFAULT = 50;
-  private static final int HOSTS_MAX = 1_000;
 
   List<Tool> all() {
     return List.of(
@@ -27,58 +26,51 @@ record HostTools(HeliographClient client, Links links) {
             with the mean and maximum over the range. To see the host of a span or log record at \
             that moment, pass its k8s.pod.name or host.name, and its time as until.\
             """,
-            new Schema()
+            new Schema(ListHostsRequest.getDescriptor(), GetHostRequest.getDescriptor())
                 .choice("of", "hosts (default) or pods.", "hosts", "pods")
-                .text("name", "Only this host or pod, in detail.")
-                .text("namespace", "The namespace of the named pod.")
-                .text("service", "Only the hosts or pods that run this service.")
-                .text("sort", "A measure such as memory_bytes or disk_utilization. Default: CPU.")
-                .text("environment", "Excludes other deployment environments.")
+                .field("name", "Only this host or pod, in detail.")
+                .field("namespace")
+                .field("service")
+                .renamedField(
+                    "sort",
+                    "order_by",
+                    "A measure such as memory_bytes or disk_utilization. Default: CPU.")
+                .field("environment")
                 .range("1h")
-                .count("limit", HOSTS_DEFAULT, HOSTS_MAX, "Hosts or pods.")
-                .build(),
+                .limit(50, 1_000, "Hosts or pods."),
             this::respond));
   }
 
   private void respond(ToolArguments arguments, BoundedPage page) {
-    TimeRange range = arguments.range(Duration.ofHours(1));
     boolean listsPods = arguments.text("of").equals("pods");
     if (arguments.text("name").isEmpty()) {
-      list(arguments, range, listsPods, page);
+      list(arguments.fill(ListHostsRequest.newBuilder()).setPods(listsPods).build(), page);
     } else {
-      show(arguments, range, listsPods, page);
+      show(arguments.fill(GetHostRequest.newBuilder()).setPod(listsPods).build(), page);
     }
   }
 
-  private void list(ToolArguments arguments, TimeRange range, boolean listsPods, BoundedPage page) {
-    ListHostsResponse response =
-        client.hosts(
-            ListHostsRequest.newBuilder()
-                .setRange(range)
-                .setPods(listsPods)
-                .setService(arguments.text("service"))
-                .setOrderBy(arguments.text("sort"))
-                .setEnvironment(arguments.text("environment"))
-                .setLimit(arguments.count("limit", HOSTS_DEFAULT, HOSTS_MAX))
-                .build());
-    page.table(HostTables.list(response.getHostsList(), listsPods));
+  private void list(ListHostsRequest request, BoundedPage page) {
+    ListHostsResponse response = client.stub(HostServiceGrpc::newBlockingStub).listHosts(request);
+    page.table(HostTables.list(response.getHostsList(), request.getPods()));
     page.note("showing %s of %s".formatted(response.getHostsCount(), response.getTotalCount()));
     page.incomplete(response.getStatistics());
-    page.note("in the browser: " + links.hosts(listsPods, range));
+    page.note(link(Host.newBuilder().setPod(request.getPods()).build(), request.getRange()));
   }
 
-  private void show(ToolArguments arguments, TimeRange range, boolean listsPods, BoundedPage page) {
-    GetHostResponse response =
-        client.host(
-            GetHostRequest.newBuilder()
-                .setName(arguments.text("name"))
-                .setNamespace(arguments.text("namespace"))
-                .setPod(listsPods)
-                .setRange(range)
-                .setEnvironment(arguments.text("environment"))
-                .build());
+  private void show(GetHostRequest request, BoundedPage page) {
+    GetHostResponse response = client.stub(HostServiceGrpc::newBlockingStub).getHost(request);
     HostTables.details(response, page);
     page.incomplete(response.getStatistics());
-    page.note("in the browser: " + links.host(response.getHost(), range));
+    page.note(link(response.getHost(), request.getRange()));
+  }
+
+  /** A host without a name stands for the list. */
+  private String link(Host host, TimeRange range) {
+    Map<String, String> values = Links.range(range);
+    values.put("view", host.getPod() ? "pods" : "");
+    values.put("namespace", host.getNamespace());
+    values.put("name", host.getName());
+    return "in the browser: " + links.link("/hosts", values);
   }
 }

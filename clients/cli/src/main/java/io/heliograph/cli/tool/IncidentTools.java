@@ -5,14 +5,10 @@ import io.heliograph.api.v1.ListIncidentsRequest;
 import io.heliograph.api.v1.ListIncidentsResponse;
 import io.heliograph.cli.view.IncidentView;
 import io.heliograph.client.HeliographClient;
-import java.time.Duration;
 import java.util.List;
 
 /** The tools that list and read incidents. */
 record IncidentTools(HeliographClient client, Links links) {
-
-  private static final int DEFAULT_LIMIT = 20;
-  private static final int LIMIT_MAX = 1_000;
 
   List<Tool> all() {
     return List.of(list(), read());
@@ -27,23 +23,20 @@ record IncidentTools(HeliographClient client, Links links) {
         anomalous compared with their baseline, and alerting rules that fired. Each has an id \
         for read_incident.\
         """,
-        new Schema()
-            .text("service", "Only incidents of this service.")
+        new Schema(ListIncidentsRequest.getDescriptor())
+            .field("service")
             .choice("state", "open, or all (default).", "open", "all")
             .range("1d")
-            .count("limit", DEFAULT_LIMIT, LIMIT_MAX, "Incidents.")
-            .build(),
+            .limit(20, 1_000, "Incidents."),
         this::list);
   }
 
   private void list(ToolArguments arguments, BoundedPage page) {
     ListIncidentsResponse found =
         client.incidents(
-            ListIncidentsRequest.newBuilder()
-                .setRange(arguments.range(Duration.ofDays(1)))
-                .setService(arguments.text("service"))
+            arguments
+                .fill(ListIncidentsRequest.newBuilder())
                 .setOpen(arguments.text("state").equals("open"))
-                .setLimit(arguments.count("limit", DEFAULT_LIMIT, LIMIT_MAX))
                 .build());
     if (found.getIncidentsCount() == 0) {
       page.note("no incidents in the time range");
@@ -64,7 +57,7 @@ record IncidentTools(HeliographClient client, Links links) {
         Shows one incident: the affected operations, starting with the one where it began, with \
         observed and baseline values; its history; and its feedback label.\
         """,
-        new Schema().requiredText("id", "Incident id from list_incidents.").build(),
+        new Schema().requiredText("id", "Incident id from list_incidents."),
         this::read);
   }
 

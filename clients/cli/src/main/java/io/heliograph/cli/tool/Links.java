@@ -1,6 +1,5 @@
 package io.heliograph.cli.tool;
 
-import io.heliograph.api.v1.Host;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.text.Formats;
 import java.net.URLEncoder;
@@ -52,20 +51,6 @@ public record Links(String url, Optional<String> tenant) {
     return link("/errors/" + encoded(id), range(range));
   }
 
-  String hosts(boolean arePods, TimeRange range) {
-    Map<String, String> values = range(range);
-    values.put("view", arePods ? "pods" : "");
-    return link("/hosts", values);
-  }
-
-  String host(Host host, TimeRange range) {
-    Map<String, String> values = range(range);
-    values.put("view", host.getPod() ? "pods" : "");
-    values.put("namespace", host.getNamespace());
-    values.put("name", host.getName());
-    return link("/hosts", values);
-  }
-
   String incident(String id) {
     return link("/incidents/" + encoded(id), Map.of());
   }
@@ -78,7 +63,8 @@ public record Links(String url, Optional<String> tenant) {
     return link("/slos/" + encoded(name), Map.of());
   }
 
-  private static Map<String, String> range(TimeRange range) {
+  /** The URL parameters of a time range, in a map to which others can be added. */
+  static Map<String, String> range(TimeRange range) {
     Map<String, String> values = new LinkedHashMap<>();
     if (range.getStartUnixNano() != 0) {
       values.put("from", time(range.getStartUnixNano()));
@@ -93,7 +79,8 @@ public record Links(String url, Optional<String> tenant) {
     return Formats.timeMillis(unixNanos).replace(' ', 'T') + "Z";
   }
 
-  private String link(String path, Map<String, String> values) {
+  /** The URL of a page of the UI. Parameters with empty values are omitted. */
+  String link(String path, Map<String, String> values) {
     Map<String, String> all = new LinkedHashMap<>(values);
     tenant.ifPresent(name -> all.put("tenant", name));
     String query =

@@ -22,8 +22,6 @@ import java.util.List;
 /** The tools for log records. */
 record LogTools(HeliographClient client, Links links) {
 
-  private static final int MAX_RECORDS = 1_000;
-  private static final int MAX_PATTERNS = 200;
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
 
   private static final String QUERY =
@@ -46,15 +44,14 @@ record LogTools(HeliographClient client, Links links) {
         (count_over_time({} |= "refused" [1m])). For many similar records, find_log_patterns \
         gives a shorter response.\
         """,
-        new Schema()
-            .text("query", QUERY)
-            .range("all retained data; the last hour for LogQL metric queries")
-            .choice("order", "newest (default) or oldest first.", "newest", "oldest")
-            .count("limit", 50, MAX_RECORDS, "Records.")
-            .text(
+        new Schema(SearchLogsRequest.getDescriptor(), QueryLogsRequest.getDescriptor())
+            .field("query", QUERY)
+            .openRange("all retained data; the last hour for LogQL metric queries")
+            .field("order", "newest (default) or oldest first.")
+            .limit(50, 1_000, "Records.")
+            .field(
                 "cursor",
-                "Cursor from the previous response to the same query, to get the next page.")
-            .build(),
+                "Cursor from the previous response to the same query, to get the next page."),
         (arguments, page) -> {
           if (LogQueryInput.isLogql(arguments.text("query"))) {
             query(arguments, page);
@@ -64,21 +61,8 @@ record LogTools(HeliographClient client, Links links) {
         });
   }
 
-  private static SearchLogsRequest.Order order(ToolArguments arguments) {
-    return arguments.text("order").equals("oldest")
-        ? SearchLogsRequest.Order.ORDER_OLDEST
-        : SearchLogsRequest.Order.ORDER_NEWEST;
-  }
-
   private void search(ToolArguments arguments, BoundedPage page) {
-    SearchLogsRequest request =
-        SearchLogsRequest.newBuilder()
-            .setQuery(arguments.text("query"))
-            .setRange(arguments.range())
-            .setOrder(order(arguments))
-            .setLimit(arguments.count("limit", 50, MAX_RECORDS))
-            .setCursor(arguments.text("cursor"))
-            .build();
+    SearchLogsRequest request = arguments.fill(SearchLogsRequest.newBuilder()).build();
     long found = 0;
     try (Parts<SearchLogsResponse> parts = client.searchLogs(request)) {
       while (parts.hasNext()) {
@@ -99,17 +83,10 @@ record LogTools(HeliographClient client, Links links) {
   }
 
   private void query(ToolArguments arguments, BoundedPage page) {
-    String logql = arguments.text("query");
-    QueryLogsRequest.Builder request =
-        QueryLogsRequest.newBuilder()
-            .setQuery(logql)
-            .setOrder(order(arguments))
-            .setLimit(arguments.count("limit", 50, MAX_RECORDS));
-    if (LogQueryInput.isMetricQuery(logql)) {
+    QueryLogsRequest.Builder request = arguments.fill(QueryLogsRequest.newBuilder());
+    if (LogQueryInput.isMetricQuery(request.getQuery())) {
       TimeRange range = arguments.range(DEFAULT_RANGE);
       request.setRange(range).setStepNanos(QuerySteps.nanos(range, SeriesDigest.VALUES));
-    } else {
-      request.setRange(arguments.range());
     }
     try (Parts<QueryLogsResponse> parts = client.queryLogs(request.build())) {
       parts.forEachRemaining(part -> print(part, page));
@@ -137,21 +114,17 @@ record LogTools(HeliographClient client, Links links) {
         chart over the time range and the highest severity. The quickest overview of a service's \
         logs.\
         """,
-        new Schema()
+        new Schema(GetLogPatternsRequest.getDescriptor())
             .text("query", QUERY)
-            .range("all retained data")
-            .count("limit", 30, MAX_PATTERNS, "Maximum number of patterns.")
-            .build(),
+            .openRange("all retained data")
+            .limit(30, 200, "Maximum number of patterns."),
         this::patterns);
   }
 
   private void patterns(ToolArguments arguments, BoundedPage page) {
     String query = arguments.text("query");
     GetLogPatternsRequest.Builder request =
-        GetLogPatternsRequest.newBuilder()
-            .setRange(arguments.range())
-            .setLimit(arguments.count("limit", 30, MAX_PATTERNS))
-            .setBuckets(PatternTable.BUCKETS);
+        arguments.fill(GetLogPatternsRequest.newBuilder()).setBuckets(PatternTable.BUCKETS);
     boolean isLogql = LogQueryInput.isLogql(query);
     GetLogPatternsResponse response =
         client.logPatterns((isLogql ? request.setLogql(query) : request.setQuery(query)).build());

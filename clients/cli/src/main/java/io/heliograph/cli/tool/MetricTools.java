@@ -14,8 +14,6 @@ import java.util.List;
 /** The tools for metrics. */
 record MetricTools(HeliographClient client) {
 
-  private static final int MAX_METRICS = 1_000;
-
   List<Tool> all() {
     return List.of(list(), query());
   }
@@ -26,25 +24,18 @@ record MetricTools(HeliographClient client) {
         "List metrics",
         "Lists metrics by name with type, unit, number of series and description. Use"
             + " it before writing PromQL.",
-        new Schema()
-            .text("contains", "Only names that contain this string.")
-            .range("all retained data")
-            .count("limit", 100, MAX_METRICS, "Metrics.")
-            .build(),
+        new Schema(ListMetricsRequest.getDescriptor())
+            .field("contains")
+            .openRange("all retained data")
+            .limit(100, 1_000, "Metrics."),
         this::list);
   }
 
   private void list(ToolArguments arguments, BoundedPage page) {
-    int limit = arguments.count("limit", 100, MAX_METRICS);
-    ListMetricsResponse response =
-        client.listMetrics(
-            ListMetricsRequest.newBuilder()
-                .setContains(arguments.text("contains"))
-                .setRange(arguments.range())
-                .setLimit(limit)
-                .build());
+    ListMetricsRequest request = arguments.fill(ListMetricsRequest.newBuilder()).build();
+    ListMetricsResponse response = client.listMetrics(request);
     page.table(MetricTable.of(response, page.terminal()));
-    if (response.getMetricsCount() == limit) {
+    if (response.getMetricsCount() == request.getLimit()) {
       page.note("there may be more (raise limit, or filter with contains)");
     }
     page.incomplete(response.getStatistics());
@@ -62,9 +53,8 @@ record MetricTools(HeliographClient client) {
         """,
         new Schema()
             .requiredText("promql", "Such as sum by (job) (rate(orders_placed_total[5m])).")
-            .range("now (an instant query)")
-            .text("step", "Query resolution step, such as 1m. Default: chosen to give 30 values.")
-            .build(),
+            .openRange("now (an instant query)")
+            .text("step", "Query resolution step, such as 1m. Default: chosen to give 30 values."),
         this::query);
   }
 

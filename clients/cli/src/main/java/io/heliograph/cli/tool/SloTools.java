@@ -30,20 +30,12 @@ record SloTools(HeliographClient client, Links links) {
         error budget, and its burn rate in the last hour. At a burn rate of 1, the budget lasts \
         exactly one window. Each has a name for read_slo.\
         """,
-        new Schema()
-            .text("service", "Only SLOs of this service.")
-            .text("environment", "Only SLOs of this environment, and those without one.")
-            .build(),
+        new Schema(ListSlosRequest.getDescriptor()).field("service").field("environment"),
         this::list);
   }
 
   private void list(ToolArguments arguments, BoundedPage page) {
-    ListSlosResponse found =
-        client.slos(
-            ListSlosRequest.newBuilder()
-                .setService(arguments.text("service"))
-                .setEnvironment(arguments.text("environment"))
-                .build());
+    ListSlosResponse found = client.slos(arguments.fill(ListSlosRequest.newBuilder()).build());
     if (found.getSlosCount() == 0) {
       page.note("no SLOs are defined");
     } else {
@@ -61,17 +53,15 @@ record SloTools(HeliographClient client, Links links) {
         Shows one SLO: its error budget over time, its burn rates, the periods that burned the \
         most budget, and the attributes that distinguish the bad requests from the good ones.\
         """,
-        new Schema()
-            .requiredText("name", "SLO name from list_slos.")
-            .range("the start of the SLO's window")
-            .build(),
+        new Schema(GetSloRequest.getDescriptor())
+            .requiredField("name", "SLO name from list_slos.")
+            .openRange("the start of the SLO's window"),
         this::read);
   }
 
   private void read(ToolArguments arguments, BoundedPage page) {
-    String name = arguments.requiredText("name");
-    GetSloResponse found =
-        client.slo(GetSloRequest.newBuilder().setName(name).setRange(arguments.range()).build());
+    GetSloRequest get = arguments.fill(GetSloRequest.newBuilder()).build();
+    GetSloResponse found = client.slo(get);
     SloView.print(found.getReport(), page);
     incomplete(found.getStatistics(), page);
     Selections.badRequests(found.getReport())
@@ -82,7 +72,7 @@ record SloTools(HeliographClient client, Links links) {
           ExplanationView.print(explanation, page);
           incomplete(explanation.getStatistics(), page);
         });
-    page.note("in the browser: " + links.slo(name));
+    page.note("in the browser: " + links.slo(get.getName()));
   }
 
   private static void incomplete(QueryStatistics statistics, BoundedPage page) {

@@ -8,10 +8,13 @@ import java.util.Map;
  * @param name the name used in tool calls
  * @param title the human-readable name
  * @param description tells the model when to use the tool and what it returns
- * @param schema the JSON Schema of the arguments
  */
-public record Tool(
-    String name, String title, String description, Map<String, Object> schema, Work work) {
+public record Tool(String name, String title, String description, Schema arguments, Work work) {
+
+  /** The JSON Schema of the arguments. */
+  public Map<String, Object> schema() {
+    return arguments.toJson();
+  }
 
   /** Queries the server and writes the result to a page. */
   @FunctionalInterface

@@ -1,11 +1,15 @@
 package io.heliograph.cli.tool;
 
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Message;
+import io.heliograph.api.definition.RequestField;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.text.TimeParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The arguments of a tool call. Confined to one call.
@@ -13,9 +17,29 @@ import java.util.Map;
  * @param values the parsed JSON values, by name
  * @param now the reference for relative times
  */
-record ToolArguments(Map<String, Object> values, Instant now) {
+record ToolArguments(Schema schema, Map<String, Object> values, Instant now) {
 
   static final String MAX_BYTES = "max_bytes";
+
+  /** Sets each field of a request for which the schema has an argument. */
+  <B extends Message.Builder> B fill(B request) {
+    schema.fill(request, this);
+    return request;
+  }
+
+  /** Parses an argument as the value of a field. Empty if the argument is absent or blank. */
+  Optional<Object> value(String name, RequestField field) {
+    boolean isString = field.field().getJavaType() == JavaType.STRING;
+    String text = isString ? text(name) : String.valueOf(values.getOrDefault(name, "")).strip();
+    if (text.isEmpty() && schema.isRequired(name)) {
+      throw new BadArgumentException(name, "missing (expected: " + field.expected() + ")");
+    }
+    try {
+      return text.isEmpty() ? Optional.empty() : Optional.of(field.parse(text));
+    } catch (IllegalArgumentException e) {
+      throw new BadArgumentException(name, String.valueOf(e.getMessage()));
+    }
+  }
 
   /** Returns a string argument, or an empty string if it is absent. */
   String text(String name) {
@@ -52,8 +76,13 @@ record ToolArguments(Map<String, Object> values, Instant now) {
     throw new BadArgumentException(name, value + " (expected: 1 to " + max + ")");
   }
 
-  /** Returns the time range. Without {@code since}, it covers all retained data. */
+  /** Returns the time range, with the default that the schema declares. */
   TimeRange range() {
+    return schema.rangeOf(this);
+  }
+
+  /** Returns the time range. A bound that is absent is 0. */
+  TimeRange openRange() {
     return TimeRange.newBuilder()
         .setStartUnixNano(text("since").isEmpty() ? 0 : time("since"))
         .setEndUnixNano(text("until").isEmpty() ? 0 : time("until"))

@@ -79,7 +79,7 @@ public final class Toolbox {
    */
   public ToolResult call(Tool tool, Map<String, Object> arguments) {
     try {
-      ToolArguments given = new ToolArguments(arguments, clock.instant());
+      ToolArguments given = new ToolArguments(tool.arguments(), arguments, clock.instant());
       BoundedPage page =
           new BoundedPage(
               given.count(

@@ -20,8 +20,6 @@ import java.util.List;
 /** The tools for traces. */
 record TraceTools(HeliographClient client, Links links) {
 
-  private static final int MAX_TRACES = 100;
-
   List<Tool> all() {
     return List.of(search(), read(), compare());
   }
@@ -38,28 +36,19 @@ record TraceTools(HeliographClient client, Links links) {
         service, status message or exception, and attributes as KEY=VALUE. \
         list_attributes lists the available attributes.\
         """,
-        new Schema()
+        new Schema(SearchTracesRequest.getDescriptor())
             .text("query", "TraceQL, or words. Empty: every trace.")
-            .range("all retained data")
-            .choice("order", "newest (default) or longest first.", "newest", "longest")
-            .count("limit", 20, MAX_TRACES, "Traces.")
-            .text(
+            .openRange("all retained data")
+            .field("order", "newest (default) or longest first.")
+            .limit(20, 100, "Traces.")
+            .field(
                 "cursor",
-                "Cursor from the previous response to the same query, to get the next page.")
-            .build(),
+                "Cursor from the previous response to the same query, to get the next page."),
         this::search);
   }
 
   private void search(ToolArguments arguments, BoundedPage page) {
-    SearchTracesRequest.Builder request =
-        SearchTracesRequest.newBuilder()
-            .setRange(arguments.range())
-            .setLimit(arguments.count("limit", 20, MAX_TRACES))
-            .setCursor(arguments.text("cursor"))
-            .setOrder(
-                arguments.text("order").equals("longest")
-                    ? SearchTracesRequest.Order.ORDER_DURATION
-                    : SearchTracesRequest.Order.ORDER_NEWEST);
+    SearchTracesRequest.Builder request = arguments.fill(SearchTracesRequest.newBuilder());
     String query = arguments.text("query");
     TraceQueryInput.addTo(request, query.isEmpty() ? List.of() : List.of(query.split("\\s+")));
     SearchTracesResponse response = client.tracePages(request.build()).next();
@@ -86,8 +75,7 @@ record TraceTools(HeliographClient client, Links links) {
         """,
         new Schema()
             .requiredText("trace_id", "32 hexadecimal digits, or the last 16.")
-            .texts("span_ids", "16 hexadecimal digits each: only these spans, with all details.")
-            .build(),
+            .texts("span_ids", "16 hexadecimal digits each: only these spans, with all details."),
         this::read);
   }
 
@@ -121,27 +109,22 @@ record TraceTools(HeliographClient client, Links links) {
         traces with the same root operation within an hour before or after it. Use it to find \
         out why one request was slow.\
         """,
-        new Schema()
-            .requiredText(
+        new Schema(CompareTracesRequest.getDescriptor())
+            .requiredField(
                 "trace_id", "ID of the trace to analyze: 32 hexadecimal digits, or the last 16.")
-            .text("other_trace_id", "Compare with this one trace.")
-            .text("against", "Compare with the traces that match this TraceQL query.")
-            .build(),
+            .field("other_trace_id")
+            .text("against", "Compare with the traces that match this TraceQL query."),
         this::compare);
   }
 
   private void compare(ToolArguments arguments, BoundedPage page) {
-    String traceId = arguments.requiredText("trace_id");
-    String other = arguments.text("other_trace_id");
-    CompareTracesRequest.Builder request = CompareTracesRequest.newBuilder().setTraceId(traceId);
-    if (other.isEmpty()) {
+    CompareTracesRequest.Builder request = arguments.fill(CompareTracesRequest.newBuilder());
+    if (!request.hasOtherTraceId()) {
       request.setCohort(TraceCohort.newBuilder().setQuery(arguments.text("against")));
-    } else {
-      request.setOtherTraceId(other);
     }
     CompareTracesResponse response = client.compareTraces(request.build());
     ComparisonView.print(response, page);
     page.incomplete(response.getStatistics());
-    page.note("in the browser: " + links.trace(traceId));
+    page.note("in the browser: " + links.trace(request.getTraceId()));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.heliograph.api.v1.CorrelationServiceGrpc;
 import io.heliograph.api.v1.ErrorServiceGrpc;
+import io.heliograph.api.v1.ErrorStatus;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.GetChangesRequest;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -81,10 +83,57 @@ class ToolboxTest {
         .isEqualTo(new Toolbox.ToolResult("trace_id: missing (expected: a string)", true));
     assertThat(call("search_traces", Map.of("limit", 1_000)).text())
         .isEqualTo("limit: 1000 (expected: 1 to 100)");
+    assertThat(call("search_traces", Map.of("order", "oldest")).text())
+        .isEqualTo("order: 'oldest' (expected: newest or longest)");
+    assertThat(call("read_slo", Map.of("name", " ")).text())
+        .isEqualTo("name: missing (expected: a string)");
     assertThat(call("search_logs", Map.of("since", "yesterday")).text())
         .startsWith("since: 'yesterday' (expected: a duration before now such as 15m");
     assertThat(call("get_changes", Map.of("max_bytes", 5_000_000)).text())
         .isEqualTo("max_bytes: 5000000 (expected: 1 to 100000)");
+  }
+
+  @Test
+  void arguments_have_the_types_and_comments_of_their_fields_and_set_them() {
+    Schema schema =
+        new Schema(ListErrorGroupsRequest.getDescriptor())
+            .field("only_new")
+            .field("status")
+            .renamedField("buckets", "steps", "Steps.")
+            .requiredField("service", "Service.");
+    Map<String, Object> given =
+        Map.of("only_new", true, "status", "ignored", "buckets", 7, "service", " risk ");
+
+    assertThat(schema.toJson().get("properties"))
+        .asInstanceOf(InstanceOfAssertFactories.MAP)
+        .containsEntry("buckets", Map.of("type", "integer", "description", "Steps."))
+        .containsEntry(
+            "status",
+            Map.of(
+                "type", "string",
+                "enum", List.of("open", "regressed", "resolved", "ignored"),
+                "description", "Default: open and regressed."));
+    assertThat(
+            new ToolArguments(schema, given, Console.NOW)
+                .fill(ListErrorGroupsRequest.newBuilder())
+                .build())
+        .isEqualTo(
+            ListErrorGroupsRequest.newBuilder()
+                .setOnlyNew(true)
+                .addStatus(ErrorStatus.ERROR_STATUS_IGNORED)
+                .setSteps(7)
+                .setService("risk")
+                .build());
+  }
+
+  /** A field's comment may be empty or refer to another message, which a model cannot look up. */
+  @Test
+  void every_argument_has_a_description_of_its_own() {
+    for (Tool tool : toolbox.tools()) {
+      assertThat(tool.schema().toString())
+          .as(tool.name())
+          .doesNotContainPattern("description=[,}]|[a-z]Request\\.");
+    }
   }
 
   @Test
