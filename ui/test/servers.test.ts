@@ -83,11 +83,17 @@ describe.skipIf(!hasChromium)("servers", () => {
         .getByRole("group", { name: "State of each shard" })
         .getByRole("row", { name })
         .innerText();
+    const backupRow = (name: RegExp) =>
+      page
+        .getByRole("group", { name: "Backup of each shard" })
+        .getByRole("row", { name })
+        .innerText();
     await page.getByRole("link", { name: "9 servers" }).waitFor();
     expect(await shardRow(/^1 /)).toMatch(
       /3 of 3\s+none\s+3 of 3\s+2.05 G\s+850 M\s+115 M\s+121 GB\s+orders <b>pod-1<\/b>\s+8.200 series/,
     );
     expect(await shardRow(/^Skew/)).toMatch(/^Skew\s+1.50\s+1.50\s+1.50/);
+    expect(await backupRow(/^1 /)).toMatch(/no errors\s+12 min ago\s+12 s ago/);
     expect(await row(page, "heliograph-a")).toMatch(/this server\s+0\s+ready/);
     expect(await row(page, "shard-1-a")).toMatch(/^shard-1-a\s+1\s+ready/);
 
@@ -98,6 +104,9 @@ describe.skipIf(!hasChromium)("servers", () => {
     await page.getByRole("link", { name: "4 of 7 servers, no writes to shard 1" }).waitFor();
     expect(await shardRow(/^1 /)).toMatch(/1 of 3\s+42.0 s\s+1 of 3/);
     expect(await shardRow(/^2 /)).toMatch(/^2\s+unavailable\s*$/);
+    expect(await backupRow(/^1 /)).toMatch(/errors on shard-1-b\s+1 h ago/);
+    expect(await backupRow(/^2 /)).toMatch(/^2\s+unknown\s*$/);
+    await page.getByText("Shard 1: shard-1-b has an object store error: snapshot:").waitFor();
 
     await page.setViewportSize({ width: 390, height: 844 });
     await screenshot(page, "phone-shards");

@@ -31,6 +31,15 @@ export interface ClusterServer {
   readonly lagNanos: number;
   readonly trouble: string;
   readonly stores: readonly ClusterStore[];
+  /** Absent if it writes to no object store, or its version does not report this. */
+  readonly backup: Backup | undefined;
+}
+
+/** The times of the newest snapshot and of the end of the uploaded log; 0 if there is none. */
+interface Backup {
+  readonly snapshot: UnixNanos;
+  readonly log: UnixNanos;
+  readonly errors: readonly string[];
 }
 
 interface ClusterStore {
@@ -102,6 +111,11 @@ function readServer(json: ClusterServerJson): ClusterServer {
     isSelf: json.isSelf ?? false,
     lagNanos: readCount(json.lagNanos),
     trouble: readText(json.trouble),
+    backup: json.backup && {
+      snapshot: readTime(json.backup.snapshotUnixNano),
+      log: readTime(json.backup.logUnixNano),
+      errors: json.backup.errors ?? [],
+    },
     stores: (json.stores ?? []).map((store) => ({
       name: readText(store.name),
       appliedOffset: BigInt(store.appliedOffset ?? 0),

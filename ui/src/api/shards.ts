@@ -7,6 +7,8 @@ export interface Shard {
   readonly number: number;
   /** The reason why no replica responded; empty if one did. */
   readonly failure: string;
+  /** The reason why the queried server cannot write to its topic; empty if it can. */
+  readonly writeError: string;
   /** Its replicas and its topic. After a failure, only the last known addresses. */
   readonly cluster: Cluster;
   /** By signal. */
@@ -22,6 +24,7 @@ export function readShard(json: ShardStatusJson): Shard {
   return {
     number: json.number ?? 0,
     failure: readText(json.failure),
+    writeError: readText(json.writeError),
     cluster: readCluster(json.cluster ?? {}),
     itemCounts: new Map(stores.map((one) => [readText(one.signal), readCount(one.itemCount)])),
     sizeBytes: stores.reduce((sum, one) => sum + readCount(one.sizeBytes), 0),

@@ -7,12 +7,13 @@ import { Fact } from "../controls/Fact";
 import settings from "../controls/sections.module.css";
 import { formatAge, formatCount, formatWall } from "../time/format";
 import { nanosBetween, unixNanosOfMillis, type UnixNanos } from "../time/units";
+import { BackupTable } from "./BackupTable";
 import { inSyncCount, problemsOf } from "./health";
 import { ShardTable } from "./ShardTable";
 import { ReplicaTable, ServerTable, StoreTable } from "./tables";
 import css from "./servers.module.css";
 
-/** The cluster's shards and servers: lag, lease, Kafka status and store offsets. */
+/** The cluster's shards and servers: lag, backups, lease, Kafka status and store offsets. */
 export function ServersSection() {
   const result = useLiveStatus();
   const retry = () => void result.refetch();
@@ -69,6 +70,8 @@ export function ServersSection() {
             ? "Each replica has all data of its shard. The servers of shard 0 also receive telemetry and coordinate queries. Lag is how far a server’s query results are behind its shard’s topic."
             : "Each server has all data and serves queries independently. Lag is how far its query results are behind the ingest log."}
         </p>
+        <h2>Backups</h2>
+        <BackupTable cluster={cluster} shards={shards} />
         <Lease lease={cluster.lease} now={now} />
         <h2>Kafka{isSharded && " topic of shard 0"}</h2>
         <KafkaLog cluster={cluster} />

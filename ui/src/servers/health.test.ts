@@ -142,3 +142,17 @@ test("a backlog in words", () => {
     "catching up",
   ]);
 });
+
+test("a topic that rejects writes is an error, although its shard responds", () => {
+  const shard = readShard({ number: 1, writeError: "no such topic", cluster: kafka("LII") });
+  expect(problemsOf(cluster({}), [shard]).map((one) => one.text)).toEqual([
+    "Shard 1 cannot be written, so exports are rejected: no such topic",
+  ]);
+  expect(summaryOf(cluster({}), [shard]).text).toBe("2 servers, no writes to shard 1");
+});
+
+test("object store errors count only while their server is running", () => {
+  const backup = { errors: ["snapshot: access denied"] };
+  expect(summaryOf(cluster(withB({ backup })), []).text).toBe("2 servers, warning");
+  expect(problemsOf(cluster(withB({ backup, state: "STATE_STOPPED" })), [])).toEqual([]);
+});

@@ -21,7 +21,9 @@ export function problemsOf(cluster: Cluster, shards: readonly Shard[]): Problem[
     ...kafkaProblems(cluster.kafka, "this server"),
     ...leaseProblems(cluster),
     ...cluster.servers.flatMap(serverProblems),
+    ...cluster.servers.flatMap(backupProblems),
     ...otherShards(shards).flatMap(shardProblems),
+    ...shards.flatMap(writeProblems),
   ];
   return [
     ...all.filter((one) => one.tone === "error"),
@@ -61,10 +63,31 @@ function shardProblems({ number, failure, cluster }: Shard): Problem[] {
   return [
     ...kafkaProblems(cluster.kafka, "the replica that responded"),
     ...cluster.servers.flatMap(serverProblems),
+    ...cluster.servers.flatMap(backupProblems),
   ].map(({ tone, text }) => ({
     tone,
     text: `Shard ${number}: ${text}`,
     effect: `no writes to shard ${number}`,
+  }));
+}
+
+function writeProblems({ number, writeError }: Shard): Problem[] {
+  return writeError === ""
+    ? []
+    : [
+        {
+          tone: "error",
+          text: `Shard ${number} cannot be written, so exports are rejected: ${writeError}`,
+          effect: `no writes to shard ${number}`,
+        },
+      ];
+}
+
+function backupProblems(server: ClusterServer): Problem[] {
+  const errors = (isHeard(server) && server.backup?.errors) || [];
+  return errors.map((error) => ({
+    tone: "warn",
+    text: `${server.name} has an object store error: ${error}`,
   }));
 }
 
