@@ -4,16 +4,28 @@ import static io.heliograph.server.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.heliograph.api.v1.ChangeShardsRequest;
 import io.heliograph.api.v1.ClusterServer;
 import io.heliograph.api.v1.ListShardsRequest;
 import io.heliograph.api.v1.ShardSpec;
+import io.heliograph.gateway.bridge.IncompleteHeader;
+import io.heliograph.gateway.jaeger.apiv3.GetServicesRequest;
+import io.heliograph.gateway.jaeger.apiv3.QueryServiceGrpc;
 import io.heliograph.kafkabrokers.LocalBrokers;
 import io.heliograph.server.storage.Closeables;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +42,7 @@ class ShardMembershipIT {
   private static LocalBrokers brokers;
 
   private final Closeables open = new Closeables();
+  private final HttpClient http = open.add(HttpClient.newHttpClient());
   private final ServedItems items = new ServedItems();
   private ClusterFixture cluster;
 
@@ -108,6 +121,75 @@ class ShardMembershipIT {
             assertThat(servers(client).filter(server -> server.getBackup().getErrorsCount() > 0))
                 .extracting(ClusterServer::getName)
                 .containsExactly("one"));
+  }
+
+  @Test
+  void jaeger_and_zipkin_name_an_unavailable_shard() throws Exception {
+    HeliographServer front = start("front", 0, Map.of());
+    ServerClient client = client(front);
+    HeliographServer one = start("one", 1, Map.of());
+    ClusterFixture.changeShards(client, add(ShardSpec.newBuilder()));
+    client.postQuery(
+        "/zipkin/api/v2/spans",
+        IntStream.rangeClosed(1, 30).mapToObj(ShardMembershipIT::call).toList().toString());
+    ClusterFixture.awaitAllShards(client);
+    List<String> jaeger =
+        List.of(
+            "services",
+            "services/shop/operations",
+            "operations?service=shop",
+            "traces?service=shop",
+            "dependencies");
+    for (String path : jaeger) {
+      assertThat(client.get("/jaeger/api/" + path).body()).contains("\"errors\":null");
+    }
+
+    one.close();
+
+    for (String path : jaeger) {
+      assertThat(incomplete(front, "/jaeger/api/" + path))
+          .startsWith("{\"data\":[")
+          .contains("\"errors\":[{\"code\":503,\"msg\":\"shard 1 is unavailable");
+    }
+    assertThat(incomplete(front, "/jaeger/api/v3/services")).contains("shop");
+    for (String path :
+        List.of(
+            "services",
+            "spans?serviceName=shop",
+            "remoteServices?serviceName=shop",
+            "traces",
+            "dependencies?endTs=" + Instant.now().toEpochMilli())) {
+      assertThat(incomplete(front, "/zipkin/api/v2/" + path)).startsWith("[").isNotEqualTo("[]");
+    }
+    AtomicReference<Metadata> trailers = new AtomicReference<>();
+    var _ =
+        QueryServiceGrpc.newBlockingStub(client.eventualTraces().getChannel())
+            .withInterceptors(
+                MetadataUtils.newCaptureMetadataInterceptor(new AtomicReference<>(), trailers))
+            .getServices(GetServicesRequest.getDefaultInstance());
+    assertThat(String.valueOf(trailers.get()))
+        .contains(IncompleteHeader.NAME + "=shard 1 is unavailable");
+  }
+
+  /** A Zipkin span of a call from shop to bank, in a trace of its own. */
+  private static String call(int trace) {
+    return """
+    {"traceId":"%016x","id":"000000000000000b","name":"pay","kind":"CLIENT","timestamp":%d000000,"duration":5,\
+    "localEndpoint":{"serviceName":"shop"},"remoteEndpoint":{"serviceName":"bank"}}\
+    """
+        .formatted(trace, Instant.now().getEpochSecond() - 60);
+  }
+
+  /** The body of an ordinary read, which must be flagged as incomplete. */
+  private String incomplete(HeliographServer server, String path) throws Exception {
+    URI uri = URI.create("http://127.0.0.1:" + server.queryPort() + path);
+    HttpResponse<String> response =
+        http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+    assertThat(response.statusCode()).as(path + ": " + response.body()).isEqualTo(200);
+    assertThat(response.headers().firstValue(IncompleteHeader.NAME).orElse(""))
+        .as(path)
+        .startsWith("shard 1 is unavailable");
+    return response.body();
   }
 
   private HeliographServer start(String name, int shard, Map<String, String> others) {

@@ -3,6 +3,7 @@ package io.heliograph.gateway.jaeger.rpc;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.Message;
+import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
@@ -11,6 +12,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.stub.ServerCalls;
 import io.heliograph.gateway.bridge.GrpcResponseStream;
+import io.heliograph.gateway.bridge.IncompleteHeader;
 import io.heliograph.gateway.jaeger.apiv3.QueryServiceGrpc;
 import io.heliograph.gateway.jaeger.storagev2.CapabilitiesGrpc;
 import io.heliograph.gateway.jaeger.storagev2.DependencyReaderGrpc;
@@ -45,7 +47,10 @@ public record JaegerServices(Channel channel) {
     return bound.build();
   }
 
-  /** A unary call is a stream with one message. */
+  /**
+   * A unary call is a stream with one message. The responses have no field for warnings, so an
+   * incomplete result has a trailer.
+   */
   private ServerCallHandler<Message, Message> handler(
       JaegerApiVersion apiVersion, MethodDescriptor<Message, Message> method) {
     Consumer<JaegerCall> work = JaegerCall.method(String.valueOf(method.getBareMethodName()));
@@ -55,9 +60,13 @@ public record JaegerServices(Channel channel) {
         GrpcResponseStream.start(
             channel,
             observer,
-            (calls, result) ->
-                work.accept(
-                    new JaegerCall(
-                        apiVersion, new StoredTraces(calls), new Fields(request), empty, result))));
+            (calls, result) -> {
+              work.accept(
+                  new JaegerCall(
+                      apiVersion, new StoredTraces(calls), new Fields(request), empty, result));
+              ServiceRequestContext.current()
+                  .mutateAdditionalResponseTrailers(
+                      trailers -> trailers.add(IncompleteHeader.of(calls.warnings())));
+            }));
   }
 }

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Runs the queries of Jaeger's APIs as calls to the query API. Methods throw those calls' errors,
@@ -168,6 +169,11 @@ public final class StoredTraces {
                 .build());
     check(found.getOperationsList(), found.getStatistics());
     return found.getOperationsList();
+  }
+
+  /** Why the lists and searches so far may be incomplete; empty if they are complete. */
+  public Set<String> warnings() {
+    return calls.warnings();
   }
 
   private void check(List<?> found, QueryStatistics statistics) {

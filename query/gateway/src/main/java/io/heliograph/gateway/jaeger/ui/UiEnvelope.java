@@ -6,6 +6,7 @@ import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.heliograph.gateway.jaeger.traces.JaegerJson;
+import io.heliograph.gateway.jaeger.traces.StoredTraces;
 import java.io.IOException;
 import java.util.List;
 
@@ -34,13 +35,24 @@ final class UiEnvelope {
     static Problem missingTrace(String traceId) {
       return new Problem(HttpStatus.NOT_FOUND.code(), "trace not found", traceId);
     }
+
+    /** The reasons why the response's data is incomplete. */
+    static List<Problem> ofWarnings(StoredTraces traces) {
+      return traces.warnings().stream()
+          .map(warning -> new Problem(HttpStatus.SERVICE_UNAVAILABLE.code(), warning, ""))
+          .toList();
+    }
   }
 
-  static <T> void writeList(JsonGenerator out, List<T> elements, JaegerJson.Element<T> element)
+  /**
+   * @param source the queries that found the elements
+   */
+  static <T> void writeList(
+      JsonGenerator out, StoredTraces source, List<T> elements, JaegerJson.Element<T> element)
       throws IOException {
     out.writeStartObject();
     JaegerJson.writeArray(out, "data", elements, element);
-    writeEnd(out, elements.size(), List.of());
+    writeEnd(out, elements.size(), Problem.ofWarnings(source));
   }
 
   static void writeEnd(JsonGenerator out, int total, List<Problem> problems) throws IOException {

@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The JSON API of the Jaeger UI and Grafana's data source. Responses have {@code data} and {@code
@@ -74,7 +75,7 @@ public final class UiPaths {
 
   private static void services(StoredTraces traces, JaegerParameters parameters, JsonGenerator out)
       throws IOException {
-    UiEnvelope.writeList(out, traces.services(), out::writeString);
+    UiEnvelope.writeList(out, traces, traces.services(), out::writeString);
   }
 
   private static void names(StoredTraces traces, JaegerParameters parameters, JsonGenerator out)
@@ -84,7 +85,7 @@ public final class UiPaths {
             .map(StoredTraces.Operation::name)
             .distinct()
             .toList();
-    UiEnvelope.writeList(out, names, out::writeString);
+    UiEnvelope.writeList(out, traces, names, out::writeString);
   }
 
   private static void operations(
@@ -95,6 +96,7 @@ public final class UiPaths {
     }
     UiEnvelope.writeList(
         out,
+        traces,
         traces.operations(service, parameters.text("spanKind")),
         operation -> {
           out.writeStartObject();
@@ -115,7 +117,8 @@ public final class UiPaths {
     parameters.texts("traceID").forEach(text -> traceIds.add(TraceIds.of(text)));
     if (traceIds.isEmpty()) {
       List<String> found = traces.search(query(parameters)).traceIds();
-      writeTraces(traces.read(found), new LinkedHashSet<>(), out);
+      writeTraces(
+          traces.read(found), new LinkedHashSet<>(), UiEnvelope.Problem.ofWarnings(traces), out);
     } else {
       writeTraces(traces, traceIds, out);
     }
@@ -128,21 +131,26 @@ public final class UiPaths {
     if (!found.hasNext()) {
       throw PrefetchingTraceReader.notFound();
     }
-    writeTraces(found, new LinkedHashSet<>(traceIds), out);
+    writeTraces(found, new LinkedHashSet<>(traceIds), List.of(), out);
   }
 
   /**
    * @param missing the explicitly requested IDs; any that are not found are reported as errors
    */
   private static void writeTraces(
-      PrefetchingTraceReader found, Set<String> missing, JsonGenerator out) throws IOException {
+      PrefetchingTraceReader found,
+      Set<String> missing,
+      List<UiEnvelope.Problem> ofSearch,
+      JsonGenerator out)
+      throws IOException {
     out.writeStartObject();
     out.writeArrayFieldStart("data");
     while (found.hasNext()) {
       missing.remove(UiTraceJson.write(found.next(), out));
     }
     out.writeEndArray();
-    UiEnvelope.writeEnd(out, 0, missing.stream().map(UiEnvelope.Problem::missingTrace).toList());
+    Stream<UiEnvelope.Problem> notFound = missing.stream().map(UiEnvelope.Problem::missingTrace);
+    UiEnvelope.writeEnd(out, 0, Stream.concat(ofSearch.stream(), notFound).toList());
   }
 
   private JaegerTraceQuery query(JaegerParameters parameters) {
@@ -180,6 +188,7 @@ public final class UiPaths {
             .toList();
     UiEnvelope.writeList(
         out,
+        traces,
         pairs,
         pair -> {
           out.writeStartObject();
