@@ -35,6 +35,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.shard.ShardMap;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,6 +107,9 @@ class ShardedAdminTest {
                           .setItemCount(shard.logs().storageTotals(tenant).rows()))
                   .build());
     });
+    cluster.sendCounted(1, Telemetry.trace(0));
+    cluster.advance(Duration.ofMinutes(1));
+    cluster.sendCounted(1, Telemetry.trace(1));
     sendGauge(1, "small", "a");
     sendGauge(1, "large", "a");
     sendGauge(1, "large", "b");
