@@ -3,7 +3,7 @@
 #
 # In ./data/cluster each has a directory, NAME.log, and NAME.pid while it runs. NAME.start asks the
 # launcher, whose process is in launcher.pid, to start it again: so it stays the parent of all. The file
-# layout has the number of shards and the port offset of the last start.
+# layout has the number of shards and the port offset of the last start, and object-store.url its object store.
 
 # shellcheck source=launcher/brokers.sh
 . "$parts/brokers.sh"
@@ -17,13 +17,15 @@ servers="server-1 server-2"
 
 cluster_usage() {
   cat <<'END'
-Usage: heliograph cluster [--shards N] [--port-offset N] [OPTIONS OF demo]
+Usage: heliograph cluster [--shards N] [--object-store URL] [--port-offset N] [OPTIONS OF demo]
        heliograph cluster start NAME
 
 Starts three Kafka brokers and two servers in ./data/cluster, and the demo's trading system, which
 sends to one server and fails over to the other. Ctrl-C stops them all.
 
   --shards N            spread the data over 1 to 9 shards of two servers each (as last time, or 1)
+  --object-store URL    back up to a directory or s3://BUCKET/PREFIX (as last time, or none); for an
+                        endpoint and credentials, set the variables HELIOGRAPH_OBJECT_STORE_*
   --port-offset N       add N to every port below, and to the demo's control port 4320 (0)
 
   server-1              127.0.0.1:4317 (OTLP/gRPC), 4318 (OTLP/HTTP), 4319 (UI and API)
@@ -34,7 +36,7 @@ sends to one server and fails over to the other. Ctrl-C stops them all.
 While it runs, in the same directory:
   kill -9 $(cat data/cluster/NAME.pid)   the others keep running; writes need two brokers
   heliograph cluster start NAME          restarts it
-  heliograph servers                     shows the servers, their lag and the leader
+  heliograph servers                     shows the servers, their lag, the leader and the backups
   heliograph shards                      shows the shard map
 END
 }
@@ -56,14 +58,15 @@ run_cluster() {
     return
   fi
   shards_before=$shards
+  object_store=$(cat "$cluster/object-store.url" 2>/dev/null) || object_store=
   offset=0
   # Takes the cluster's options out of the arguments, and leaves the demo's.
   left=$#
   while [ "$left" -gt 0 ]; do
     case $1 in
-      --shards=* | --port-offset=*) take_cluster_option "${1%%=*}" "${1#*=}" ;;
-      --shards | --port-offset)
-        [ "$left" -gt 1 ] || fail "cluster: $1 needs a number"
+      --shards=* | --object-store=* | --port-offset=*) take_cluster_option "${1%%=*}" "${1#*=}" ;;
+      --shards | --object-store | --port-offset)
+        [ "$left" -gt 1 ] || fail "cluster: $1 needs a value"
         take_cluster_option "$1" "$2"
         left=$((left - 1))
         shift
@@ -100,6 +103,11 @@ take_cluster_option() {
   case $1:$2 in
     --shards:[1-9]) shards=$2 ;;
     --shards:*) fail "cluster: --shards $2 (expected: 1 to 9)" ;;
+    --object-store:s3://?* | --object-store:/*) object_store=$2 ;;
+    --object-store: | --object-store:-* | --object-store:*://*)
+      fail "cluster: --object-store '$2' (expected: a directory or s3://BUCKET/PREFIX)"
+      ;;
+    --object-store:*) object_store=$PWD/$2 ;;
     *)
       case $2 in '' | *[!0-9]* | 0?* | ??????*) false ;; *) [ "$2" -le 60000 ] ;; esac ||
         fail "cluster: --port-offset $2 (expected: 0 to 60000)"
@@ -168,6 +176,8 @@ begin_cluster() {
   trap 'exit 143' TERM
   echo $$ >"$cluster/launcher.pid"
   echo "$shards $offset" >"$cluster/layout"
+  # Evicted data exists only in the object store, so later starts need it too.
+  echo "$object_store" >"$cluster/object-store.url"
   # Each server must read the secrets that the other has written, and authenticate to other shards.
   for key in secrets.key cluster.token; do
     [ -s "$cluster/$key" ] ||
@@ -219,13 +229,14 @@ exec_on_kafka() {
   name=$1
   query_port=$2
   shift 2
+  [ -z "$object_store" ] || set -- --set "object-store.url=$object_store" "$@"
   program_of run
   exec_program "$program" --data-dir "$cluster/$name" --query-address "127.0.0.1:$query_port" \
     --set "ingest-log.kafka.brokers=127.0.0.1:$(port 4331),127.0.0.1:$(port 4332),127.0.0.1:$(port 4333)" \
     --set "cluster.server-name=$name" --set "cluster.token-file=$cluster/cluster.token" "$@"
 }
 
-# Writes the shard map. On later starts this only updates the shards' addresses.
+# Writes the shard map. On later starts this only waits for the shards.
 add_shards() {
   [ -n "$shard_numbers" ] || return 0
   program_of shards

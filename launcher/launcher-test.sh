@@ -651,7 +651,7 @@ cluster_starts_all() {
     grep -qx 127.0.0.1:4329 "$members/server-2.log" && grep -qx -e --fault "$work/cluster" &&
     grep -q "broker-2  process $(cat "$members/broker-2.pid") " "$work/cluster" &&
     [ "$(cat "$members"/server-?.log | grep -cxF "secrets.key-file=$members/secrets.key")" = 2 ] &&
-    grep -qx '[0-9a-f]\{64\}' "$members/secrets.key"
+    grep -qx '[0-9a-f]\{64\}' "$members/secrets.key" && ! grep object-store "$members"/*.log
 }
 
 cluster_outlives_a_member() {
@@ -679,12 +679,13 @@ test_that "a member of the cluster is killed and started again" cluster_outlives
 test_that "the cluster ends together" cluster_ends_together 6
 
 cluster_rejects_invalid_options() {
-  for options in '--shards 0' --shards=10 --shards '--port-offset 70000' '--port-offset=-1' '--port-offset 010'; do
+  for options in '--shards 0' --shards=10 --shards '--port-offset 70000' '--port-offset=-1' '--port-offset 010' \
+    --object-store --object-store= '--object-store gs://bucket' '--object-store --fault'; do
     # shellcheck disable=SC2086 # an option and its value
     ! (exec_cluster $options) 2>"$work/stderr" && grep -q -e "cluster: ${options%%[ =]*}" "$work/stderr" || return 1
   done
 }
-test_that "cluster rejects invalid numbers of shards and port offsets" cluster_rejects_invalid_options
+test_that "cluster rejects invalid numbers of shards, port offsets and object stores" cluster_rejects_invalid_options
 
 cluster_starts_shards() {
   await_text '^stub ready' "$work/cluster" && grep -qx cluster.shard=2 "$members/shard-2-1.log" &&
@@ -692,6 +693,11 @@ cluster_starts_shards() {
     [ "$(cat "$members"/s*.log | grep -cxF "cluster.token-file=$members/cluster.token")" = 6 ] &&
     tr '\n' ' ' <"$work/cluster" | grep -q 'shards add 1 2 --now .* 127.0.0.1:5319 .* 127.0.0.1:5320 --rate 5 ' &&
     ! cat "$members"/*.log "$work/cluster" | grep '127.0.0.1:4[34]'
+}
+
+cluster_uses_the_object_store() {
+  await_text '^stub ready' "$work/cluster" &&
+    [ "$(cat "$members"/s*.log | grep -cx "object-store.url=/.*/clone/my bucket")" = 6 ]
 }
 
 cluster_restarts_a_shard_server() {
@@ -705,10 +711,17 @@ cluster_keeps_its_shards() {
 }
 
 : >"$work/cluster"
-(exec_cluster --shards 3 --rate 5 --port-offset=1000) >"$work/cluster" 2>&1 &
+(exec_cluster --shards 3 --rate 5 --object-store 'my bucket' --port-offset=1000) >"$work/cluster" 2>&1 &
 launcher=$!
 test_that "cluster starts shard servers and adds them to the map, on other ports" cluster_starts_shards
+test_that "all servers of the cluster use its object store" cluster_uses_the_object_store
 test_that "a shard server is killed and started again" cluster_restarts_a_shard_server
 test_that "a cluster does not start with fewer shards than its data has" cluster_keeps_its_shards
+
+: >"$work/cluster"
+(exec_cluster) >"$work/cluster" 2>&1 &
+launcher=$!
+test_that "the next start uses the same object store" cluster_uses_the_object_store
+test_that "that cluster ends together too" cluster_ends_together 10
 
 echo 'done'
