@@ -128,7 +128,7 @@ job_name() {
 writes_the_shard_map() {
   render_sharded shardmap && before=$(job_name) &&
     tr -d ' \n' <"$work/sharded" | grep -F -e '-shards-add-"0"-"1"-"2"---now' &&
-    has_lines 1 '--server=https://shop-heliograph.watch.svc:4319' && has_lines 1 '--ca-file=' &&
+    has_lines 1 '--server=https://shop-heliograph-query.watch.svc:4319' && has_lines 1 '--ca-file=' &&
     render_sharded shardmap --set 'drainingShards={0}' && [ "$(job_name)" != "$before" ] &&
     tr -d ' \n' <"$work/sharded" | grep -F -e '-shards-add-"1"-"2"---remove=0---now'
 }

@@ -40,7 +40,8 @@ containers:
       {{- end }}
       - --now
       - --wait={{ int .Values.startTimeoutSeconds }}s
-      - --server={{ include "heliograph.scheme" . }}://{{ include "heliograph.host" . }}:4319
+      {{- /* The query Service ignores readiness. A front server is not ready while its map names a lost topic. */}}
+      - --server={{ include "heliograph.scheme" . }}://{{ include "heliograph.name" . }}-query.{{ .Release.Namespace }}.svc:4319
       {{- if .Values.auth.enabled }}
       - --token-file=/etc/heliograph/keys/admin.token
       {{- end }}
