@@ -6,7 +6,7 @@ import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { formatAge } from "../time/format";
 import { nanosBetween, unixNanosOfMillis } from "../time/units";
-import { since, summaryOf, type PlacedRule } from "./board";
+import { groupTitle, since, summaryOf, type PlacedRule } from "./board";
 import { RuleState } from "./RuleState";
 import { servicesOfIncident, servicesOfRule, type AlertGroup, type AlertRow } from "./rows";
 import css from "./alerts.module.css";
@@ -142,7 +142,7 @@ function RuleLine({
       <span className="number text3">
         {Number.isFinite(start) && formatAge((nowMillis - start) * 1e6)}
       </span>
-      <span className="text3 cut">{plainText(group.name)}</span>
+      <span className="text3 cut">{plainText(groupTitle(group))}</span>
     </button>
   );
 }

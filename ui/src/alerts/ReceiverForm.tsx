@@ -18,21 +18,21 @@ import {
 import { RouteFields } from "./RouteFields";
 import { TestResponse } from "./TestResponse";
 import { TextField } from "./TextField";
-import { useChange } from "./useKept";
+import { useChange } from "./useAlertDocuments";
 import css from "./receivers.module.css";
 
 interface ReceiverFormProps {
   /** The receiver being edited; undefined for a new one. */
-  readonly kept?: Kept<"alert-receiver">;
+  readonly stored?: Kept<"alert-receiver">;
   readonly done: () => void;
 }
 
 /**
  * Edits and tests a receiver and its routes. Not a form element, because it can be nested in one.
  */
-export function ReceiverForm({ kept, done }: ReceiverFormProps) {
+export function ReceiverForm({ stored, done }: ReceiverFormProps) {
   const { http } = useSession();
-  const [draft, setDraft] = useState(() => receiverDraftOf(kept?.json ?? {}));
+  const [draft, setDraft] = useState(() => receiverDraftOf(stored?.json ?? {}));
   const { kind, routes } = draft;
   const change = (part: Partial<ReceiverDraft>) => {
     setDraft({ ...draft, ...part });
@@ -46,7 +46,7 @@ export function ReceiverForm({ kept, done }: ReceiverFormProps) {
       : draft;
     // If the server rejects the receiver, a retry must not create a second secret.
     setDraft(named);
-    await keep(http, "alert-receiver", receiverOf(named), kept?.info);
+    await keep(http, "alert-receiver", receiverOf(named), stored?.info);
     done();
   });
   return (

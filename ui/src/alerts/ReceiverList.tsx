@@ -9,12 +9,12 @@ import { Failure, LoadingBar } from "../controls/states";
 import { kindOf, KINDS, routesText } from "./receiverDraft";
 import { ReceiverForm } from "./ReceiverForm";
 import { TestResponse } from "./TestResponse";
-import { useChange, useKept } from "./useKept";
+import { useChange, useAlertDocuments } from "./useAlertDocuments";
 import css from "./receivers.module.css";
 
 /** The receivers of notifications. */
 export function ReceiverList() {
-  const receivers = useKept("alert-receiver");
+  const receivers = useAlertDocuments("alert-receiver");
   const [isAdding, setAdding] = useState(false);
   if (!receivers.data) {
     return receivers.error ? (
@@ -46,15 +46,15 @@ export function ReceiverList() {
         )}
       </div>
       {receivers.data.map((one) => (
-        <ReceiverLine key={one.info.key.name} kept={one} />
+        <ReceiverLine key={one.info.key.name} stored={one} />
       ))}
     </div>
   );
 }
 
-function ReceiverLine({ kept }: { readonly kept: Kept<"alert-receiver"> }) {
+function ReceiverLine({ stored }: { readonly stored: Kept<"alert-receiver"> }) {
   const { http } = useSession();
-  const { info, json } = kept;
+  const { info, json } = stored;
   const where = [json.email?.to?.join(", ") ?? json.routingKey ?? json.url, routesText(json)]
     .filter(Boolean)
     .join(" · ");
@@ -108,7 +108,7 @@ function ReceiverLine({ kept }: { readonly kept: Kept<"alert-receiver"> }) {
           {change.error.message}
         </p>
       )}
-      {isEdited && <ReceiverForm kept={kept} done={() => setEdited(false)} />}
+      {isEdited && <ReceiverForm stored={stored} done={() => setEdited(false)} />}
     </div>
   );
 }

@@ -3,16 +3,16 @@ import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
 import { routesText } from "./receiverDraft";
 import { ReceiverForm } from "./ReceiverForm";
-import { useKept } from "./useKept";
+import { useAlertDocuments } from "./useAlertDocuments";
 import css from "./ruleDialog.module.css";
 
 /** Lists the active receivers and lets the user add one. */
 export function ReceiverSummary() {
-  const receivers = useKept("alert-receiver");
+  const receivers = useAlertDocuments("alert-receiver");
   const [isAdding, setAdding] = useState(false);
   const active = (receivers.data ?? []).filter((one) => !one.json.paused);
   return (
-    <section className={css.told} aria-label="Notifications">
+    <section className={css.notifications} aria-label="Notifications">
       <p>
         {receivers.error ? (
           <span className="errorText">{receivers.error.message}</span>

@@ -4,20 +4,20 @@ import { useSession } from "../app/session";
 import { GuardedButton } from "../controls/GuardedButton";
 import RuleDialog from "./RuleDialog";
 import type { RuleQuery } from "./ruleDraft";
-import { useChange } from "./useKept";
+import { useChange } from "./useAlertDocuments";
 
 const NO_QUERIES: readonly RuleQuery[] = [];
 
 interface RuleActionsProps {
-  readonly kept: Kept<"alert-rule">;
+  readonly stored: Kept<"alert-rule">;
   /** A newer version may be loading; the server would reject an update based on this one. */
   readonly isStale: boolean;
 }
 
 /** Actions for a rule that is stored as a document. */
-export function RuleActions({ kept, isStale }: RuleActionsProps) {
+export function RuleActions({ stored, isStale }: RuleActionsProps) {
   const { http } = useSession();
-  const { info, json } = kept;
+  const { info, json } = stored;
   const [isEdited, setEdited] = useState(false);
   const change = useChange((isRemoved: boolean) =>
     isRemoved
@@ -52,7 +52,9 @@ export function RuleActions({ kept, isStale }: RuleActionsProps) {
           {change.error.message}
         </span>
       )}
-      {isEdited && <RuleDialog queries={NO_QUERIES} kept={kept} close={() => setEdited(false)} />}
+      {isEdited && (
+        <RuleDialog queries={NO_QUERIES} stored={stored} close={() => setEdited(false)} />
+      )}
     </p>
   );
 }

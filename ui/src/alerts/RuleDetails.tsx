@@ -26,7 +26,7 @@ import { RuleActions } from "./RuleActions";
 import { draftOfRule, limitOf, unitOf, type RuleLanguage } from "./ruleDraft";
 import { RuleState } from "./RuleState";
 import { thresholdOf } from "./threshold";
-import { useKeptRule } from "./useKept";
+import { useRuleDocument } from "./useAlertDocuments";
 import css from "./alerts.module.css";
 
 interface RuleDetailsProps {
@@ -44,16 +44,16 @@ export function RuleDetails({
   nowMillis,
   close,
 }: RuleDetailsProps) {
-  const kept = useKeptRule(group.file);
+  const stored = useRuleDocument(group.file);
   const slo = /^slo\/([\w.-]+)/.exec(group.file)?.[1];
-  const query = measuredOf(rule, kept.data);
+  const query = measuredOf(rule, stored.data);
   const unit = unitOf({
     language: query.language,
     expression: query.text,
-    unit: kept.data?.json.unit,
+    unit: stored.data?.json.unit,
   });
   const grid = useGrid();
-  const measured = useSeries(query, grid, kept.fetchStatus === "idle");
+  const measured = useSeries(query, grid, stored.fetchStatus === "idle");
   const fired = useSeries(
     {
       language: "promql",
@@ -105,7 +105,7 @@ export function RuleDetails({
             <small>{key}</small> <LinkedText text={value} />
           </p>
         ))}
-        {kept.data && <RuleActions kept={kept.data} isStale={kept.isFetching} />}
+        {stored.data && <RuleActions stored={stored.data} isStale={stored.isFetching} />}
       </header>
       {rule.error !== "" && <Strip>{plainText(rule.error)}</Strip>}
       <pre className={css.query}>{plainText(rule.query)}</pre>
@@ -169,9 +169,9 @@ interface MeasuredQuery {
 }
 
 /** Splits a rule into its query and its threshold or baseline condition. */
-function measuredOf({ query }: Rule, kept: Kept<"alert-rule"> | undefined): MeasuredQuery {
-  if (kept) {
-    const draft = draftOfRule(kept.json);
+function measuredOf({ query }: Rule, stored: Kept<"alert-rule"> | undefined): MeasuredQuery {
+  if (stored) {
+    const draft = draftOfRule(stored.json);
     return {
       language: draft.language,
       text: draft.expression,

@@ -22,14 +22,14 @@ import {
 } from "./ruleDraft";
 import { RulePreview } from "./RulePreview";
 import { exampleThreshold } from "./thresholdText";
-import { useChange } from "./useKept";
+import { useChange } from "./useAlertDocuments";
 import { ReceiverSummary } from "./ReceiverSummary";
 import css from "./ruleDialog.module.css";
 
 interface RuleDialogProps {
   readonly queries: readonly RuleQuery[];
   /** The rule being edited; undefined for a new one. */
-  readonly kept?: Kept<"alert-rule">;
+  readonly stored?: Kept<"alert-rule">;
   readonly close: () => void;
 }
 
@@ -42,14 +42,16 @@ const HOLDS = [0, 60, 120, 300, 600, 1800, 3600];
 const SEVERITIES = ["critical", "warning", "info"];
 
 /** Edits an alert rule, with a preview of when it would have fired. */
-export default function RuleDialog({ queries, kept, close }: RuleDialogProps) {
+export default function RuleDialog({ queries, stored, close }: RuleDialogProps) {
   const { http } = useSession();
-  const [draft, setDraft] = useState(() => (kept ? draftOfRule(kept.json) : draftOf(queries[0])));
+  const [draft, setDraft] = useState(() =>
+    stored ? draftOfRule(stored.json) : draftOf(queries[0]),
+  );
   /** Choosing another query resets the threshold. */
   const [chosen, setChosen] = useState(0);
   const save = useChange(async (rule: RuleDraft) => {
-    await keep(http, "alert-rule", ruleOf(rule, kept?.json), kept?.info);
-    if (kept) {
+    await keep(http, "alert-rule", ruleOf(rule, stored?.json), stored?.info);
+    if (stored) {
       close();
     }
   });
@@ -68,7 +70,7 @@ export default function RuleDialog({ queries, kept, close }: RuleDialogProps) {
     draft.expression.trim() !== "" &&
     wrongLabel === undefined &&
     !isLimitInvalid;
-  if (save.isSuccess && !kept) {
+  if (save.isSuccess && !stored) {
     return (
       <Dialog label="Alert saved" close={close}>
         <Saved title={draft.title} close={close} />
@@ -83,7 +85,7 @@ export default function RuleDialog({ queries, kept, close }: RuleDialogProps) {
       ? SEVERITIES
       : [...SEVERITIES, draft.severity];
   return (
-    <Dialog label={kept ? "Edit alert" : "Create an alert"} close={close} isWide>
+    <Dialog label={stored ? "Edit alert" : "Create an alert"} close={close} isWide>
       <form
         className={css.form}
         onSubmit={(event) => {
@@ -92,7 +94,7 @@ export default function RuleDialog({ queries, kept, close }: RuleDialogProps) {
         }}
       >
         <header>
-          <h2>{kept ? "Edit alert" : "Create an alert"}</h2>
+          <h2>{stored ? "Edit alert" : "Create an alert"}</h2>
           {queries.length > 1 && (
             <div className={controls.segments} role="group" aria-label="Metric">
               {queries.map((one, index) => (

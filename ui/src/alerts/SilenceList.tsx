@@ -11,12 +11,12 @@ import { formatWall } from "../time/format";
 import { DAY, HOUR, unixNanos, unixNanosOfMillis } from "../time/units";
 import { matchersText } from "./matchers";
 import { badLabel, labelsOf } from "./ruleDraft";
-import { useChange, useKept } from "./useKept";
+import { useChange, useAlertDocuments } from "./useAlertDocuments";
 import css from "./receivers.module.css";
 
 /** The active silences. Every silence expires. */
 export function SilenceList() {
-  const silences = useKept("alert-silence");
+  const silences = useAlertDocuments("alert-silence");
   const refusal = usePermissionError("write");
   if (!silences.data) {
     return silences.error ? (
@@ -46,14 +46,14 @@ export function SilenceList() {
         </div>
       )}
       {active.map((one) => (
-        <SilenceLine key={one.info.key.name} kept={one} />
+        <SilenceLine key={one.info.key.name} stored={one} />
       ))}
       {active.length === 0 && <p>No active silences.</p>}
     </div>
   );
 }
 
-function SilenceLine({ kept: { info, json } }: { readonly kept: Kept<"alert-silence"> }) {
+function SilenceLine({ stored: { info, json } }: { readonly stored: Kept<"alert-silence"> }) {
   const { http } = useSession();
   const end = useChange(() => remove(http, info));
   return (

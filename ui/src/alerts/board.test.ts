@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Rule, RuleGroup } from "../api/prometheus";
-import { boardOf } from "./board";
+import { groupTitle, boardOf } from "./board";
 
 const rule = (
   name: string,
@@ -32,4 +32,10 @@ test("what burns comes first: by state, severity and age", () => {
   expect(
     boardOf([{ name: "a b", rules: [rule("x/y", "inactive")] } as unknown as RuleGroup])[0].key,
   ).toBe("a%20b/x%2Fy");
+});
+
+test("only the group of a rule document without a folder is renamed", () => {
+  expect(groupTitle({ name: "made here", file: "alert-rule/errors" })).toBe("No folder");
+  expect(groupTitle({ name: "Shop", file: "alert-rule/errors" })).toBe("Shop");
+  expect(groupTitle({ name: "made here", file: "/etc/rules.yaml" })).toBe("made here");
 });

@@ -72,3 +72,8 @@ export function summaryOf(rule: Rule): string {
   const text = rule.alerts[0]?.annotations.summary ?? rule.annotations.summary ?? "";
   return text.includes("{{") ? "" : text;
 }
+
+/** A group's name for display. The rules API calls the group of a rule without a folder `made here`. */
+export function groupTitle({ name, file }: Pick<RuleGroup, "name" | "file">): string {
+  return name === "made here" && file.startsWith("alert-rule/") ? "No folder" : name;
+}

@@ -1,8 +1,8 @@
 import { useIdentity } from "../api/identity";
-import { Kept, useKept } from "./kept";
+import { LocalValue, useLocalValue } from "./localValue";
 
 const CHARACTERS_MAX = 200;
-const principal = new Kept("heliograph.principal", (text) => text ?? "");
+const principal = new LocalValue("heliograph.principal", (text) => text ?? "");
 
 /**
  * The author name for changes from this browser: the logged-in user or, without authentication, the
@@ -10,7 +10,7 @@ const principal = new Kept("heliograph.principal", (text) => text ?? "");
  */
 export function usePrincipal(): string {
   const identity = useIdentity();
-  const chosen = useKept(principal);
+  const chosen = useLocalValue(principal);
   return identity?.requiresAuthentication ? identity.principal : chosen;
 }
 

@@ -1,5 +1,5 @@
 import type { Identity } from "../api/identity";
-import { Kept } from "./kept";
+import { LocalValue } from "./localValue";
 
 /**
  * `unknown`: nothing is shown until the server returns the identity. `open`: the pages are shown.
@@ -12,7 +12,7 @@ export type Phase = "unknown" | "open" | "out" | "ended" | "left";
  * The owner of the data in browser storage: empty for none, null if the server is not known to
  * require a login.
  */
-const owner = new Kept("heliograph.owner", (text) => text);
+const owner = new LocalValue("heliograph.owner", (text) => text);
 
 /** Storage keys without user or tenant data. All other keys are cleared when the owner changes. */
 const IMPERSONAL = /^heliograph\.(theme|rail|zone|owner)$/;

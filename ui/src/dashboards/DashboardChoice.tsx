@@ -2,7 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
-import { draftOf, keepDraft, NEW } from "./kept/drafts";
+import { draftOf, storeDraft, NEW } from "./local/drafts";
 import { withPanel, type Panel } from "./model";
 import { listDashboards, loadDashboard, saveDashboard } from "./stored";
 import { dashboardKey } from "./useWorkingCopy";
@@ -32,7 +32,7 @@ export default function DashboardChoice({ panel, shared, close }: DashboardChoic
           variables: [],
           panels: [],
         };
-        keepDraft(http.tenant, name, {
+        storeDraft(http.tenant, name, {
           base: draft?.base ?? 0,
           dashboard: withPanel(dashboard, panel),
         });

@@ -8,7 +8,7 @@ import controls from "../controls/controls.module.css";
 import { Popover } from "../controls/Popover";
 import { useDashboardSearch } from "./DashboardFrame";
 import { download } from "./files";
-import { keepDraft, NEW } from "./kept/drafts";
+import { storeDraft, NEW } from "./local/drafts";
 import { hashOf } from "./link";
 import type { Dashboard } from "./model";
 import { useSession } from "../app/session";
@@ -28,7 +28,7 @@ export function DashboardMenu({ name, dashboard }: DashboardMenuProps) {
   const [isOpen, setOpen] = useState(false);
   const isNew = name === NEW;
   const duplicate = () => {
-    keepDraft(http.tenant, NEW, {
+    storeDraft(http.tenant, NEW, {
       base: 0,
       dashboard: { ...dashboard, title: `${dashboard.title} (copy)` },
     });

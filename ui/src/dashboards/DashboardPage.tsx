@@ -5,7 +5,7 @@ import { UnsavedDashboard } from "./UnsavedDashboard";
 import { useDashboardSearch } from "./DashboardFrame";
 import { EditableDashboard } from "./EditableDashboard";
 import { DeletedDashboard } from "./history/DeletedDashboard";
-import { useShelf } from "./kept/shelf";
+import { useShelf } from "./local/shelf";
 import { useLinked } from "./useLinked";
 import { useWorkingCopy } from "./useWorkingCopy";
 

@@ -11,7 +11,7 @@ import { Heading } from "./edit/Heading";
 import { LeaveDialog } from "./edit/LeaveDialog";
 import { DashboardFrame, useDashboardSearch } from "./DashboardFrame";
 import { DashboardMenu } from "./DashboardMenu";
-import { NEW } from "./kept/drafts";
+import { NEW } from "./local/drafts";
 import { withPanel, type Dashboard, type Panel } from "./model";
 import type { WorkingCopy } from "./useWorkingCopy";
 

@@ -4,7 +4,7 @@ import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { GuardedButton } from "../controls/GuardedButton";
 import { DashboardFrame } from "./DashboardFrame";
-import { forget } from "./kept/shelf";
+import { forget } from "./local/shelf";
 import type { Dashboard } from "./model";
 import { createDashboard } from "./stored";
 import { dashboardKey } from "./useWorkingCopy";

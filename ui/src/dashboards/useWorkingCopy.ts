@@ -3,7 +3,7 @@ import { useCallback, useState } from "react";
 import type { DocumentVersion } from "../api/documents";
 import { ApiError } from "../api/http";
 import { useSession } from "../app/session";
-import { draftOf, keepDraft, NEW, useDrafts } from "./kept/drafts";
+import { draftOf, storeDraft, NEW, useDrafts } from "./local/drafts";
 import type { Dashboard } from "./model";
 import { createDashboard, loadDashboard, saveDashboard, type StoredDashboard } from "./stored";
 
@@ -71,7 +71,7 @@ export function useWorkingCopy(name: string, saved: (name: string) => void): Wor
         stored?.dashboard !== undefined &&
         base === version &&
         JSON.stringify(next) === JSON.stringify(stored.dashboard);
-      keepDraft(tenant, name, isSame ? undefined : { base, dashboard: next });
+      storeDraft(tenant, name, isSame ? undefined : { base, dashboard: next });
     },
     [tenant, name, stored, version],
   );
@@ -115,9 +115,9 @@ export function useWorkingCopy(name: string, saved: (name: string) => void): Wor
       const kept = draftOf(tenant, name);
       // Edits made during the save remain unsaved.
       const isLater = kept !== undefined && JSON.stringify(kept.dashboard) !== JSON.stringify(next);
-      keepDraft(tenant, name, undefined);
+      storeDraft(tenant, name, undefined);
       if (isLater) {
-        keepDraft(tenant, own, { base: result.info.version, dashboard: kept.dashboard });
+        storeDraft(tenant, own, { base: result.info.version, dashboard: kept.dashboard });
       }
       if (own !== name) {
         saved(own);
@@ -147,7 +147,7 @@ export function useWorkingCopy(name: string, saved: (name: string) => void): Wor
       if (draft) {
         setSteps([...steps, { before: draft.dashboard, what: undefined }]);
       }
-      keepDraft(tenant, name, undefined);
+      storeDraft(tenant, name, undefined);
     },
     isTouched: steps.length > 0,
     isSaving: saving.isPending,

@@ -89,7 +89,7 @@ export default function ExplainPanel({
               />
             ))}
             {differences.list.length === 0 && (
-              <NothingTelling
+              <NoDifference
                 selectionCount={differences.selectionCount}
                 restCount={differences.restCount}
                 items={items}
@@ -103,7 +103,7 @@ export default function ExplainPanel({
   );
 }
 
-function NothingTelling({
+function NoDifference({
   selectionCount,
   restCount,
   items,

@@ -48,9 +48,9 @@ export function Findings({ findings, failing, isCompared, shared }: FindingsProp
       findings[active] &&
       void navigate({ to: "/traces", search: { ...shared, ...findings[active].search } }),
   });
-  const isLasting = failing.length > 0 && !findings.some((one) => one.verdict === "failing");
+  const isPersisted = failing.length > 0 && !findings.some((one) => one.verdict === "failing");
   if (findings.length === 0) {
-    return isLasting ? (
+    return isPersisted ? (
       <Lasting failing={failing} shared={shared} />
     ) : (
       <p className={css.steady}>
@@ -66,7 +66,7 @@ export function Findings({ findings, failing, isCompared, shared }: FindingsProp
   }
   return (
     <>
-      {isLasting && <Lasting failing={failing} shared={shared} />}
+      {isPersisted && <Lasting failing={failing} shared={shared} />}
       <div className={`${css.finding} ${css.findingHead}`}>
         <span>Operation</span>
         <span>Status</span>

@@ -2,7 +2,7 @@ import { BellOff } from "lucide-react";
 import { useState } from "react";
 import { getKept, keep, remove, silenceOf } from "../api/alerting";
 import type { Incident } from "../api/incidents";
-import { useChange } from "../alerts/useKept";
+import { useChange } from "../alerts/useAlertDocuments";
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import controls from "../controls/controls.module.css";

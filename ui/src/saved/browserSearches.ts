@@ -1,4 +1,4 @@
-import { Kept, useKept } from "../app/kept";
+import { LocalValue, useLocalValue } from "../app/localValue";
 
 /** A trace search in the legacy browser storage: its name and URL query string. */
 export interface BrowserSearch {
@@ -6,17 +6,17 @@ export interface BrowserSearch {
   readonly search: string;
 }
 
-const kept = new Kept("heliograph.searches", readSearches);
+const local = new LocalValue("heliograph.searches", readSearches);
 
 /** The searches that are still stored in this browser. */
 export function useBrowserSearches(): readonly BrowserSearch[] {
-  return useKept(kept);
+  return useLocalValue(local);
 }
 
 /** Forgets a search that the server has. */
 export function forgetSearch(search: BrowserSearch): void {
-  const others = kept.read().filter((one) => one.name !== search.name);
-  kept.write(others.length === 0 ? null : JSON.stringify(others));
+  const others = local.read().filter((one) => one.name !== search.name);
+  local.write(others.length === 0 ? null : JSON.stringify(others));
 }
 
 export function readSearches(text: string | null): BrowserSearch[] {

@@ -19,14 +19,14 @@ export function querySeries(
 ): Promise<SeriesSet> {
   return new Promise((resolve, reject) => {
     const id = ++lastId;
-    const tell = (request: SeriesRequest) => workerFor().postMessage(request);
+    const send = (request: SeriesRequest) => workerFor().postMessage(request);
     pending.set(id, { resolve, reject });
     signal.addEventListener("abort", () => {
       pending.delete(id);
-      tell({ id, query: "abort" });
+      send({ id, query: "abort" });
       reject(signal.reason);
     });
-    tell({ id, tenant, query });
+    send({ id, tenant, query });
   });
 }
 

@@ -61,14 +61,16 @@ const NAME = "__name__";
  */
 function namesOf(all: readonly Labels[]): string[] {
   const keys = [...new Set(all.flatMap(Object.keys))].sort();
-  const telling =
+  const distinguishing =
     all.length === 1 ? keys : keys.filter((key) => all.some((one) => one[key] !== all[0][key]));
   return all.map((labels) => {
-    const rest = telling
+    const rest = distinguishing
       .filter((key) => key !== NAME && labels[key] !== undefined)
-      .map((key) => (telling.length === 1 ? labels[key] : `${key}=${labels[key]}`));
+      .map((key) => (distinguishing.length === 1 ? labels[key] : `${key}=${labels[key]}`));
     return (
-      [...(telling.includes(NAME) && labels[NAME] ? [labels[NAME]] : []), ...rest].join(" ") ||
+      [...(distinguishing.includes(NAME) && labels[NAME] ? [labels[NAME]] : []), ...rest].join(
+        " ",
+      ) ||
       labels[NAME] ||
       "value"
     );

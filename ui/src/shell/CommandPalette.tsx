@@ -50,7 +50,7 @@ export function CommandPalette({ close }: { readonly close: () => void }) {
   const [text, setText] = useState("");
   const [active, setActive] = useState(0);
   const listId = useId();
-  const { places, isLooking } = useTextPlaces(text);
+  const { places, isSearching } = useTextPlaces(text);
   const { rangeText } = useSession();
   // Commands open other pages, which show the present even if this one is older.
   const [range] = useState(() => resolveRange(rangeText, Date.now()));
@@ -112,7 +112,7 @@ export function CommandPalette({ close }: { readonly close: () => void }) {
           </div>
         ))}
       </div>
-      {isLooking ? (
+      {isSearching ? (
         <p className={css.nothing} role="status">
           Searching traces, logs and metrics
         </p>

@@ -10,7 +10,7 @@ const TYPING_MILLIS = 200;
 /** Searches for typed or pasted text, debounced. */
 export function useTextPlaces(text: string): {
   readonly places: readonly TextPlace[];
-  readonly isLooking: boolean;
+  readonly isSearching: boolean;
 } {
   const { http } = useSession();
   const wanted = text.trim().length >= LENGTH_MIN && /[\p{L}\p{N}]/u.test(text) ? text.trim() : "";
@@ -29,7 +29,7 @@ export function useTextPlaces(text: string): {
   const isCurrent = settled === wanted && wanted !== "";
   return {
     places: (isCurrent && found.data) || NONE,
-    isLooking: wanted !== "" && (!isCurrent || found.isFetching),
+    isSearching: wanted !== "" && (!isCurrent || found.isFetching),
   };
 }
 

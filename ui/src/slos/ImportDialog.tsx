@@ -1,7 +1,7 @@
 import { useMutation } from "@tanstack/react-query";
 import { importSlos, type SloImport } from "../api/slos";
 import form from "../alerts/ruleDialog.module.css";
-import { useChange } from "../alerts/useKept";
+import { useChange } from "../alerts/useAlertDocuments";
 import { Dialog } from "../app/Dialog";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";

@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense, useState } from "react";
 import { getKept, remove } from "../api/alerting";
 import form from "../alerts/ruleDialog.module.css";
-import { useChange } from "../alerts/useKept";
+import { useChange } from "../alerts/useAlertDocuments";
 import { Dialog } from "../app/Dialog";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
@@ -22,15 +22,15 @@ export function SloActions({ name, deleted }: SloActionsProps) {
   const [dialog, setDialog] = useState<"edit" | "delete">();
   const close = () => setDialog(undefined);
   // Each dialog starts from the latest version.
-  const { data: kept, error } = useQuery({
+  const { data: stored, error } = useQuery({
     queryKey: ["slo document", http.tenant, name, dialog],
     queryFn: ({ signal }) => getKept(http, "slo", name, signal),
     enabled: dialog !== undefined,
     gcTime: 0,
   });
   const deletion = useChange(async () => {
-    if (kept) {
-      await remove(http, kept.info);
+    if (stored) {
+      await remove(http, stored.info);
       deleted();
     }
   });
@@ -47,15 +47,15 @@ export function SloActions({ name, deleted }: SloActionsProps) {
           {plainText(error.message)}
         </span>
       )}
-      {kept && dialog === "edit" && (
+      {stored && dialog === "edit" && (
         <Suspense>
-          <SloDialog initial={kept.json} version={kept.info} saved={close} close={close} />
+          <SloDialog initial={stored.json} version={stored.info} saved={close} close={close} />
         </Suspense>
       )}
-      {kept && dialog === "delete" && (
+      {stored && dialog === "delete" && (
         <Dialog label="Delete SLO" close={close}>
           <div className={form.form}>
-            <h2>Delete {plainText(kept.info.title)}?</h2>
+            <h2>Delete {plainText(stored.info.title)}?</h2>
             <p className="text2">Its alerts resolve. No telemetry is deleted.</p>
             {deletion.error && (
               <p role="alert" className="errorText">

@@ -4,7 +4,7 @@ import type { DocumentVersion } from "../api/documents";
 import type { SloJson } from "../api/slos";
 import { badLabel } from "../alerts/ruleDraft";
 import form from "../alerts/ruleDialog.module.css";
-import { useChange } from "../alerts/useKept";
+import { useChange } from "../alerts/useAlertDocuments";
 import { ReceiverSummary } from "../alerts/ReceiverSummary";
 import { Dialog } from "../app/Dialog";
 import { useSession } from "../app/session";

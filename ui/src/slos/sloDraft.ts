@@ -86,12 +86,12 @@ export function defaultTitle({ indicator, service, operation }: SloDraft): strin
  * @param spanKind of the chosen requests; empty for server and consumer spans
  */
 export function sloOf(draft: SloDraft, before: SloJson, spanKind: string): SloJson {
-  const { requests: _requests, ratio: _ratio, ...kept } = before;
+  const { requests: _requests, ratio: _ratio, ...stored } = before;
   const saved = draftOf(before);
   const window = windowOf(draft.window);
   const thresholdMillis = draft.indicator === "Latency" ? Number(draft.thresholdMillis) : 0;
   return {
-    ...kept,
+    ...stored,
     title: draft.title.trim() || defaultTitle(draft),
     service: draft.service,
     environment: draft.environment.trim(),

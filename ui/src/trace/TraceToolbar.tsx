@@ -99,10 +99,10 @@ function WaterfallTools({ view, find }: WaterfallToolsProps) {
   ]);
   const zoomed = useView(view, () => view.isZoomed);
   const isOpen = rows.count === view.trace.skeleton.rowCount;
-  const foldAll = (does: "open" | "shut") =>
+  const foldAll = (does: "open" | "collapse") =>
     view.fold(
       folding.after(
-        does === "shut"
+        does === "collapse"
           ? [
               { row: -1, does },
               { row: 0, does: "toggle" },
@@ -152,7 +152,7 @@ function WaterfallTools({ view, find }: WaterfallToolsProps) {
         <Button
           look="ghost"
           icon
-          onClick={() => foldAll("shut")}
+          onClick={() => foldAll("collapse")}
           aria-label="Collapse all"
           title="Collapse all"
         >
@@ -184,7 +184,7 @@ function FindBox({ view, find }: WaterfallToolsProps) {
     jumpTo(view, text === find.text ? hits : findRows(view.trace.skeleton, text), forward);
   const change = (next: string) => {
     setText(next);
-    find.lookFor(next);
+    find.search(next);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.key === "Enter") {

@@ -3,7 +3,7 @@ import type { Skeleton } from "./skeleton";
 import type { TraceStructure } from "./structure";
 
 /** Bits of a row's fold state: its descendants are hidden; the run of repeats that it begins is expanded. */
-export const SHUT = 1;
+export const COLLAPSED = 1;
 export const SPREAD = 2;
 
 /** Up to this many rows a trace is shown whole at first. */
@@ -22,7 +22,7 @@ export function firstFoldsOf(
   const folds = new Uint8Array(skeleton.rowCount);
   spreadImportantRuns(skeleton, structure, repeats, folds);
   if (skeleton.rowCount - hiddenInRuns(repeats) > ROWS_AT_FIRST) {
-    shutSmall(skeleton, structure, folds);
+    collapseSmall(skeleton, structure, folds);
   }
   return folds;
 }
@@ -48,12 +48,16 @@ function spreadImportantRuns(
   });
 }
 
-function shutSmall(skeleton: Skeleton, { subtreeSize }: TraceStructure, folds: Uint8Array): void {
+function collapseSmall(
+  skeleton: Skeleton,
+  { subtreeSize }: TraceStructure,
+  folds: Uint8Array,
+): void {
   const { duration } = skeleton.columns;
   const least = skeleton.duration * OPEN_SHARE;
   for (let row = 0; row < folds.length; row++) {
     if (subtreeSize[row] > 1 && duration[row] < least) {
-      folds[row] |= SHUT;
+      folds[row] |= COLLAPSED;
     }
   }
 }

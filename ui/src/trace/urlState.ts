@@ -91,8 +91,12 @@ const STEP_LETTERS: Readonly<Record<string, FoldStep["does"]>> = {
   "": "toggle",
   r: "run",
   o: "open",
-  s: "shut",
+  s: "collapse",
 };
+
+function letterOf(does: FoldStep["does"]): string {
+  return Object.keys(STEP_LETTERS).find((letter) => STEP_LETTERS[letter] === does) ?? "";
+}
 
 /** A span ID and a letter for the action. Without an ID, the action applies to the whole trace. */
 function stepFromUrl(text: string, rowOf: (id: string) => number): FoldStep | undefined {
@@ -140,9 +144,7 @@ function foldsToUrl(
   { folding, selected }: ViewState,
   id: (row: number) => string,
 ): string | undefined {
-  const texts = folding.steps.map(
-    ({ row, does }) => `${row < 0 ? "" : id(row)}${does === "toggle" ? "" : does[0]}`,
-  );
+  const texts = folding.steps.map(({ row, does }) => `${row < 0 ? "" : id(row)}${letterOf(does)}`);
   if (texts.length === 0) {
     return selected > 0 && folding.reveal(selected) !== folding ? AS_AT_FIRST : undefined;
   }

@@ -15,7 +15,7 @@ export interface Finding {
   /** Rows, ascending. */
   readonly hits: Uint32Array;
   /** Sets the search text. The search is deferred until the typed character has been rendered. */
-  readonly lookFor: (text: string) => void;
+  readonly search: (text: string) => void;
 }
 
 /** Matches of the search text in the URL. Names and IDs are matched locally, `key=value` by the trace's source. */
@@ -27,7 +27,7 @@ export function useFind(trace: LoadedTrace, { find: inUrl = "" }: TraceSearch): 
   useEffect(() => () => clearTimeout(writing.current), []);
   const named = useMemo(() => findRows(trace.skeleton, text), [trace, text]);
   const attributed = useAttributeHits(trace, useSettled(text).trim());
-  const lookFor = (next: string) => {
+  const search = (next: string) => {
     startTransition(() => setText(next));
     clearTimeout(writing.current);
     writing.current = window.setTimeout(
@@ -41,7 +41,7 @@ export function useFind(trace: LoadedTrace, { find: inUrl = "" }: TraceSearch): 
       PAUSE_MILLIS,
     );
   };
-  return { text, hits: named.length > 0 ? named : attributed, lookFor };
+  return { text, hits: named.length > 0 ? named : attributed, search };
 }
 
 /** A string that follows another, such as the URL's after Back. Typed input takes precedence. */

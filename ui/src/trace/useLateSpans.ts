@@ -6,7 +6,7 @@ import { useSource } from "./source";
 
 /** Spans arrive late while an exporter's batch is filling; after this time, polling is rarely useful. */
 const WATCHED_NANOS = BigInt(120 * SECOND);
-const ASK_MILLIS = 5_000;
+const POLL_MILLIS = 5_000;
 
 interface LateSpans {
   /** The number of spans that have arrived since the trace was loaded. */
@@ -26,7 +26,7 @@ export function useLateSpans({ skeleton }: LoadedTrace): LateSpans {
   const query = useQuery({
     queryKey: ["late spans", http?.tenant, skeleton.traceId],
     enabled: () => http !== undefined && isFresh(end),
-    refetchInterval: () => (isFresh(end) ? ASK_MILLIS : false),
+    refetchInterval: () => (isFresh(end) ? POLL_MILLIS : false),
     retry: false,
     staleTime: 0,
     gcTime: 0,

@@ -17,8 +17,8 @@ const URL_DELAY_MILLIS = 250;
  * A trace of a million spans takes tens of megabytes, so it is evicted soon after its page closes.
  */
 const KEEP_MILLIS = 15_000;
-const LOOK_AGAIN = 10;
-const LOOK_AGAIN_MILLIS = 3_000;
+const RETRIES_MAX = 10;
+const RETRY_MILLIS = 3_000;
 
 export function useLoadedTrace(traceId: string) {
   const { http } = useSession();
@@ -32,8 +32,8 @@ export function useLoadedTrace(traceId: string) {
     refetchInterval: ({ state }) =>
       state.error instanceof ApiError &&
       state.error.isNotFound &&
-      state.errorUpdateCount < LOOK_AGAIN
-        ? LOOK_AGAIN_MILLIS
+      state.errorUpdateCount < RETRIES_MAX
+        ? RETRY_MILLIS
         : false,
   });
 }

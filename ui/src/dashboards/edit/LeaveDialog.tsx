@@ -3,7 +3,7 @@ import type { RefObject } from "react";
 import { Dialog } from "../../app/Dialog";
 import { useSession } from "../../app/session";
 import { Button } from "../../controls/Button";
-import { areDraftsKept, draftOf } from "../kept/drafts";
+import { areDraftsPersisted, draftOf } from "../local/drafts";
 import type { WorkingCopy } from "../useWorkingCopy";
 import css from "./edit.module.css";
 
@@ -19,7 +19,7 @@ export function LeaveDialog({ copy, leavingRef }: LeaveDialogProps) {
   const { status, proceed, reset } = useBlocker({
     shouldBlockFn: ({ current, next }) =>
       !leavingRef.current && next.pathname !== current.pathname && isUnsaved(),
-    enableBeforeUnload: () => isUnsaved() && !areDraftsKept(),
+    enableBeforeUnload: () => isUnsaved() && !areDraftsPersisted(),
     withResolver: true,
   });
   if (status !== "blocked") {

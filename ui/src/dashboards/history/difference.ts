@@ -30,8 +30,8 @@ export function differences(before: Dashboard, after: Dashboard): Difference[] {
       part("Title", before.title, after.title),
       part("Folder", before.folder, after.folder),
     ]),
-    ...variables.map(([a, b]) => told(`$${(b ?? a)?.name}`, a, b, variableParts)),
-    ...panels.map(([a, b]) => told((b ?? a)?.title || "Untitled panel", a, b, panelParts)),
+    ...variables.map(([a, b]) => describe(`$${(b ?? a)?.name}`, a, b, variableParts)),
+    ...panels.map(([a, b]) => describe((b ?? a)?.title || "Untitled panel", a, b, panelParts)),
     changed(
       moved === 1 ? "One panel" : `${moved} panels`,
       moved === 0 ? [] : [{ what: "Position or size", before: "", after: "changed" }],
@@ -39,7 +39,7 @@ export function differences(before: Dashboard, after: Dashboard): Difference[] {
   ].filter((one) => one.kind !== "changed" || one.parts.length > 0);
 }
 
-function told<T>(
+function describe<T>(
   about: string,
   before: T | undefined,
   after: T | undefined,

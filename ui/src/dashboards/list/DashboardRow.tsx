@@ -8,7 +8,7 @@ import { Age, whoMade } from "../../controls/Changed";
 import { GuardedButton } from "../../controls/GuardedButton";
 import { plainText } from "../../controls/plainText";
 import { download } from "../files";
-import { keepDraft, NEW } from "../kept/drafts";
+import { storeDraft, NEW } from "../local/drafts";
 import type { Dashboard } from "../model";
 import { loadDashboard } from "../stored";
 import css from "./list.module.css";
@@ -41,7 +41,7 @@ export function DashboardRow({
   };
   const duplicate = () =>
     void withLoaded((dashboard) => {
-      keepDraft(http.tenant, NEW, {
+      storeDraft(http.tenant, NEW, {
         base: 0,
         dashboard: { ...dashboard, title: `${dashboard.title} (copy)` },
       });

@@ -12,7 +12,7 @@ import { plainText } from "../../controls/plainText";
 import { Failure, LoadingBar, Message, Strip } from "../../controls/states";
 import { StatusBar } from "../../controls/StatusBar";
 import { formatCount } from "../../time/format";
-import { NEW, useDrafts } from "../kept/drafts";
+import { NEW, useDrafts } from "../local/drafts";
 import { deleteDashboard, listDashboards, restoreDashboard } from "../stored";
 import { DashboardRow } from "./DashboardRow";
 import { FileButton } from "./FileButton";

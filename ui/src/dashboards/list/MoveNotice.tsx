@@ -1,7 +1,7 @@
 import { useMutation } from "@tanstack/react-query";
 import { useSession } from "../../app/session";
 import { GuardedButton } from "../../controls/GuardedButton";
-import { forget, useShelf } from "../kept/shelf";
+import { forget, useShelf } from "../local/shelf";
 import { createDashboard, loadDashboard } from "../stored";
 import dashboards from "../dashboards.module.css";
 

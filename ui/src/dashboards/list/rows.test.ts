@@ -17,16 +17,16 @@ const ALL = [
   one("a", "Orders 9", "Trading", 1n),
   one("c", "Hosts", "", 2n),
 ];
-const told = (search: object) =>
+const listed = (search: object) =>
   foldersOf(ALL, search).map(
     ({ name, dashboards }) => `${name}: ${dashboards.map((found) => found.title).join(", ")}`,
   );
 
 test("they are in their folders, in the order that people count in", () =>
-  expect(told({})).toEqual([": Hosts", "Trading: Orders 9, Orders 10"]));
+  expect(listed({})).toEqual([": Hosts", "Trading: Orders 9, Orders 10"]));
 
 test("all words must be there, in any place", () =>
-  expect(told({ q: "10 trad" })).toEqual(["Trading: Orders 10"]));
+  expect(listed({ q: "10 trad" })).toEqual(["Trading: Orders 10"]));
 
 test("by change there are no folders", () =>
-  expect(told({ sort: "changed" })).toEqual([": Orders 10, Hosts, Orders 9"]));
+  expect(listed({ sort: "changed" })).toEqual([": Orders 10, Hosts, Orders 9"]));

@@ -15,10 +15,10 @@ function aborted(signal: AbortSignal): Promise<never> {
 
 /** Collects the events of the tail. */
 function follow(open: OpenTail): readonly string[] {
-  const told: string[] = [];
+  const events: string[] = [];
   void (async () => {
     for await (const event of resumingTail(open)) {
-      told.push(
+      events.push(
         event.kind === "part"
           ? event.part.cursor
           : event.kind === "interrupted"
@@ -27,12 +27,12 @@ function follow(open: OpenTail): readonly string[] {
       );
     }
   })();
-  return told;
+  return events;
 }
 
 test("a lost tail is opened again behind its last cursor, also after a refusal", async () => {
   const cursors: string[] = [];
-  const told = follow(async function* (cursor, signal) {
+  const events = follow(async function* (cursor, signal) {
     cursors.push(cursor);
     if (cursors.length === 1) {
       yield* [at("a"), at("b")];
@@ -45,7 +45,7 @@ test("a lost tail is opened again behind its last cursor, also after a refusal",
   });
   await vi.advanceTimersByTimeAsync(2 * RECONNECT_MILLIS);
   expect(cursors).toEqual(["", "b", "b"]);
-  expect(told).toEqual([
+  expect(events).toEqual([
     "a",
     "b",
     "The server ended the live tail.",
@@ -56,14 +56,14 @@ test("a lost tail is opened again behind its last cursor, also after a refusal",
 });
 
 test("a server is left when its heartbeats stop, and not before", async () => {
-  const told = follow(async function* (_, signal) {
+  const events = follow(async function* (_, signal) {
     yield at("a");
     await new Promise((resolve) => setTimeout(resolve, SILENCE_MILLIS - 1));
     yield at("b");
     await aborted(signal);
   });
   await vi.advanceTimersByTimeAsync(2 * SILENCE_MILLIS - 2);
-  expect(told).toEqual(["a", "b"]);
+  expect(events).toEqual(["a", "b"]);
   await vi.advanceTimersByTimeAsync(1);
-  expect(told).toEqual(["a", "b", "The server stopped responding."]);
+  expect(events).toEqual(["a", "b", "The server stopped responding."]);
 });

@@ -27,18 +27,18 @@ export function useTail(source: LogSource, begun: readonly LogRecord[]): LiveTai
   const tail = useSyncExternalStore(buffer.subscribe, buffer.snapshot);
   useEffect(() => {
     const worker = new Worker(new URL("./tail.worker.ts", import.meta.url), { type: "module" });
-    const tell = (request: TailRequest) => worker.postMessage(request);
+    const send = (request: TailRequest) => worker.postMessage(request);
     worker.onmessage = ({ data }: MessageEvent<TailReply>) => {
       if (data.kind === "arrived") {
         buffer.add(data.batch, Date.now());
         // Acknowledge after the next frame, so that a slow page applies backpressure.
-        requestAnimationFrame(() => tell({ kind: "taken" }));
+        requestAnimationFrame(() => send({ kind: "taken" }));
       } else {
         setFailure(data.kind === "interrupted" ? data.message : undefined);
       }
     };
     const { tenant, environment, language, query } = source;
-    tell({ kind: "follow", tenant, environment, language, query });
+    send({ kind: "follow", tenant, environment, language, query });
     const abort = new AbortController();
     const filling = setTimeout(() => void fill(buffer, source, abort.signal), FILL_MILLIS);
     return () => {

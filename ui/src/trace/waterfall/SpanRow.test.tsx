@@ -6,14 +6,14 @@ import { SpanRow } from "./SpanRow";
 
 afterEach(cleanup);
 
-function show(rows: readonly ShortRow[], row: number, isShut = false) {
+function show(rows: readonly ShortRow[], row: number, isCollapsed = false) {
   render(
     <SpanRow
       trace={traceFrom(rows)}
       row={row}
-      place={row + 1}
+      rowIndex={row + 1}
       top={0}
-      isShut={isShut}
+      isCollapsed={isCollapsed}
       run={undefined}
       selected={false}
     />,

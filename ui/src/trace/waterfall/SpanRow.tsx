@@ -7,13 +7,13 @@ import css from "./waterfall.module.css";
 interface SpanRowProps {
   readonly trace: LoadedTrace;
   readonly row: number;
-  /** The place on display, counted from 1. */
-  readonly place: number;
+  /** The position among the visible rows, counted from 1. */
+  readonly rowIndex: number;
   /** From the viewport's top, in pixels. */
   readonly top: number;
   /** The run of repeats that the row represents, if any. */
   readonly run: RunSummary | undefined;
-  readonly isShut: boolean;
+  readonly isCollapsed: boolean;
   readonly selected: boolean;
 }
 
@@ -21,13 +21,13 @@ interface SpanRowProps {
 export const SpanRow = memo(function SpanRow({
   trace,
   row,
-  place,
+  rowIndex,
   top,
   run,
-  isShut,
+  isCollapsed,
   selected,
 }: SpanRowProps) {
-  const text = textOf(trace, row, run, isShut);
+  const text = textOf(trace, row, run, isCollapsed);
   const hints = text.pieces.flatMap(({ hint }) => hint ?? []);
   return (
     <div
@@ -35,7 +35,7 @@ export const SpanRow = memo(function SpanRow({
       style={{ top }}
       id={`span-row-${row}`}
       role="row"
-      aria-rowindex={place}
+      aria-rowindex={rowIndex}
       aria-level={text.depth + 1}
       aria-expanded={text.isOpen}
       aria-selected={selected}

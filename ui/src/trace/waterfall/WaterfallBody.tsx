@@ -72,10 +72,10 @@ function VisibleRows({ view }: Pick<WaterfallBodyProps, "view">) {
         key={row}
         trace={view.trace}
         row={row}
-        place={index + 1}
+        rowIndex={index + 1}
         top={index * ROW_HEIGHT - scrollTop}
         run={run < 0 ? undefined : view.summaryOf(run)}
-        isShut={folding.isShut(row)}
+        isCollapsed={folding.isCollapsed(row)}
         selected={row === selected}
       />,
     );

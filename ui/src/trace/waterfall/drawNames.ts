@@ -108,7 +108,7 @@ class NamePen {
     if (isOpen !== undefined) {
       drawIcon(
         context,
-        isOpen ? "open" : "shut",
+        isOpen ? "open" : "collapse",
         x + 2,
         y + 5,
         12,

@@ -35,19 +35,21 @@ describe("folding", () => {
   test("a row hides what is below it", () =>
     expect(shown(TREE, open.after([{ row: 1, does: "toggle" }]))).toEqual([0, 1, 5, 6]));
 
-  test("all below a row shut and open at once", () => {
-    const shut = open.after([
-      { row: 1, does: "shut" },
+  test("all below a row collapse and open at once", () => {
+    const collapsed = open.after([
+      { row: 1, does: "collapse" },
       { row: 1, does: "toggle" },
     ]);
-    expect(shown(TREE, shut)).toEqual([0, 1, 2, 4, 5, 6]);
-    expect(shown(TREE, shut.after([{ row: -1, does: "open" }]))).toEqual([0, 1, 2, 3, 4, 5, 6]);
+    expect(shown(TREE, collapsed)).toEqual([0, 1, 2, 4, 5, 6]);
+    expect(shown(TREE, collapsed.after([{ row: -1, does: "open" }]))).toEqual([
+      0, 1, 2, 3, 4, 5, 6,
+    ]);
   });
 
   test("reveal opens the way to a row and nothing else", () => {
-    const shut = open.after([{ row: -1, does: "shut" }]);
-    expect(shown(TREE, shut)).toEqual([0]);
-    expect(shown(TREE, shut.reveal(3))).toEqual([0, 1, 2, 3, 4, 5]);
+    const collapsed = open.after([{ row: -1, does: "collapse" }]);
+    expect(shown(TREE, collapsed)).toEqual([0]);
+    expect(shown(TREE, collapsed.reveal(3))).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
   test("keeps the steps that count, so that a URL can say them", () => {
@@ -60,11 +62,11 @@ describe("folding", () => {
     const steps = open.after([
       { row: 2, does: "toggle" },
       { row: 5, does: "toggle" },
-      { row: 1, does: "shut" },
+      { row: 1, does: "collapse" },
     ]).steps;
     expect(steps).toEqual([
       { row: 5, does: "toggle" },
-      { row: 1, does: "shut" },
+      { row: 1, does: "collapse" },
     ]);
   });
 });

@@ -1,14 +1,14 @@
-import { SHUT, SPREAD } from "../firstFolds";
+import { COLLAPSED, SPREAD } from "../firstFolds";
 import type { LoadedTrace } from "../loadedTrace";
 import { runsAround } from "../repeats";
 
 /**
- * A user's fold action: expand or collapse a row (`toggle`) or its whole subtree (`open`, `shut`), or expand a run of
+ * A user's fold action: expand or collapse a row (`toggle`) or its whole subtree (`open`, `collapse`), or expand a run of
  * repeats, identified by its first row (`run`). Row -1 means the whole trace.
  */
 export interface FoldStep {
   readonly row: number;
-  readonly does: "toggle" | "run" | "open" | "shut";
+  readonly does: "toggle" | "run" | "open" | "collapse";
 }
 
 /** Errors are initially revealed only if there are few; many would expand everything. */
@@ -44,8 +44,8 @@ export class Folding {
     return new Folding(trace, new Uint8Array(trace.skeleton.rowCount), []);
   }
 
-  isShut(row: number): boolean {
-    return (this.states[row] & SHUT) !== 0;
+  isCollapsed(row: number): boolean {
+    return (this.states[row] & COLLAPSED) !== 0;
   }
 
   isSpread(run: number): boolean {
@@ -70,7 +70,7 @@ export class Folding {
     const { structure, repeats } = this.trace;
     const steps: FoldStep[] = [];
     for (let above = structure.parent[row]; above >= 0; above = structure.parent[above]) {
-      if (this.isShut(above)) {
+      if (this.isCollapsed(above)) {
         steps.push({ row: above, does: "toggle" });
       }
     }
@@ -93,7 +93,7 @@ export class Folding {
     } = this.trace;
     switch (does) {
       case "toggle":
-        states[row] ^= SHUT;
+        states[row] ^= COLLAPSED;
         return;
       case "run":
         states[row] ^= SPREAD;
@@ -104,9 +104,9 @@ export class Folding {
           (first) => (states[first] |= first >= row && first < this.endOf(row) ? SPREAD : 0),
         );
         return;
-      case "shut":
+      case "collapse":
         for (let at = Math.max(0, row); at < this.endOf(row); at++) {
-          states[at] = subtreeSize[at] > 1 ? SHUT : 0;
+          states[at] = subtreeSize[at] > 1 ? COLLAPSED : 0;
         }
     }
   }
@@ -114,7 +114,7 @@ export class Folding {
 
 /** Drops steps that the new step undoes or supersedes, so that the list does not grow with every click. */
 function withStep(steps: readonly FoldStep[], step: FoldStep, end: number): FoldStep[] {
-  if (step.does === "open" || step.does === "shut") {
+  if (step.does === "open" || step.does === "collapse") {
     return [...steps.filter((one) => one.row < step.row || one.row >= end), step];
   }
   const undone = steps.findLastIndex((one) => one.row === step.row && one.does === step.does);

@@ -1,7 +1,7 @@
 /** Icons of Lucide on a grid of 24, as everywhere else in the UI, for canvases. */
 const PATHS = {
   open: "m6 9 6 6 6-6",
-  shut: "m9 18 6-6-6-6",
+  collapse: "m9 18 6-6-6-6",
   error: "M22 12a10 10 0 1 1-20 0a10 10 0 1 1 20 0M12 8v4M12 16h.01",
   missing:
     "m18.84 12.25 1.72-1.71h-.02a5.004 5.004 0 0 0-.12-7.07 5.006 5.006 0 0 0-6.95 0l-1.72 1.71" +

@@ -90,8 +90,12 @@ function goLeft(view: WaterfallView, all: boolean): void {
   }
   const { subtreeSize, parent } = view.trace.structure;
   if (all) {
-    view.fold(folding.after([{ row: selected, does: "shut" }]));
-  } else if (subtreeSize[selected] > 1 && !folding.isShut(selected) && rows.runAt(selected) < 0) {
+    view.fold(folding.after([{ row: selected, does: "collapse" }]));
+  } else if (
+    subtreeSize[selected] > 1 &&
+    !folding.isCollapsed(selected) &&
+    rows.runAt(selected) < 0
+  ) {
     view.toggle(selected);
   } else if (!view.foldRunOf(selected) && parent[selected] >= 0 && rows.has(parent[selected])) {
     view.select(parent[selected]);
@@ -107,7 +111,7 @@ function goRight(view: WaterfallView, all: boolean): void {
     view.fold(folding.after([{ row: selected, does: "open" }]));
   } else if (
     rows.runAt(selected) >= 0 ||
-    (view.trace.structure.subtreeSize[selected] > 1 && folding.isShut(selected))
+    (view.trace.structure.subtreeSize[selected] > 1 && folding.isCollapsed(selected))
   ) {
     view.toggle(selected);
   } else if (view.trace.structure.subtreeSize[selected] > 1) {

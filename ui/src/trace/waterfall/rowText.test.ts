@@ -13,12 +13,12 @@ const CALLS = Array.from({ length: 9 }, (_, k): ShortRow => [1, 10 * k, k + 1, {
 function pieces(
   rows: readonly ShortRow[],
   row: number,
-  { isShut = false, run = -1 } = {},
+  { isCollapsed = false, run = -1 } = {},
 ): string[] {
   const trace = traceFrom(rows);
   const summary =
     run < 0 ? undefined : summaryOf(trace.skeleton, trace.structure, trace.repeats, run);
-  return textOf(trace, row, summary, isShut).pieces.map(({ kind, text }) =>
+  return textOf(trace, row, summary, isCollapsed).pieces.map(({ kind, text }) =>
     `${kind} ${text}`.trim(),
   );
 }
@@ -32,7 +32,7 @@ test("a folded row says how many it hides, and how many of them failed", () =>
         [1, 1, 1, { flags: 1 }],
       ],
       0,
-      { isShut: true },
+      { isCollapsed: true },
     ),
   ).toEqual(["service a", "name v", "more +2", "errorsBelow 1"]));
 

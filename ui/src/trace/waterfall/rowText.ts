@@ -49,7 +49,7 @@ export function textOf(
   trace: LoadedTrace,
   row: number,
   run: RunSummary | undefined,
-  isShut: boolean,
+  isCollapsed: boolean,
 ): RowText {
   const {
     skeleton: { columns },
@@ -59,9 +59,9 @@ export function textOf(
   const pieces = isGap ? gapPieces(trace, row) : spanPieces(trace, row, run);
   return {
     depth: columns.depth[row],
-    isOpen: subtreeSize[row] > 1 || run ? !isShut && run === undefined : undefined,
+    isOpen: subtreeSize[row] > 1 || run ? !isCollapsed && run === undefined : undefined,
     service: isGap ? -1 : columns.service[row],
-    pieces: [...pieces, ...(run ? figures(run) : isShut ? hiddenPieces(trace, row) : [])],
+    pieces: [...pieces, ...(run ? figures(run) : isCollapsed ? hiddenPieces(trace, row) : [])],
     self: isGap || run ? "" : formatDuration(self[row]),
   };
 }

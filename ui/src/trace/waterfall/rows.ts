@@ -50,7 +50,7 @@ export class Rows {
         runs.spanCount += repeats.end[run] - row;
         row = repeats.end[run];
       } else {
-        row += folding.isShut(row) ? subtreeSize[row] : 1;
+        row += folding.isCollapsed(row) ? subtreeSize[row] : 1;
       }
     }
     return new Rows(trace, choice, order.slice(0, count), runs);
@@ -94,7 +94,7 @@ export class Rows {
     const run = this.runAt(row);
     return run >= 0
       ? repeats.end[run]
-      : row + (this.choice.folding.isShut(row) ? subtreeSize[row] : 1);
+      : row + (this.choice.folding.isCollapsed(row) ? subtreeSize[row] : 1);
   }
 
   has(row: number): boolean {

@@ -91,7 +91,7 @@ describe("rows", () => {
   });
 
   test("e goes from error to error and opens what hides it", () => {
-    view.fold(view.snapshot().folding.after([{ row: -1, does: "shut" }]));
+    view.fold(view.snapshot().folding.after([{ row: -1, does: "collapse" }]));
     press("e");
     const [first] = structure.errorRows;
     expect(view.snapshot().selected).toBe(first);
@@ -193,7 +193,7 @@ describe("time", () => {
 describe("the URL", () => {
   test("brings the same picture back", () => {
     view.toggle(structure.parent[900]);
-    view.fold(view.snapshot().folding.after([{ row: structure.parent[500], does: "shut" }]));
+    view.fold(view.snapshot().folding.after([{ row: structure.parent[500], does: "collapse" }]));
     view.select(3);
     view.zoomBy(0.25, 1_000);
     view.showOnly({ ...NO_FILTER, hidden: [skeleton.services[1]] });

@@ -56,7 +56,12 @@ export class WaterfallView {
   readonly textOf = (row: number): RowText => {
     const { rows, folding } = this.snapshot();
     const run = rows.runAt(row);
-    return textOf(this.trace, row, run < 0 ? undefined : this.summaryOf(run), folding.isShut(row));
+    return textOf(
+      this.trace,
+      row,
+      run < 0 ? undefined : this.summaryOf(run),
+      folding.isCollapsed(row),
+    );
   };
 
   /** Restores a saved view state. */

@@ -1,10 +1,10 @@
-import { Kept, useKept } from "../../app/kept";
+import { LocalValue, useLocalValue } from "../../app/localValue";
 import { readDashboard, type Dashboard } from "../model";
 
 /** Dashboards by their names, as browsers kept them before the server did. */
 type Shelf = Readonly<Record<string, Dashboard>>;
 
-const kept = new Kept("heliograph.dashboards", (text) => {
+const local = new LocalValue("heliograph.dashboards", (text) => {
   const entries = entriesOf(text);
   return {
     entries,
@@ -14,13 +14,13 @@ const kept = new Kept("heliograph.dashboards", (text) => {
 
 /** The dashboards still stored in this browser. Unreadable ones are hidden but not deleted. */
 export function useShelf(): Shelf {
-  return useKept(kept).shelf;
+  return useLocalValue(local).shelf;
 }
 
 /** Forgets a dashboard that the server has. */
 export function forget(name: string): void {
-  const others = kept.read().entries.filter(([one]) => one !== name);
-  kept.write(others.length === 0 ? null : JSON.stringify(Object.fromEntries(others)));
+  const others = local.read().entries.filter(([one]) => one !== name);
+  local.write(others.length === 0 ? null : JSON.stringify(Object.fromEntries(others)));
 }
 
 function entriesOf(text: string | null): [string, unknown][] {

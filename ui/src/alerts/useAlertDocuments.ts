@@ -3,7 +3,7 @@ import { getKept, listKept, type AlertKind } from "../api/alerting";
 import { useSession } from "../app/session";
 
 /** The rules, receivers or silences that users have created. */
-export function useKept<K extends AlertKind>(kind: K) {
+export function useAlertDocuments<K extends AlertKind>(kind: K) {
   const { http } = useSession();
   return useQuery({
     queryKey: [kind, http.tenant],
@@ -16,7 +16,7 @@ export function useKept<K extends AlertKind>(kind: K) {
 const DOCUMENT = "alert-rule/";
 
 /** A rule's document, found by its group's `file`. Disabled for rules from rule files. */
-export function useKeptRule(file: string) {
+export function useRuleDocument(file: string) {
   const { http } = useSession();
   const name = file.startsWith(DOCUMENT) ? file.slice(DOCUMENT.length) : "";
   return useQuery({

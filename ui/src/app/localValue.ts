@@ -4,11 +4,11 @@ import { useSyncExternalStore } from "react";
  * A value in browser storage, shared by all tabs. If storage is disabled or full, it lasts until
  * the page closes.
  */
-export class Kept<T> {
+export class LocalValue<T> {
   private readonly listeners = new Set<() => void>();
   private text: string | null | undefined;
   private value: T | undefined;
-  private isForgotten = false;
+  private hasWriteFailed = false;
 
   constructor(
     private readonly key: string,
@@ -16,13 +16,13 @@ export class Kept<T> {
   ) {}
 
   /** Whether the last write was persisted. */
-  get isLasting(): boolean {
-    return !this.isForgotten;
+  get isPersisted(): boolean {
+    return !this.hasWriteFailed;
   }
 
   /** The same object until it changes. */
   readonly read = (): T => {
-    const text = this.isForgotten ? (this.text ?? null) : this.stored();
+    const text = this.hasWriteFailed ? (this.text ?? null) : this.stored();
     if (text !== this.text) {
       this.text = text;
       this.value = this.parse(text);
@@ -37,9 +37,9 @@ export class Kept<T> {
       } else {
         localStorage.setItem(this.key, text);
       }
-      this.isForgotten = false;
+      this.hasWriteFailed = false;
     } catch {
-      this.isForgotten = true;
+      this.hasWriteFailed = true;
       this.text = text;
       this.value = this.parse(text);
     }
@@ -64,6 +64,6 @@ export class Kept<T> {
   }
 }
 
-export function useKept<T>(kept: Kept<T>): T {
-  return useSyncExternalStore(kept.follow, kept.read);
+export function useLocalValue<T>(local: LocalValue<T>): T {
+  return useSyncExternalStore(local.follow, local.read);
 }

@@ -1,4 +1,4 @@
-import { Kept, useKept } from "../../app/kept";
+import { LocalValue, useLocalValue } from "../../app/localValue";
 import { readDashboard, type Dashboard } from "../model";
 
 /** Unsaved changes. */
@@ -13,7 +13,7 @@ type Drafts = Readonly<Record<string, Draft>>;
 /** The placeholder name of an unsaved dashboard. It is not a valid document name. */
 export const NEW = "_new";
 
-const drafts = new Kept<Drafts>("heliograph.drafts", (text) => {
+const drafts = new LocalValue<Drafts>("heliograph.drafts", (text) => {
   try {
     const entries = Object.entries(
       JSON.parse(text ?? "{}") as Record<string, { base: number; dashboard: unknown }>,
@@ -31,7 +31,7 @@ const drafts = new Kept<Drafts>("heliograph.drafts", (text) => {
 
 /** By tenant and name: `TENANT/NAME`. */
 export function useDrafts(): Drafts {
-  return useKept(drafts);
+  return useLocalValue(drafts);
 }
 
 export function draftOf(tenant: string, name: string): Draft | undefined {
@@ -39,12 +39,12 @@ export function draftOf(tenant: string, name: string): Draft | undefined {
 }
 
 /** Whether drafts survive a reload. Browser storage may be disabled. */
-export function areDraftsKept(): boolean {
-  return drafts.isLasting;
+export function areDraftsPersisted(): boolean {
+  return drafts.isPersisted;
 }
 
 /** @param draft undefined to forget it */
-export function keepDraft(tenant: string, name: string, draft: Draft | undefined): void {
+export function storeDraft(tenant: string, name: string, draft: Draft | undefined): void {
   const { [`${tenant}/${name}`]: _, ...others } = drafts.read();
   const next = draft === undefined ? others : { ...others, [`${tenant}/${name}`]: draft };
   drafts.write(Object.keys(next).length === 0 ? null : JSON.stringify(next));
