@@ -65,6 +65,7 @@ public final class SelfTelemetry implements AutoCloseable {
     CurrentMetrics currentMetrics = new CurrentMetrics();
     SdkMeterProviderBuilder meters =
         SdkMeterProvider.builder().setResource(resource).registerMetricReader(currentMetrics);
+    MetricAliases.register(meters);
     SdkTracerProviderBuilder tracers = SdkTracerProvider.builder().setResource(resource);
     var loggers = SdkLoggerProvider.builder().setResource(resource);
     if (isExporting) {

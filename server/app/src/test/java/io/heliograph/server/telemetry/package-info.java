@@ -1,0 +1,5 @@
+/** Tests of the server's own telemetry. */
+@NullMarked
+package io.heliograph.server.telemetry;
+
+import org.jspecify.annotations.NullMarked;
