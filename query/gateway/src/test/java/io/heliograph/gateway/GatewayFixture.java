@@ -3,6 +3,8 @@ package io.heliograph.gateway;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.healthcheck.HealthCheckService;
 import io.heliograph.query.QueryFixture;
+import io.heliograph.query.analysis.Analyses;
+import io.heliograph.query.shard.transport.ShardDirectory;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,7 +32,10 @@ public final class GatewayFixture extends QueryFixture {
     super(
         directory,
         requestTimeout,
-        (channel, builder) -> install(new Gateway(channel, InstantSource.system()), builder));
+        (channel, builder) -> install(new Gateway(channel, InstantSource.system()), builder),
+        Setup.DEFAULT.with(Analyses::features),
+        0,
+        ShardDirectory.NONE);
   }
 
   /** Adds the paths of a server that has no rules and is always ready. */

@@ -1,5 +1,6 @@
 package io.heliograph.query;
 
+import com.google.common.collect.Streams;
 import com.linecorp.armeria.common.grpc.GrpcSerializationFormats;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.grpc.GrpcService;
@@ -15,11 +16,6 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
-import io.heliograph.api.v1.DocumentServiceGrpc;
-import io.heliograph.api.v1.NoteServiceGrpc;
-import io.heliograph.api.v1.SecretServiceGrpc;
-import io.heliograph.api.v1.Slo;
-import io.heliograph.api.v1.SloServiceGrpc;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
@@ -33,68 +29,41 @@ import io.heliograph.query.admin.ServerStatus;
 import io.heliograph.query.admin.SlowQueries;
 import io.heliograph.query.admin.SpanDeletions;
 import io.heliograph.query.alert.AlertApi;
-import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.baseline.SeriesExpectations;
-import io.heliograph.query.cache.CachedPromql;
 import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.CheckedRequests;
-import io.heliograph.query.call.LaggingStoreInterceptor;
 import io.heliograph.query.call.QueryLoad;
 import io.heliograph.query.call.ReadInterceptor;
 import io.heliograph.query.call.ReadWatermark;
-import io.heliograph.query.correlate.CorrelationApi;
-import io.heliograph.query.dependency.DependencyApi;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.DetectionApi;
 import io.heliograph.query.document.DocumentApi;
 import io.heliograph.query.document.DocumentChanges;
-import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.document.NoteApi;
-import io.heliograph.query.document.Notes;
 import io.heliograph.query.document.SecretApi;
 import io.heliograph.query.document.SecretCipher;
-import io.heliograph.query.errors.ErrorApi;
-import io.heliograph.query.errors.ErrorDocuments;
-import io.heliograph.query.host.HostApi;
-import io.heliograph.query.log.LogApi;
-import io.heliograph.query.metric.MetricApi;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.plan.QueryPlans;
-import io.heliograph.query.promql.PromqlQueries;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.query.slo.SloApi;
-import io.heliograph.query.trace.TraceApi;
 import io.heliograph.query.usage.TenantAccounts;
 import io.heliograph.query.usage.UsageReports;
 import io.heliograph.tracestore.TraceStore;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /** The complete query API, which can be installed on a server or called in process. Thread-safe. */
 public final class QueryService implements AutoCloseable {
-
-  /** Maps services whose responses do not flag missing data themselves to the store they read. */
-  private static final Map<String, String> STORE_BY_SERVICE =
-      Map.of(
-          DocumentServiceGrpc.SERVICE_NAME,
-          DocumentStore.NAME,
-          SloServiceGrpc.SERVICE_NAME,
-          DocumentStore.NAME,
-          NoteServiceGrpc.SERVICE_NAME,
-          DocumentStore.NAME,
-          SecretServiceGrpc.SERVICE_NAME,
-          DocumentStore.NAME);
 
   private final List<ServerServiceDefinition> services;
   private final Server inProcess;
@@ -165,9 +134,17 @@ public final class QueryService implements AutoCloseable {
     public static final Access NONE = new Access(List.of(), List.of());
   }
 
-  /** Creates the services and starts the in-process server. */
+  /**
+   * Creates the services and starts the in-process server.
+   *
+   * @param features served in addition to those of traces, logs and metrics
+   */
   public static QueryService open(
-      QueryConfig config, Stores stores, ServerView server, LongSupplier nanoTime) {
+      QueryConfig config,
+      Stores stores,
+      ServerView server,
+      List<QueryFeature> features,
+      LongSupplier nanoTime) {
     InstantSource clock = InstantSource.system();
     Logs logs = new Logs(stores.shards());
     Metrics metrics = new Metrics(stores.shards());
@@ -179,20 +156,27 @@ public final class QueryService implements AutoCloseable {
             config,
             stores.shards(),
             new ShardQueries.Server(server.watermark(), server.status(), server.deletions()),
+            features,
             nanoTime,
             slow);
     CallRunner calls = shard.calls;
     Budgets backgroundBudgets = shard.aside;
     UsageReports usage = new UsageReports(stores.shards(), server.accounts(), shard.rates);
     ResultCache cache = new ResultCache(stores.shards(), config.cacheBytes());
+    QueryContext context =
+        new QueryContext(
+            stores.shards(),
+            logs,
+            cache,
+            calls,
+            backgroundBudgets,
+            stores.documents(),
+            server.documents(),
+            server.status(),
+            server.detection(),
+            clock);
     List<BindableService> apis =
         List.of(
-            new TraceApi(stores.shards(), calls, cache),
-            new DependencyApi(stores.shards(), calls),
-            new LogApi(logs, calls, backgroundBudgets, clock, cache),
-            new MetricApi(metrics, calls, clock, cache),
-            new HostApi(stores.shards(), calls, cache, clock),
-            new CorrelationApi(stores.shards(), new Notes(stores.documents()), calls),
             new DetectionApi(
                 server.detection(),
                 new SeriesExpectations(new AlertQueries(stores.shards(), clock)),
@@ -200,27 +184,9 @@ public final class QueryService implements AutoCloseable {
                 server.watermark()),
             new DocumentApi(
                 stores.documents(), server.documents(), calls, server.watermark(), server.alerts()),
-            new ErrorApi(
-                stores.shards(),
-                new ErrorDocuments(stores.documents(), server.documents()),
-                server.detection()::deploys,
-                calls,
-                backgroundBudgets,
-                clock),
             new NoteApi(stores.documents(), server.documents(), calls, clock),
             new SecretApi(stores.documents(), server.documents(), server.secrets(), calls),
             new AlertApi(server.alerts(), stores.documents(), calls),
-            new SloApi(
-                new MessageDocuments<>(
-                    AlertDocuments.SLO,
-                    Slo.getDefaultInstance(),
-                    stores.documents(),
-                    server.documents()),
-                new CachedPromql(cache, metrics, new PromqlQueries(metrics, clock)),
-                calls,
-                server.status(),
-                server.detection()::timeZone,
-                clock),
             new AdminApi(
                 calls,
                 stores.shards(),
@@ -232,10 +198,12 @@ public final class QueryService implements AutoCloseable {
                     new PointDeletions(stores.shards(), backgroundBudgets)),
                 new AdminApi.Reports(plans, slow, usage)));
     List<ServerServiceDefinition> services =
-        Stream.concat(apis.stream(), server.access().services().stream())
+        Streams.concat(
+                shard.features.stream().map(feature -> feature.api().apply(context)),
+                apis.stream(),
+                server.access().services().stream())
             .map(BindableService::bindService)
             .map(CheckedRequests::of)
-            .map(api -> withLagInterceptor(api, server.watermark()))
             .map(api -> ServerInterceptors.intercept(api, new ReadInterceptor()))
             .map(api -> ServerInterceptors.intercept(api, server.access().gates()))
             .toList();
@@ -249,15 +217,6 @@ public final class QueryService implements AutoCloseable {
     } catch (IOException e) {
       throw new IllegalStateException("in-process server name is already in use: " + name, e);
     }
-  }
-
-  /** The trace, log and metric stores need no interceptor: they flag incomplete results. */
-  private static ServerServiceDefinition withLagInterceptor(
-      ServerServiceDefinition api, ReadWatermark watermark) {
-    String store = STORE_BY_SERVICE.get(api.getServiceDescriptor().getName());
-    return store == null
-        ? api
-        : ServerInterceptors.intercept(api, new LaggingStoreInterceptor(watermark, store));
   }
 
   /** An in-process channel to the API, for the gateway. Closed with this service. */

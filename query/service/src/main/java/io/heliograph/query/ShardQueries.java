@@ -1,7 +1,12 @@
 package io.heliograph.query;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
+import io.heliograph.query.admin.AdminApi;
 import io.heliograph.query.admin.RowDeletions;
 import io.heliograph.query.admin.ServerStatus;
+import io.heliograph.query.cache.DataVersions;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.CompletedCall;
@@ -9,11 +14,15 @@ import io.heliograph.query.call.QueryLoad;
 import io.heliograph.query.call.QueryRateLimiter;
 import io.heliograph.query.call.QueryThreads;
 import io.heliograph.query.call.ReadWatermark;
-import io.heliograph.query.errors.scan.ExceptionReads;
+import io.heliograph.query.feature.QueryFeature;
+import io.heliograph.query.log.LogApi;
+import io.heliograph.query.metric.MetricApi;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.ShardService;
+import io.heliograph.query.shard.ShardWatermark;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.query.trace.TraceApi;
 import io.heliograph.storage.budget.MemoryBudget;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -34,6 +43,7 @@ public final class ShardQueries implements AutoCloseable {
   final Budgets aside;
   final QueryRateLimiter rates;
   final CallRunner calls;
+  final List<QueryFeature> features;
   private final Shards shards;
 
   /**
@@ -43,12 +53,18 @@ public final class ShardQueries implements AutoCloseable {
       QueryConfig config,
       Shards shards,
       Server server,
+      List<QueryFeature> features,
       LongSupplier nanoTime,
       CompletedCall.Listener listener) {
     QueryThreads threads = QueryThreads.open();
     MemoryBudget memory = new MemoryBudget(config.maxMemoryBytes());
     Budgets budgets = new Budgets(config.limits(), memory, nanoTime, threads::part);
     this.shards = shards;
+    this.features =
+        Stream.concat(
+                Stream.of(TraceApi.feature(), LogApi.feature(), MetricApi.feature()),
+                features.stream())
+            .toList();
     this.aside = budgets.within(memory.part(config.maxMemoryBytes() / BACKGROUND_MEMORY_DIVISOR));
     this.rates = new QueryRateLimiter(config.rates(), nanoTime);
     this.calls =
@@ -61,10 +77,18 @@ public final class ShardQueries implements AutoCloseable {
     local.provide(ServerStatus.class, server.status);
   }
 
-  /** Opens the query side of a shard server. */
+  /**
+   * Opens the query side of a shard server.
+   *
+   * @param features served in addition to those of traces, logs and metrics
+   */
   public static ShardQueries open(
-      QueryConfig config, Shards shards, Server server, LongSupplier nanoTime) {
-    return new ShardQueries(config, shards, server, nanoTime, _ -> {});
+      QueryConfig config,
+      Shards shards,
+      Server server,
+      List<QueryFeature> features,
+      LongSupplier nanoTime) {
+    return new ShardQueries(config, shards, server, features, nanoTime, _ -> {});
   }
 
   /** The internal service through which other servers query this server's shard. */
@@ -80,15 +104,14 @@ public final class ShardQueries implements AutoCloseable {
         shards, calls.parts(), () -> Stream.concat(methods().stream(), others.stream()).toList());
   }
 
-  static List<ShardMethod> methods() {
-    return Stream.of(
-            AdminShardCalls.ALL,
-            TraceShardCalls.ALL,
-            LogShardCalls.ALL,
-            ExceptionReads.SHARD_METHODS,
-            MetricShardCalls.ALL,
-            CauseShardCalls.ALL)
-        .flatMap(List::stream)
+  List<ShardMethod> methods() {
+    return Streams.stream(
+            Iterables.concat(
+                AdminApi.shardMethods(),
+                DataVersions.METHODS,
+                ShardWatermark.METHODS,
+                Iterables.concat(
+                    Lists.transform(features, feature -> feature.shardMethods().get()))))
         .toList();
   }
 

@@ -11,6 +11,7 @@ import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
@@ -66,7 +67,7 @@ class ChangesRandomizedTest {
 
   @Test
   void spans_agreeWithTheList() {
-    try (QueryFixture fixture = new QueryFixture(directory)) {
+    try (QueryFixture fixture = AnalysisFixture.server(directory)) {
       CorrelationServiceBlockingStub api = fixture.stub(CorrelationServiceBlockingStub.class);
       for (int round = 0; round < ROUNDS; round++) {
         fixture.send(Signal.TRACES, QueryFixture.TENANT, request());

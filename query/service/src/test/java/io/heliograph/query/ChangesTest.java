@@ -10,12 +10,18 @@ import static io.opentelemetry.proto.logs.v1.SeverityNumber.SEVERITY_NUMBER_INFO
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
+import io.heliograph.api.v1.CreateNoteRequest;
+import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
+import io.heliograph.api.v1.Note;
+import io.heliograph.api.v1.NoteServiceGrpc.NoteServiceBlockingStub;
 import io.heliograph.api.v1.OperationChange;
 import io.heliograph.api.v1.PatternChange;
 import io.heliograph.api.v1.SeriesChange;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceSummary;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.ArrayValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -40,7 +46,7 @@ class ChangesTest {
 
   @BeforeAll
   static void open() {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
   }
 
   @AfterEach
@@ -55,6 +61,31 @@ class ChangesTest {
 
   private static List<String> names(GetChangesResponse changes) {
     return changes.getOperationsList().stream().map(OperationChange::getName).toList();
+  }
+
+  @Test
+  void changes_haveTheNotesThatOverlapTheirRangeAndConcernTheirService(@TempDir Path own) {
+    long start = Telemetry.START_UNIX_NANOS;
+    try (QueryFixture server = AnalysisFixture.server(own)) {
+      NoteServiceBlockingStub notes = server.stub(NoteServiceBlockingStub.class);
+      CreateNoteRequest.Builder note = CreateNoteRequest.newBuilder().setStartUnixNano(start);
+      notes.createNote(note.clone().setText("earlier").build());
+      notes.createNote(note.clone().setText("long").setEndUnixNano(start + 100).build());
+      note.setStartUnixNano(start + 20);
+      notes.createNote(note.setText("ledger").setService("ledger").build());
+      notes.createNote(note.setText("orders").setService("orders").build());
+      GetChangesRequest request =
+          GetChangesRequest.newBuilder()
+              .setService("orders")
+              .setRange(
+                  TimeRange.newBuilder().setStartUnixNano(start + 15).setEndUnixNano(start + 200))
+              .build();
+
+      assertThat(
+              server.stub(CorrelationServiceBlockingStub.class).getChanges(request).getNotesList())
+          .extracting(Note::getText)
+          .containsExactly("orders", "long");
+    }
   }
 
   @Test

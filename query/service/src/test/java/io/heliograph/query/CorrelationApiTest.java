@@ -9,6 +9,7 @@ import io.heliograph.api.v1.CorrelateResponse.PartCase;
 import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
 import io.heliograph.api.v1.CorrelationSummary;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
@@ -32,7 +33,7 @@ class CorrelationApiTest {
 
   @BeforeAll
   static void open() {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
     Telemetry.send(fixture);
     correlation = fixture.stub(CorrelationServiceBlockingStub.class);
   }

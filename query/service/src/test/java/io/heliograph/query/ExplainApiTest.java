@@ -14,6 +14,7 @@ import io.heliograph.api.v1.SpanSets;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.ValueDifference;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
@@ -43,7 +44,7 @@ class ExplainApiTest {
 
   @BeforeAll
   static void open() {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
     Telemetry.send(fixture);
     api = fixture.stub(CorrelationServiceBlockingStub.class);
   }

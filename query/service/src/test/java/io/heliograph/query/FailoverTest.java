@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.heliograph.api.v1.CorrelateLogRecordRequest;
-import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
 import io.heliograph.api.v1.GetLogContextRequest;
 import io.heliograph.api.v1.LogBatch;
 import io.heliograph.api.v1.LogEntry;
@@ -165,11 +163,6 @@ class FailoverTest {
       assertThat(id).isEqualTo("0-" + (JUMP + 29) + "-1");
       GetLogContextRequest around = GetLogContextRequest.newBuilder().setId(id).build();
       assertBehind(() -> logs(servers.behind).getLogContext(around));
-      assertBehind(() ->
-          servers
-              .behind
-              .stub(CorrelationServiceBlockingStub.class)
-              .correlateLogRecord(CorrelateLogRecordRequest.newBuilder().setId(id).build()));
 
       servers.catchUp();
 

@@ -11,11 +11,11 @@ import io.grpc.protobuf.StatusProto;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Assertions on failed calls. */
-final class Failures {
+public final class Failures {
 
   private Failures() {}
 
-  static StatusRuntimeException failure(ThrowingCallable call, Status.Code code) {
+  public static StatusRuntimeException failure(ThrowingCallable call, Status.Code code) {
     StatusRuntimeException failure = catchThrowableOfType(StatusRuntimeException.class, call);
     assertThat(failure).as("failure with " + code).isNotNull();
     assertThat(failure.getStatus().getCode()).as(failure.toString()).isEqualTo(code);
@@ -23,7 +23,7 @@ final class Failures {
   }
 
   /** Asserts that the call is rejected because of one field. */
-  static void rejected(ThrowingCallable call, String field, String expected) {
+  public static void rejected(ThrowingCallable call, String field, String expected) {
     StatusRuntimeException failure = failure(call, Status.Code.INVALID_ARGUMENT);
     BadRequest.FieldViolation violation = violation(failure);
     assertThat(violation.getField()).isEqualTo(field);

@@ -8,6 +8,7 @@ import io.heliograph.api.v1.FindTextRequest;
 import io.heliograph.api.v1.FindTextResponse;
 import io.heliograph.api.v1.TextPlace;
 import io.heliograph.api.v1.TextPlace.Signal;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -47,7 +48,7 @@ class FindTextTest {
 
   @BeforeAll
   static void send() {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
     ScopeSpans.Builder spans = ScopeSpans.newBuilder();
     for (int i = 0; i < 40; i++) {
       spans.addSpans(

@@ -19,6 +19,7 @@ import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.logs.v1.LogsData;
@@ -56,8 +57,8 @@ class HostApiTest {
 
   @BeforeAll
   static void send() {
-    single = new ShardedFixture(directory.resolve("single"), 1);
-    sharded = new ShardedFixture(directory.resolve("sharded"), 3);
+    single = AnalysisFixture.cluster(directory.resolve("single"), 1);
+    sharded = AnalysisFixture.cluster(directory.resolve("sharded"), 3);
     // The Collector's attribute names. The CPU is saturated from second 600 to 630.
     system("host.name=db-1.example.com", "state", "direction", "device", "mountpoint");
     // An SDK reports the same host again, with the names of the conventions.

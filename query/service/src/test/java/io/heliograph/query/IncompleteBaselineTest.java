@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.OperationChange;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.heliograph.storage.search.TimeRange;
 import io.opentelemetry.proto.logs.v1.SeverityNumber;
 import io.opentelemetry.proto.resource.v1.Resource;
@@ -36,7 +37,7 @@ class IncompleteBaselineTest {
 
   @BeforeAll
   static void open() {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
   }
 
   @AfterAll

@@ -8,6 +8,7 @@ import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.OperationChange;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.opentelemetry.proto.logs.v1.SeverityNumber;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class LastingFaultTest {
 
   @BeforeAll
   static void open() {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
   }
 
   @AfterAll

@@ -11,6 +11,7 @@ import io.heliograph.api.v1.LogEntry;
 import io.heliograph.api.v1.LogServiceGrpc.LogServiceBlockingStub;
 import io.heliograph.api.v1.SearchLogsRequest;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,7 @@ class LogRecordCorrelationTest {
 
   @BeforeAll
   static void open() {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
     Telemetry.send(fixture);
     correlation = fixture.stub(CorrelationServiceBlockingStub.class);
   }
@@ -42,6 +43,19 @@ class LogRecordCorrelationTest {
   @AfterAll
   static void close() {
     fixture.close();
+  }
+
+  @Test
+  void recordThatTheServerHasNotApplied_isUnavailableInsteadOfNotFound() {
+    CorrelateLogRecordRequest ahead =
+        CorrelateLogRecordRequest.newBuilder().setId("0-999999-0").build();
+    fixture.server.isCaughtUp = false;
+    try {
+      Failures.failure(() -> correlation.correlateLogRecord(ahead), Status.Code.UNAVAILABLE);
+    } finally {
+      fixture.server.isCaughtUp = true;
+    }
+    Failures.failure(() -> correlation.correlateLogRecord(ahead), Status.Code.NOT_FOUND);
   }
 
   /** The ID of the only record that a search finds. */

@@ -5,8 +5,12 @@ import static io.heliograph.query.Telemetry.START_UNIX_NANOS;
 import static io.heliograph.query.Telemetry.text;
 import static io.opentelemetry.proto.metrics.v1.AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE;
 import static io.opentelemetry.proto.metrics.v1.AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableList;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.heliograph.api.v1.TimeRange;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.shard.Periods;
 import io.heliograph.storage.shard.ShardKeys;
@@ -22,28 +26,36 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Half an hour of metrics and spans, sent to one server and to four shards whose map changes twice.
  * It has counter resets, a deployment, concurrent exporters of one target, and resent points.
  */
-final class MovingTargets implements AutoCloseable {
+public final class MovingTargets implements AutoCloseable {
 
   static final int SECONDS = 1_800;
   static final int FIRST_CHANGE_SECOND = 500;
-  static final int SECOND_CHANGE_SECOND = 1_100;
+  public static final int SECOND_CHANGE_SECOND = 1_100;
   static final int INTERVAL_SECONDS = 20;
   private static final int SHARDS = 4;
   private static final int INSTANCES = 6;
   private static final int TRACES_PER_ROUND = 5;
 
+  /** Fields that describe the work or the blocks, not the data. */
+  private static final Set<String> IGNORED = Set.of("statistics", "chunk_count");
+
   final QueryFixture one;
   final ShardedFixture shards;
 
-  MovingTargets(Path directory) throws IOException {
-    one = new QueryFixture(Files.createDirectory(directory.resolve("one")));
-    shards = new ShardedFixture(directory, SHARDS);
+  public MovingTargets(Path directory, QueryFixture.Setup setup) throws IOException {
+    one = new QueryFixture(Files.createDirectory(directory.resolve("one")), setup);
+    shards = new ShardedFixture(directory, SHARDS, setup);
     Periods periods =
         Periods.of(List.of(0))
             .then(nanos(FIRST_CHANGE_SECOND), List.of(1, 2))
@@ -184,6 +196,46 @@ final class MovingTargets implements AutoCloseable {
     one.sendCounted(trace.build());
     List<Integer> receiving = shards.map().spans().at(nanos(second)).shards();
     shards.sendCounted(receiving.get(i % receiving.size()), trace.build());
+  }
+
+  public static TimeRange range(int fromSecond, int toSecond) {
+    return TimeRange.newBuilder()
+        .setStartUnixNano(nanos(fromSecond))
+        .setEndUnixNano(nanos(toSecond))
+        .build();
+  }
+
+  /** Checks that the shards give the response of the single server, and returns it. */
+  public <R extends Message> R sameOn(Object request, Function<QueryFixture, R> call) {
+    return sameStream(request, server -> List.of(call.apply(server)).iterator()).getFirst();
+  }
+
+  public <R extends Message> List<R> sameStream(
+      Object request, Function<QueryFixture, Iterator<R>> call) {
+    List<R> sharded = ImmutableList.copyOf(call.apply(shards.front()));
+    List<R> expected = ImmutableList.copyOf(call.apply(one));
+    assertThat(comparable(sharded)).as("%s", request).isEqualTo(comparable(expected));
+    return sharded;
+  }
+
+  /** The fields of a message, with doubles as floats, because sums differ in their last bits. */
+  private static Object comparable(Object value) {
+    return switch (value) {
+      case Message message -> {
+        Map<String, Object> fields = new TreeMap<>();
+        message
+            .getAllFields()
+            .forEach((field, content) -> {
+              if (!IGNORED.contains(field.getName())) {
+                fields.put(field.getName(), comparable(content));
+              }
+            });
+        yield fields;
+      }
+      case List<?> list -> list.stream().map(MovingTargets::comparable).toList();
+      case Double number -> number.floatValue();
+      default -> value;
+    };
   }
 
   @Override

@@ -3,12 +3,10 @@ package io.heliograph.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
 import io.heliograph.api.v1.CreateNoteRequest;
 import io.heliograph.api.v1.DeleteNoteRequest;
 import io.heliograph.api.v1.DocumentKey;
 import io.heliograph.api.v1.DocumentServiceGrpc.DocumentServiceBlockingStub;
-import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.ListDocumentsRequest;
 import io.heliograph.api.v1.ListNotesRequest;
 import io.heliograph.api.v1.ListNotesResponse;
@@ -69,7 +67,7 @@ class NoteApiTest {
   }
 
   @Test
-  void lists_and_changes_have_the_notes_that_overlap_their_range_and_concern_their_services() {
+  void lists_have_the_notes_that_overlap_their_range_and_concern_their_services() {
     create(note("long").setEndUnixNano(T + 100));
     create(note("ledger").setService("ledger").setStartUnixNano(T + 10));
     create(note("orders").setService("orders").setStartUnixNano(T + 20));
@@ -82,13 +80,6 @@ class NoteApiTest {
     ListNotesResponse one = notes.listNotes(ListNotesRequest.newBuilder().setLimit(1).build());
     assertThat(one.getNotesList()).extracting(Note::getText).containsExactly("orders");
     assertThat(one.getTotal()).isEqualTo(3);
-
-    GetChangesRequest changes =
-        GetChangesRequest.newBuilder().setService("orders").setRange(range(15, 200)).build();
-    assertThat(
-            fixture.stub(CorrelationServiceBlockingStub.class).getChanges(changes).getNotesList())
-        .extracting(Note::getText)
-        .containsExactly("orders", "long");
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.QueryLoad;
 import io.heliograph.query.call.QueryRateLimiter;
+import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.ShardService;
 import io.heliograph.query.shard.Shards;
@@ -48,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * The query service on a loopback port over three stores in a directory, filled with frames as the
@@ -99,8 +101,7 @@ public class QueryFixture implements AutoCloseable {
     this(directory, requestTimeout, paths, Setup.DEFAULT, 0, ShardDirectory.NONE);
   }
 
-  /** One of several servers that are sent the same frames. */
-  QueryFixture(Path directory, Setup setup) {
+  public QueryFixture(Path directory, Setup setup) {
     this(directory, TIMEOUT, (channel, builder) -> {}, setup, 0, ShardDirectory.NONE);
   }
 
@@ -110,23 +111,37 @@ public class QueryFixture implements AutoCloseable {
    * @param timeout the timeout of strong reads
    * @param metrics the metric store's configuration; if present, the metric store also does its
    *     background work on the caller's thread
+   * @param features returns the features to serve in addition to the query service's own
    */
-  record Setup(
+  public record Setup(
       TraceStoreConfig traces,
       LogIndexConfig logs,
       Duration timeout,
-      Optional<MetricStoreConfig> metrics) {
+      Optional<MetricStoreConfig> metrics,
+      Function<Shards, List<QueryFeature>> features) {
+
+    public static final Setup DEFAULT =
+        new Setup(TraceStoreConfig.DEFAULT, LogIndexConfig.DEFAULT, Duration.ofMillis(20));
 
     Setup(TraceStoreConfig traces, LogIndexConfig logs, Duration timeout) {
       this(traces, logs, timeout, Optional.empty());
     }
 
-    static final Setup DEFAULT =
-        new Setup(TraceStoreConfig.DEFAULT, LogIndexConfig.DEFAULT, Duration.ofMillis(20));
+    Setup(
+        TraceStoreConfig traces,
+        LogIndexConfig logs,
+        Duration timeout,
+        Optional<MetricStoreConfig> metrics) {
+      this(traces, logs, timeout, metrics, _ -> List.of());
+    }
+
+    public Setup with(Function<Shards, List<QueryFeature>> others) {
+      return new Setup(traces, logs, timeout, metrics, others);
+    }
   }
 
   /** A server of a shard. */
-  QueryFixture(
+  protected QueryFixture(
       Path directory,
       Duration requestTimeout,
       BiConsumer<Channel, ServerBuilder> paths,
@@ -159,6 +174,7 @@ public class QueryFixture implements AutoCloseable {
             server.view(
                 this::change,
                 new AppliedDeletions(traces, logs, metrics, deletions, clock::unixNanos)),
+            setup.features().apply(shards),
             this::queryNanos);
     ServerBuilder builder =
         Server.builder()
@@ -195,6 +211,11 @@ public class QueryFixture implements AutoCloseable {
 
   public Shards shards() {
     return shards;
+  }
+
+  /** The methods that other servers can call. */
+  public List<ShardMethod> shardMethods() {
+    return queries.shard().methods();
   }
 
   ShardService shardService(List<ShardMethod> others) {
@@ -306,7 +327,7 @@ public class QueryFixture implements AutoCloseable {
   }
 
   /** The API within the process: calls end as soon as this is closed. */
-  Channel channel() {
+  public Channel channel() {
     return queries.channel();
   }
 

@@ -12,6 +12,7 @@ import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.cause.RootCauses;
 import io.heliograph.query.cause.sample.LogSampler;
@@ -53,8 +54,8 @@ class RootCauseSampleTest {
 
   @BeforeEach
   void open(@TempDir Path directory) {
-    single = new ShardedFixture(directory.resolve("single"), 1);
-    sharded = new ShardedFixture(directory.resolve("sharded"), SHARDS);
+    single = AnalysisFixture.cluster(directory.resolve("single"), 1);
+    sharded = AnalysisFixture.cluster(directory.resolve("sharded"), SHARDS);
     documents = DocumentStore.open(directory.resolve("documents"), () -> 0);
     // Each instance goes to any shard, so traces are split as they are after a change of the map.
     story =

@@ -17,6 +17,7 @@ import io.heliograph.api.v1.NoteServiceGrpc.NoteServiceBlockingStub;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.query.analysis.AnalysisFixture;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +41,7 @@ class RootCauseTest {
 
   @BeforeAll
   static void open() {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
   }
 
   @AfterAll

@@ -9,6 +9,7 @@ import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStu
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ class SeriesCorrelationTest {
 
   @BeforeAll
   static void open() {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
     Telemetry.send(fixture);
     // An exemplar of the same metric, for another resource and a trace that is not stored.
     fixture.send(

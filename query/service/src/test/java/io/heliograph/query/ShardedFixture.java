@@ -61,8 +61,12 @@ public final class ShardedFixture implements AutoCloseable, ShardDirectory {
     this(directory, shards, replicas, methods, paths, QueryFixture.Setup.DEFAULT);
   }
 
-  ShardedFixture(Path directory, int shards, QueryFixture.Setup setup) {
-    this(directory, shards, 1, List.of(), (channel, builder) -> {}, setup);
+  public ShardedFixture(Path directory, int shards, QueryFixture.Setup setup) {
+    this(directory, shards, 1, setup);
+  }
+
+  public ShardedFixture(Path directory, int shards, int replicas, QueryFixture.Setup setup) {
+    this(directory, shards, replicas, List.of(), (channel, builder) -> {}, setup);
   }
 
   private ShardedFixture(

@@ -1,17 +1,9 @@
 package io.heliograph.query;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.heliograph.query.ShardedRecords.SECOND;
 
 import com.google.common.collect.Lists;
 import com.google.protobuf.Message;
-import io.heliograph.api.v1.AdminServiceGrpc;
-import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceFutureStub;
-import io.heliograph.api.v1.CorrelateRequest;
-import io.heliograph.api.v1.CorrelationServiceGrpc;
-import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
-import io.heliograph.api.v1.DeleteLogRecordsRequest;
-import io.heliograph.api.v1.FindTextRequest;
-import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetLogContextRequest;
 import io.heliograph.api.v1.GetLogFacetsRequest;
 import io.heliograph.api.v1.GetLogHistogramRequest;
@@ -22,23 +14,16 @@ import io.heliograph.api.v1.LogEntry;
 import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.LogServiceGrpc.LogServiceBlockingStub;
 import io.heliograph.api.v1.QueryLogsRequest;
-import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.SearchLogsRequest;
 import io.heliograph.api.v1.SearchLogsResponse;
 import io.heliograph.api.v1.TimeRange;
-import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.logql.RandomLogql;
-import io.heliograph.query.logql.RandomRecords;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
-import io.opentelemetry.proto.common.v1.AnyValue;
-import io.opentelemetry.proto.logs.v1.LogRecord;
-import io.opentelemetry.proto.logs.v1.LogsData;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
@@ -49,126 +34,43 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three shards give the responses of one server that has all their log records. */
 class ShardedLogsRandomizedTest {
 
-  private static final int SHARDS = 3;
-  private static final int REQUESTS_PER_ROUND = 6;
-  private static final long SECOND = 1_000_000_000;
-  private static final long START = Telemetry.START_UNIX_NANOS;
-  private static final String[] USERS = {"ann", "bob", "cy", "dee", "eve", "fay", "gus", "hal"};
-
-  /** The fields that name a log position or a cost. */
-  private static final Set<String> DIFFERENT =
-      Set.of("id", "example_id", "next_cursor", "statistics");
-
   private final SplittableRandom random = Seeds.random("ShardedLogsRandomizedTest");
-  private final RandomRecords records = new RandomRecords(random, true);
-  private final RandomLogql queries = new RandomLogql(random);
-  private QueryFixture single;
-  private ShardedFixture sharded;
-  private Api one;
-  private Api several;
-  private int requests;
 
-  private record Api(
-      LogServiceBlockingStub logs,
-      CorrelationServiceBlockingStub correlation,
-      AdminServiceFutureStub admin) {
-    Api(QueryFixture server) {
-      this(
-          LogServiceGrpc.newBlockingStub(server.channel()),
-          CorrelationServiceGrpc.newBlockingStub(server.channel()),
-          AdminServiceGrpc.newFutureStub(server.channel()));
-    }
-  }
+  private final RandomLogql queries = new RandomLogql(random);
+  private ShardedRecords data;
 
   @BeforeEach
-  void open(@TempDir Path first, @TempDir Path second) {
-    single = new QueryFixture(first);
-    sharded = new ShardedFixture(second, SHARDS);
-    one = new Api(single);
-    several = new Api(sharded.front());
+  void open(@TempDir Path directory) throws IOException {
+    data = new ShardedRecords(directory, QueryFixture.Setup.DEFAULT, random);
   }
 
   @AfterEach
   void close() {
-    single.close();
-    sharded.close();
+    data.close();
   }
 
   @Test
   void everyRead_givesTheResponseOfOneServer() {
     int rounds = Rounds.of(4, 40);
     for (int round = 0; round < rounds; round++) {
-      for (int i = 0; i < REQUESTS_PER_ROUND; i++) {
-        send();
-      }
-      if (round % 2 == 1) {
-        delete();
-      }
+      data.round(round);
       for (int i = 0; i < 3; i++) {
         checkSearches();
         checkCounts();
         checkLogql();
       }
-      checkCorrelation();
     }
-  }
-
-  /** Records of different requests never have equal times, because the shards order those. */
-  private void send() {
-    long unixNanos = START + random.nextInt(20) * SECOND + ++requests;
-    LogsData.Builder request = records.request(unixNanos).toBuilder();
-    List<LogRecord> messages = new ArrayList<>();
-    for (int i = random.nextInt(1, 4); i > 0; i--) {
-      // Each shard has too few users to know that the name is a variable.
-      String body = "login of user " + queries.one(USERS) + " was accepted by the gateway";
-      messages.add(
-          LogRecord.newBuilder()
-              .setTimeUnixNano(unixNanos + random.nextInt(3) * SECOND)
-              .setBody(AnyValue.newBuilder().setStringValue(body))
-              .addAttributes(Telemetry.text("took", "" + random.nextInt(50)))
-              .build());
-    }
-    request.mergeFrom(Telemetry.logs("gateway", messages));
-    single.send(Signal.LOGS, QueryFixture.TENANT, request.build());
-    sharded.send(random.nextInt(SHARDS), Signal.LOGS, QueryFixture.TENANT, request.build());
-    // Rows stay live until a checkpoint is due.
-    Duration pause = Duration.ofSeconds(random.nextInt(8));
-    single.clock.advance(pause);
-    sharded.advance(pause);
-    single.tick();
-    sharded.tick();
-  }
-
-  private void delete() {
-    DeleteLogRecordsRequest request =
-        random.nextBoolean()
-            ? DeleteLogRecordsRequest.newBuilder()
-                .setQuery("x:" + queries.one("GET", "1", "true"))
-                .build()
-            : DeleteLogRecordsRequest.newBuilder()
-                .setLogql("{service_name=`gateway`} |= `" + queries.one(USERS) + "`")
-                .build();
-    assertThat(Ticks.until(several.admin.deleteLogRecords(request), sharded::tick))
-        .isEqualTo(Ticks.until(one.admin.deleteLogRecords(request), single::tick));
   }
 
   private String boxQuery() {
     return queries.one("", "", "x:GET", "severity:>=warn", "service:gateway", "reset", "absent:1");
   }
 
-  private TimeRange range() {
-    long start = START + random.nextInt(8) * SECOND;
-    return TimeRange.newBuilder()
-        .setStartUnixNano(start)
-        .setEndUnixNano(start + random.nextInt(8, 30) * SECOND)
-        .build();
-  }
-
   private void checkSearches() {
     SearchLogsRequest search =
         SearchLogsRequest.newBuilder()
             .setQuery(boxQuery())
-            .setRange(random.nextBoolean() ? range() : TimeRange.getDefaultInstance())
+            .setRange(random.nextBoolean() ? data.range() : TimeRange.getDefaultInstance())
             .setOrder(
                 random.nextBoolean()
                     ? SearchLogsRequest.Order.ORDER_NEWEST
@@ -182,10 +84,10 @@ class ShardedLogsRandomizedTest {
     check(
         search.toBuilder().setQuery("service:gateway").clearRange().build(),
         (api, request) -> {
-          List<LogEntry> found = api.logs.searchLogs(request).next().getBatch().getEntriesList();
+          List<LogEntry> found = api.searchLogs(request).next().getBatch().getEntriesList();
           String id = found.get(choice % found.size()).getId();
           return List.of(
-              api.logs.getLogContext(
+              api.getLogContext(
                   GetLogContextRequest.newBuilder()
                       .setId(id)
                       .setBefore(before)
@@ -194,13 +96,12 @@ class ShardedLogsRandomizedTest {
         });
   }
 
-  private static List<SearchLogsResponse> pages(Api api, SearchLogsRequest search) {
+  private static List<SearchLogsResponse> pages(
+      LogServiceBlockingStub api, SearchLogsRequest search) {
     List<SearchLogsResponse> pages = new ArrayList<>();
     String cursor = "";
     do {
-      api.logs
-          .searchLogs(search.toBuilder().setCursor(cursor).build())
-          .forEachRemaining(pages::add);
+      api.searchLogs(search.toBuilder().setCursor(cursor).build()).forEachRemaining(pages::add);
       cursor = pages.getLast().getNextCursor();
     } while (!cursor.isEmpty());
     return pages;
@@ -209,7 +110,7 @@ class ShardedLogsRandomizedTest {
   private void checkCounts() {
     // The extent of an open range is that of the candidate pages, which a filter would choose.
     boolean isOpen = random.nextInt(3) == 0;
-    TimeRange range = isOpen ? TimeRange.getDefaultInstance() : range();
+    TimeRange range = isOpen ? TimeRange.getDefaultInstance() : data.range();
     String query = isOpen ? "" : boxQuery();
     check(
         GetLogHistogramRequest.newBuilder()
@@ -217,14 +118,14 @@ class ShardedLogsRandomizedTest {
             .setQuery(query)
             .setBuckets(random.nextInt(1, 20))
             .build(),
-        (api, request) -> List.of(api.logs.getLogHistogram(request)));
+        (api, request) -> List.of(api.getLogHistogram(request)));
     check(
         GetLogFacetsRequest.newBuilder()
             .setRange(range)
             .setQuery(query)
             .setLimit(random.nextInt(1, 5))
             .build(),
-        (api, request) -> List.of(api.logs.getLogFacets(request)));
+        (api, request) -> List.of(api.getLogFacets(request)));
     check(
         GetLogPatternsRequest.newBuilder()
             .setRange(range)
@@ -232,16 +133,16 @@ class ShardedLogsRandomizedTest {
             .setLogql(isOpen || random.nextBoolean() ? "" : queries.query())
             .setLimit(random.nextInt(1, 12))
             .build(),
-        (api, request) -> List.of(api.logs.getLogPatterns(request)));
+        (api, request) -> List.of(api.getLogPatterns(request)));
     check(
         ListLogStreamsRequest.newBuilder()
             .setRange(range)
             .setQuery(queries.one("", "{service_name=`GET`}", "{x=`1`}"))
             .build(),
-        (api, request) -> List.of(api.logs.listLogStreams(request)));
+        (api, request) -> List.of(api.listLogStreams(request)));
     check(
         ListLogFieldsRequest.getDefaultInstance(),
-        (api, request) -> List.of(api.logs.listLogFields(request)));
+        (api, request) -> List.of(api.listLogFields(request)));
   }
 
   private void checkLogql() {
@@ -275,70 +176,17 @@ class ShardedLogsRandomizedTest {
       checkLogql(
           QueryLogsRequest.newBuilder()
               .setQuery(metric)
-              .setRange(range())
+              .setRange(data.range())
               .setStepNanos(random.nextInt(6) * SECOND));
     }
   }
 
   private void checkLogql(QueryLogsRequest.Builder query) {
-    check(query.build(), (api, request) -> Lists.newArrayList(api.logs.queryLogs(request)));
-  }
-
-  private void checkCorrelation() {
-    check(
-        CorrelateRequest.newBuilder().setTraceId(Telemetry.traceIdText(random.nextInt(3))).build(),
-        (api, request) -> Lists.newArrayList(api.correlation.correlate(request)));
-    check(
-        FindTextRequest.newBuilder()
-            .setText(queries.one("GET", "was accepted by"))
-            .setRange(range())
-            .build(),
-        (api, request) -> List.of(api.correlation.findText(request)));
-    check(
-        GetChangesRequest.newBuilder()
-            .setRange(
-                TimeRange.newBuilder()
-                    .setStartUnixNano(START + 5 * SECOND)
-                    .setEndUnixNano(START + 30 * SECOND))
-            .setBaseline(
-                TimeRange.newBuilder()
-                    .setStartUnixNano(START - 20 * SECOND)
-                    .setEndUnixNano(START + 5 * SECOND))
-            .build(),
-        (api, request) -> List.of(api.correlation.getChanges(request)));
+    check(query.build(), (api, request) -> Lists.newArrayList(api.queryLogs(request)));
   }
 
   private <Q extends Message> void check(
-      Q request, BiFunction<Api, Q, List<? extends Message>> read) {
-    assertThat(comparable(read.apply(several, request)))
-        .as("%s: %s", request.getClass().getSimpleName(), request)
-        .isEqualTo(comparable(read.apply(one, request)));
-  }
-
-  private static List<Message> comparable(List<? extends Message> responses) {
-    return responses.stream().map(ShardedLogsRandomizedTest::comparable).toList();
-  }
-
-  private static Message comparable(Message message) {
-    Message.Builder kept = message.newBuilderForType();
-    message
-        .getAllFields()
-        .forEach((field, value) -> {
-          if (value instanceof QueryStatistics statistics) {
-            assertThat(statistics.getWarningsList()).isEmpty();
-          }
-          if (!DIFFERENT.contains(field.getName())) {
-            kept.setField(field, field.isMapField() ? value : comparableValue(value));
-          }
-        });
-    return kept.build();
-  }
-
-  private static Object comparableValue(Object value) {
-    return switch (value) {
-      case Message message -> comparable(message);
-      case List<?> list -> list.stream().map(ShardedLogsRandomizedTest::comparableValue).toList();
-      default -> value;
-    };
+      Q request, BiFunction<LogServiceBlockingStub, Q, List<? extends Message>> read) {
+    data.check(LogServiceGrpc::newBlockingStub, request, read);
   }
 }

@@ -4,26 +4,19 @@ import static io.heliograph.query.MovingTargets.FIRST_CHANGE_SECOND;
 import static io.heliograph.query.MovingTargets.SECONDS;
 import static io.heliograph.query.MovingTargets.SECOND_CHANGE_SECOND;
 import static io.heliograph.query.MovingTargets.nanos;
+import static io.heliograph.query.MovingTargets.range;
 import static io.heliograph.query.QueryFixture.TENANT;
 import static io.heliograph.query.Telemetry.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.Message;
 import io.heliograph.api.v1.AdminServiceGrpc;
 import io.heliograph.api.v1.Comparison;
-import io.heliograph.api.v1.CorrelateRequest;
-import io.heliograph.api.v1.CorrelateResponse;
-import io.heliograph.api.v1.CorrelateSeriesRequest;
-import io.heliograph.api.v1.CorrelationServiceGrpc;
-import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
 import io.heliograph.api.v1.DeleteDataPointsRequest;
 import io.heliograph.api.v1.DeleteDataPointsResponse;
-import io.heliograph.api.v1.FindTextRequest;
 import io.heliograph.api.v1.GetCardinalityRequest;
-import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetSeriesRequest;
 import io.heliograph.api.v1.ListExemplarsRequest;
 import io.heliograph.api.v1.ListLabelNamesRequest;
@@ -53,11 +46,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -114,14 +104,11 @@ class ShardedMetricsTest {
   private static final List<TimeRange> RANGES =
       List.of(range(1_500, 1_750), range(900, 1_300), range(-100, 2_000));
 
-  /** Fields that describe the work or the blocks, not the data. */
-  private static final Set<String> IGNORED = Set.of("statistics", "chunk_count");
-
   private MovingTargets data;
 
   @BeforeAll
   void send(@TempDir Path directory) throws IOException {
-    data = new MovingTargets(directory);
+    data = new MovingTargets(directory, QueryFixture.Setup.DEFAULT);
   }
 
   @AfterAll
@@ -214,7 +201,7 @@ class ShardedMetricsTest {
       for (String metric : List.of("", "latency", "traces_spanmetrics_latency")) {
         var request =
             GetSeriesRequest.newBuilder().setMetric(metric).setRange(range).setLimit(4).build();
-        assertThat(sameStream(request, server -> metrics(server).getSeries(request)))
+        assertThat(data.sameStream(request, server -> metrics(server).getSeries(request)))
             .hasSizeGreaterThan(1);
       }
     }
@@ -252,50 +239,6 @@ class ShardedMetricsTest {
     }
 
     assertThat(counts).containsExactly(0, 0, 0, 0, 1);
-  }
-
-  @Test
-  void correlation_findsTheSameMetrics() {
-    for (int limit : List.of(2, 50)) {
-      var request =
-          CorrelateRequest.newBuilder()
-              .setTraceId(Telemetry.traceIdText(SECOND_CHANGE_SECOND))
-              .setWithoutSpans(true)
-              .setSeriesPerResource(limit)
-              .build();
-      assertThat(sameStream(request, server -> correlation(server).correlate(request)))
-          .anyMatch(CorrelateResponse::hasMetrics);
-    }
-    var series =
-        CorrelateSeriesRequest.newBuilder()
-            .setSelector("latency_seconds_bucket")
-            .setRange(RANGES.get(1));
-    assertThat(
-            sameOn(series, server -> correlation(server).correlateSeries(series.build()))
-                .getResourcesList())
-        .isNotEmpty();
-    var text = FindTextRequest.newBuilder().setText("orders-2").setRange(RANGES.getLast());
-    assertThat(sameOn(text, server -> correlation(server).findText(text.build())).getPlacesList())
-        .isNotEmpty();
-  }
-
-  @Test
-  void changes_compareWithOwnAndSiblingBaselinesOnOtherShards() {
-    for (int limit : List.of(3, 100)) {
-      var request =
-          GetChangesRequest.newBuilder()
-              .setService("orders")
-              .setRange(range(1_300, 1_800))
-              .setBaseline(range(300, 1_000))
-              .setWithoutTraces(true)
-              .setWithoutLogs(true)
-              .setLimit(limit);
-
-      assertThat(
-              sameOn(request, server -> correlation(server).getChanges(request.build()))
-                  .getSeriesList())
-          .hasSize(Math.min(limit, 5));
-    }
   }
 
   @Test
@@ -460,13 +403,6 @@ class ShardedMetricsTest {
     return SearchBudget.unlimited(new MemoryBudget(64 << 20), System::nanoTime);
   }
 
-  private static TimeRange range(int fromSecond, int toSecond) {
-    return TimeRange.newBuilder()
-        .setStartUnixNano(nanos(fromSecond))
-        .setEndUnixNano(nanos(toSecond))
-        .build();
-  }
-
   private static QueryRequest over(String query, TimeRange range) {
     return QueryRequest.newBuilder()
         .setQuery(query)
@@ -480,43 +416,7 @@ class ShardedMetricsTest {
     return MetricServiceGrpc.newBlockingStub(server.channel());
   }
 
-  private static CorrelationServiceBlockingStub correlation(QueryFixture server) {
-    return CorrelationServiceGrpc.newBlockingStub(server.channel());
-  }
-
   private <R extends Message> R same(Object request, Function<MetricServiceBlockingStub, R> call) {
-    return sameOn(request, server -> call.apply(metrics(server)));
-  }
-
-  private <R extends Message> R sameOn(Object request, Function<QueryFixture, R> call) {
-    return sameStream(request, server -> List.of(call.apply(server)).iterator()).getFirst();
-  }
-
-  private <R extends Message> List<R> sameStream(
-      Object request, Function<QueryFixture, Iterator<R>> call) {
-    List<R> sharded = ImmutableList.copyOf(call.apply(data.shards.front()));
-    List<R> expected = ImmutableList.copyOf(call.apply(data.one));
-    assertThat(comparable(sharded)).as("%s", request).isEqualTo(comparable(expected));
-    return sharded;
-  }
-
-  /** The fields of a message, with doubles as floats, because sums differ in their last bits. */
-  private static Object comparable(Object value) {
-    return switch (value) {
-      case Message message -> {
-        Map<String, Object> fields = new TreeMap<>();
-        message
-            .getAllFields()
-            .forEach((field, content) -> {
-              if (!IGNORED.contains(field.getName())) {
-                fields.put(field.getName(), comparable(content));
-              }
-            });
-        yield fields;
-      }
-      case List<?> list -> list.stream().map(ShardedMetricsTest::comparable).toList();
-      case Double number -> number.floatValue();
-      default -> value;
-    };
+    return data.sameOn(request, server -> call.apply(metrics(server)));
   }
 }

@@ -29,6 +29,7 @@ import io.heliograph.query.QueryService;
 import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.errors.ErrorDocuments;
+import io.heliograph.query.errors.scan.ExceptionReads;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.ShardWatermark;
 import io.heliograph.query.shard.Shards;
@@ -70,6 +71,7 @@ record Alerting(
   record Dependencies(
       Storage storage,
       Shards shards,
+      ExceptionReads exceptions,
       ConsumerAgents agents,
       LoggedDocuments documents,
       BooleanSupplier areDocumentsReady,
@@ -146,7 +148,7 @@ record Alerting(
     ErrorAlerts errors =
         open.add(
             ErrorAlerts.start(
-                dependencies.shards(),
+                dependencies.exceptions(),
                 new ErrorDocuments(storage.documents(), leased),
                 () -> lease.isHeld() && dependencies.areDocumentsReady().getAsBoolean(),
                 config.limits(),

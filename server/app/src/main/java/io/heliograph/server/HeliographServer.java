@@ -9,7 +9,9 @@ import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.ShardQueries;
+import io.heliograph.query.analysis.Analyses;
 import io.heliograph.query.call.QueryRateLimiter;
+import io.heliograph.query.errors.scan.ExceptionReads;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.Safeguards;
@@ -222,8 +224,10 @@ public final class HeliographServer implements AutoCloseable {
     Shards shards = shards(settings, backend, status, open);
     QueryService.Stores stores = new QueryService.Stores(shards, storage.documents());
     Secrets secrets = secrets(settings, backend);
+    ExceptionReads exceptions = new ExceptionReads(shards);
     Alerting alerting =
-        Alerting.open(settings, dependencies(backend, shards, secrets), backend.meter(), open);
+        Alerting.open(
+            settings, dependencies(backend, shards, exceptions, secrets), backend.meter(), open);
     QueryService.ServerView view =
         new QueryService.ServerView(
             backend.agents(),
@@ -239,7 +243,13 @@ public final class HeliographServer implements AutoCloseable {
                 new ClusterApi(
                     settings, backend.sharding(), backend.documents(), backend.clock())));
     QueryService queries =
-        open.add(QueryService.open(StoreConfigs.query(settings), stores, view, System::nanoTime));
+        open.add(
+            QueryService.open(
+                StoreConfigs.query(settings),
+                stores,
+                view,
+                Analyses.features(exceptions),
+                System::nanoTime));
     backend.shareRate(
         ConfigKey.LIMITS_QUERIES, stores.shards().local().shared(QueryRateLimiter.class).buckets());
     backend
@@ -286,12 +296,14 @@ public final class HeliographServer implements AutoCloseable {
     SeriesMetrics.register(backend.meter(), backend.storage().metrics());
     LoggedChanges deletions =
         new LoggedChanges(backend.ingestLog(), backend.storage(), backend.clock());
+    Shards shards = shards(settings, backend, status, open);
     ShardQueries queries =
         open.add(
             ShardQueries.open(
                 StoreConfigs.query(settings),
-                shards(settings, backend, status, open),
+                shards,
                 new ShardQueries.Server(backend.agents(), status, deletions),
+                Analyses.features(shards),
                 System::nanoTime));
     QueryMetrics.register(backend.meter(), queries::load);
     Consumer<ServerBuilder> routes =
@@ -342,10 +354,11 @@ public final class HeliographServer implements AutoCloseable {
   }
 
   private static Alerting.Dependencies dependencies(
-      Backend backend, Shards shards, Secrets secrets) {
+      Backend backend, Shards shards, ExceptionReads exceptions, Secrets secrets) {
     return new Alerting.Dependencies(
         backend.storage(),
         shards,
+        exceptions,
         backend.agents(),
         backend.documents(),
         backend::areDocumentsReady,

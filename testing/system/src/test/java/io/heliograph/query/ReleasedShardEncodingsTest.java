@@ -18,6 +18,7 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.testkit.release.ReleasedBytes;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +31,9 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The bytes of the built-in types, and of the query layer's types with their own encoding. Those of
@@ -46,6 +49,13 @@ class ReleasedShardEncodingsTest {
   private sealed interface Price {}
 
   private record Limit(double price) implements Price {}
+
+  private static List<ShardMethod> methods;
+
+  @BeforeAll
+  static void listMethods(@TempDir Path directory) {
+    methods = ReleasedShardProtocolTest.methods(directory);
+  }
 
   @Test
   void built_in_types_have_their_released_encoding() throws IOException {
@@ -127,7 +137,7 @@ class ReleasedShardEncodingsTest {
   private static Object lineBatch(List<LogqlEntry> entries, List<LogLine> stored)
       throws ReflectiveOperationException {
     Class<?> type =
-        ReleasedShardProtocolTest.methods().stream()
+        methods.stream()
             .map(ShardMethod::signature)
             .map(ShardMethod.Signature::result)
             .filter(result -> result.getSimpleName().equals("LineBatch"))
@@ -139,7 +149,7 @@ class ReleasedShardEncodingsTest {
   }
 
   private static ShardCodecs codecsWith(Class<?> type) {
-    return ReleasedShardProtocolTest.methods().stream()
+    return methods.stream()
         .map(ShardMethod::signature)
         .map(ShardMethod.Signature::codecs)
         .filter(codecs -> codecs.sentAs(type).isPresent())

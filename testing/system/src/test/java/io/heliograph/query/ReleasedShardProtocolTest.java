@@ -3,6 +3,7 @@ package io.heliograph.query;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.query.analysis.Analyses;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.ShardRound;
@@ -19,13 +20,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** During a rolling upgrade, servers of a release and of these sources call each other. */
 class ReleasedShardProtocolTest {
 
   @Test
-  void every_released_method_sends_compatible_types() throws IOException {
-    WireSchema present = schema();
+  void every_released_method_sends_compatible_types(@TempDir Path directory) throws IOException {
+    WireSchema present = schema(methods(directory));
     for (Path file : Releases.files("shard-protocol.txt", present.text().getBytes(UTF_8))) {
       assertThat(WireCompatibility.problems(WireSchema.parse(Files.readString(file)), present))
           .as("changes that break a rolling upgrade from %s", Releases.of(file))
@@ -33,18 +35,22 @@ class ReleasedShardProtocolTest {
     }
   }
 
-  static List<ShardMethod> methods() {
-    return ShardQueries.methods();
+  /** The methods of a server with all features. */
+  static List<ShardMethod> methods(Path directory) {
+    try (QueryFixture server =
+        new QueryFixture(directory, QueryFixture.Setup.DEFAULT.with(Analyses::features))) {
+      return server.shardMethods();
+    }
   }
 
-  private static WireSchema schema() {
+  private static WireSchema schema(List<ShardMethod> methods) {
     WireSchemaBuilder schema = new WireSchemaBuilder();
     ShardCodecs plain = ShardCodecs.DEFAULT;
     String call = ShardProtocol.CALL.getFullMethodName();
     String roster = ShardProtocol.ROSTER.getFullMethodName();
     schema.method(call, "grpc", ShardRequest.class, ShardResponse.class, plain);
     schema.method(roster, "grpc", Roster.class, Roster.class, plain);
-    for (ShardMethod method : methods()) {
+    for (ShardMethod method : methods) {
       ShardMethod.Signature<?, ?> wire = method.signature();
       schema.method(wire.name(), kind(method), wire.request(), wire.result(), wire.codecs());
     }

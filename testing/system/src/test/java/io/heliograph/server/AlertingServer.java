@@ -11,6 +11,7 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
+import io.heliograph.query.errors.scan.ExceptionReads;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.document.Secrets;
@@ -83,6 +84,7 @@ final class AlertingServer implements AutoCloseable {
             new Alerting.Dependencies(
                 storage,
                 storage.stores().shards(),
+                new ExceptionReads(storage.stores().shards()),
                 agents,
                 documents,
                 isReady,

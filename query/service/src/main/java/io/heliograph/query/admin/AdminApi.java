@@ -1,5 +1,6 @@
 package io.heliograph.query.admin;
 
+import com.google.common.collect.Iterables;
 import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.ServerServiceDefinition;
@@ -24,7 +25,10 @@ import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.filter.FilterTranslator;
 import io.heliograph.query.filter.FilteredItem;
 import io.heliograph.query.plan.QueryPlans;
+import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.query.usage.QuotaUse;
+import io.heliograph.query.usage.ShardUsage;
 import io.heliograph.query.usage.UsageReports;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -65,6 +69,19 @@ public final class AdminApi implements BindableService {
     this.feed = feed;
     this.deletions = deletions;
     this.reports = reports;
+  }
+
+  /** The methods that shards run for this service. */
+  public static Iterable<ShardMethod> shardMethods() {
+    return Iterables.concat(
+        ShardStatuses.METHODS,
+        ShardProgress.METHODS,
+        SpanDeletions.SHARD_METHODS,
+        RecordDeletions.SHARD_METHODS,
+        PointDeletions.SHARD_METHODS,
+        QueryPlans.METHODS,
+        ShardUsage.METHODS,
+        QuotaUse.METHODS);
   }
 
   @Override

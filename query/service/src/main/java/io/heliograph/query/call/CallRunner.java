@@ -84,6 +84,10 @@ public final class CallRunner implements AutoCloseable {
     return new PartRunner(watermark, timeout, budgets, workers, slots, unqueuedParts);
   }
 
+  ReadWatermark watermark() {
+    return watermark;
+  }
+
   /** A call with a single response. */
   @FunctionalInterface
   public interface UnaryBody<T> {

@@ -16,8 +16,7 @@ import java.util.Optional;
  * @param watermark reports whether the store is lagging
  * @param store the store's name
  */
-public record LaggingStoreInterceptor(ReadWatermark watermark, String store)
-    implements ServerInterceptor {
+record LaggingStoreInterceptor(ReadWatermark watermark, String store) implements ServerInterceptor {
 
   @Override
   public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(

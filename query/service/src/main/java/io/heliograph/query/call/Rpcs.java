@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
@@ -163,6 +164,15 @@ public final class Rpcs {
       checkState(service.getMethod(name) != null, "method: %s (expected: one with a body)", name);
     }
     return service;
+  }
+
+  /**
+   * Builds a service that reads a store which does not flag its own results as incomplete.
+   * Responses get a warning while the store lags.
+   */
+  public ServerServiceDefinition buildReading(String store) {
+    return ServerInterceptors.intercept(
+        build(), new LaggingStoreInterceptor(calls.watermark(), store));
   }
 
   /** A service whose methods may have other marshallers than the generated ones. */

@@ -1,5 +1,6 @@
 package io.heliograph.query.correlate;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -14,10 +15,15 @@ import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.cause.RootCauses;
+import io.heliograph.query.cause.sample.LogSampler;
+import io.heliograph.query.cause.sample.SpanSampler;
 import io.heliograph.query.change.Changes;
+import io.heliograph.query.change.SeriesChanges;
 import io.heliograph.query.correlate.text.TextSearch;
 import io.heliograph.query.document.Notes;
 import io.heliograph.query.explain.Explanations;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.log.LogContexts;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
@@ -42,14 +48,25 @@ public final class CorrelationApi implements BindableService {
   private final RootCauses causes;
   private final CallRunner calls;
 
-  public CorrelationApi(Shards shards, Notes notes, CallRunner calls) {
-    this.shards = shards;
-    this.traces = new Traces(shards);
-    this.logs = new Logs(shards);
-    this.metrics = new Metrics(shards);
-    this.notes = notes;
+  private CorrelationApi(QueryContext context) {
+    this.shards = context.shards();
+    this.traces = context.traces();
+    this.logs = context.logs();
+    this.metrics = context.metrics();
+    this.notes = new Notes(context.documents());
     this.causes = new RootCauses(shards, notes);
-    this.calls = calls;
+    this.calls = context.calls();
+  }
+
+  public static QueryFeature feature() {
+    return new QueryFeature(
+        CorrelationApi::new,
+        () ->
+            Iterables.concat(
+                SeriesChanges.SHARD_METHODS,
+                SpanSampler.METHODS,
+                LogSampler.METHODS,
+                Explanations.SHARD_METHODS));
   }
 
   @Override
@@ -65,7 +82,8 @@ public final class CorrelationApi implements BindableService {
                 new SeriesCorrelation(traces, logs, metrics)::execute)
             .unary(CorrelationServiceGrpc.getGetChangesMethod(), this::changes)
             .unary(CorrelationServiceGrpc.getFindRootCauseMethod(), causes::find)
-            .unary(CorrelationServiceGrpc.getExplainMethod(), new Explanations(shards)::execute)
+            .unary(
+                CorrelationServiceGrpc.getExplainMethod(), new Explanations(shards, logs)::execute)
             .unary(
                 CorrelationServiceGrpc.getFindTextMethod(),
                 new TextSearch(traces, logs, metrics)::execute)

@@ -19,7 +19,8 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.Rpcs;
-import io.heliograph.query.shard.ShardMethod;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.trace.red.RedMessages;
 import io.heliograph.tracestore.catalogue.Dependency;
@@ -29,9 +30,6 @@ import java.util.List;
 /** Implements {@code DependencyService}. Thread-safe. */
 public final class DependencyApi implements BindableService {
 
-  /** The parts that run on shards. */
-  public static final List<ShardMethod> SHARD_METHODS = DependencyAnalysis.SHARD_METHODS;
-
   private static final int DEFAULT_DEPENDENCIES = 1_000;
   private static final int MAX_DEPENDENCIES = 10_000;
   private static final int DEFAULT_STATEMENTS = 100;
@@ -40,9 +38,13 @@ public final class DependencyApi implements BindableService {
   private final Shards shards;
   private final CallRunner calls;
 
-  public DependencyApi(Shards shards, CallRunner calls) {
-    this.shards = shards;
-    this.calls = calls;
+  private DependencyApi(QueryContext context) {
+    this.shards = context.shards();
+    this.calls = context.calls();
+  }
+
+  public static QueryFeature feature() {
+    return new QueryFeature(DependencyApi::new, () -> DependencyAnalysis.SHARD_METHODS);
   }
 
   @Override

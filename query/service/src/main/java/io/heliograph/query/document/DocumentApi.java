@@ -74,7 +74,7 @@ public final class DocumentApi implements BindableService {
         .awaited(DocumentServiceGrpc.getPutDocumentMethod(), this::put)
         .awaited(DocumentServiceGrpc.getDeleteDocumentMethod(), this::delete)
         .subscription(DocumentServiceGrpc.getWatchDocumentsMethod(), this::watch)
-        .build();
+        .buildReading(DocumentStore.NAME);
   }
 
   private GetDocumentResponse get(String tenant, GetDocumentRequest request) {

@@ -54,7 +54,7 @@ public final class NoteApi implements BindableService {
         .awaited(NoteServiceGrpc.getUpdateNoteMethod(), this::update)
         .awaited(NoteServiceGrpc.getDeleteNoteMethod(), this::delete)
         .light(NoteServiceGrpc.getListNotesMethod(), notes::list)
-        .build();
+        .buildReading(DocumentStore.NAME);
   }
 
   private CreateNoteResponse create(String tenant, CreateNoteRequest request)

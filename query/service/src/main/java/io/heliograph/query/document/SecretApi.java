@@ -51,7 +51,7 @@ public final class SecretApi implements BindableService {
         .awaited(SecretServiceGrpc.getPutSecretMethod(), this::put)
         .awaited(SecretServiceGrpc.getDeleteSecretMethod(), this::delete)
         .light(SecretServiceGrpc.getListSecretsMethod(), (tenant, request) -> list(tenant))
-        .build();
+        .buildReading(DocumentStore.NAME);
   }
 
   private PutSecretResponse put(String tenant, PutSecretRequest request)

@@ -3,7 +3,6 @@ package io.heliograph.query.errors;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.heliograph.api.v1.Deploy;
 import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.ErrorNotifications;
 import io.heliograph.api.v1.ErrorServiceGrpc;
@@ -22,13 +21,13 @@ import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.document.DocumentRequests;
 import io.heliograph.query.errors.scan.ExceptionReads;
 import io.heliograph.query.errors.scan.FoundExceptions;
-import io.heliograph.query.shard.Shards;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Implements {@code ErrorService}. Thread-safe. */
 public final class ErrorApi implements BindableService {
@@ -46,23 +45,17 @@ public final class ErrorApi implements BindableService {
   private final Budgets updates;
   private final InstantSource clock;
 
-  /**
-   * @param deploys returns a tenant's deploys in any order
-   * @param updates creates the budgets for the reads of updates, which take no query slot
-   */
-  public ErrorApi(
-      Shards shards,
-      ErrorDocuments documents,
-      Function<String, List<Deploy>> deploys,
-      CallRunner calls,
-      Budgets updates,
-      InstantSource clock) {
-    this.reads = new ExceptionReads(shards);
-    this.documents = documents;
-    this.queries = new ErrorQueries(reads, documents, deploys, clock);
-    this.calls = calls;
-    this.updates = updates;
-    this.clock = clock;
+  private ErrorApi(QueryContext context, ExceptionReads reads) {
+    this.reads = reads;
+    this.documents = new ErrorDocuments(context.documents(), context.documentChanges());
+    this.clock = context.clock();
+    this.queries = new ErrorQueries(reads, documents, context.detection()::deploys, clock);
+    this.calls = context.calls();
+    this.updates = context.backgroundBudgets();
+  }
+
+  public static QueryFeature feature(ExceptionReads reads) {
+    return new QueryFeature(context -> new ErrorApi(context, reads), reads::shardMethods);
   }
 
   @Override

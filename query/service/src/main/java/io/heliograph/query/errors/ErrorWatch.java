@@ -9,7 +9,6 @@ import io.heliograph.query.errors.scan.ExceptionReads;
 import io.heliograph.query.errors.scan.FoundExceptions;
 import io.heliograph.query.errors.scan.Sighting;
 import io.heliograph.query.errors.scan.SourceFilter;
-import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.HashMap;
@@ -46,8 +45,8 @@ public final class ErrorWatch {
   /** By tenant: the recent groups that are known not to be new, which saves reading the history. */
   private final Map<String, Set<String>> oldGroups = new HashMap<>();
 
-  public ErrorWatch(Shards shards, ErrorDocuments documents) {
-    this.reads = new ExceptionReads(shards);
+  public ErrorWatch(ExceptionReads reads, ErrorDocuments documents) {
+    this.reads = reads;
     this.documents = documents;
   }
 

@@ -24,9 +24,11 @@ public final class Explanations {
       List.of(ShardSample.SPANS, ShardSample.RECORDS, ShardSample.RECOUNT);
 
   private final Shards shards;
+  private final Logs logs;
 
-  public Explanations(Shards shards) {
+  public Explanations(Shards shards, Logs logs) {
     this.shards = shards;
+    this.logs = logs;
   }
 
   /** Compares the two sets that a request names. */
@@ -58,7 +60,7 @@ public final class Explanations {
           shards.open(
               call,
               ShardSample.RECORDS,
-              RequestedSets.of(request.getLogRecords(), new Logs(shards).seenKeys(call)));
+              RequestedSets.of(request.getLogRecords(), logs.seenKeys(call)));
       case ITEMS_NOT_SET ->
           throw ApiErrors.invalid("items", "missing (expected: spans or log_records)");
     };

@@ -10,15 +10,13 @@ import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.query.alert.AlertQueries;
-import io.heliograph.query.cache.CachedTraceql;
-import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.Rpcs;
-import io.heliograph.query.records.Logs;
-import io.heliograph.query.shard.Shards;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -46,11 +44,15 @@ public final class HostApi implements BindableService {
   private final CallRunner calls;
   private final InstantSource clock;
 
-  public HostApi(Shards shards, CallRunner calls, ResultCache cache, InstantSource clock) {
-    this.queries = new AlertQueries(shards, clock);
-    this.placements = new Placements(new CachedTraceql(cache, shards), new Logs(shards));
-    this.calls = calls;
-    this.clock = clock;
+  private HostApi(QueryContext context) {
+    this.queries = new AlertQueries(context.shards(), context.clock());
+    this.placements = new Placements(context.traceql(), context.logs());
+    this.calls = context.calls();
+    this.clock = context.clock();
+  }
+
+  public static QueryFeature feature() {
+    return new QueryFeature(HostApi::new);
   }
 
   @Override

@@ -27,14 +27,14 @@ import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.query.cache.CachedLogHistogram;
 import io.heliograph.query.cache.CachedLogql;
-import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
-import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.filter.AttributeKeyMessages;
 import io.heliograph.query.filter.LogFilters;
 import io.heliograph.query.logql.LogqlQueries;
@@ -43,7 +43,6 @@ import io.heliograph.query.records.Logs;
 import io.heliograph.query.records.PatternSearch;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -71,15 +70,17 @@ public final class LogApi implements BindableService {
   private final CachedLogql cachedLogql;
   private final CachedLogHistogram histograms;
 
-  public LogApi(
-      Logs logs, CallRunner calls, Budgets budgets, InstantSource clock, ResultCache cache) {
-    this.logs = logs;
-    this.calls = calls;
+  private LogApi(QueryContext context) {
+    this.logs = context.logs();
+    this.calls = context.calls();
+    this.logql = new LogqlQueries(logs, context.clock());
+    this.cachedLogql = new CachedLogql(context.cache(), logql);
+    this.histograms = new CachedLogHistogram(context.cache(), logs);
+    this.tails = new Tails(logs, logql, context.backgroundBudgets());
+  }
 
-    this.logql = new LogqlQueries(logs, clock);
-    this.cachedLogql = new CachedLogql(cache, logql);
-    this.histograms = new CachedLogHistogram(cache, logs);
-    this.tails = new Tails(logs, logql, budgets);
+  public static QueryFeature feature() {
+    return new QueryFeature(LogApi::new, () -> Logs.SHARD_METHODS);
   }
 
   @Override

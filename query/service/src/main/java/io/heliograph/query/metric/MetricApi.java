@@ -1,5 +1,6 @@
 package io.heliograph.query.metric;
 
+import com.google.common.collect.Iterables;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.heliograph.api.v1.Condition;
@@ -22,13 +23,14 @@ import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.SeriesReadResult;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.query.cache.CachedPromql;
-import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.filter.AttributeKeyMessages;
 import io.heliograph.query.filter.FilterTranslator;
 import io.heliograph.query.filter.FilteredItem;
@@ -43,7 +45,6 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -62,15 +63,18 @@ public final class MetricApi implements BindableService {
   private final SeriesLists lists;
   private final ExemplarQueries exemplars;
 
-  /**
-   * @param clock provides the default time of queries
-   */
-  public MetricApi(Metrics metrics, CallRunner calls, InstantSource clock, ResultCache cache) {
-    this.metrics = metrics;
-    this.calls = calls;
-    this.promql = new CachedPromql(cache, metrics, new PromqlQueries(metrics, clock));
+  private MetricApi(QueryContext context) {
+    this.metrics = context.metrics();
+    this.calls = context.calls();
+    this.promql = context.promql();
     this.lists = new SeriesLists(metrics);
     this.exemplars = new ExemplarQueries(metrics);
+  }
+
+  public static QueryFeature feature() {
+    return new QueryFeature(
+        MetricApi::new,
+        () -> Iterables.concat(Metrics.SHARD_METHODS, PromqlQueries.shardMethods()));
   }
 
   @Override

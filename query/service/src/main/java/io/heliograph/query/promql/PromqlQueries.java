@@ -13,8 +13,10 @@ import io.heliograph.promql.syntax.ExprType;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
+import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.InstantSource;
+import java.util.List;
 
 /** Evaluates PromQL queries on all shards. Thread-safe. */
 public final class PromqlQueries {
@@ -31,6 +33,22 @@ public final class PromqlQueries {
   public PromqlQueries(Metrics metrics, InstantSource clock) {
     this.metrics = metrics;
     this.clock = clock;
+  }
+
+  /** The methods that shards run for this package. */
+  public static List<ShardMethod> shardMethods() {
+    return List.of(
+        ShardedSeries.EVALUATE,
+        SelectorLoan.LEND,
+        SampleReads.READ,
+        SeriesLists.SERIES,
+        SeriesLists.NAMES,
+        SeriesLists.VALUES,
+        ExemplarNaming.FILTER,
+        ExemplarNaming.NAME,
+        NamingReads.SENDERS,
+        NamingReads.LABELS,
+        CountedSeries.COUNT);
   }
 
   public QueryResponse query(Call call, QueryRequest request) {

@@ -2,7 +2,7 @@ package io.heliograph.query.shard;
 
 import io.heliograph.query.shard.codec.ShardCodecs;
 
-/** Work that runs on a shard. Other servers can call it once it is in a registry. Immutable. */
+/** Work that runs on a shard. Other servers can call it once a feature lists it. Immutable. */
 public sealed interface ShardMethod permits ShardCall, ShardSession, ShardRound, ShardStream {
 
   Signature<?, ?> signature();

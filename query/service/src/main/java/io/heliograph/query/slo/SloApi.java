@@ -15,7 +15,9 @@ import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloServiceGrpc;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.admin.ServerStatus;
+import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.cache.CachedPromql;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -24,6 +26,8 @@ import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.document.DocumentRequests;
 import io.heliograph.query.document.MessageDocuments;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.slo.openslo.OpenSloImport;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -41,23 +45,22 @@ public final class SloApi implements BindableService {
   private final Function<String, ZoneId> tenantZones;
   private final InstantSource clock;
 
-  /**
-   * @param status provides the retention periods
-   * @param tenantZones provides the default time zone of a tenant's calendar windows
-   */
-  public SloApi(
-      MessageDocuments<Slo> documents,
-      CachedPromql promql,
-      CallRunner calls,
-      ServerStatus status,
-      Function<String, ZoneId> tenantZones,
-      InstantSource clock) {
-    this.documents = documents;
-    this.promql = promql;
-    this.calls = calls;
-    this.status = status;
-    this.tenantZones = tenantZones;
-    this.clock = clock;
+  private SloApi(QueryContext context) {
+    this.documents =
+        new MessageDocuments<>(
+            AlertDocuments.SLO,
+            Slo.getDefaultInstance(),
+            context.documents(),
+            context.documentChanges());
+    this.promql = context.promql();
+    this.calls = context.calls();
+    this.status = context.status();
+    this.tenantZones = context.detection()::timeZone;
+    this.clock = context.clock();
+  }
+
+  public static QueryFeature feature() {
+    return new QueryFeature(SloApi::new);
   }
 
   @Override
@@ -67,7 +70,7 @@ public final class SloApi implements BindableService {
         .unary(SloServiceGrpc.getGetSloMethod(), this::get)
         .unary(SloServiceGrpc.getPreviewSloMethod(), this::preview)
         .awaited(SloServiceGrpc.getImportSlosMethod(), this::importFiles)
-        .build();
+        .buildReading(DocumentStore.NAME);
   }
 
   private ListSlosResponse list(Call call, ListSlosRequest request) {

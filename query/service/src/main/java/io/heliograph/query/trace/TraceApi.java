@@ -1,5 +1,6 @@
 package io.heliograph.query.trace;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.BindableService;
@@ -17,21 +18,25 @@ import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.query.cache.CachedTraceql;
-import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.filter.FilterTranslator;
 import io.heliograph.query.filter.FilteredItem;
-import io.heliograph.query.shard.Shards;
+import io.heliograph.query.spancopy.LendingCalls;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.query.trace.analysis.TraceAnalysis;
 import io.heliograph.query.trace.analysis.TraceComparison;
 import io.heliograph.query.trace.red.RedApi;
+import io.heliograph.query.traceql.SpanWindows;
 import io.heliograph.query.traceql.SpansetSearch;
+import io.heliograph.query.traceql.TraceExtents;
+import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.tracestore.read.TraceRead;
 import io.heliograph.tracestore.search.NumberRange;
@@ -60,11 +65,23 @@ public final class TraceApi implements BindableService {
   private final TraceAnalysis analysis;
   private final CachedTraceql metrics;
 
-  public TraceApi(Shards shards, CallRunner calls, ResultCache cache) {
-    this.traces = new Traces(shards);
-    this.calls = calls;
-    this.metrics = new CachedTraceql(cache, shards);
+  private TraceApi(QueryContext context) {
+    this.traces = context.traces();
+    this.calls = context.calls();
+    this.metrics = context.traceql();
     this.analysis = new TraceAnalysis(traces);
+  }
+
+  public static QueryFeature feature() {
+    return new QueryFeature(
+        TraceApi::new,
+        () ->
+            Iterables.concat(
+                Traces.SHARD_METHODS,
+                LendingCalls.SHARD_METHODS,
+                TraceMetrics.SHARD_METHODS,
+                TraceExtents.SHARD_METHODS,
+                SpanWindows.SHARD_METHODS));
   }
 
   @Override

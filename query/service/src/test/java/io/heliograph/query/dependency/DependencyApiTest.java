@@ -34,6 +34,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.heliograph.query.dependency.CallSpans.Draft;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,8 +61,8 @@ class DependencyApiTest {
 
   @BeforeEach
   void open(@TempDir Path directory) throws IOException {
-    single = new QueryFixture(Files.createDirectory(directory.resolve("single")));
-    cluster = new ShardedFixture(directory.resolve("cluster"), 3);
+    single = AnalysisFixture.server(Files.createDirectory(directory.resolve("single")));
+    cluster = AnalysisFixture.cluster(directory.resolve("cluster"), 3);
   }
 
   @AfterEach

@@ -19,6 +19,7 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.UpdateErrorGroupRequest;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.heliograph.testkit.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,7 @@ class ErrorApiTest {
 
   @BeforeEach
   void open() {
-    server = new QueryFixture(directory);
+    server = AnalysisFixture.server(directory);
     errors = server.stub(ErrorServiceBlockingStub.class);
   }
 
@@ -257,7 +258,7 @@ class ErrorApiTest {
   @Test
   void shards_giveTheResultsOfOneServer_alsoWhenAFrequentGroupIsSampled() {
     SplittableRandom random = Seeds.random("error groups on shards");
-    try (ShardedFixture cluster = new ShardedFixture(directory.resolve("cluster"), 3)) {
+    try (ShardedFixture cluster = AnalysisFixture.cluster(directory.resolve("cluster"), 3)) {
       for (long trace = 1; trace <= 150; trace++) {
         SentException one =
             SentException.of("shop.E" + random.nextInt(4), "order " + trace, "charge", "place")

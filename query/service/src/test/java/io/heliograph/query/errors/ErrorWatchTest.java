@@ -9,8 +9,10 @@ import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.ErrorNotifications;
 import io.heliograph.api.v1.ErrorStatus;
 import io.heliograph.query.QueryFixture;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.errors.fingerprint.Fingerprinter;
+import io.heliograph.query.errors.scan.ExceptionReads;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
@@ -39,9 +41,9 @@ class ErrorWatchTest {
 
   @BeforeEach
   void open(@TempDir Path directory) {
-    server = new QueryFixture(directory);
+    server = AnalysisFixture.server(directory);
     documents = new ErrorDocuments(server.documents(), server::change);
-    watch = new ErrorWatch(server.shards(), documents);
+    watch = new ErrorWatch(new ExceptionReads(server.shards()), documents);
   }
 
   @AfterEach

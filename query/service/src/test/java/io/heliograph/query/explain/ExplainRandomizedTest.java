@@ -14,6 +14,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.heliograph.testkit.Seeds;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ class ExplainRandomizedTest {
   }
 
   private void check(Signal signal, int shards) {
-    try (ShardedFixture fixture = new ShardedFixture(directory, shards)) {
+    try (ShardedFixture fixture = AnalysisFixture.cluster(directory, shards)) {
       CorrelationServiceBlockingStub api =
           fixture.front().stub(CorrelationServiceBlockingStub.class);
       for (int request = 0; request < REQUESTS.length; request++) {

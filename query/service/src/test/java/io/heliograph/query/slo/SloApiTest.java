@@ -26,6 +26,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.alert.AlertDocuments;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.heliograph.query.call.CallShards.Horizon;
 import io.heliograph.query.slo.objective.Objective;
 import io.opentelemetry.proto.metrics.v1.Metric;
@@ -60,7 +61,7 @@ class SloApiTest {
 
   @BeforeAll
   static void send(@TempDir Path directory) {
-    fixture = new QueryFixture(directory);
+    fixture = AnalysisFixture.server(directory);
     fixture.clock.advance(Duration.ofMinutes(100));
     Metric.Builder gauge = Metric.newBuilder().setName("lag");
     for (int i = 1; i <= 100; i++) {

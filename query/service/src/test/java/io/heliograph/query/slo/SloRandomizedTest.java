@@ -32,6 +32,7 @@ import io.heliograph.promql.syntax.Durations;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.query.analysis.AnalysisFixture;
 import io.heliograph.query.slo.ReferenceBudget.Event;
 import io.heliograph.query.slo.objective.BurnRules;
 import io.heliograph.query.slo.objective.Objective;
@@ -91,7 +92,7 @@ class SloRandomizedTest {
   @Test
   void sampled_requests_with_gaps_on_three_shards_agree_with_the_reference() {
     long end = START + Rounds.of(11, 29) * DAY;
-    try (ShardedFixture shards = new ShardedFixture(directory, 3)) {
+    try (ShardedFixture shards = AnalysisFixture.cluster(directory, 3)) {
       sendRequests(shards, end);
       QueryFixture server = shards.front();
       Slo availability = slo().setRequests(SloRequests.getDefaultInstance()).build();
@@ -138,7 +139,7 @@ class SloRandomizedTest {
   @Test
   void counters_with_resets_and_gaps_agree_with_the_reference() {
     long end = START + 2 * DAY;
-    try (QueryFixture server = new QueryFixture(directory)) {
+    try (QueryFixture server = AnalysisFixture.server(directory)) {
       server.clock.advance(Duration.ofMillis(end - START));
       List<Event> events = new ArrayList<>();
       sendCounters(server, "with-start-times", true, end, events);

@@ -9,6 +9,7 @@ import io.grpc.Status;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.query.analysis.Analyses;
 import io.heliograph.server.differential.CaseFile.Block;
 import io.heliograph.server.differential.ResponseTrees.Failure;
 import io.heliograph.server.differential.SimulatedLogs.Export;
@@ -46,6 +47,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ShardSimulationTest {
 
+  private static final QueryFixture.Setup SETUP =
+      QueryFixture.Setup.DEFAULT.with(Analyses::features);
+
   private enum Outcome {
     EQUAL,
     MARKED,
@@ -67,8 +71,9 @@ class ShardSimulationTest {
     SplittableRandom seeds = Seeds.random("shard simulation");
     for (int i = 0; i < Integer.getInteger("heliograph.test.histories", Rounds.of(1, 100)); i++) {
       Path own = directory.resolve("history-" + i);
-      try (QueryFixture single = new QueryFixture(Files.createDirectories(own.resolve("single")));
-          ShardedFixture cluster = new ShardedFixture(own, SHARDS, 2);
+      try (QueryFixture single =
+              new QueryFixture(Files.createDirectories(own.resolve("single")), SETUP);
+          ShardedFixture cluster = new ShardedFixture(own, SHARDS, 2, SETUP);
           Endpoint reference = Endpoint.withoutRecordIds("one server", single.port());
           Endpoint front = Endpoint.withoutRecordIds("history " + i, cluster.front().port())) {
         new History(seeds.split(), single, cluster, reference, front).run();

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the exceptions of all shards. Thread-safe. */
+/**
+ * Reads the exceptions of all shards. A server needs only one, which caches the pages of its shard.
+ * Thread-safe.
+ */
 public final class ExceptionReads {
 
   /** The recordings of one exception are assumed to be at most this far apart. */
@@ -22,7 +25,10 @@ public final class ExceptionReads {
   private static final List<ExceptionStore<?>> STORES =
       List.of(SpanExceptions.INSTANCE, LogExceptions.INSTANCE);
 
-  private static final ShardCall<ExceptionScan.Request, FoundExceptions> SCAN =
+  private final Shards shards;
+  private final PageExceptionCache cache = new PageExceptionCache();
+
+  private final ShardCall<ExceptionScan.Request, FoundExceptions> scanCall =
       ShardCall.of(
           "errors.scan",
           ExceptionScan.Request.class,
@@ -32,7 +38,7 @@ public final class ExceptionReads {
                   STORES.stream().map(store -> scan(store, shard, call, request)).toList(),
                   call.budget()));
 
-  private static final ShardCall<StackTraceSearch.Request, Bytes> STACK_TRACE =
+  private final ShardCall<StackTraceSearch.Request, Bytes> stackTraceCall =
       ShardCall.of(
           "errors.stack-trace",
           StackTraceSearch.Request.class,
@@ -40,12 +46,12 @@ public final class ExceptionReads {
           (shard, call, request) ->
               longest(STORES.stream().map(store -> search(store, shard, call, request))));
 
-  public static final List<ShardMethod> SHARD_METHODS = List.of(SCAN, STACK_TRACE);
-
-  private final Shards shards;
-
   public ExceptionReads(Shards shards) {
     this.shards = shards;
+  }
+
+  public List<ShardMethod> shardMethods() {
+    return List.of(scanCall, stackTraceCall);
   }
 
   /** Finds the sightings of all sources in a range, and samples the recordings of some. */
@@ -63,18 +69,18 @@ public final class ExceptionReads {
     long last = sighting.lastUnixNanos();
     TimeRange range = TimeRange.closed(LongMath.saturatedSubtract(last, PROPAGATION_NANOS), last);
     StackTraceSearch.Request request = new StackTraceSearch.Request(sighting.source(), range);
-    return longest(shards.all(call, STACK_TRACE, request).values().stream()).utf8();
+    return longest(shards.all(call, stackTraceCall, request).values().stream()).utf8();
   }
 
   private FoundExceptions scan(Call call, ExceptionScan.Request request) {
     return shards
-        .all(call, SCAN, request)
+        .all(call, scanCall, request)
         .merge(parts -> ExceptionCollector.merge(parts, call.budget()));
   }
 
-  private static <T> FoundExceptions scan(
+  private <T> FoundExceptions scan(
       ExceptionStore<T> store, LocalShard shard, Call call, ExceptionScan.Request request) {
-    PageExceptionCache cache = cache(shard);
+
     ExceptionStore.Scanned<ExceptionScan<T>> scanned =
         store.scan(
             shard,
@@ -84,9 +90,9 @@ public final class ExceptionReads {
     return scanned.result().finish(scanned.warnings());
   }
 
-  private static <T> Bytes search(
+  private <T> Bytes search(
       ExceptionStore<T> store, LocalShard shard, Call call, StackTraceSearch.Request request) {
-    PageExceptionCache cache = cache(shard);
+
     ExceptionStore.Scanned<StackTraceSearch<T>> scanned =
         store.scan(
             shard, call, request.range(), () -> new StackTraceSearch<>(store, cache, request));
@@ -96,9 +102,5 @@ public final class ExceptionReads {
 
   private static Bytes longest(Stream<Bytes> texts) {
     return texts.max(StackTraceSearch.BY_LENGTH).orElse(Bytes.EMPTY);
-  }
-
-  private static PageExceptionCache cache(LocalShard shard) {
-    return shard.shared(PageExceptionCache.class, _ -> new PageExceptionCache());
   }
 }
