@@ -38,6 +38,7 @@
     <module>alerting/detection</module>
     <module>server/access</module>
     <module>query/service</module>
+    <module>query/analysis</module>
     <module>query/gateway</module>
     <module>alerting/runtime</module>
     <module>clients/query-client</module>

@@ -2,8 +2,8 @@ package io.heliograph.gateway;
 
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.healthcheck.HealthCheckService;
+import io.heliograph.analysis.Analyses;
 import io.heliograph.query.QueryFixture;
-import io.heliograph.query.analysis.Analyses;
 import io.heliograph.query.shard.transport.ShardDirectory;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,7 +3,7 @@ package io.heliograph.query;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.query.analysis.Analyses;
+import io.heliograph.analysis.Analyses;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.ShardRound;

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.alertingruntime.rules.ReceiptDocuments;
+import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
-import io.heliograph.query.errors.scan.ExceptionReads;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.document.Secrets;

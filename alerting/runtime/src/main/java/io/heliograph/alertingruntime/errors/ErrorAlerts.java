@@ -3,11 +3,11 @@ package io.heliograph.alertingruntime.errors;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.heliograph.alerting.notification.ErrorNotice;
+import io.heliograph.analysis.errors.ErrorDocuments;
+import io.heliograph.analysis.errors.ErrorWatch;
+import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.api.v1.ErrorAlert;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.errors.ErrorDocuments;
-import io.heliograph.query.errors.ErrorWatch;
-import io.heliograph.query.errors.scan.ExceptionReads;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;

@@ -1,10 +1,10 @@
 package io.heliograph.alertingruntime.incident;
 
+import io.heliograph.analysis.cause.RootCauses;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.cause.RootCauses;
 import io.heliograph.query.document.Notes;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;

@@ -1,0 +1,32 @@
+package io.heliograph.analysis;
+
+import io.heliograph.analysis.correlate.CorrelationApi;
+import io.heliograph.analysis.dependency.DependencyApi;
+import io.heliograph.analysis.errors.ErrorApi;
+import io.heliograph.analysis.errors.scan.ExceptionReads;
+import io.heliograph.analysis.host.HostApi;
+import io.heliograph.analysis.slo.SloApi;
+import io.heliograph.query.feature.QueryFeature;
+import io.heliograph.query.shard.Shards;
+import java.util.List;
+
+/** The features of this module. */
+public final class Analyses {
+
+  private Analyses() {}
+
+  /** Returns the features of a server that reads exceptions only for the API. */
+  public static List<QueryFeature> features(Shards shards) {
+    return features(new ExceptionReads(shards));
+  }
+
+  /** Returns the features of a server whose error alerts share {@code exceptions}. */
+  public static List<QueryFeature> features(ExceptionReads exceptions) {
+    return List.of(
+        CorrelationApi.feature(),
+        DependencyApi.feature(),
+        ErrorApi.feature(exceptions),
+        HostApi.feature(),
+        SloApi.feature());
+  }
+}

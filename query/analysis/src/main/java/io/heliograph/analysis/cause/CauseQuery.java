@@ -1,0 +1,72 @@
+package io.heliograph.analysis.cause;
+
+import io.heliograph.analysis.change.ChangeScope;
+import io.heliograph.api.v1.GetChangesRequest;
+import io.heliograph.api.v1.GetChangesResponse;
+import io.heliograph.api.v1.OperationChange;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The parameters of an analysis: a GetChanges request, and its response so far.
+ *
+ * @param changes has the ranges and the changed operations
+ */
+record CauseQuery(GetChangesRequest request, GetChangesResponse changes) {
+
+  /** An onset time is known to about this precision. */
+  private static final long RANGE_NANOS_MIN = Duration.ofMinutes(1).toNanos();
+
+  /** The requested range, without a healthy start that would dilute the evidence. */
+  TimeRange range() {
+    TimeRange requested = range(changes.getRange());
+    long onset =
+        changes.getOperationsList().stream()
+            .mapToLong(OperationChange::getWorseSinceUnixNano)
+            .filter(time -> time != 0)
+            .min()
+            .orElse(0);
+    long start = Math.min(onset, requested.endUnixNanos() - RANGE_NANOS_MIN);
+    return new TimeRange(Math.max(requested.startUnixNanos(), start), requested.endUnixNanos());
+  }
+
+  TimeRange baseline() {
+    return range(changes.getBaseline());
+  }
+
+  private static TimeRange range(io.heliograph.api.v1.TimeRange message) {
+    return new TimeRange(message.getStartUnixNano(), message.getEndUnixNano());
+  }
+
+  /** Whether the request selects only some of its environment's traces. */
+  boolean isScoped() {
+    return !request.getService().isEmpty()
+        || !request.getOperation().isEmpty()
+        || request.getResourceCount() > 0;
+  }
+
+  /** Selects the spans whose traces are analysed. */
+  Filter spans() {
+    return isScoped() ? ChangeScope.of(request).ofSpans() : environment();
+  }
+
+  Filter environment() {
+    return ChangeScope.of(
+            GetChangesRequest.newBuilder().setEnvironment(request.getEnvironment()).build())
+        .ofResources();
+  }
+
+  /** The same query for the traces of another service or operation. */
+  CauseQuery focusedOn(String service, String operation) {
+    return new CauseQuery(
+        request.toBuilder().setService(service).setOperation(operation).clearResource().build(),
+        changes);
+  }
+
+  /** The operation that changed most, according to all spans. */
+  Optional<OperationChange> mostChanged() {
+    return changes.getOperationsList().stream().findFirst();
+  }
+}

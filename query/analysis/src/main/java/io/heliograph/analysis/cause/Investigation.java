@@ -1,0 +1,207 @@
+package io.heliograph.analysis.cause;
+
+import io.heliograph.analysis.cause.evidence.Affected;
+import io.heliograph.analysis.cause.evidence.Clue;
+import io.heliograph.analysis.cause.evidence.Clues;
+import io.heliograph.analysis.cause.evidence.Concentration;
+import io.heliograph.analysis.cause.evidence.Ranking.Ranked;
+import io.heliograph.analysis.cause.evidence.ResourceClues;
+import io.heliograph.analysis.cause.sample.Attribute;
+import io.heliograph.analysis.cause.sample.Instance;
+import io.heliograph.analysis.cause.sample.LogSample;
+import io.heliograph.analysis.cause.sample.RangeSample;
+import io.heliograph.analysis.cause.sample.SampledSpan;
+import io.heliograph.analysis.cause.sample.SpanKey;
+import io.heliograph.analysis.cause.sample.SpanSample;
+import io.heliograph.analysis.change.ComparedRanges;
+import io.heliograph.api.v1.Evidence;
+import io.heliograph.api.v1.ListNotesRequest;
+import io.heliograph.api.v1.OperationChange;
+import io.heliograph.api.v1.SeriesChange;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.ParallelParts;
+import io.heliograph.query.call.ParallelParts.Found;
+import io.heliograph.query.call.ParallelParts.Part;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Gathers the clues for one query. Confined to the call's thread. */
+final class Investigation {
+
+  /** The name of the analysis in warnings. */
+  private static final String PART = "root cause";
+
+  /** A default baseline with fewer traces is extended into the past. */
+  private static final int BASELINE_TRACES_MIN = 20;
+
+  private static final long LOOKBACK_NANOS = Duration.ofHours(1).toNanos();
+
+  /** A note may precede the effect of the change that it describes. */
+  private static final long NOTE_LEAD_NANOS = Duration.ofMinutes(15).toNanos();
+
+  /** A changed operation with fewer spans in the sample gets a sample of its own. */
+  private static final int OPERATION_SPANS_MIN = 100;
+
+  /** The samples of the range and of the baseline. */
+  record Samples(SpanSample now, SpanSample before) {
+
+    TimeRange baseline() {
+      return before.slices().range();
+    }
+
+    Clues with(LogSample logs, LogSample earlierLogs) {
+      return new Clues(new RangeSample(now, logs), new RangeSample(before, earlierLogs));
+    }
+  }
+
+  /** The clues, and the samples that most of them come from. */
+  record Findings(Samples samples, List<Clue> clues) {}
+
+  private final RootCauses.Sources sources;
+  private final Call call;
+  private final ParallelParts parts;
+  private final CauseQuery query;
+
+  Investigation(RootCauses.Sources sources, Call call, ParallelParts parts, CauseQuery query) {
+    this.sources = sources;
+    this.call = call;
+    this.parts = parts;
+    this.query = query;
+  }
+
+  Findings run() {
+    Samples samples = withCallers(withBaseline(sample(query, query.baseline())));
+    Part<LogSample> earlierLogs = logs(samples.baseline());
+    LogSample logs = logs(query.range()).value();
+    Clues main = samples.with(logs, earlierLogs.value());
+    Part<List<SeriesChange>> series = series(samples.baseline(), main.instances());
+    List<Clue> clues = new ArrayList<>(main.ofSamples());
+    rareChange(samples)
+        .map(rare -> sample(query.focusedOn(rare.getService(), rare.getName()), samples.baseline()))
+        .ifPresent(focused -> clues.addAll(focused.with(logs, earlierLogs.value()).ofSamples()));
+    clues.addAll(main.ofSeries(series.value()));
+    clues.addAll(notes());
+    if (query.isScoped()) {
+      Set<String> services = new HashSet<>(Set.of(query.request().getService()));
+      main.instances().forEach(instance -> services.add(instance.service()));
+      clues.removeIf(clue -> !services.contains(clue.evidence().getService()));
+    }
+    return new Findings(samples, clues);
+  }
+
+  /** Reads the attributes of a suspect's spans, if only some of them show its change. */
+  Optional<Evidence> concentration(Ranked suspect) {
+    return suspect
+        .ofSpans()
+        .filter(clue -> !suspect.isWeak() && !clue.affected().others().isEmpty())
+        .flatMap(clue -> Concentration.of(clue, attributes(clue.affected()).value()));
+  }
+
+  private Part<Map<SpanKey, Set<Attribute>>> attributes(Affected affected) {
+    Set<SpanKey> spans = new HashSet<>(affected.spans());
+    spans.addAll(affected.others());
+    return begin(Map.of(), () -> sources.spans().attributes(call, query.range(), spans));
+  }
+
+  private Samples sample(CauseQuery selection, TimeRange baseline) {
+    Part<SpanSample> before = spans(selection.spans(), baseline);
+    return new Samples(spans(selection.spans(), query.range()).value(), before.value());
+  }
+
+  /** Extends a default baseline that lies in a traffic gap. */
+  private Samples withBaseline(Samples samples) {
+    int minTraces = Math.min(BASELINE_TRACES_MIN, samples.now.traces().size() / 2);
+    if (query.request().hasBaseline() || samples.before.traces().size() >= minTraces) {
+      return samples;
+    }
+    TimeRange baseline = query.baseline();
+    TimeRange longer =
+        new TimeRange(
+            Math.max(0, baseline.startUnixNanos() - LOOKBACK_NANOS), baseline.endUnixNanos());
+    return new Samples(samples.now, spans(query.spans(), longer).value());
+  }
+
+  /** If the requested service's traces have all but stopped, only their origin can show why. */
+  private Samples withCallers(Samples samples) {
+    if (!query.isScoped()
+        || samples.now.tracesPerSecond() > samples.before.tracesPerSecond() / 10) {
+      return samples;
+    }
+    Map<String, Long> origins =
+        samples.before.traces().stream()
+            .collect(
+                Collectors.groupingBy(
+                    trace -> trace.spans().getFirst().type().service(),
+                    TreeMap::new,
+                    Collectors.counting()));
+    return origins.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(origin -> sample(query.focusedOn(origin.getKey(), ""), samples.baseline()))
+        .orElse(samples);
+  }
+
+  /** The most changed operation, if the sample has too few of its spans. */
+  private Optional<OperationChange> rareChange(Samples samples) {
+    return query
+        .mostChanged()
+        .filter(change ->
+            !samples.now.isComplete() && spanCount(samples.now, change) < OPERATION_SPANS_MIN);
+  }
+
+  private static long spanCount(SpanSample sample, OperationChange operation) {
+    return sample.traces().stream()
+        .flatMap(trace -> trace.spans().stream())
+        .map(SampledSpan::type)
+        .filter(type ->
+            type.name().equals(operation.getName())
+                && type.service().equals(operation.getService()))
+        .count();
+  }
+
+  private Part<SpanSample> spans(Filter filter, TimeRange range) {
+    return begin(SpanSample.empty(range), () -> sources.spans().sample(call, range, filter));
+  }
+
+  private Part<LogSample> logs(TimeRange range) {
+    LogSample none = LogSample.empty(range);
+    return begin(
+        none,
+        () ->
+            query.request().getWithoutLogs()
+                ? none
+                : sources.logs().sample(call, range, query.environment()));
+  }
+
+  private Part<List<SeriesChange>> series(TimeRange baseline, Set<Instance> instances) {
+    if (query.request().getWithoutMetrics() || instances.isEmpty()) {
+      return begin(List.of(), List::of);
+    }
+    Filter filter = ResourceClues.filter(instances, query.environment());
+    return parts.begin(
+        PART, List.of(), () -> sources.changes().series(call, query.range(), baseline, filter));
+  }
+
+  /** The samplers add their warnings to the call. */
+  private <T> Part<T> begin(T fallback, Supplier<T> read) {
+    return parts.begin(PART, fallback, () -> Found.of(read.get(), List.of()));
+  }
+
+  private List<Clue> notes() {
+    TimeRange range = query.range();
+    TimeRange around =
+        new TimeRange(Math.max(0, range.startUnixNanos() - NOTE_LEAD_NANOS), range.endUnixNanos());
+    ListNotesRequest request =
+        ListNotesRequest.newBuilder().setRange(ComparedRanges.message(around)).build();
+    return Clues.ofNotes(sources.notes().list(call.tenant(), request).getNotesList());
+  }
+}

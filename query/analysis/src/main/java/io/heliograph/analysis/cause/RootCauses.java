@@ -1,0 +1,111 @@
+package io.heliograph.analysis.cause;
+
+import io.heliograph.analysis.cause.Investigation.Findings;
+import io.heliograph.analysis.cause.evidence.Ranking;
+import io.heliograph.analysis.cause.sample.LogSampler;
+import io.heliograph.analysis.cause.sample.SpanSampler;
+import io.heliograph.analysis.change.Changes;
+import io.heliograph.api.v1.FindRootCauseRequest;
+import io.heliograph.api.v1.FindRootCauseResponse;
+import io.heliograph.api.v1.GetChangesRequest;
+import io.heliograph.api.v1.GetChangesResponse;
+import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.Suspect;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.ParallelParts;
+import io.heliograph.query.document.Notes;
+import io.heliograph.query.records.Logs;
+import io.heliograph.query.series.Metrics;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.query.spans.Traces;
+import java.util.List;
+
+/** Runs root-cause analyses. Thread-safe. */
+public final class RootCauses {
+
+  private static final int DEFAULT_SUSPECTS = 3;
+  private static final int SUSPECTS_MAX = 20;
+
+  /** The readers of an analysis. */
+  record Sources(SpanSampler spans, LogSampler logs, Changes changes, Notes notes) {}
+
+  private final Sources sources;
+
+  public RootCauses(Shards shards, Notes notes) {
+    this(new SpanSampler(shards), new LogSampler(shards), notes);
+  }
+
+  /** Uses samplers with other sizes. */
+  public RootCauses(SpanSampler spans, LogSampler logs, Notes notes) {
+    Shards shards = spans.shards();
+    Changes changes = new Changes(new Traces(shards), new Logs(shards), new Metrics(shards));
+    this.sources = new Sources(spans, logs, changes, notes);
+  }
+
+  /** Handles a FindRootCause request. */
+  public FindRootCauseResponse find(Call call, FindRootCauseRequest request) {
+    int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_SUSPECTS, SUSPECTS_MAX);
+    GetChangesResponse changes = analyse(call, query(call, request), limit);
+    return FindRootCauseResponse.newBuilder()
+        .setRootCause(changes.getRootCause())
+        .setStatistics(changes.getStatistics())
+        .build();
+  }
+
+  /** The comparison of all operations supplies the default baseline and the onset. */
+  private CauseQuery query(Call call, FindRootCauseRequest request) {
+    GetChangesRequest.Builder changesRequest =
+        GetChangesRequest.newBuilder()
+            .setService(request.getService())
+            .setOperation(request.getOperation())
+            .setEnvironment(request.getEnvironment())
+            .setRange(request.getRange())
+            .setHealthyBaseline(true);
+    if (request.hasBaseline()) {
+      changesRequest.setBaseline(request.getBaseline());
+    }
+    GetChangesRequest operations =
+        changesRequest
+            .clone()
+            .setWithoutTraces(true)
+            .setWithoutLogs(true)
+            .setWithoutMetrics(true)
+            .build();
+    return new CauseQuery(changesRequest.build(), sources.changes.find(call, operations));
+  }
+
+  /** Adds the root cause to the response of a GetChanges request. */
+  public GetChangesResponse addTo(
+      Call call, GetChangesRequest request, GetChangesResponse changes) {
+    return analyse(call, new CauseQuery(request, changes), DEFAULT_SUSPECTS);
+  }
+
+  private GetChangesResponse analyse(Call call, CauseQuery query, int limit) {
+    GetChangesResponse changes = query.changes();
+    try (ParallelParts parts = new ParallelParts(call.budget()::fork)) {
+      Investigation investigation = new Investigation(sources, call, parts, query);
+      Findings findings = investigation.run();
+      List<Suspect> suspects =
+          Ranking.of(findings.clues()).stream()
+              .limit(limit)
+              .map(ranked -> CauseMessages.suspect(ranked, investigation.concentration(ranked)))
+              .toList();
+      return changes.toBuilder()
+          .setRootCause(CauseMessages.rootCause(findings.samples(), suspects))
+          .addAllSuspects(suspects)
+          .setStatistics(merged(changes.getStatistics(), parts.statistics(call.budget())))
+          .build();
+    }
+  }
+
+  /** The later statistics have the cost of the whole call. */
+  private static QueryStatistics merged(QueryStatistics earlier, QueryStatistics later) {
+    return later.toBuilder()
+        .setComplete(earlier.getComplete() && later.getComplete())
+        .clearWarnings()
+        .addAllWarnings(earlier.getWarningsList())
+        .addAllWarnings(later.getWarningsList())
+        .build();
+  }
+}

@@ -1,0 +1,110 @@
+package io.heliograph.analysis.cause.evidence;
+
+import com.google.common.collect.Maps;
+import io.heliograph.analysis.cause.sample.Instance;
+import io.heliograph.analysis.cause.sample.RangeSample;
+import io.heliograph.analysis.cause.sample.SampledRecord;
+import io.heliograph.analysis.cause.sample.SpanSample;
+import io.heliograph.api.v1.Note;
+import io.heliograph.api.v1.SeriesChange;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares the sample of a range with that of its baseline. Immutable. */
+public final class Clues {
+
+  /** Exporters batch their data, so the newest requests may lack spans and log records. */
+  private static final long EXPORT_DELAY_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private final RangeSample now;
+  private final RangeSample before;
+  private final Compared<ServiceRequest> requests;
+  private final Set<Instance> instances;
+
+  public Clues(RangeSample now, RangeSample before) {
+    this.now = now;
+    this.before = before;
+    this.requests = new Compared<>(requests(now.spans()), requests(before.spans()));
+    this.instances =
+        requests.stream()
+            .map(request -> request.entry().type().instance())
+            .collect(Collectors.toSet());
+  }
+
+  private static List<ServiceRequest> requests(SpanSample sample) {
+    List<ServiceRequest> requests = new ArrayList<>();
+    for (int i = 0; i < sample.traces().size(); i++) {
+      SpanNode.roots(sample.traces().get(i), i)
+          .forEach(root -> ServiceRequest.forEach(root, requests::add));
+    }
+    requests.removeIf(request -> !sample.slices().contains(request.startUnixNanos()));
+    return requests;
+  }
+
+  /** The instances that handled a sampled request. */
+  public Set<Instance> instances() {
+    return instances;
+  }
+
+  /** The clues from spans and log records. */
+  public List<Clue> ofSamples() {
+    Compared<SpanNode> calls = requests.flatMap(ServiceRequest::calls);
+    CallTargets targets = new CallTargets(calls);
+
+    long settled = settledUnixNanos();
+    Compared<ServiceRequest> regular =
+        new Compared<>(
+                requests.now().stream()
+                    .filter(request -> request.startUnixNanos() <= settled)
+                    .toList(),
+                requests.before())
+            .filter(request -> !request.hasFailedDependency());
+    return Stream.of(
+            SelfTimeClues.find(requests),
+            CallClues.find(calls, targets),
+            FailureClues.find(requests),
+            StepClues.find(regular.flatMap(request -> Execution.ofSpans(request, targets))),
+            StepClues.find(logged(regular)),
+            EarlyEndClues.find(regular, targets),
+            ErrorLogClues.find(now, before),
+            ServiceClues.deploys(requests),
+            ServiceClues.silences(requests, now.spans(), before.spans()))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** The latest start of a request whose data has probably all arrived. */
+  private long settledUnixNanos() {
+    LongSummaryStatistics starts =
+        requests.now().stream().mapToLong(ServiceRequest::startUnixNanos).summaryStatistics();
+    return starts.getMax() - Math.min(EXPORT_DELAY_NANOS, (starts.getMax() - starts.getMin()) / 4);
+  }
+
+  private Compared<Execution> logged(Compared<ServiceRequest> selected) {
+    Map<String, LogStatements> statements =
+        Map.copyOf(
+            Maps.transformValues(
+                new Compared<>(now.logs().all().records(), before.logs().all().records())
+                    .groupBy(SampledRecord::service),
+                LogStatements::new));
+    return new Compared<>(
+        new RequestRecords(requests.now(), now).executions(selected.now(), statements),
+        new RequestRecords(requests.before(), before).executions(selected.before(), statements));
+  }
+
+  /** The clues from changed series of {@linkplain ResourceClues#filter resource metrics}. */
+  public List<Clue> ofSeries(List<SeriesChange> changes) {
+    return ResourceClues.find(changes, instances);
+  }
+
+  /** The clues from users' notes about services. */
+  public static List<Clue> ofNotes(List<Note> notes) {
+    return ServiceClues.notes(notes);
+  }
+}

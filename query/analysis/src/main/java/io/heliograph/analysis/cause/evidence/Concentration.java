@@ -1,0 +1,92 @@
+package io.heliograph.analysis.cause.evidence;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import io.heliograph.analysis.cause.evidence.ShareShift.Share;
+import io.heliograph.analysis.cause.sample.Attribute;
+import io.heliograph.analysis.cause.sample.SpanKey;
+import io.heliograph.api.v1.Evidence;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Finds the instance, host, version or other attribute value in which a change is concentrated. */
+public final class Concentration {
+
+  /** These attributes report a failure; they do not locate it. */
+  private static final Pattern OUTCOME =
+      Pattern.compile("(?i)status|error|exception|response|result|outcome");
+
+  /** The value must be this much more common among the affected spans than among the others. */
+  private static final double SHARE_DIFFERENCE_MIN = 0.4;
+
+  /** Many attributes of an instance split the spans in the same way. Users know these best. */
+  private static final List<String> PREFERRED =
+      List.of("service.version", "host.name", "k8s.pod.name");
+
+  private record Candidate(Attribute attribute, ShareShift shift) {
+    double difference() {
+      return shift.now().value() - shift.before().value();
+    }
+  }
+
+  private static final Comparator<Candidate> ORDER =
+      Comparator.comparingDouble(Candidate::difference)
+          .thenComparingInt(candidate -> PREFERRED.indexOf(candidate.attribute.key()))
+          .thenComparing(candidate -> candidate.attribute.key())
+          .thenComparing(candidate -> candidate.attribute.value())
+          .thenComparing(candidate -> candidate.attribute.isResource());
+
+  private Concentration() {}
+
+  /**
+   * @param attributes the attributes of the clue's affected and other spans
+   */
+  public static Optional<Evidence> of(Clue clue, Map<SpanKey, Set<Attribute>> attributes) {
+    Affected affected = clue.affected();
+    Multiset<Attribute> inside = counts(affected.spans(), attributes);
+    Multiset<Attribute> outside = counts(affected.others(), attributes);
+    return inside.elementSet().stream()
+        .filter(attribute -> !OUTCOME.matcher(attribute.key()).find())
+        .map(attribute ->
+            new Candidate(
+                attribute,
+                new ShareShift(
+                    share(inside.count(attribute), affected.spans()),
+                    share(outside.count(attribute), affected.others()))))
+        .filter(candidate -> candidate.difference() >= SHARE_DIFFERENCE_MIN)
+        .filter(
+            candidate -> Clue.strength(candidate.shift.deviations(inside.elementSet().size())) > 0)
+        .max(ORDER)
+        .map(best ->
+            clue.evidence().toBuilder()
+                .setKind(Evidence.Kind.KIND_CONCENTRATION)
+                .clearLogPattern()
+                .setText(text(best))
+                .build());
+  }
+
+  private static Multiset<Attribute> counts(
+      List<SpanKey> spans, Map<SpanKey, Set<Attribute>> attributes) {
+    Multiset<Attribute> counts = HashMultiset.create();
+    spans.forEach(span -> counts.addAll(attributes.getOrDefault(span, Set.of())));
+    return counts;
+  }
+
+  private static Share share(int hits, List<SpanKey> spans) {
+    return new Share(
+        hits, spans.size(), (double) spans.stream().map(SpanKey::trace).distinct().count());
+  }
+
+  private static String text(Candidate best) {
+    return "%s of the affected spans have %s = %s, against %s of the others"
+        .formatted(
+            Wording.percent(best.shift.now().value()),
+            best.attribute.key(),
+            Wording.quoted(best.attribute.value()),
+            Wording.percent(best.shift.before().value()));
+  }
+}

@@ -1,0 +1,114 @@
+package io.heliograph.analysis.cause.evidence;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import com.google.common.collect.TreeMultiset;
+import io.heliograph.analysis.cause.evidence.ShareShift.Share;
+import io.heliograph.analysis.cause.sample.LogSample;
+import io.heliograph.analysis.cause.sample.LogSample.Sliced;
+import io.heliograph.analysis.cause.sample.RangeSample;
+import io.heliograph.analysis.cause.sample.SampledRecord;
+import io.heliograph.api.v1.Evidence;
+import io.heliograph.logindex.pattern.MessageTemplates;
+import io.heliograph.storage.page.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds error log patterns that are new or more frequent. */
+final class ErrorLogClues {
+
+  /** Callers log the failures of their dependencies too. */
+  private static final double WEIGHT = 0.7;
+
+  /** Records come in bursts, so only those of different intervals count as independent. */
+  private static final long BURST_NANOS = 100_000_000;
+
+  /** The limit per service. Only the most frequent templates get a pattern. */
+  private static final int TEMPLATES_MAX = 1_000;
+
+  private record Key(String service, String pattern) {}
+
+  private ErrorLogClues() {}
+
+  static List<Clue> find(RangeSample now, RangeSample before) {
+    if (before.logs().all().records().isEmpty() && hasOtherRecords(now.logs())) {
+      return List.of(); // The baseline's records were not collected, or have expired.
+    }
+    // More traffic brings more errors. So does a higher rate of sampling, if records follow traces.
+    double growth = now.spans().tracesPerSecond() / before.spans().tracesPerSecond();
+    return find(
+        now.logs().errors(),
+        before.logs().errors(),
+        Double.isFinite(growth) ? Math.max(1, growth) : 1);
+  }
+
+  private static boolean hasOtherRecords(LogSample logs) {
+    Set<Bytes> errors =
+        logs.errors().records().stream().map(SampledRecord::template).collect(Collectors.toSet());
+    return logs.all().records().stream().anyMatch(record -> !errors.contains(record.template()));
+  }
+
+  /**
+   * @param growth the factor by which a pattern's rate may have increased without a fault
+   */
+  private static List<Clue> find(Sliced now, Sliced before, double growth) {
+    Compared<SampledRecord> records = new Compared<>(now.records(), before.records());
+    Map<String, Map<Bytes, String>> patterns =
+        Map.copyOf(
+            Maps.transformValues(records.groupBy(SampledRecord::service), ErrorLogClues::patterns));
+    List<Clue> clues = new ArrayList<>();
+    records
+        .groupBy(record ->
+            new Key(
+                record.service(),
+                patterns
+                    .getOrDefault(record.service(), Map.of())
+                    .getOrDefault(record.template(), "")))
+        .forEach((key, patternRecords) -> {
+          ShareShift shift =
+              new ShareShift(
+                  intervals(patternRecords.now(), now.slices().seconds()),
+                  intervals(patternRecords.before(), before.slices().seconds() / growth));
+          double strength = WEIGHT * Clue.strength(shift.deviations());
+          if (strength > 0 && !key.service.isEmpty() && !key.pattern.isEmpty()) {
+            String text =
+                "The error %s is logged %s times per minute, %s"
+                    .formatted(
+                        Wording.quoted(key.pattern),
+                        perMinute(patternRecords.now(), now),
+                        patternRecords.before().isEmpty()
+                            ? "and is new"
+                            : "up from " + perMinute(patternRecords.before(), before));
+            Evidence.Builder evidence =
+                Clue.evidence(Evidence.Kind.KIND_ERROR_LOG, text).setLogPattern(key.pattern);
+            clues.add(Clue.ofService(key.service, strength, evidence));
+          }
+        });
+    return clues;
+  }
+
+  private static Map<Bytes, String> patterns(Compared<SampledRecord> records) {
+    Multiset<Bytes> counts = TreeMultiset.create();
+    records.stream().forEach(record -> counts.add(record.template()));
+    return MessageTemplates.patterns(
+        Multisets.copyHighestCountFirst(counts).elementSet().stream()
+            .limit(TEMPLATES_MAX)
+            .toList());
+  }
+
+  /** The share of a period's intervals that have one of the records. */
+  private static Share intervals(List<SampledRecord> records, double seconds) {
+    long hits =
+        records.stream().mapToLong(record -> record.unixNanos() / BURST_NANOS).distinct().count();
+    double all = Math.max((double) hits, seconds * 1e9 / BURST_NANOS);
+    return new Share((double) hits, all, all);
+  }
+
+  private static String perMinute(List<SampledRecord> records, Sliced sample) {
+    return Wording.number(60 * records.size() / sample.slices().seconds());
+  }
+}

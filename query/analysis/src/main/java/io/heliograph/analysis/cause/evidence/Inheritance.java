@@ -1,0 +1,81 @@
+package io.heliograph.analysis.cause.evidence;
+
+import io.heliograph.api.v1.Evidence.Kind;
+import io.heliograph.tracestore.red.GraphNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Discounts the changes that a service inherits from a callee. A caller that gets a wrong result or
+ * an error skips steps and logs errors, and so looks faulty itself.
+ */
+final class Inheritance {
+
+  /** The factor for a clue that a callee's fault explains. */
+  private static final double INHERITED_WEIGHT = 0.4;
+
+  /** The share of one caller's early end that counts against the callee. */
+  private static final double CALLEE_SHARE = 0.5;
+
+  /** A weaker clue does not confirm an early end. */
+  private static final double CONFIRMING_STRENGTH_MIN = 0.3;
+
+  /** The kinds that a caller can inherit. */
+  private static final Set<Kind> INHERITABLE_KINDS =
+      Set.of(Kind.KIND_CHILD_SPAN, Kind.KIND_LOG_PATTERN, Kind.KIND_ERROR_LOG);
+
+  private Inheritance() {}
+
+  /** Returns the clues with their final strengths, and with one early end per callee. */
+  static List<Clue> resolve(List<Clue> clues) {
+    List<Clue> resolved = new ArrayList<>();
+    Set<GraphNode> affectedCallers = new HashSet<>();
+    clues.stream()
+        .filter(clue -> clue.kind() == Kind.KIND_EARLY_END)
+        .collect(Collectors.groupingBy(Clue::suspect))
+        .forEach((callee, all) -> {
+          List<Clue> ends = perCaller(all);
+          double sum = ends.stream().limit(2).mapToDouble(Clue::strength).sum();
+          resolved.add(ends.getFirst().withStrength(CALLEE_SHARE * sum));
+          if (isConfirmed(callee, ends, clues)) {
+            ends.stream()
+                .filter(end -> end.strength() >= CONFIRMING_STRENGTH_MIN)
+                .forEach(end -> affectedCallers.add(caller(end)));
+          }
+        });
+    for (Clue clue : clues) {
+      if (clue.kind() != Kind.KIND_EARLY_END) {
+        boolean isInherited =
+            INHERITABLE_KINDS.contains(clue.kind()) && affectedCallers.contains(clue.suspect());
+        resolved.add(isInherited ? clue.withStrength(INHERITED_WEIGHT * clue.strength()) : clue);
+      }
+    }
+    return resolved;
+  }
+
+  private static List<Clue> perCaller(List<Clue> ends) {
+    Map<GraphNode, Clue> strongest =
+        ends.stream().collect(Collectors.toMap(Inheritance::caller, clue -> clue, Clue::stronger));
+    return strongest.values().stream().sorted(Clue.STRONGEST_FIRST).toList();
+  }
+
+  private static GraphNode caller(Clue end) {
+    return Clue.service(end.evidence().getService());
+  }
+
+  /**
+   * One caller's early end may be its own fault. A second caller or the callee's behaviour decides.
+   */
+  private static boolean isConfirmed(GraphNode callee, List<Clue> ends, List<Clue> clues) {
+    return (ends.size() > 1 && ends.get(1).strength() >= CONFIRMING_STRENGTH_MIN)
+        || clues.stream()
+            .anyMatch(clue ->
+                clue.suspect().equals(callee)
+                    && INHERITABLE_KINDS.contains(clue.kind())
+                    && clue.strength() >= CONFIRMING_STRENGTH_MIN);
+  }
+}

@@ -1,0 +1,149 @@
+package io.heliograph.analysis.cause.evidence;
+
+import io.heliograph.analysis.cause.sample.Instance;
+import io.heliograph.api.v1.Evidence;
+import io.heliograph.api.v1.SeriesChange;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Finds the services whose use of a resource, such as CPU or memory, has increased. */
+public final class ResourceClues {
+
+  /** The metrics in which a higher value means more pressure, in any naming convention. */
+  private static final String PRESSURE =
+      "(?i)(.*[._:])?(cpu|mem|memory|heap|rss|gc|throttled|pressure|load|load[0-9]+|filesystem|fds|threads?|goroutines?)([._:].*)?";
+
+  /** The names and attribute values of series that measure spare capacity. */
+  private static final Pattern SPARE =
+      Pattern.compile("(?i)(^|[._:])(idle|free|avail|available|limit|max|cached)($|[._:])");
+
+  /** The standard deviation of a level's logarithm between healthy ranges. */
+  private static final double DRIFT = 0.35;
+
+  /** Changes below this fraction of a core or of a limit are noise. */
+  private static final double IDLE = 0.05;
+
+  /** A host may run several services, and any of them may have caused its load. */
+  private static final double HOST_WEIGHT = 0.5;
+
+  private ResourceClues() {}
+
+  /**
+   * Selects the resource metrics of some instances: by service, pod or host.
+   *
+   * @param environment applies to series that are selected by service
+   */
+  public static Filter filter(Collection<Instance> instances, Filter environment) {
+    return Filter.and(
+        new Filter.Regex(Field.intrinsic("name"), PRESSURE),
+        Filter.or(
+            Filter.and(in(Field.intrinsic("service"), instances, Instance::service), environment),
+            in(Field.attribute(Level.RESOURCE, Instance.POD_KEY), instances, Instance::pod),
+            in(Field.attribute(Level.RESOURCE, Instance.HOST_KEY), instances, Instance::host)));
+  }
+
+  private static Filter in(
+      Field field, Collection<Instance> instances, Function<Instance, String> part) {
+    List<Value> values =
+        instances.stream()
+            .map(part)
+            .filter(text -> !text.isEmpty())
+            .distinct()
+            .sorted()
+            .map(Value::of)
+            .toList();
+    return values.isEmpty() ? Filter.NONE : new Filter.In(field, values);
+  }
+
+  static List<Clue> find(List<SeriesChange> changes, Collection<Instance> instances) {
+    List<Clue> clues = new ArrayList<>();
+    for (SeriesChange change : changes) {
+      double strength = strength(change);
+      if (strength > 0) {
+        List<String> owners = owners(change, instances);
+        if (owners.isEmpty()) {
+          add(
+              change,
+              services(instances, Instance::host, attribute(change, Instance.HOST_KEY)),
+              HOST_WEIGHT * strength,
+              clues);
+        }
+        add(change, owners, strength, clues);
+      }
+    }
+    return clues;
+  }
+
+  private static double strength(SeriesChange change) {
+    boolean isSpare =
+        SPARE.matcher(change.getMetric()).find()
+            || change.getAttributesList().stream()
+                .anyMatch(attribute -> SPARE.matcher(attribute.getValue().getStringValue()).find());
+    double floor = Math.max(floor(change), change.getMean() / 100);
+    return isSpare || change.getBaselineMean() < 0 || change.getMean() <= 0
+        ? 0
+        : Clue.strength(
+            Math.log((change.getMean() + floor) / (change.getBaselineMean() + floor)) / DRIFT);
+  }
+
+  /**
+   * The noise floor. Assumes that the unit is a percentage, or else a ratio, cores or seconds per
+   * second. Counts and bytes are far above the floor.
+   */
+  private static double floor(SeriesChange change) {
+    boolean isPercentage = change.getUnit().equals("%") || change.getMetric().contains("percent");
+    return isPercentage ? 100 * IDLE : IDLE;
+  }
+
+  private static List<String> owners(SeriesChange change, Collection<Instance> instances) {
+    List<String> named = services(instances, Instance::service, attribute(change, "service.name"));
+    return named.isEmpty()
+        ? services(instances, Instance::pod, attribute(change, Instance.POD_KEY))
+        : named;
+  }
+
+  private static List<String> services(
+      Collection<Instance> instances, Function<Instance, String> part, String value) {
+    return instances.stream()
+        .filter(instance -> !value.isEmpty() && part.apply(instance).equals(value))
+        .map(Instance::service)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static void add(
+      SeriesChange change, List<String> services, double strength, List<Clue> clues) {
+    String pod = attribute(change, Instance.POD_KEY);
+    String location = pod.isEmpty() ? attribute(change, Instance.HOST_KEY) : pod;
+    String text =
+        "The metric %s%s averages %s, up from %s"
+            .formatted(
+                Wording.quoted(change.getMetric()),
+                location.isEmpty() ? "" : " on " + Wording.quoted(location),
+                Wording.number(change.getMean()),
+                Wording.number(change.getBaselineMean()));
+    for (String service : services) {
+      clues.add(
+          Clue.ofService(
+              service,
+              strength,
+              Clue.evidence(Evidence.Kind.KIND_RESOURCE, text).setMetric(change.getMetric())));
+    }
+  }
+
+  private static String attribute(SeriesChange change, String key) {
+    return change.getResource().getAttributesList().stream()
+        .filter(attribute -> attribute.getKey().equals(key))
+        .map(attribute -> attribute.getValue().getStringValue())
+        .findFirst()
+        .orElse("");
+  }
+}

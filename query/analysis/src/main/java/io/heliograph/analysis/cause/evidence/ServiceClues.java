@@ -1,0 +1,97 @@
+package io.heliograph.analysis.cause.evidence;
+
+import io.heliograph.analysis.cause.sample.SpanSample;
+import io.heliograph.api.v1.Evidence;
+import io.heliograph.api.v1.Note;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds events that concern a whole service: deploys, notes and silence. */
+final class ServiceClues {
+
+  /** Most deploys are harmless, so a deploy alone is weak evidence. */
+  private static final double DEPLOY_STRENGTH = 0.8;
+
+  private static final double NOTE_STRENGTH = 0.3;
+
+  /** Traffic also stops for reasons outside the service, so silence is never decisive. */
+  private static final double SILENCE_STRENGTH_MAX = 2;
+
+  /** Jobs and test clients start a few traces at long intervals. */
+  private static final int SILENCE_TRACES_MIN = 50;
+
+  private ServiceClues() {}
+
+  /** A version counts as new if it handles more than twice its earlier share of requests. */
+  static List<Clue> deploys(Compared<ServiceRequest> requests) {
+    List<Clue> clues = new ArrayList<>();
+    requests
+        .groupBy(request -> request.entry().service())
+        .forEach((service, serviceRequests) -> {
+          for (String version :
+              serviceRequests.now().stream().map(ServiceClues::version).distinct().toList()) {
+            ShareShift shift =
+                ShareShift.of(
+                    serviceRequests,
+                    ServiceRequest::entry,
+                    request -> version(request).equals(version));
+            if (!version.isEmpty()
+                && shift.now().value() > 2 * shift.before().value()
+                && Clue.strength(shift.deviations()) > 0) {
+              String text =
+                  "Version "
+                      + Wording.quoted(version)
+                      + " handles "
+                      + Wording.shares(shift, "request");
+              clues.add(
+                  Clue.ofService(
+                      service, DEPLOY_STRENGTH, Clue.evidence(Evidence.Kind.KIND_DEPLOY, text)));
+            }
+          }
+        });
+    return clues;
+  }
+
+  private static String version(ServiceRequest request) {
+    return request.entry().type().instance().version();
+  }
+
+  static List<Clue> notes(List<Note> notes) {
+    return notes.stream()
+        .filter(note -> !note.getService().isEmpty())
+        .map(note ->
+            Clue.ofService(
+                note.getService(),
+                NOTE_STRENGTH,
+                Clue.evidence(
+                    Evidence.Kind.KIND_NOTE, "A note says " + Wording.quoted(note.getText()))))
+        .toList();
+  }
+
+  /**
+   * Finds services that started traces and have stopped. {@link CallClues} finds silent callees.
+   */
+  static List<Clue> silences(Compared<ServiceRequest> requests, SpanSample now, SpanSample before) {
+    double exposure = now.seconds() / before.seconds();
+    List<Clue> clues = new ArrayList<>();
+    requests
+        .groupBy(request -> request.entry().service())
+        .forEach((service, serviceRequests) -> {
+          long roots = serviceRequests.before().stream().filter(ServiceRequest::isRoot).count();
+          double expected = roots * exposure;
+          if (serviceRequests.now().isEmpty()
+              && 2 * roots > serviceRequests.before().size()
+              && Math.min((double) roots, expected) >= SILENCE_TRACES_MIN) {
+            double perSecond = roots / before.seconds();
+            String text =
+                "It sent no spans, after starting "
+                    + Wording.number(perSecond)
+                    + " traces per second";
+            double strength = Math.min(SILENCE_STRENGTH_MAX, Clue.strength(Math.sqrt(expected)));
+            clues.add(
+                Clue.ofService(service, strength, Clue.evidence(Evidence.Kind.KIND_SILENCE, text)));
+          }
+        });
+    return clues;
+  }
+}

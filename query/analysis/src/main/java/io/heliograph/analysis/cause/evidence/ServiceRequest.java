@@ -1,0 +1,94 @@
+package io.heliograph.analysis.cause.evidence;
+
+import io.heliograph.analysis.cause.sample.SampledSpan;
+import io.heliograph.tracestore.tree.SelfTimes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The work of one service for one call, message or job.
+ *
+ * @param spans the entry span, followed by its descendants in the same service
+ * @param calls the spans that call other processes
+ * @param callees the entry spans of the requests that this one caused
+ * @param isRoot whether no sampled span caused it
+ */
+record ServiceRequest(
+    List<SpanNode> spans, List<SpanNode> calls, List<SpanNode> callees, boolean isRoot) {
+
+  /** Passes all requests in and below a root span to a visitor. */
+  static void forEach(SpanNode root, Consumer<ServiceRequest> visitor) {
+    List<SpanNode> entries = new ArrayList<>(List.of(root));
+    for (int i = 0; i < entries.size(); i++) {
+      ServiceRequest request = of(entries.get(i), i == 0);
+      entries.addAll(request.callees);
+      visitor.accept(request);
+    }
+  }
+
+  private static ServiceRequest of(SpanNode entry, boolean isRoot) {
+    List<SpanNode> spans = new ArrayList<>(List.of(entry));
+    List<SpanNode> calls = new ArrayList<>(0);
+    List<SpanNode> callees = new ArrayList<>(0);
+    for (int i = 0; i < spans.size(); i++) {
+      SpanNode span = spans.get(i);
+      if (span.isCall()) {
+        calls.add(span);
+      }
+      span.children.forEach(child -> (child.isEntry() ? callees : spans).add(child));
+    }
+    return new ServiceRequest(spans, calls, callees, isRoot);
+  }
+
+  SpanNode entry() {
+    return spans.getFirst();
+  }
+
+  long startUnixNanos() {
+    return entry().span.startUnixNanos();
+  }
+
+  /** The time in which the request was not waiting for another process. */
+  long selfNanos() {
+    if (calls.isEmpty() && callees.isEmpty()) {
+      return entry().span.durationNanos();
+    }
+    Stream<SampledSpan> waits =
+        Stream.concat(calls.stream(), waitedCallees())
+            .map(node -> node.span)
+            .sorted(Comparator.comparingLong(SampledSpan::startUnixNanos));
+    List<SampledSpan> family = Stream.concat(Stream.of(entry().span), waits).toList();
+    int[] order = IntStream.range(0, family.size()).toArray();
+    return SelfTimes.of(
+        order,
+        new int[order.length],
+        i -> family.get(i).startUnixNanos(),
+        i -> family.get(i).endUnixNanos())[0];
+  }
+
+  /** The callees that have no client span. For the others, the client span counts. */
+  private Stream<SpanNode> waitedCallees() {
+    return spans.stream()
+        .filter(span -> !span.isCall())
+        .flatMap(span -> span.children.stream())
+        .filter(SpanNode::isEntry);
+  }
+
+  /** Whether a call or a callee failed, which would explain the request's own errors. */
+  boolean hasFailedDependency() {
+    return anyFailed(calls) || anyFailed(callees);
+  }
+
+  private static boolean anyFailed(List<SpanNode> spans) {
+    for (SpanNode span : spans) {
+      if (span.type().isFailed()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

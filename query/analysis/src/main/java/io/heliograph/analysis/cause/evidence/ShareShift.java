@@ -1,0 +1,91 @@
+package io.heliograph.analysis.cause.evidence;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Compares the share of items that have a property between the range and the baseline. */
+record ShareShift(Share now, Share before) {
+
+  /** The standard deviation of a share's log odds between healthy ranges. */
+  private static final double DRIFT = 0.5;
+
+  /**
+   * @param hits the items that have the property
+   * @param independent the number of independent items. Spans of one trace are not independent
+   */
+  record Share(double hits, double count, double independent) {
+
+    double value() {
+      return count == 0 ? 0 : hits / count;
+    }
+
+    /** Adds half an item to either side, so that the odds of a share of 0 or 1 are finite. */
+    private double logOdds() {
+      return Math.log((independent * value() + 0.5) / (independent * (1 - value()) + 0.5));
+    }
+
+    private double logLikelihood(double share) {
+      return independent * (timesLog(value(), share) + timesLog(1 - value(), 1 - share));
+    }
+
+    private static double timesLog(double factor, double value) {
+      return factor == 0 ? 0 : factor * Math.log(value);
+    }
+  }
+
+  static <T> ShareShift of(Compared<T> items, Function<T, SpanNode> span, Predicate<T> isHit) {
+    return new ShareShift(share(items.now(), span, isHit), share(items.before(), span, isHit));
+  }
+
+  private static <T> Share share(List<T> items, Function<T, SpanNode> span, Predicate<T> isHit) {
+    int hits = 0;
+    for (T item : items) {
+      hits += isHit.test(item) ? 1 : 0;
+    }
+    return new Share(hits, items.size(), traceCount(items, span));
+  }
+
+  static <T> int traceCount(List<T> items, Function<T, SpanNode> span) {
+    BitSet traces = new BitSet();
+    items.forEach(item -> traces.set(span.apply(item).traceNumber));
+    return traces.cardinality();
+  }
+
+  /** The same comparison for the items that lack the property. */
+  ShareShift complement() {
+    return new ShareShift(
+        new Share(now.count - now.hits, now.count, now.independent),
+        new Share(before.count - before.hits, before.count, before.independent));
+  }
+
+  /**
+   * The increase in standard deviations of sampling error and drift; 0 if there is none. The
+   * sampling error comes from a G-test, which also holds for small counts and extreme shares.
+   */
+  double deviations() {
+    return deviations(1);
+  }
+
+  /**
+   * @param attempts the number of comparisons of which this is the best
+   */
+  double deviations(double attempts) {
+    if (now.count == 0 || before.count == 0 || now.value() <= before.value()) {
+      return 0;
+    }
+    double pooled =
+        (now.independent * now.value() + before.independent * before.value())
+            / (now.independent + before.independent);
+    double g =
+        2
+            * (now.logLikelihood(now.value())
+                + before.logLikelihood(before.value())
+                - now.logLikelihood(pooled)
+                - before.logLikelihood(pooled)
+                - Math.log(attempts));
+    double change = now.logOdds() - before.logOdds();
+    return g <= 0 || change <= 0 ? 0 : 1 / Math.sqrt(1 / g + DRIFT * DRIFT / (change * change));
+  }
+}

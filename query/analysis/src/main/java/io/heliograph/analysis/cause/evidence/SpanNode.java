@@ -1,0 +1,140 @@
+package io.heliograph.analysis.cause.evidence;
+
+import io.heliograph.analysis.cause.sample.SampledSpan;
+import io.heliograph.analysis.cause.sample.SampledTrace;
+import io.heliograph.analysis.cause.sample.SpanKey;
+import io.heliograph.analysis.cause.sample.SpanType;
+import io.heliograph.tracestore.span.TraceId;
+import io.heliograph.tracestore.tree.SpanParents;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A sampled span with its children. Immutable once {@link #roots} has returned. */
+final class SpanNode {
+
+  /** OTLP span kind numbers. */
+  private static final int PRODUCER = 4;
+
+  private static final int CONSUMER = 5;
+
+  final TraceId trace;
+
+  /** The index of the trace in its sample. */
+  final int traceNumber;
+
+  final SampledSpan span;
+  final List<SpanNode> children = new ArrayList<>(0);
+
+  /** Whether the span starts a request: its service received a call or started work itself. */
+  private boolean isEntry = true;
+
+  private boolean hasOutgoingChild;
+  private @Nullable SpanNode callee;
+
+  private SpanNode(TraceId trace, int traceNumber, SampledSpan span) {
+    this.traceNumber = traceNumber;
+    this.trace = trace;
+    this.span = span;
+  }
+
+  /** Links the spans of a trace. Spans whose parents form a cycle are below no root. */
+  static List<SpanNode> roots(SampledTrace trace, int traceNumber) {
+    List<SpanNode> nodes =
+        trace.spans().stream().map(span -> new SpanNode(trace.id(), traceNumber, span)).toList();
+    int[] parents = SpanParents.of(new Family(trace.spans(), new HashMap<>()));
+    List<SpanNode> roots = new ArrayList<>(1);
+    for (int i = 0; i < parents.length; i++) {
+      if (parents[i] < 0 || parents[i] == i) {
+        roots.add(nodes.get(i));
+      } else {
+        nodes.get(parents[i]).adopt(nodes.get(i));
+      }
+    }
+    return roots;
+  }
+
+  private void adopt(SpanNode child) {
+    children.add(child);
+    int kind = child.type().kind();
+    child.isEntry =
+        kind == SpanParents.SERVER || kind == CONSUMER || !child.service().equals(service());
+    hasOutgoingChild |= !child.isEntry && child.isOutgoing();
+    callee = callee == null && child.isEntry ? child : callee;
+  }
+
+  SpanType type() {
+    return span.type();
+  }
+
+  String service() {
+    return type().service();
+  }
+
+  SpanKey key() {
+    return new SpanKey(trace, span.id(), type().kind());
+  }
+
+  OperationName operation() {
+    return new OperationName(service(), type().name());
+  }
+
+  boolean isEntry() {
+    return isEntry;
+  }
+
+  boolean isProducer() {
+    return type().kind() == PRODUCER;
+  }
+
+  /** Whether the span calls another process. Of nested client spans, the innermost one does. */
+  boolean isCall() {
+    return isOutgoing() && !hasOutgoingChild;
+  }
+
+  private boolean isOutgoing() {
+    return type().kind() == SpanParents.CLIENT || isProducer();
+  }
+
+  /** The first request that this span caused. */
+  Optional<SpanNode> callee() {
+    return Optional.ofNullable(callee);
+  }
+
+  private record Family(List<SampledSpan> spans, Map<String, Integer> services)
+      implements SpanParents.Spans {
+
+    @Override
+    public int size() {
+      return spans.size();
+    }
+
+    @Override
+    public long spanId(int span) {
+      return spans.get(span).id();
+    }
+
+    @Override
+    public long parentSpanId(int span) {
+      return spans.get(span).parentId();
+    }
+
+    @Override
+    public int kind(int span) {
+      return spans.get(span).type().kind();
+    }
+
+    @Override
+    public int service(int span) {
+      return services.computeIfAbsent(spans.get(span).type().service(), _ -> services.size());
+    }
+
+    @Override
+    public int byStart(int position) {
+      return position;
+    }
+  }
+}

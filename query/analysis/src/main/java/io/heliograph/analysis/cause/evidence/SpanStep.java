@@ -1,0 +1,75 @@
+package io.heliograph.analysis.cause.evidence;
+
+import io.heliograph.api.v1.Evidence;
+import io.heliograph.logindex.pattern.MessagePattern;
+
+/** Something that a span does: it runs a child span, makes a call or writes a log record. */
+sealed interface SpanStep {
+
+  /** The infinitive, such as {@code call}. */
+  String verb();
+
+  /** Such as {@code ledger with "POST"}. */
+  String object();
+
+  /** Such as {@code calls ledger with "POST"}. */
+  default String text() {
+    return verb() + "s " + object();
+  }
+
+  default Evidence.Builder evidence(String sentence) {
+    return Clue.evidence(Evidence.Kind.KIND_CHILD_SPAN, sentence);
+  }
+
+  /** Runs a child span in the same service. */
+  record Runs(String name) implements SpanStep {
+    @Override
+    public String verb() {
+      return "run";
+    }
+
+    @Override
+    public String object() {
+      return Wording.quoted(name);
+    }
+  }
+
+  /** Calls a service or dependency. */
+  record Calls(String target, String name) implements SpanStep {
+    @Override
+    public String verb() {
+      return "call";
+    }
+
+    @Override
+    public String object() {
+      return target + " with " + Wording.quoted(name);
+    }
+  }
+
+  /** Writes a record that matches a log pattern. */
+  record Logs(String pattern) implements SpanStep {
+    @Override
+    public String verb() {
+      return "log";
+    }
+
+    @Override
+    public String object() {
+      return pattern.equals(MessagePattern.WILDCARD) ? "records" : Wording.quoted(pattern);
+    }
+
+    @Override
+    public Evidence.Builder evidence(String sentence) {
+      return Clue.evidence(Evidence.Kind.KIND_LOG_PATTERN, sentence).setLogPattern(pattern);
+    }
+  }
+
+  static SpanStep of(SpanNode child, CallTargets targets) {
+    String name = child.type().name();
+    if (child.isEntry()) {
+      return new Calls(child.service(), name);
+    }
+    return child.isCall() ? new Calls(targets.of(child).name(), name) : new Runs(name);
+  }
+}

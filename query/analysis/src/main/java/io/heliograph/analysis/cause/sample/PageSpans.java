@@ -1,0 +1,120 @@
+package io.heliograph.analysis.cause.sample;
+
+import com.google.common.base.Suppliers;
+import io.heliograph.exceptions.ExceptionAttributes;
+import io.heliograph.storage.attribute.AttributeColumns;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.ValueRows;
+import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.tracestore.page.PagePeerAttributes;
+import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.tracestore.red.GraphNode;
+import io.heliograph.wire.Slice;
+import io.heliograph.wire.trace.SpanPeer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** Converts the rows of a page to sampled spans. Confined to the thread that reads the page. */
+final class PageSpans {
+
+  /** The OTLP status code. */
+  private static final int STATUS_ERROR = 2;
+
+  /** About a year. Keeps sums of times from overflowing. */
+  private static final long DURATION_NANOS_MAX = 1L << 55;
+
+  private record TypeKey(
+      int resource, int name, int kind, GraphNode peer, boolean isFailed, String exception) {}
+
+  private final SpanPage page;
+  private final BytesColumn names;
+  private final List<Instance> instances;
+  private final String[] exceptions;
+  private final Supplier<PagePeerAttributes> peerAttributes;
+  private final SpanPeer peer = new SpanPeer();
+  private final Map<TypeKey, SpanType> types = new HashMap<>();
+  private final Map<SpanType, SpanType> shared;
+
+  /**
+   * @param shared the types of earlier pages, so that equal types are one object
+   */
+  PageSpans(SpanPage page, Map<SpanType, SpanType> shared) {
+    this.page = page;
+    this.shared = shared;
+    this.names = page.names();
+    this.instances = instances(page);
+    this.exceptions = exceptions(page);
+    this.peerAttributes = Suppliers.memoize(() -> new PagePeerAttributes(page));
+  }
+
+  private static List<Instance> instances(SpanPage page) {
+    AttributeColumns resources = page.attributes(Level.RESOURCE);
+    String[] ids = PageStrings.byRow(resources, Instance.ID_KEY);
+    String[] pods = PageStrings.byRow(resources, Instance.POD_KEY);
+    String[] hosts = PageStrings.byRow(resources, Instance.HOST_KEY);
+    String[] versions = PageStrings.byRow(resources, Instance.VERSION_KEY);
+    BytesColumn services = page.services();
+    return IntStream.range(0, services.count())
+        .mapToObj(i ->
+            new Instance(
+                PageStrings.of(services, services.entryOf(i)),
+                ids[i],
+                pods[i],
+                hosts[i],
+                versions[i]))
+        .toList();
+  }
+
+  private static String[] exceptions(SpanPage page) {
+    String[] bySpan =
+        PageStrings.byRow(page.attributes(Level.ITEM), ExceptionAttributes.ERROR_TYPE);
+    int[] spans = ValueRows.parentsOf(page.eventCounts());
+    if (spans.length > 0) {
+      String[] byEvent = PageStrings.byRow(page.attributes(Level.EVENT), ExceptionAttributes.TYPE);
+      for (int event = byEvent.length - 1; event >= 0; event--) {
+        bySpan[spans[event]] = byEvent[event].isEmpty() ? bySpan[spans[event]] : byEvent[event];
+      }
+    }
+    return bySpan;
+  }
+
+  SampledSpan at(int row) {
+    int kind = (int) page.kinds().at(row);
+    TypeKey key =
+        new TypeKey(
+            (int) page.resources().at(row),
+            names.entryOf(row),
+            kind,
+            SpanPeer.isPossible(kind) ? peer(row, kind) : GraphNode.NONE,
+            page.statuses().at(row) == STATUS_ERROR,
+            exceptions[row]);
+    return new SampledSpan(
+        page.spanId(row),
+        page.parentSpanId(row),
+        page.starts().at(row),
+        Math.clamp(page.durations().at(row), 0, DURATION_NANOS_MAX),
+        types.computeIfAbsent(key, this::type));
+  }
+
+  private GraphNode peer(int row, int kind) {
+    Slice name = peer.read(kind, peerAttributes.get().at(row)).name();
+    return name.isEmpty()
+        ? GraphNode.NONE
+        : new GraphNode(GraphNode.Type.of(peer.type()), name.utf8());
+  }
+
+  private SpanType type(TypeKey key) {
+    SpanType type =
+        new SpanType(
+            instances.get(key.resource),
+            PageStrings.of(names, key.name),
+            key.kind,
+            key.peer,
+            key.isFailed,
+            key.exception);
+    return shared.computeIfAbsent(type, _ -> type);
+  }
+}

@@ -1,0 +1,12 @@
+package io.heliograph.analysis.cause.sample;
+
+import io.heliograph.storage.page.Bytes;
+
+/**
+ * A log record, reduced to the fields that the analysis needs.
+ *
+ * @param spanId 0 if it has none
+ * @param template see {@link io.heliograph.logindex.pattern.MessageTemplates}; empty if the body is
+ *     not a string
+ */
+public record SampledRecord(long unixNanos, long spanId, String service, Bytes template) {}

@@ -1,0 +1,15 @@
+package io.heliograph.analysis.cause.sample;
+
+/**
+ * A span, reduced to the fields that the analysis needs.
+ *
+ * @param parentId 0 if it has no parent
+ * @param durationNanos at least 0
+ */
+public record SampledSpan(
+    long id, long parentId, long startUnixNanos, long durationNanos, SpanType type) {
+
+  public long endUnixNanos() {
+    return startUnixNanos + durationNanos;
+  }
+}

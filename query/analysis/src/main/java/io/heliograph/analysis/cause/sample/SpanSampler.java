@@ -1,0 +1,107 @@
+package io.heliograph.analysis.cause.sample;
+
+import com.google.common.math.LongMath;
+import io.heliograph.analysis.cause.sample.AttributeReads.AttributesRequest;
+import io.heliograph.analysis.cause.sample.FirstTimes.Times;
+import io.heliograph.analysis.cause.sample.FirstTimes.TimesRequest;
+import io.heliograph.analysis.cause.sample.SpanReads.IdsRequest;
+import io.heliograph.analysis.cause.sample.SpanReads.TracesRequest;
+import io.heliograph.analysis.cause.sample.TraceCollector.Collected;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.ShardMethod;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.span.TraceId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Samples the traces of a time range in three steps: it cuts time slices, lists the traces in them
+ * that have the lowest ID hashes, and reads those traces. Thread-safe.
+ *
+ * @param sliceSpans the number of spans after which a slice ends
+ * @param spansMax the maximum number of spans in a sample
+ */
+public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
+
+  public static final List<ShardMethod> METHODS =
+      List.of(SpanReads.STARTS, SpanReads.IDS, SpanReads.TRACES, AttributeReads.ATTRIBUTES);
+
+  private static final int TRACES_MAX = 10_000;
+
+  /** Each of these matches may be in a page of its own. */
+  private static final int RARE_MATCHES = 30;
+
+  /** Children may start this long outside the range, because of long requests or clock offsets. */
+  private static final long MARGIN_NANOS = Duration.ofMinutes(1).toNanos();
+
+  public SpanSampler(Shards shards) {
+    this(shards, 15_000, 70_000);
+  }
+
+  /** Samples the traces that have a matching span in the range. */
+  public SpanSample sample(Call call, TimeRange range, Filter filter) {
+    Slices slices = slices(call, range, filter);
+    List<TraceId> ids =
+        shards
+            .all(call, SpanReads.IDS, new IdsRequest(slices, filter, TRACES_MAX + 1))
+            .values()
+            .stream()
+            .flatMap(found -> found.all().stream())
+            .distinct()
+            .sorted(TraceCollector.HASH_ORDER)
+            .toList();
+    TraceCollector collector = new TraceCollector(spansMax);
+    if (ids.size() > TRACES_MAX) {
+      collector.add(new Collected(List.of(), TraceCollector.hash(ids.get(TRACES_MAX))));
+    }
+    if (!ids.isEmpty()) {
+      TracesRequest request =
+          new TracesRequest(
+              ids.stream().filter(collector::wants).toList(), widened(range), spansMax);
+      shards.all(call, SpanReads.TRACES, request).values().forEach(collector::add);
+    }
+    Collected collected = collector.collected();
+    List<SampledTrace> traces =
+        collected.traces().stream().map(SampledTrace::withoutDuplicates).toList();
+    call.budget()
+        .reserve(
+            SpanReads.SPAN_BYTES * traces.stream().mapToLong(trace -> trace.spans().size()).sum());
+    return new SpanSample(slices, traces, (double) collected.hashLimit() / Long.MAX_VALUE);
+  }
+
+  /** With a filter, a slice is extended until it has a few matches. */
+  private Slices slices(Call call, TimeRange range, Filter filter) {
+    Slices whole = Slices.whole(range);
+    Slices dense = cut(call, whole, Filter.ALL, sliceSpans);
+    return filter.equals(Filter.ALL) || dense.equals(whole)
+        ? dense
+        : dense.union(cut(call, whole, filter, RARE_MATCHES));
+  }
+
+  private Slices cut(Call call, Slices slices, Filter filter, int spans) {
+    TimesRequest request = new TimesRequest(slices, filter, spans);
+    List<Times> parts = shards.all(call, SpanReads.STARTS, request).values();
+    return slices.cut(slice -> LongMath.saturatedAdd(request.lastUnixNanos(parts, slice), 1));
+  }
+
+  private static TimeRange widened(TimeRange range) {
+    return new TimeRange(
+        range.startUnixNanos() - MARGIN_NANOS,
+        LongMath.saturatedAdd(range.endUnixNanos(), MARGIN_NANOS));
+  }
+
+  /** The attributes of spans of a range's sample, including those of their resources. */
+  public Map<SpanKey, Set<Attribute>> attributes(Call call, TimeRange range, Set<SpanKey> spans) {
+    Map<SpanKey, Set<Attribute>> all = new HashMap<>();
+    shards
+        .all(call, AttributeReads.ATTRIBUTES, new AttributesRequest(spans, widened(range)))
+        .values()
+        .forEach(found -> all.putAll(found.bySpan()));
+    return all;
+  }
+}

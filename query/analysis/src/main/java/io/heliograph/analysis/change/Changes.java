@@ -1,0 +1,253 @@
+package io.heliograph.analysis.change;
+
+import io.heliograph.analysis.change.OperationChanges.Operation;
+import io.heliograph.api.v1.GetChangesRequest;
+import io.heliograph.api.v1.GetChangesResponse;
+import io.heliograph.api.v1.SeriesChange;
+import io.heliograph.api.v1.TraceSummary;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.ParallelParts;
+import io.heliograph.query.call.ParallelParts.Found;
+import io.heliograph.query.call.ParallelParts.Part;
+import io.heliograph.query.records.Logs;
+import io.heliograph.query.series.Metrics;
+import io.heliograph.query.spans.Traces;
+import io.heliograph.query.trace.TraceMessages;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.catalogue.Listing;
+import io.heliograph.tracestore.catalogue.OperationSeries;
+import io.heliograph.tracestore.search.TraceOrder;
+import io.heliograph.tracestore.search.TraceSearch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Finds what changed in a time range compared with a baseline range. The parts of the response are
+ * computed independently and concurrently. Thread-safe.
+ */
+public final class Changes {
+
+  private static final Filter IS_ERROR = Filter.equal(Field.intrinsic("status"), Value.of("error"));
+
+  private final Traces traces;
+  private final Logs logs;
+  private final Metrics metrics;
+
+  public Changes(Traces traces, Logs logs, Metrics metrics) {
+    this.traces = traces;
+    this.logs = logs;
+    this.metrics = metrics;
+  }
+
+  /** Handles a GetChanges request. */
+  public GetChangesResponse find(Call call, GetChangesRequest request) {
+    try (ParallelParts parts = new ParallelParts(call.budget()::fork)) {
+      ChangeQuery requested = ChangeQuery.of(call, request);
+      if (request.getOnlyTraces()) {
+        return onlyTraces(parts, requested);
+      }
+      Part<List<OperationSeries>> now =
+          parts.begin(
+              "operations", List.of(), () -> operations(requested, requested.ranges().range()));
+      List<PendingPart> others = new ArrayList<>();
+      if (!request.getWithoutTraces()) {
+        others.add(beginTraces(parts, requested));
+      }
+      boolean needsHealthyBaseline = request.getHealthyBaseline() && !request.hasBaseline();
+      Optional<DegradedOperations> degraded =
+          needsHealthyBaseline ? Optional.of(degraded(parts, requested, now)) : Optional.empty();
+      Map<Operation, Long> since =
+          degraded.map(operations -> since(parts, requested, operations)).orElse(Map.of());
+      ChangeQuery compared =
+          degraded.map(found -> requested.against(found.baseline(since))).orElse(requested);
+      Part<List<OperationSeries>> before =
+          parts.begin(
+              "baseline operations",
+              List.of(),
+              () -> operations(compared, compared.ranges().baseline()));
+      ChangeQuery query = withServices(compared, now, before);
+      if (!request.getWithoutMetrics()) {
+        others.add(beginSeries(parts, query));
+      }
+      BaselineCoverage coverage = coverage(parts, compared);
+      boolean isCovered = coverage.isCompleteFor(now.value());
+      OperationChanges operations = operationChanges(call, now, before);
+      if (!request.getWithoutLogs()) {
+        LogThinning thinning = new LogThinning(operations.metrics(), operations.baselineMetrics());
+        others.add(beginPatterns(parts, query, isCovered, thinning));
+      }
+      GetChangesResponse.Builder response =
+          response(compared, operations, coverage, since).setBaselineIncomplete(!isCovered);
+      others.forEach(other -> other.addTo(response));
+      return response.setStatistics(parts.statistics(call.budget())).build();
+    }
+  }
+
+  private GetChangesResponse onlyTraces(ParallelParts parts, ChangeQuery query) {
+    GetChangesResponse.Builder response =
+        GetChangesResponse.newBuilder().setRange(ComparedRanges.message(query.ranges().range()));
+    beginTraces(parts, query).addTo(response);
+    return response.setStatistics(parts.statistics(query.call().budget())).build();
+  }
+
+  /** The series that match a filter and whose level changed most. */
+  public Found<List<SeriesChange>> series(
+      Call call, TimeRange range, TimeRange baseline, Filter filter) {
+    ChangeScope scope =
+        new ChangeScope(Optional.empty(), Optional.empty(), Optional.empty(), filter);
+    return SeriesChanges.find(
+        metrics,
+        new ChangeQuery(call, new ComparedRanges(range, baseline), scope, ChangeQuery.MAX_LIMIT));
+  }
+
+  /** Reads earlier ranges concurrently and finds the operations that have degraded since. */
+  private DegradedOperations degraded(
+      ParallelParts parts, ChangeQuery query, Part<List<OperationSeries>> now) {
+    List<TimeRange> times = EarlierRange.before(query.ranges().range());
+    List<Part<List<OperationSeries>>> found =
+        times.stream()
+            .map(time ->
+                parts.begin(
+                    "operations in earlier periods", List.of(), () -> operations(query, time)))
+            .toList();
+    return new DegradedOperations(
+        OperationChanges.byOperation(now.value()),
+        IntStream.range(0, times.size())
+            .mapToObj(i -> EarlierRange.of(times.get(i), found.get(i).value()))
+            .toList());
+  }
+
+  private BaselineCoverage coverage(ParallelParts parts, ChangeQuery query) {
+    TimeRange baseline = query.ranges().baseline();
+    Part<List<OperationSeries>> head =
+        parts.begin(
+            "baseline operations",
+            List.of(),
+            () -> operations(query, BaselineCoverage.head(baseline)));
+    Part<List<OperationSeries>> tail =
+        parts.begin(
+            "baseline operations",
+            List.of(),
+            () -> operations(query, BaselineCoverage.tail(baseline)));
+    return BaselineCoverage.of(head.value(), tail.value());
+  }
+
+  /** Returns the onset time of each operation that is still degraded. */
+  private Map<Operation, Long> since(
+      ParallelParts parts, ChangeQuery query, DegradedOperations operations) {
+    return parts
+        .begin(
+            "change start times",
+            Map.<Operation, Long>of(),
+            () -> {
+              List<String> warnings = new ArrayList<>();
+              OnsetSearch search =
+                  new OnsetSearch(
+                      query.ranges().range(),
+                      time -> {
+                        Found<List<OperationSeries>> found = operations(query, time);
+                        warnings.addAll(found.warnings());
+                        return OperationChanges.byOperation(found.value());
+                      });
+              return Found.of(operations.since(query.limit(), search), warnings);
+            })
+        .value();
+  }
+
+  /** A pending result, to be added to the response. */
+  @FunctionalInterface
+  private interface PendingPart {
+    void addTo(GetChangesResponse.Builder response);
+  }
+
+  private PendingPart beginTraces(ParallelParts parts, ChangeQuery query) {
+    Part<List<TraceSummary>> slowest =
+        parts.begin("slowest traces", List.of(), () -> slowest(query));
+    Part<List<TraceSummary>> failed = parts.begin("failed traces", List.of(), () -> failed(query));
+    return response ->
+        response.addAllSlowestTraces(slowest.value()).addAllFailedTraces(failed.value());
+  }
+
+  private PendingPart beginPatterns(
+      ParallelParts parts, ChangeQuery query, boolean isCoveredBySpans, LogThinning thinning) {
+    Part<PatternChanges> patterns =
+        parts.begin(
+            "log records",
+            PatternChanges.NONE,
+            () -> PatternChanges.find(logs, query, isCoveredBySpans, thinning));
+    return response ->
+        response
+            .addAllPatterns(patterns.value().patterns())
+            .setExamples(patterns.value().examples())
+            .setLogBaselineIncomplete(!patterns.value().hasBaseline());
+  }
+
+  private PendingPart beginSeries(ParallelParts parts, ChangeQuery query) {
+    Part<List<SeriesChange>> series =
+        parts.begin("series", List.of(), () -> SeriesChanges.find(metrics, query));
+    return response -> response.addAllSeries(series.value());
+  }
+
+  /** An operation's log records and series are taken from the services that have it. */
+  private static ChangeQuery withServices(
+      ChangeQuery compared, Part<List<OperationSeries>> now, Part<List<OperationSeries>> before) {
+    return compared.scope().isOfUnknownServices()
+        ? compared.of(
+            compared.scope().ofServices(operationChanges(compared.call(), now, before).services()))
+        : compared;
+  }
+
+  private static OperationChanges operationChanges(
+      Call call, Part<List<OperationSeries>> now, Part<List<OperationSeries>> before) {
+    return new OperationChanges(now.value(), before.value(), call.budget());
+  }
+
+  private static GetChangesResponse.Builder response(
+      ChangeQuery compared,
+      OperationChanges operations,
+      BaselineCoverage coverage,
+      Map<Operation, Long> since) {
+    ComparedRanges ranges = compared.ranges();
+    return GetChangesResponse.newBuilder()
+        .setRange(ComparedRanges.message(ranges.range()))
+        .setBaseline(ComparedRanges.message(ranges.baseline()))
+        .setMetrics(operations.metrics())
+        .setBaselineMetrics(operations.baselineMetrics())
+        .addAllIncompleteBaselineServices(
+            operations.services().stream()
+                .filter(service -> !coverage.covers(service))
+                .sorted()
+                .toList())
+        .addAllOperations(
+            operations.changes(ranges.baselineLengths(), coverage, compared.limit(), since));
+  }
+
+  private Found<List<OperationSeries>> operations(ChangeQuery query, TimeRange range) {
+    Listing<OperationSeries> found =
+        traces.red(query.call()).operationTotals(query.scope().spans(), range);
+    return Found.of(found.entries(), found.outcome().warnings());
+  }
+
+  private Found<List<TraceSummary>> slowest(ChangeQuery query) {
+    return TraceMessages.found(
+        traces.slowest(
+            query.call(), query.ranges().range(), query.scope().ofSpans(), query.limit()));
+  }
+
+  private Found<List<TraceSummary>> failed(ChangeQuery query) {
+    TraceSearch search =
+        new TraceSearch(
+            query.ranges().range(),
+            Filter.and(query.scope().ofSpans(), IS_ERROR),
+            TraceOrder.NEWEST,
+            query.limit(),
+            "");
+    return TraceMessages.found(traces.search(query.call(), search));
+  }
+}

@@ -1,0 +1,120 @@
+package io.heliograph.analysis.change;
+
+import com.google.common.util.concurrent.AtomicDouble;
+import io.heliograph.api.v1.LogBatch;
+import io.heliograph.api.v1.PatternChange;
+import io.heliograph.logindex.LogSearch;
+import io.heliograph.logindex.pattern.LogPatterns;
+import io.heliograph.logindex.pattern.MessagePattern;
+import io.heliograph.logindex.result.SeverityRange;
+import io.heliograph.query.call.ParallelParts.Found;
+import io.heliograph.query.log.LogMessages;
+import io.heliograph.query.log.PatternMessages;
+import io.heliograph.query.records.Logs;
+import io.heliograph.query.records.PatternComparison;
+import io.heliograph.storage.search.TimeRange;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The log patterns that are new or more frequent: errors first, then by the lower {@link
+ * Confidence} bound of their increase.
+ *
+ * @param examples the latest record of each pattern
+ * @param hasBaseline whether log records cover the baseline
+ */
+record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean hasBaseline) {
+
+  static final PatternChanges NONE =
+      new PatternChanges(List.of(), LogBatch.getDefaultInstance(), false);
+
+  /** Logs are bursty, so a smaller factor is normal variation. */
+  private static final double MIN_FACTOR = 1.5;
+
+  /** A pattern is new only if a sampled baseline would otherwise have had this many records. */
+  private static final double MIN_EXPECTED_RECORDS = 3;
+
+  /**
+   * @param isCoveredBySpans whether the selected services sent spans throughout the baseline
+   */
+  static Found<PatternChanges> find(
+      Logs logs, ChangeQuery query, boolean isCoveredBySpans, LogThinning thinning) {
+    ComparedRanges ranges = query.ranges();
+    AtomicDouble weight = new AtomicDouble(1);
+    PatternComparison comparison =
+        new PatternComparison(
+            ranges.range(),
+            ranges.baseline(),
+            query.scope().ofResources(),
+            patterns -> {
+              weight.set(thinning.baselineWeight(patterns));
+              return increased(patterns, query, weight.get());
+            });
+    LogPatterns found = logs.patterns(query.call(), comparison);
+    return new Found<>(
+        new PatternChanges(
+            found.patterns().stream().map(pattern -> message(pattern, weight.get())).toList(),
+            LogMessages.batch(found.examples()),
+            hasBaseline(logs, query, isCoveredBySpans)),
+        found.statistics().complete(),
+        found.statistics().warnings());
+  }
+
+  /**
+   * @param weight the number of records that one record of the baseline stands for
+   */
+  private static List<MessagePattern> increased(
+      List<MessagePattern> patterns, ChangeQuery query, double weight) {
+    double exposure = query.ranges().baselineLengths() / weight;
+    Comparator<MessagePattern> order =
+        Comparator.comparing((MessagePattern pattern) -> !isMostlyErrors(pattern))
+            .thenComparingDouble(pattern -> -factor(pattern, exposure))
+            .thenComparingLong(pattern -> -pattern.count())
+            .thenComparing(MessagePattern::template);
+    return patterns.stream()
+        .filter(pattern ->
+            pattern.compared().count() == 0
+                ? weight <= 1 || pattern.count() * exposure >= MIN_EXPECTED_RECORDS
+                : factor(pattern, exposure) >= MIN_FACTOR)
+        .sorted(order)
+        .limit(query.limit())
+        .toList();
+  }
+
+  /**
+   * A service that logs only its errors has a baseline too, if it ran while logs were collected.
+   */
+  private static boolean hasBaseline(Logs logs, ChangeQuery query, boolean isCoveredBySpans) {
+    TimeRange head = BaselineCoverage.head(query.ranges().baseline());
+    return isCoveredBySpans
+        ? logs.storageTotals(query.call()).oldestUnixNanos() < head.endUnixNanos()
+        : hasRecords(logs, query, head)
+            && hasRecords(logs, query, BaselineCoverage.tail(query.ranges().baseline()));
+  }
+
+  private static boolean hasRecords(Logs logs, ChangeQuery query, TimeRange range) {
+    LogSearch search = LogSearch.newest(range, query.scope().ofResources(), 1);
+    return !logs.search(query.call(), search).batch().entries().isEmpty();
+  }
+
+  private static boolean isMostlyErrors(MessagePattern pattern) {
+    List<Long> counts = pattern.bySeverity();
+    long errors =
+        counts.get(SeverityRange.ERROR.number()) + counts.get(SeverityRange.FATAL.number());
+    return 2 * errors > pattern.count();
+  }
+
+  /** Scales estimated counts down to the sampled records, so that confidence is not overstated. */
+  private static double factor(MessagePattern pattern, double exposure) {
+    MessagePattern.Compared before = pattern.compared();
+    double share = (double) before.lookedAt() / (pattern.count() + before.count());
+    return Confidence.leastFactor(share * pattern.count(), share * before.count(), exposure);
+  }
+
+  private static PatternChange message(MessagePattern pattern, double weight) {
+    return PatternChange.newBuilder()
+        .setPattern(PatternMessages.message(pattern))
+        .setBaselineCount((long) Math.ceil(weight * pattern.compared().count()))
+        .build();
+  }
+}

@@ -1,0 +1,175 @@
+package io.heliograph.analysis.change;
+
+import io.heliograph.analysis.change.Baselines.Siblings;
+import io.heliograph.analysis.change.SeriesLevels.Measured;
+import io.heliograph.api.v1.SeriesChange;
+import io.heliograph.metricstore.series.Metric;
+import io.heliograph.metricstore.series.SeriesParts;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.ParallelParts.Found;
+import io.heliograph.query.call.StoredOtlp;
+import io.heliograph.query.series.Metrics;
+import io.heliograph.query.series.OwnedSeries;
+import io.heliograph.query.series.SeriesOwners;
+import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.shard.ShardCall;
+import io.heliograph.query.shard.ShardMethod;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import io.opentelemetry.proto.common.v1.KeyValueList;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the series whose level changed, measured in standard deviations of the means of equal parts
+ * of the baseline. So that not every small step counts, the deviation is at least a fraction of the
+ * level and, for a counter, at least the Poisson noise (the square root of the count). A series
+ * that drifts or rises steadily is expected to continue: see {@link LevelSums}. Each shard scores
+ * the series that have a baseline of their own. The others are scored after the merge, against
+ * their siblings on all shards.
+ *
+ * <p>The ranking starts with the most changed series of each metric and service, then the second of
+ * each, and so on, because one cause changes the same metric on many instances.
+ */
+public final class SeriesChanges {
+
+  private static final int BASELINE_PARTS = 12;
+  private static final double MIN_SCORE = 4;
+
+  /** As a fraction of the level: a change below 10% is never reported. */
+  private static final double MIN_DEVIATION = 0.1 / MIN_SCORE;
+
+  private record ChangedSeries(Measured now, SeriesKind kind, MetricLevel before, double score) {}
+
+  private record Request(
+      SeriesOwners owners, Filter filter, TimeRange baseline, TimeRange range, int limit) {}
+
+  /**
+   * @param moved the highest-ranked series that have a baseline of their own
+   * @param newcomers the series without one
+   */
+  private record Scores(
+      List<ChangedSeries> moved,
+      List<Measured> newcomers,
+      Map<SeriesKind, Siblings> siblings,
+      List<String> warnings) {}
+
+  private static final ShardCall<Request, Scores> SCORE =
+      ShardCall.of("changes.series", Request.class, Scores.class, SeriesChanges::onShard);
+
+  public static final List<ShardMethod> SHARD_METHODS = List.of(SCORE);
+
+  private SeriesChanges() {}
+
+  static Found<List<SeriesChange>> find(Metrics metrics, ChangeQuery query) {
+    TimeRange baseline = query.ranges().baseline();
+    TimeRange range = query.ranges().range();
+    // A series is compared with itself, so it needs the same owner in both ranges.
+    TimeRange both =
+        new TimeRange(
+            Math.min(baseline.startUnixNanos(), range.startUnixNanos()),
+            Math.max(baseline.endUnixNanos(), range.endUnixNanos()));
+    SeriesOwners owners = metrics.owners(query.call()).withoutShares().in(both);
+    Request request =
+        new Request(owners, query.scope().ofResources(), baseline, range, query.limit());
+    Scores all = metrics.shards().all(query.call(), SCORE, request).merge(SeriesChanges::merge);
+    List<ChangedSeries> moved = new ArrayList<>(all.moved);
+    SeriesKind.Finder kinds = new SeriesKind.Finder();
+    for (Measured now : all.newcomers) {
+      Siblings siblings = all.siblings.get(kinds.of(now.parts()));
+      if (siblings != null) {
+        compare(now, kinds, siblings.level()).ifPresent(moved::add);
+      }
+    }
+    return Found.of(
+        best(moved, query.limit()).stream().map(SeriesChanges::message).toList(), all.warnings);
+  }
+
+  private static Scores onShard(LocalShard shard, Call call, Request request) {
+    SeriesLevels levels =
+        new SeriesLevels(new OwnedSeries(shard, call, request.owners), request.filter);
+    SeriesKind.Finder kinds = new SeriesKind.Finder();
+    Baselines baselines = new Baselines(call.budget());
+    levels.read(
+        TimeParts.of(request.baseline, BASELINE_PARTS),
+        before -> baselines.add(before.id(), kinds.of(before.parts()), before.level()));
+    List<ChangedSeries> moved = new ArrayList<>();
+    List<Measured> newcomers = new ArrayList<>();
+    levels.read(
+        TimeParts.of(request.range, 1),
+        now -> {
+          if (now.level().isSettled()) {
+            baselines
+                .of(now.id())
+                .ifPresentOrElse(
+                    before -> compare(now, kinds, before).ifPresent(moved::add),
+                    () -> newcomers.add(now));
+          }
+        });
+    return new Scores(
+        best(moved, request.limit), newcomers, baselines.siblings(), levels.warnings());
+  }
+
+  private static Scores merge(List<Scores> shards) {
+    Map<SeriesKind, Siblings> siblings = new HashMap<>();
+    shards.forEach(shard ->
+        shard.siblings.forEach((kind, sums) -> siblings.merge(kind, sums, Siblings::plus)));
+    return new Scores(
+        shards.stream().flatMap(shard -> shard.moved.stream()).toList(),
+        shards.stream().flatMap(shard -> shard.newcomers.stream()).toList(),
+        siblings,
+        shards.stream().flatMap(shard -> shard.warnings.stream()).distinct().toList());
+  }
+
+  private static Optional<ChangedSeries> compare(
+      Measured now, SeriesKind.Finder kinds, MetricLevel before) {
+    double score = score(now.level(), before);
+    return score >= MIN_SCORE
+        ? Optional.of(new ChangedSeries(now, kinds.of(now.parts()), before, score))
+        : Optional.empty();
+  }
+
+  private static double score(MetricLevel now, MetricLevel before) {
+    double minDeviation = MIN_DEVIATION * Math.max(Math.abs(now.mean()), Math.abs(before.mean()));
+    double deviation = Math.max(minDeviation, Math.max(before.deviation(), before.chance()));
+    return deviation == 0 ? 0 : Math.abs(now.mean() - before.mean()) / deviation;
+  }
+
+  private static List<ChangedSeries> best(List<ChangedSeries> moved, int limit) {
+    record Ranked(int rank, ChangedSeries moved) {}
+    Map<List<String>, Integer> counts = new HashMap<>();
+    return moved.stream()
+        .sorted(
+            Comparator.comparingDouble((ChangedSeries one) -> -one.score)
+                .thenComparing(one -> one.now.id()))
+        .map(one -> {
+          List<String> metric = List.of(one.now.parts().metricMessage().name(), one.kind.service());
+          return new Ranked(counts.merge(metric, 1, Integer::sum), one);
+        })
+        .toList()
+        .stream()
+        .sorted(Comparator.comparingInt(Ranked::rank))
+        .limit(limit)
+        .map(Ranked::moved)
+        .toList();
+  }
+
+  private static SeriesChange message(ChangedSeries moved) {
+    SeriesParts parts = moved.now.parts();
+    Metric metric = parts.metricMessage();
+    return SeriesChange.newBuilder()
+        .setMetric(metric.name())
+        .setUnit(metric.unit())
+        .setResource(SeriesKind.resource(parts.resourceMessage()))
+        .addAllAttributes(
+            StoredOtlp.parse(KeyValueList.parser(), parts.attributeList().array()).getValuesList())
+        .setMean(moved.now.level().mean())
+        .setBaselineMean(moved.before.mean())
+        .setScore(moved.score)
+        .build();
+  }
+}

@@ -1,0 +1,123 @@
+package io.heliograph.analysis.correlate;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.heliograph.api.v1.TimeRange;
+import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.logindex.result.LogResultEntry;
+import io.heliograph.logindex.result.SharedMessage;
+import io.heliograph.metricstore.ExemplarList;
+import io.heliograph.wire.OtlpTag;
+import io.heliograph.wire.RequestVisitor;
+import io.heliograph.wire.RequestWalker;
+import io.heliograph.wire.ResourceView;
+import io.heliograph.wire.Slice;
+import io.heliograph.wire.WireCursor;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Collects a trace's time range and participants from its signals as they are streamed. Confined to
+ * one call.
+ */
+final class TraceExtent {
+
+  /** Serialized, as the stores return them. */
+  private final Set<ByteString> resources = new LinkedHashSet<>();
+
+  private final RequestWalker walker = new RequestWalker();
+  private final WireCursor spanFields = new WireCursor();
+  private long startUnixNanos = Long.MAX_VALUE;
+  private long endUnixNanos = Long.MIN_VALUE;
+  private long spanCount;
+  private long logCount;
+  private long exemplarCount;
+
+  /** Adds the spans of a serialized TracesData message. */
+  void addSpans(byte[] source, int offset, int length) {
+    walker.walk(source, offset, length, new Spans());
+  }
+
+  private final class Spans implements RequestVisitor {
+
+    @Override
+    public void resource(ResourceView resource) {
+      Slice message = resource.message();
+      resources.add(ByteString.copyFrom(message.array(), message.offset(), message.length()));
+    }
+
+    @Override
+    public void item(byte[] array, int offset, int length) {
+      spanCount++;
+      spanFields.reset(array, offset, length);
+      while (spanFields.nextField()) {
+        if (spanFields.tag() == OtlpTag.Span.START_TIME_UNIX_NANO
+            || spanFields.tag() == OtlpTag.Span.END_TIME_UNIX_NANO) {
+          extend(spanFields.fixed64());
+        }
+      }
+    }
+  }
+
+  void addLogs(LogBatch batch) {
+    for (SharedMessage resource : batch.resources()) {
+      resources.add(UnsafeByteOperations.unsafeWrap(resource.message().unsafeArray()));
+    }
+    for (LogResultEntry entry : batch.entries()) {
+      logCount++;
+      if (spanCount == 0) {
+        extend(entry.orderUnixNanos());
+      }
+    }
+  }
+
+  void addExemplars(List<ExemplarList.Entry> exemplars) {
+    exemplarCount += exemplars.size();
+    for (ExemplarList.Entry exemplar : exemplars) {
+      resources.add(UnsafeByteOperations.unsafeWrap(exemplar.series().resource().array()));
+      if (spanCount == 0) {
+        extend(exemplar.timeUnixNanos());
+      }
+    }
+  }
+
+  private void extend(long unixNanos) {
+    if (unixNanos > 0) {
+      startUnixNanos = Math.min(startUnixNanos, unixNanos);
+      endUnixNanos = Math.max(endUnixNanos, unixNanos);
+    }
+  }
+
+  boolean isUnknown() {
+    return spanCount == 0 && logCount == 0 && exemplarCount == 0;
+  }
+
+  /** The participants, each identity once, in the order in which they were seen. */
+  Set<Participant> participants() {
+    return Participant.of(resources);
+  }
+
+  /** The time range from {@code aroundNanos} before the first to after the last time seen. */
+  TimeRange window(long aroundNanos) {
+    if (startUnixNanos > endUnixNanos) {
+      return TimeRange.getDefaultInstance();
+    }
+    return TimeRange.newBuilder()
+        .setStartUnixNano(Math.max(0, startUnixNanos - aroundNanos))
+        .setEndUnixNano(Math.min(endUnixNanos, Long.MAX_VALUE - aroundNanos - 1) + aroundNanos + 1)
+        .build();
+  }
+
+  long spanCount() {
+    return spanCount;
+  }
+
+  long logCount() {
+    return logCount;
+  }
+
+  long exemplarCount() {
+    return exemplarCount;
+  }
+}

@@ -1,0 +1,151 @@
+package io.heliograph.analysis.errors;
+
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.heliograph.analysis.errors.scan.ExceptionReads;
+import io.heliograph.analysis.errors.scan.FoundExceptions;
+import io.heliograph.api.v1.ErrorGroupState;
+import io.heliograph.api.v1.ErrorNotifications;
+import io.heliograph.api.v1.ErrorServiceGrpc;
+import io.heliograph.api.v1.ErrorStatus;
+import io.heliograph.api.v1.ErrorVersion;
+import io.heliograph.api.v1.UpdateErrorGroupRequest;
+import io.heliograph.api.v1.UpdateErrorGroupResponse;
+import io.heliograph.api.v1.UpdateErrorNotificationsRequest;
+import io.heliograph.api.v1.UpdateErrorNotificationsResponse;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Budgets;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.Principal;
+import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.document.DocumentRequests;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
+import io.heliograph.storage.UnixNanos;
+import io.heliograph.storage.budget.SearchBudget;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+
+/** Implements {@code ErrorService}. Thread-safe. */
+public final class ErrorApi implements BindableService {
+
+  private static final Set<ErrorStatus> SETTABLE =
+      Set.of(
+          ErrorStatus.ERROR_STATUS_OPEN,
+          ErrorStatus.ERROR_STATUS_RESOLVED,
+          ErrorStatus.ERROR_STATUS_IGNORED);
+
+  private final ExceptionReads reads;
+  private final ErrorDocuments documents;
+  private final ErrorQueries queries;
+  private final CallRunner calls;
+  private final Budgets updates;
+  private final InstantSource clock;
+
+  private ErrorApi(QueryContext context, ExceptionReads reads) {
+    this.reads = reads;
+    this.documents = new ErrorDocuments(context.documents(), context.documentChanges());
+    this.clock = context.clock();
+    this.queries = new ErrorQueries(reads, documents, context.detection()::deploys, clock);
+    this.calls = context.calls();
+    this.updates = context.backgroundBudgets();
+  }
+
+  public static QueryFeature feature(ExceptionReads reads) {
+    return new QueryFeature(context -> new ErrorApi(context, reads), reads::shardMethods);
+  }
+
+  @Override
+  public ServerServiceDefinition bindService() {
+    return new Rpcs(calls, ErrorServiceGrpc.getServiceDescriptor())
+        .unary(ErrorServiceGrpc.getListErrorGroupsMethod(), queries::list)
+        .unary(ErrorServiceGrpc.getGetErrorGroupMethod(), queries::get)
+        .awaited(ErrorServiceGrpc.getUpdateErrorGroupMethod(), this::update)
+        .awaited(ErrorServiceGrpc.getUpdateErrorNotificationsMethod(), this::updateNotifications)
+        .build();
+  }
+
+  private UpdateErrorGroupResponse update(String tenant, UpdateErrorGroupRequest request)
+      throws InterruptedException {
+    check(tenant, request);
+    long now = UnixNanos.of(clock.instant());
+    ErrorGroupState requestedState;
+    try (SearchBudget budget = updates.begin(() -> false)) {
+      requestedState = requestedState(new Call(tenant, budget), request, now);
+    }
+    ErrorGroupState state =
+        documents.change(
+            tenant,
+            request.getId(),
+            Principal.current(),
+            before -> withEndedAlert(requestedState, before, now));
+    return UpdateErrorGroupResponse.newBuilder().setState(state).build();
+  }
+
+  private static void check(String tenant, UpdateErrorGroupRequest request) {
+    DocumentRequests.checkWritable(tenant);
+    var _ = ErrorQueries.checkedId(request.getId());
+    if (!SETTABLE.contains(request.getStatus())) {
+      throw ApiErrors.invalid(
+          "status", request.getStatus() + " (expected: open, resolved or ignored)");
+    }
+    if (request.getInNextVersion() && request.getStatus() != ErrorStatus.ERROR_STATUS_RESOLVED) {
+      throw ApiErrors.invalid("in_next_version", "requires the status resolved");
+    }
+  }
+
+  private ErrorGroupState requestedState(Call call, UpdateErrorGroupRequest request, long now) {
+    String id = request.getId();
+    FoundExceptions found = reads.sightings(call, GroupCounts.historyOf(now));
+    GroupHistory history = GroupHistory.byGroup(found.sightings().stream()).get(id);
+    if (history == null && !documents.states(call.tenant()).containsKey(id)) {
+      throw ApiErrors.notFound("no error group " + id, found.warnings());
+    }
+    ErrorGroupState.Builder state =
+        ErrorGroupState.newBuilder()
+            .setStatus(request.getStatus())
+            .setChangedUnixNano(now)
+            .setPrincipal(Principal.current());
+    if (request.getStatus() == ErrorStatus.ERROR_STATUS_RESOLVED) {
+      // An exception from a host whose clock is ahead must not reopen the group.
+      state.setResolvedUnixNano(
+          history == null ? now : Math.max(now, history.last().lastUnixNanos()));
+    }
+    if (request.getInNextVersion()) {
+      state.addAllUnfixedVersions(
+          namedVersions(history == null ? List.of() : history.versions(List.of())));
+    }
+    return state.build();
+  }
+
+  private static List<ErrorVersion> namedVersions(List<ErrorVersion> versions) {
+    List<ErrorVersion> named = versions.stream().filter(it -> !it.getVersion().isEmpty()).toList();
+    if (named.isEmpty()) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription(
+              "in_next_version: the group's exceptions have no service.version; resolve the group after the fix is deployed")
+          .asRuntimeException();
+    }
+    return named;
+  }
+
+  private static ErrorGroupState withEndedAlert(
+      ErrorGroupState requestedState, ErrorGroupState before, long now) {
+    return before.hasAlert()
+        ? ErrorWatch.withEndedAlert(
+            requestedState.toBuilder().setAlert(before.getAlert()).build(), now)
+        : requestedState;
+  }
+
+  private UpdateErrorNotificationsResponse updateNotifications(
+      String tenant, UpdateErrorNotificationsRequest request) throws InterruptedException {
+    DocumentRequests.checkWritable(tenant);
+    ErrorNotifications changed =
+        documents.change(
+            tenant, request.getNotifications(), Principal.current(), UnixNanos.of(clock.instant()));
+    return UpdateErrorNotificationsResponse.newBuilder().setNotifications(changed).build();
+  }
+}

@@ -1,0 +1,211 @@
+package io.heliograph.analysis.errors;
+
+import io.heliograph.analysis.errors.scan.ExceptionReads;
+import io.heliograph.analysis.errors.scan.SourceFilter;
+import io.heliograph.api.v1.Deploy;
+import io.heliograph.api.v1.ErrorStatus;
+import io.heliograph.api.v1.GetErrorGroupRequest;
+import io.heliograph.api.v1.GetErrorGroupResponse;
+import io.heliograph.api.v1.ListErrorGroupsRequest;
+import io.heliograph.api.v1.ListErrorGroupsResponse;
+import io.heliograph.query.call.ApiConversions;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.UnixNanos;
+import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Serves the read RPCs of {@code ErrorService}. Thread-safe. */
+final class ErrorQueries {
+
+  private static final int DEFAULT_GROUPS = 100;
+  private static final int GROUPS_MAX = 1_000;
+  private static final int DEFAULT_STEPS = 30;
+  private static final int STEPS_MAX = 500;
+  private static final int DEPLOYS_MAX = 100;
+  private static final long DEFAULT_RANGE_NANOS = Duration.ofDays(1).toNanos();
+
+  /** A default range starts this long before a deploy, to include exceptions during startup. */
+  private static final long STARTUP_NANOS = Duration.ofMinutes(5).toNanos();
+
+  private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
+
+  private static final List<ErrorStatus> UNRESOLVED =
+      List.of(ErrorStatus.ERROR_STATUS_OPEN, ErrorStatus.ERROR_STATUS_REGRESSED);
+
+  private final ExceptionReads reads;
+  private final ErrorDocuments documents;
+  private final Function<String, List<Deploy>> deploys;
+  private final InstantSource clock;
+
+  /**
+   * @param deploys returns a tenant's deploys in any order
+   */
+  ErrorQueries(
+      ExceptionReads reads,
+      ErrorDocuments documents,
+      Function<String, List<Deploy>> deploys,
+      InstantSource clock) {
+    this.reads = reads;
+    this.documents = documents;
+    this.deploys = deploys;
+    this.clock = clock;
+  }
+
+  ListErrorGroupsResponse list(Call call, ListErrorGroupsRequest request) {
+    int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_GROUPS, GROUPS_MAX);
+    List<ErrorStatus> statuses = statuses(request);
+    List<Deploy> all = deploys(call.tenant(), request.getService());
+    List<Deploy> compared = compared(all, request);
+    FoundGroup.Trend trend =
+        trend(
+            request.getRange(),
+            request.getSteps(),
+            request.getSinceDeploy() ? compared : List.of());
+    SourceFilter sources = new SourceFilter(request.getService(), request.getEnvironment());
+    GroupCounts counts = GroupCounts.read(reads, call, trend.range(), sources);
+    List<FoundGroup> found =
+        counts.occurrences().keySet().stream()
+            .flatMap(id -> group(call.tenant(), id, counts, sources, compared).stream())
+            .filter(group -> statuses.contains(group.state().getStatus()))
+            .filter(group -> !request.getSinceDeploy() || group.newSince().isPresent())
+            .filter(group ->
+                !request.getOnlyNew() || trend.range().contains(group.history().firstUnixNanos()))
+            .filter(group -> group.contains(request.getText().strip()))
+            .sorted(FoundGroup.MOST_FREQUENT_FIRST)
+            .toList();
+    return ListErrorGroupsResponse.newBuilder()
+        .addAllGroups(found.stream().limit(limit).map(group -> group.toMessage(trend)).toList())
+        .setTotal(found.size())
+        .setRange(message(trend.range()))
+        .setStepNanos(trend.stepNanos())
+        .addAllDeploys(all.subList(0, Math.min(DEPLOYS_MAX, all.size())))
+        .setNotifications(documents.notifications(call.tenant()))
+        .setStatistics(ApiConversions.statistics(counts.warnings(), call.budget().statistics()))
+        .build();
+  }
+
+  GetErrorGroupResponse get(Call call, GetErrorGroupRequest request) {
+    String id = checkedId(request.getId());
+    FoundGroup.Trend trend = trend(request.getRange(), request.getSteps(), List.of());
+    SourceFilter sources = new SourceFilter(request.getService(), request.getEnvironment());
+    GroupCounts counts = GroupCounts.read(reads, call, trend.range(), sources);
+    List<Deploy> latest = latestPerService(deploys(call.tenant(), request.getService()));
+    FoundGroup group =
+        group(call.tenant(), id, counts, sources, latest)
+            .orElseThrow(() -> ApiErrors.notFound("no error group " + id, counts.warnings()));
+    return GetErrorGroupResponse.newBuilder()
+        .setGroup(group.toMessage(trend))
+        .setStackTrace(reads.stackTrace(call, group.history().last()))
+        .addAllExamples(group.examples())
+        .setRange(message(trend.range()))
+        .setStepNanos(trend.stepNanos())
+        .setStatistics(ApiConversions.statistics(counts.warnings(), call.budget().statistics()))
+        .build();
+  }
+
+  static String checkedId(String id) {
+    if (!ID.matcher(id).matches()) {
+      throw ApiErrors.invalid("id", "malformed (expected: 16 lower-case hexadecimal digits)");
+    }
+    return id;
+  }
+
+  private Optional<FoundGroup> group(
+      String tenant, String id, GroupCounts counts, SourceFilter sources, List<Deploy> compared) {
+    GroupHistory fullHistory = counts.histories().get(id);
+    if (fullHistory == null) {
+      return Optional.empty();
+    }
+    List<Occurrence> occurrences = counts.occurrences().getOrDefault(id, List.of());
+    return fullHistory
+        .in(sources)
+        .map(history ->
+            new FoundGroup(
+                id,
+                history,
+                occurrences,
+                occurrences.stream().mapToLong(Occurrence::weight).sum(),
+                fullHistory.current(documents.state(tenant, id)),
+                compared.stream().filter(history::isNewSince).findFirst()));
+  }
+
+  private static List<ErrorStatus> statuses(ListErrorGroupsRequest request) {
+    List<ErrorStatus> given = request.getStatusList();
+    if (given.contains(ErrorStatus.ERROR_STATUS_UNSPECIFIED)
+        || given.contains(ErrorStatus.UNRECOGNIZED)) {
+      throw ApiErrors.invalid("status", "unknown (expected: open, regressed, resolved or ignored)");
+    }
+    return given.isEmpty() ? UNRESOLVED : given;
+  }
+
+  /** Newest first. */
+  private List<Deploy> deploys(String tenant, String service) {
+    return deploys.apply(tenant).stream()
+        .filter(deploy -> service.isEmpty() || deploy.getService().equals(service))
+        .sorted(
+            Comparator.comparingLong(Deploy::getTimeUnixNano)
+                .reversed()
+                .thenComparing(Deploy::getService))
+        .toList();
+  }
+
+  /** The deploy of each service that its groups are compared with. */
+  private static List<Deploy> compared(List<Deploy> all, ListErrorGroupsRequest request) {
+    String version = request.getVersion();
+    if (version.isEmpty()) {
+      return latestPerService(all);
+    }
+    if (!request.getSinceDeploy()) {
+      throw ApiErrors.invalid("version", "requires since_deploy");
+    }
+    List<Deploy> named = all.stream().filter(one -> one.getVersion().equals(version)).toList();
+    if (named.isEmpty()) {
+      throw ApiErrors.notFound(
+          "no deploy of version '" + version + "' is recorded; omit the version to list deploys");
+    }
+    return latestPerService(named);
+  }
+
+  private static List<Deploy> latestPerService(List<Deploy> newestFirst) {
+    Set<String> services = new HashSet<>();
+    return newestFirst.stream().filter(deploy -> services.add(deploy.getService())).toList();
+  }
+
+  /**
+   * @param since the deploys that a default range covers, newest first
+   */
+  private FoundGroup.Trend trend(
+      io.heliograph.api.v1.TimeRange requested, int steps, List<Deploy> since) {
+    TimeRange given = ApiConversions.range(requested, "range");
+    long end =
+        given.endUnixNanos() == Long.MAX_VALUE
+            ? Math.max(UnixNanos.of(clock.instant()), given.startUnixNanos())
+            : given.endUnixNanos();
+    long start = given.startUnixNanos();
+    if (start == Long.MIN_VALUE) {
+      long defaultStart =
+          since.isEmpty()
+              ? end - DEFAULT_RANGE_NANOS
+              : since.getLast().getTimeUnixNano() - STARTUP_NANOS;
+      start = Math.clamp(defaultStart, 0, end);
+    }
+    return new FoundGroup.Trend(
+        new TimeRange(start, end), ApiErrors.limit("steps", steps, DEFAULT_STEPS, STEPS_MAX));
+  }
+
+  private static io.heliograph.api.v1.TimeRange message(TimeRange range) {
+    return io.heliograph.api.v1.TimeRange.newBuilder()
+        .setStartUnixNano(range.startUnixNanos())
+        .setEndUnixNano(range.endUnixNanos())
+        .build();
+  }
+}

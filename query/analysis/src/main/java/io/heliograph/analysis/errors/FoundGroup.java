@@ -1,0 +1,100 @@
+package io.heliograph.analysis.errors;
+
+import com.google.common.math.LongMath;
+import com.google.common.primitives.Longs;
+import io.heliograph.analysis.errors.fingerprint.Fingerprint;
+import io.heliograph.analysis.errors.scan.Sighting;
+import io.heliograph.api.v1.Deploy;
+import io.heliograph.api.v1.ErrorGroup;
+import io.heliograph.api.v1.ErrorGroupState;
+import io.heliograph.api.v1.ErrorOccurrence;
+import io.heliograph.storage.search.TimeRange;
+import java.math.RoundingMode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An error group in the result of a query. Immutable.
+ *
+ * @param history the group's history in the requested sources
+ * @param count the weighted number of occurrences
+ */
+record FoundGroup(
+    String id,
+    GroupHistory history,
+    List<Occurrence> occurrences,
+    long count,
+    ErrorGroupState state,
+    Optional<Deploy> newSince) {
+
+  static final Comparator<FoundGroup> MOST_FREQUENT_FIRST =
+      Comparator.comparingLong(FoundGroup::count).reversed().thenComparing(FoundGroup::id);
+
+  private static final int EXAMPLES = 10;
+
+  /** The steps of a trend. The last one may end after the range. */
+  record Trend(TimeRange range, int steps) {
+
+    long stepNanos() {
+      long nanos = range.endUnixNanos() - range.startUnixNanos();
+      return Math.max(1, LongMath.divide(nanos, steps, RoundingMode.CEILING));
+    }
+
+    List<Long> of(List<Occurrence> occurrences) {
+      long[] counts = new long[steps];
+      long stepNanos = stepNanos();
+      for (Occurrence one : occurrences) {
+        counts[(int) ((one.unixNanos() - range.startUnixNanos()) / stepNanos)] += one.weight();
+      }
+      return Longs.asList(counts);
+    }
+  }
+
+  /** Whether the ID, a type, the message or a frame contains the text, ignoring case. */
+  boolean contains(String text) {
+    Sighting last = history.last();
+    Fingerprint fingerprint = history.fingerprint();
+    String lowerCaseText = text.toLowerCase(Locale.ROOT);
+    return Stream.concat(
+            Stream.of(id, fingerprint.type(), last.wrapperType(), last.message()),
+            fingerprint.frames().stream())
+        .anyMatch(part -> part.toLowerCase(Locale.ROOT).contains(lowerCaseText));
+  }
+
+  ErrorGroup toMessage(Trend trend) {
+    Sighting last = history.last();
+    ErrorGroup.Builder group =
+        ErrorGroup.newBuilder()
+            .setId(id)
+            .setType(history.fingerprint().type())
+            .setMessage(last.message())
+            .setWrapperType(last.wrapperType())
+            .addAllFrames(history.fingerprint().frames())
+            .setCount(count)
+            .setEstimated(occurrences.stream().anyMatch(one -> one.level() > 0))
+            .addAllTrend(trend.of(occurrences))
+            .setFirstSeenUnixNano(history.firstUnixNanos())
+            .setLastSeenUnixNano(last.lastUnixNanos())
+            .addAllVersions(history.versions(occurrences))
+            .setState(state);
+    newSince.ifPresent(group::setNewSince);
+    return group.build();
+  }
+
+  /** The trace of a log record may not be stored, so occurrences in spans are preferred. */
+  List<ErrorOccurrence> examples() {
+    return occurrences.stream()
+        .sorted(
+            Comparator.<Occurrence, Boolean>comparing(one -> one.recording().isInSpan())
+                .thenComparing(one -> one.recording().key().hasTrace())
+                .thenComparing(Occurrence.BY_TIME)
+                .reversed())
+        .limit(EXAMPLES)
+        .sorted(Occurrence.BY_TIME.reversed())
+        .map(Occurrence::toMessage)
+        .toList();
+  }
+}

@@ -1,0 +1,136 @@
+package io.heliograph.analysis.errors;
+
+import static io.heliograph.analysis.errors.scan.ExceptionReads.PROPAGATION_NANOS;
+
+import io.heliograph.analysis.errors.fingerprint.Fingerprint;
+import io.heliograph.analysis.errors.scan.GroupSample;
+import io.heliograph.analysis.errors.scan.Recording;
+import io.heliograph.analysis.errors.scan.Recordings;
+import io.heliograph.storage.budget.SearchBudget;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Turns recordings into occurrences, so that an exception that was recorded twice counts once. */
+final class Occurrences {
+
+  /** Estimated memory per recording. */
+  private static final int RECORDING_BYTES = 250;
+
+  private static final Comparator<Occurrence> MOST_FRAMES_FIRST =
+      Comparator.<Occurrence, Boolean>comparing(one -> one.source().fingerprint().isThrowSite())
+          .thenComparingInt(one -> one.source().fingerprint().frames().size())
+          .reversed()
+          .thenComparing(Occurrence.BY_TIME);
+
+  private Occurrences() {}
+
+  /** Returns the occurrences by group ID, in any order. */
+  static Map<String, List<Occurrence>> of(Collection<GroupSample> samples, SearchBudget budget) {
+    Map<Recording.Key, List<Occurrence>> byKey = new HashMap<>();
+    List<GroupSample> thinned = samples.stream().filter(sample -> sample.level() > 0).toList();
+    for (GroupSample sample : samples) {
+      int level = level(sample, thinned);
+      for (Recordings each : sample.at(level).sources()) {
+        budget.reserve((long) RECORDING_BYTES * each.list().size());
+        for (Recording recording : each.list()) {
+          byKey
+              .computeIfAbsent(recording.key(), _ -> new ArrayList<>(1))
+              .add(new Occurrence(each.source(), recording, level));
+        }
+      }
+    }
+    List<Occurrence> all = new ArrayList<>();
+    byKey.forEach((key, sameKey) ->
+        all.addAll(key.hasTrace() && sameKey.size() > 1 ? withoutShorter(sameKey) : sameKey));
+    Map<String, List<Occurrence>> byGroup = new HashMap<>();
+    for (Occurrence one : withoutUntracedCopies(all)) {
+      byGroup.computeIfAbsent(one.source().groupId(), _ -> new ArrayList<>()).add(one);
+    }
+    return byGroup;
+  }
+
+  /* A shorter recording is recognized only if the longer one is in the sample too. */
+  private static int level(GroupSample sample, List<GroupSample> thinned) {
+    Fingerprint own = fingerprint(sample);
+    int level = sample.level();
+    for (GroupSample other : thinned) {
+      Fingerprint longer = fingerprint(other);
+      if (own.isThrowSite() && longer.type().equals(own.type()) && longer.covers(own)) {
+        level = Math.max(level, other.level());
+      }
+    }
+    return level;
+  }
+
+  private static Fingerprint fingerprint(GroupSample sample) {
+    return sample.sources().getFirst().source().fingerprint();
+  }
+
+  /** Adds each recording of one trace to the one with the most frames that covers it. */
+  private static List<Occurrence> withoutShorter(List<Occurrence> sameKey) {
+    sameKey.sort(MOST_FRAMES_FIRST);
+    List<Occurrence> kept = new ArrayList<>();
+    for (Occurrence one : sameKey) {
+      int index = 0;
+      while (index < kept.size()
+          && !kept.get(index).source().fingerprint().covers(one.source().fingerprint())) {
+        index++;
+      }
+      if (index == kept.size()) {
+        kept.add(one);
+      } else {
+        kept.set(index, kept.get(index).with(kept.get(index).recording().plus(one.recording())));
+      }
+    }
+    return kept;
+  }
+
+  /** Pairs log records without trace context with unlogged exceptions of spans, by time. */
+  private static List<Occurrence> withoutUntracedCopies(List<Occurrence> all) {
+    Map<Long, List<Occurrence>> logged = new HashMap<>();
+    for (Occurrence one : all) {
+      if (!one.recording().key().hasTrace()) {
+        logged.computeIfAbsent(one.recording().key().content(), _ -> new ArrayList<>()).add(one);
+      }
+    }
+    List<Occurrence> result = new ArrayList<>(all.size());
+    Map<Long, List<Occurrence>> unlogged = new HashMap<>();
+    for (Occurrence one : all) {
+      Recording.Key key = one.recording().key();
+      if (!one.recording().isInLog() && logged.containsKey(key.content())) {
+        unlogged.computeIfAbsent(key.content(), _ -> new ArrayList<>()).add(one);
+      } else if (key.hasTrace()) {
+        result.add(one);
+      }
+    }
+    logged.forEach((content, records) ->
+        pair(records, unlogged.computeIfAbsent(content, _ -> new ArrayList<>()), result));
+    return result;
+  }
+
+  private static void pair(
+      List<Occurrence> records, List<Occurrence> spans, List<Occurrence> result) {
+    records.sort(Occurrence.BY_TIME);
+    spans.sort(Occurrence.BY_TIME);
+    int next = 0;
+    for (Occurrence record : records) {
+      int unpaired = record.recording().count();
+      while (unpaired > 0
+          && next < spans.size()
+          && spans.get(next).unixNanos() - record.unixNanos() <= PROPAGATION_NANOS) {
+        Occurrence span = spans.get(next++);
+        boolean isNear = record.unixNanos() - span.unixNanos() <= PROPAGATION_NANOS;
+        result.add(isNear ? span.with(span.recording().logged()) : span);
+        unpaired -= isNear ? 1 : 0;
+      }
+      if (unpaired > 0) {
+        result.add(record.with(record.recording().withCount(unpaired)));
+      }
+    }
+    result.addAll(spans.subList(next, spans.size()));
+  }
+}

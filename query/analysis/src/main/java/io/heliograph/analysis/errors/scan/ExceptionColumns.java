@@ -1,0 +1,51 @@
+package io.heliograph.analysis.errors.scan;
+
+import io.heliograph.analysis.errors.fingerprint.Fingerprinter;
+import io.heliograph.analysis.errors.fingerprint.GroupedException;
+import io.heliograph.exceptions.ExceptionAttributes;
+import io.heliograph.storage.attribute.AttributeColumns;
+import io.heliograph.storage.page.Bytes;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The exception attributes of a page's spans, events or log records. Groups each combination of
+ * values once. Confined to the thread of the page.
+ */
+final class ExceptionColumns {
+
+  private record Entries(int type, int message, int stackTrace) {}
+
+  private final TextAttribute types;
+  private final TextAttribute messages;
+  private final TextAttribute stackTraces;
+  private final Fingerprinter fingerprinter;
+  private final Map<Entries, GroupedException> grouped = new HashMap<>();
+
+  ExceptionColumns(AttributeColumns attributes, Fingerprinter fingerprinter) {
+    this.types = new TextAttribute(attributes, ExceptionAttributes.TYPE);
+    this.messages = new TextAttribute(attributes, ExceptionAttributes.MESSAGE);
+    this.stackTraces = new TextAttribute(attributes, ExceptionAttributes.STACK_TRACE);
+    this.fingerprinter = fingerprinter;
+  }
+
+  boolean isEmpty() {
+    return types.isAbsent() && messages.isAbsent() && stackTraces.isAbsent();
+  }
+
+  boolean has(int row) {
+    return types.entry(row) >= 0 || messages.entry(row) >= 0 || stackTraces.entry(row) >= 0;
+  }
+
+  GroupedException at(int row) {
+    return grouped.computeIfAbsent(
+        new Entries(types.entry(row), messages.entry(row), stackTraces.entry(row)),
+        _ ->
+            fingerprinter.ofAttributes(
+                types.at(row).utf8(), messages.at(row).utf8(), stackTrace(row)));
+  }
+
+  Bytes stackTrace(int row) {
+    return stackTraces.at(row);
+  }
+}

@@ -1,0 +1,25 @@
+package io.heliograph.analysis.errors.scan;
+
+import java.util.List;
+
+/**
+ * A sample of one group's recordings. Immutable.
+ *
+ * @param level the sample has one in 2^level exceptions, with all their recordings
+ */
+public record GroupSample(int level, List<Recordings> sources) {
+
+  /** The subset of this sample at a level that is at least its own. */
+  public GroupSample at(int newLevel) {
+    return newLevel == level
+        ? this
+        : new GroupSample(
+            newLevel,
+            sources.stream()
+                .map(each ->
+                    new Recordings(
+                        each.source(),
+                        each.list().stream().filter(one -> one.key().isSampled(newLevel)).toList()))
+                .toList());
+  }
+}

@@ -1,0 +1,15 @@
+package io.heliograph.analysis.errors.scan;
+
+import io.heliograph.analysis.errors.fingerprint.Fingerprint;
+
+/**
+ * An error group in one version and environment of a service. An absent version or environment is
+ * empty.
+ */
+public record GroupSource(
+    Fingerprint fingerprint, String service, String version, String environment) {
+
+  public String groupId() {
+    return fingerprint.id();
+  }
+}

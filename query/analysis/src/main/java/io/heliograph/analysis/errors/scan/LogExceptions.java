@@ -1,0 +1,119 @@
+package io.heliograph.analysis.errors.scan;
+
+import com.google.common.base.Suppliers;
+import io.heliograph.analysis.errors.fingerprint.Fingerprinter;
+import io.heliograph.analysis.errors.fingerprint.GroupedException;
+import io.heliograph.exceptions.ExceptionAttributes;
+import io.heliograph.logindex.LogFields;
+import io.heliograph.logindex.record.BodiesOfType;
+import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.result.Aggregated;
+import io.heliograph.logindex.result.ResultStatistics;
+import io.heliograph.logindex.search.MatchedPage;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.LocalShard;
+import io.heliograph.storage.aggregate.Accumulator;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.span.SpanId;
+import io.heliograph.tracestore.span.TraceId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Reads exceptions from the attributes of log records, and from the bodies of error records that
+ * contain a stack trace. Immutable.
+ */
+enum LogExceptions implements ExceptionStore<MatchedPage> {
+  INSTANCE;
+
+  private static final long SEVERITY_ERROR = 17;
+
+  private static final Filter PAGES =
+      new Filter.Or(
+          Stream.concat(
+                  ExceptionAttributes.KEYS.stream()
+                      .map(key -> Filter.exists(Field.attribute(Level.ITEM, key))),
+                  Stream.of(
+                      Filter.compare(
+                          LogFields.SEVERITY,
+                          Filter.Comparison.GREATER_OR_EQUAL,
+                          Value.of(SEVERITY_ERROR))))
+              .toList());
+
+  @Override
+  public <A extends Accumulator<MatchedPage, A>> Scanned<A> scan(
+      LocalShard shard, Call call, TimeRange range, Supplier<A> accumulators) {
+    Aggregated<A> sum =
+        shard.logs().aggregate(call.tenant(), range, PAGES, call.budget(), accumulators);
+    ResultStatistics statistics = sum.statistics();
+    return new Scanned<>(sum.merged(), statistics.complete() ? List.of() : statistics.warnings());
+  }
+
+  @Override
+  public MatchedPage whole(ScannedPage scanned) {
+    RecordPage page = new RecordPage(scanned.open());
+    return new MatchedPage(
+        page, scanned.summary(), scanned.logPartition(), RowSet.all(page.rowCount()));
+  }
+
+  @Override
+  public List<ExceptionRow> read(MatchedPage records, Fingerprinter fingerprinter) {
+    RecordPage page = records.page();
+    Rows rows = new Rows(page);
+    ExceptionColumns columns = new ExceptionColumns(page.attributes(Level.ITEM), fingerprinter);
+    for (int row : records.rows().where(columns::has).toArray()) {
+      rows.add(row, columns.at(row), () -> columns.stackTrace(row));
+    }
+    LongColumn severities = page.severities();
+    RowSet errors =
+        records.rows().where(row -> severities.at(row) >= SEVERITY_ERROR && !columns.has(row));
+    if (!errors.isEmpty()) {
+      BodiesOfType bodies = page.stringBodies();
+      int[] entries = bodies.entriesByRow();
+      for (int row : errors.where(each -> entries[each] != BodiesOfType.NONE).toArray()) {
+        Supplier<Bytes> body = () -> bodies.column().entry(entries[row]);
+        fingerprinter.ofBody(body.get()).ifPresent(exception -> rows.add(row, exception, body));
+      }
+    }
+    return rows.found;
+  }
+
+  /** The exceptions of one page. */
+  private static final class Rows {
+    final List<ExceptionRow> found = new ArrayList<>();
+    private final RecordPage page;
+    private final Supplier<ResourceColumns> resources;
+
+    Rows(RecordPage page) {
+      this.page = page;
+      resources = Suppliers.memoize(() -> new ResourceColumns(page.attributes(Level.RESOURCE)));
+    }
+
+    void add(int row, GroupedException exception, Supplier<Bytes> stackTrace) {
+      GroupSource source = resources.get().source(exception, page.resourceRow(row));
+      found.add(
+          new ExceptionRow(source, exception, page.orderTimes().at(row), context(row), stackTrace));
+    }
+
+    private ExceptionRow.Context context(int row) {
+      Bytes traceId = page.traceId(row);
+      if (traceId.length() != TraceId.BYTES) {
+        return new ExceptionRow.Context(0, 0, 0, true);
+      }
+      TraceId trace = TraceId.at(traceId.unsafeArray(), 0);
+      Bytes spanId = page.spanId(row);
+      long span = spanId.length() == SpanId.BYTES ? SpanId.valueAt(spanId.unsafeArray(), 0) : 0;
+      return new ExceptionRow.Context(trace.high(), trace.low(), span, true);
+    }
+  }
+}

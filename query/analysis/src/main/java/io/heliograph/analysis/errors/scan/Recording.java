@@ -1,0 +1,58 @@
+package io.heliograph.analysis.errors.scan;
+
+import io.heliograph.storage.page.ByteHash;
+
+/**
+ * One or more recordings of an exception. Immutable.
+ *
+ * @param spanId 0 if there is none
+ * @param count the number of exceptions; above 1 only for log records without a trace ID that have
+ *     the same time
+ */
+public record Recording(
+    Key key, long unixNanos, long spanId, boolean isInSpan, boolean isInLog, int count) {
+
+  /**
+   * Equal for the recordings that count as one exception.
+   *
+   * @param content a hash of the service and of the root cause's type and message
+   * @param untracedUnixNanos the time of a recording without a trace ID; otherwise 0
+   */
+  public record Key(long traceIdHigh, long traceIdLow, long content, long untracedUnixNanos) {
+
+    public boolean hasTrace() {
+      return traceIdHigh != 0 || traceIdLow != 0;
+    }
+
+    /** Whether the key is in the sample of one in 2^level keys. Deeper samples are subsets. */
+    boolean isSampled(int level) {
+      long hash =
+          ByteHash.hash(traceIdHigh ^ untracedUnixNanos, ByteHash.hash(traceIdLow, content));
+      return Long.numberOfLeadingZeros(hash) >= level;
+    }
+  }
+
+  /** Combines recordings with the same key. The result has the span that recorded it first. */
+  public Recording plus(Recording other) {
+    return new Recording(
+        key,
+        Math.min(unixNanos, other.unixNanos),
+        (precedes(other) ? this : other).spanId,
+        isInSpan || other.isInSpan,
+        isInLog || other.isInLog,
+        key.hasTrace() ? 1 : count + other.count);
+  }
+
+  /** The same exception, which was also logged. */
+  public Recording logged() {
+    return new Recording(key, unixNanos, spanId, isInSpan, true, count);
+  }
+
+  public Recording withCount(int other) {
+    return new Recording(key, unixNanos, spanId, isInSpan, isInLog, other);
+  }
+
+  private boolean precedes(Recording other) {
+    return unixNanos == other.unixNanos ? spanId <= other.spanId : unixNanos < other.unixNanos;
+  }
+}

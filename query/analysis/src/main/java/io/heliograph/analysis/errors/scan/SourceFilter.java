@@ -1,0 +1,12 @@
+package io.heliograph.analysis.errors.scan;
+
+/** Selects exceptions by their resource. An empty value selects all. */
+public record SourceFilter(String service, String environment) {
+
+  public static final SourceFilter ALL = new SourceFilter("", "");
+
+  public boolean matches(GroupSource source) {
+    return (service.isEmpty() || service.equals(source.service()))
+        && (environment.isEmpty() || environment.equals(source.environment()));
+  }
+}

@@ -1,0 +1,80 @@
+package io.heliograph.analysis.explain;
+
+import io.heliograph.analysis.explain.compare.ComparedField;
+import io.heliograph.analysis.explain.compare.ComparedValue;
+import io.heliograph.analysis.explain.compare.CountedFields;
+import io.heliograph.analysis.explain.compare.Downscale;
+import io.heliograph.analysis.explain.compare.PackedCounts;
+import io.heliograph.query.shard.ShardRounds;
+import io.heliograph.storage.budget.SearchBudget;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The counts of the samples of all shards. Confined to the thread of the call. */
+final class MergedSample {
+
+  private final ShardRounds<ShardSample<?>, ShardSample.Count> shards;
+  private final List<ShardSample.Count> parts;
+  private final SampleSize size;
+  private final List<Downscale> scales;
+  private final CountedFields fields;
+
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  MergedSample(ShardRounds<ShardSample<?>, ShardSample.Count> shards, SearchBudget budget) {
+    this.shards = shards;
+    this.parts = shards.first().values();
+    this.size = SampleSize.union(parts.stream().map(ShardSample.Count::size).toList());
+    this.scales = parts.stream().map(part -> part.size().scaleTo(size)).toList();
+    List<CountedFields> counted = parts.stream().map(ShardSample.Count::fields).toList();
+    this.fields =
+        counted.size() == 1 ? counted.getFirst() : CountedFields.sum(counted, scales, budget);
+    parts.forEach(part -> warnings.addAll(part.warnings()));
+    if (fields.isInexact()) {
+      warnings.add("there are more fields than can be counted exactly");
+    }
+  }
+
+  SampleSize size() {
+    return size;
+  }
+
+  /**
+   * Recounts, on all shards, the values that some pages did not keep. The original counts are kept
+   * if a shard cannot finish.
+   */
+  void recount() {
+    if (!PackedCounts.areBoth(size.items())
+        || !parts.stream().allMatch(ShardSample.Count::isWhole)) {
+      return;
+    }
+    List<ComparedValue> values = fields.uncertain(size.items());
+    if (values.isEmpty()) {
+      return;
+    }
+    List<ShardSample.Recount> recounts =
+        shards.next(ShardSample.RECOUNT, new ShardSample.Wanted(values)).values();
+    recounts.forEach(recount -> warnings.addAll(recount.warnings()));
+    if (recounts.size() == parts.size()
+        && recounts.stream().allMatch(ShardSample.Recount::isWhole)) {
+      for (int value = 0; value < values.size(); value++) {
+        long counts = 0;
+        for (int part = 0; part < parts.size(); part++) {
+          counts += scales.get(part).apply(recounts.get(part).counts().get(value));
+        }
+        fields.correct(values.get(value), counts);
+      }
+    }
+  }
+
+  /** The fields whose values differ between the sets, the greatest difference first. */
+  List<ComparedField> compare() {
+    return fields.compare(size.items());
+  }
+
+  /** The reasons why the counts are incomplete. */
+  List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+}

@@ -1,0 +1,97 @@
+package io.heliograph.analysis.explain;
+
+import io.heliograph.analysis.explain.compare.ItemPage;
+import io.heliograph.logindex.LogSamples;
+import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.search.MatchedPage;
+import io.heliograph.logindex.search.RecordQuery;
+import io.heliograph.storage.attribute.AttributeColumns;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.LevelItems;
+import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.ParallelPageEvaluator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The log records of a page. Bodies are not compared, because nearly all are distinct. Confined to
+ * the thread that evaluates the page.
+ */
+record RecordItems(MatchedPage records) implements ItemPage {
+
+  private static final List<Intrinsic> INTRINSICS =
+      List.of(
+          new Intrinsic("severity", Level.ITEM, true),
+          new Intrinsic("severity_text", Level.ITEM, false),
+          new Intrinsic("event_name", Level.ITEM, false),
+          new Intrinsic("scope_name", Level.SCOPE, false),
+          new Intrinsic("scope_version", Level.SCOPE, false));
+
+  private RecordPage page() {
+    return records.page();
+  }
+
+  @Override
+  public RowSet rows() {
+    return records.rows();
+  }
+
+  @Override
+  public LongColumn times() {
+    return page().orderTimes();
+  }
+
+  @Override
+  public List<Intrinsic> intrinsics() {
+    return INTRINSICS;
+  }
+
+  @Override
+  public List<Values> resolve(Field field) {
+    return page().resolve(field);
+  }
+
+  @Override
+  public List<Level> levels() {
+    return RecordPage.LEVELS;
+  }
+
+  @Override
+  public AttributeColumns attributes(Level level) {
+    return page().attributes(level);
+  }
+
+  @Override
+  public LevelItems items(Level level, long[] weights) {
+    return page().items(level, weights);
+  }
+
+  /** The pages of a sample. Confined to the thread of the call. */
+  record Source(LogSamples records) implements ItemSource<RecordItems> {
+
+    @Override
+    public <T> boolean read(
+        List<ItemSets.Scan> scans,
+        Function<RecordItems, Optional<T>> evaluation,
+        ParallelPageEvaluator.ResultConsumer<T> consumer) {
+      return records.read(
+          scans.stream().map(scan -> RecordQuery.sample(scan.candidates(), scan.range())).toList(),
+          page -> evaluation.apply(new RecordItems(page)),
+          consumer);
+    }
+
+    @Override
+    public List<String> warnings() {
+      return records.statistics().warnings();
+    }
+
+    @Override
+    public void close() {
+      records.close();
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.heliograph.analysis.explain;
+
+import io.heliograph.api.v1.LogRecordSet;
+import io.heliograph.api.v1.LogRecordSets;
+import io.heliograph.api.v1.SpanSet;
+import io.heliograph.api.v1.SpanSets;
+import io.heliograph.query.call.ApiConversions;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.filter.FilterTranslator;
+import io.heliograph.query.filter.FilteredItem;
+import io.heliograph.query.filter.LogFilters;
+import io.heliograph.query.traceql.SpanConditions;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.SharedPageFilter;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.page.SpanResolver;
+import io.heliograph.tracestore.span.SpanFilter;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The sets of a request, validated and with the same meaning on every shard. Errors name the field
+ * by its path, such as {@code spans.baseline.range}.
+ *
+ * @param baseline the set to compare with; if absent, all other items in the selection's range
+ */
+record RequestedSets(Definition selection, Optional<Definition> baseline) {
+
+  /**
+   * The items of a range that match a filter.
+   *
+   * @param traceql further conditions on spans; empty for none
+   */
+  record Definition(TimeRange range, Filter filter, String traceql) {}
+
+  /** Sets of spans. */
+  static RequestedSets of(SpanSets sets) {
+    return new RequestedSets(
+        spans(sets.getSelection(), "spans.selection."),
+        sets.hasBaseline()
+            ? Optional.of(spans(sets.getBaseline(), "spans.baseline."))
+            : Optional.empty());
+  }
+
+  private static Definition spans(SpanSet set, String path) {
+    TimeRange range = range(set.getRange(), path);
+    Filter filter = FilterTranslator.translate(set.getFilter(), FilteredItem.SPAN, path + "filter");
+    if (set.getQuery().isBlank()) {
+      return new Definition(range, filter, "");
+    }
+    var _ = SpanConditions.of(set.getQuery(), path + "query");
+    return new Definition(range, filter, set.getQuery());
+  }
+
+  /** Compiles the sets for the spans of a shard. */
+  ItemSets<SpanItems> ofSpans(SearchBudget budget) {
+    return new ItemSets<>(ofSpans(selection, budget), baseline.map(set -> ofSpans(set, budget)));
+  }
+
+  private static ItemSet<SpanItems> ofSpans(Definition set, SearchBudget budget) {
+    Filter filter = SpanFilter.bind(set.filter);
+    SharedPageFilter shared = SharedPageFilter.compile(filter);
+    if (set.traceql.isEmpty()) {
+      return new ItemSet<>(set.range, filter, page -> matching(shared, page, budget));
+    }
+    SpanConditions query = SpanConditions.of(set.traceql, "query");
+    return new ItemSet<>(
+        set.range,
+        Filter.and(filter, query.candidates()),
+        page -> {
+          RowSet spans = matching(shared, page, budget);
+          spans.and(query.among(page.spans(), budget));
+          return spans;
+        });
+  }
+
+  private static RowSet matching(SharedPageFilter filter, SpanItems page, SearchBudget budget) {
+    return filter.evaluate(new SpanResolver(page.spans().page()), budget);
+  }
+
+  /**
+   * Sets of log records.
+   *
+   * @param isKey whether a name before a colon is an attribute key
+   */
+  static RequestedSets of(LogRecordSets sets, Predicate<String> isKey) {
+    return new RequestedSets(
+        records(sets.getSelection(), "log_records.selection.", isKey),
+        sets.hasBaseline()
+            ? Optional.of(records(sets.getBaseline(), "log_records.baseline.", isKey))
+            : Optional.empty());
+  }
+
+  private static Definition records(LogRecordSet set, String path, Predicate<String> isKey) {
+    TimeRange range = range(set.getRange(), path);
+    return new Definition(range, LogFilters.of(set.getFilter(), set.getQuery(), isKey, path), "");
+  }
+
+  /** Compiles the sets for the log records of a shard. */
+  ItemSets<RecordItems> ofRecords(SearchBudget budget) {
+    return new ItemSets<>(
+        ofRecords(selection, budget), baseline.map(set -> ofRecords(set, budget)));
+  }
+
+  private static ItemSet<RecordItems> ofRecords(Definition set, SearchBudget budget) {
+    SharedPageFilter shared = SharedPageFilter.compile(set.filter);
+    return new ItemSet<>(
+        set.range, set.filter, page -> shared.evaluate(page.records().page(), budget));
+  }
+
+  private static TimeRange range(io.heliograph.api.v1.TimeRange range, String path) {
+    if (range.getStartUnixNano() == 0 || range.getEndUnixNano() == 0) {
+      throw ApiErrors.invalid(path + "range", "unbounded (expected: a start and an end)");
+    }
+    return ApiConversions.range(range, path + "range");
+  }
+}

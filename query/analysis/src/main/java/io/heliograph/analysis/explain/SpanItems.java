@@ -1,0 +1,100 @@
+package io.heliograph.analysis.explain;
+
+import io.heliograph.analysis.explain.compare.ItemPage;
+import io.heliograph.storage.attribute.AttributeColumns;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.LevelItems;
+import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.ParallelPageEvaluator;
+import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.tracestore.page.SpanResolver;
+import io.heliograph.tracestore.search.SpanRows;
+import io.heliograph.tracestore.search.SpanSamples;
+import io.heliograph.tracestore.search.SpanScan;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Spans of a page. Confined to the thread that evaluates it. */
+record SpanItems(SpanRows spans) implements ItemPage {
+
+  private static final List<Intrinsic> INTRINSICS =
+      List.of(
+          new Intrinsic("name", Level.ITEM, false),
+          new Intrinsic("kind", Level.ITEM, false),
+          new Intrinsic("status", Level.ITEM, false),
+          new Intrinsic("status_message", Level.ITEM, false),
+          new Intrinsic("duration", Level.ITEM, false),
+          new Intrinsic("event_name", Level.EVENT, false),
+          new Intrinsic("scope_name", Level.SCOPE, false),
+          new Intrinsic("scope_version", Level.SCOPE, false));
+
+  private SpanPage page() {
+    return spans.page();
+  }
+
+  @Override
+  public RowSet rows() {
+    return spans.inRange();
+  }
+
+  @Override
+  public LongColumn times() {
+    return page().starts();
+  }
+
+  @Override
+  public List<Intrinsic> intrinsics() {
+    return INTRINSICS;
+  }
+
+  @Override
+  public List<Values> resolve(Field field) {
+    return new SpanResolver(page()).resolve(field);
+  }
+
+  @Override
+  public List<Level> levels() {
+    return List.of(Level.values());
+  }
+
+  @Override
+  public AttributeColumns attributes(Level level) {
+    return page().attributes(level);
+  }
+
+  @Override
+  public LevelItems items(Level level, long[] weights) {
+    return page().items(level, weights);
+  }
+
+  /** The pages of a sample. Confined to the thread of the call. */
+  record Source(SpanSamples spans) implements ItemSource<SpanItems> {
+
+    @Override
+    public <T> boolean read(
+        List<ItemSets.Scan> scans,
+        Function<SpanItems, Optional<T>> evaluation,
+        ParallelPageEvaluator.ResultConsumer<T> consumer) {
+      return spans.read(
+          scans.stream()
+              .map(scan -> new SpanScan(scan.range(), scan.candidates(), SpanScan.Extent.SPANS))
+              .toList(),
+          rows -> evaluation.apply(new SpanItems(rows)),
+          consumer);
+    }
+
+    @Override
+    public List<String> warnings() {
+      return spans.outcome().warnings();
+    }
+
+    @Override
+    public void close() {
+      spans.close();
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.heliograph.analysis.explain.compare;
+
+import io.heliograph.storage.attribute.AttributeColumns;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.LevelItems;
+import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
+import java.util.List;
+
+/** A page of spans or of log records, one row each. Confined to the thread that evaluates it. */
+public interface ItemPage {
+
+  /**
+   * A field that is not an attribute.
+   *
+   * @param level the level whose table has a value in each row
+   * @param isZeroAbsent whether the number 0 means no value; an empty string always does
+   */
+  record Intrinsic(String name, Level level, boolean isZeroAbsent) {}
+
+  /** The rows that the scan selected. */
+  RowSet rows();
+
+  /** The timestamps that time ranges apply to, in Unix nanoseconds. */
+  LongColumn times();
+
+  /** The intrinsic fields worth comparing, which excludes IDs, timestamps and bodies. */
+  List<Intrinsic> intrinsics();
+
+  /** The column of an intrinsic field; empty if the page has none. */
+  List<Values> resolve(Field field);
+
+  /** The levels at which items have attributes. */
+  List<Level> levels();
+
+  AttributeColumns attributes(Level level);
+
+  /**
+   * Maps the rows of a level's table to items.
+   *
+   * @param weights one per item, followed by one 0
+   */
+  LevelItems items(Level level, long[] weights);
+}

@@ -1,0 +1,193 @@
+package io.heliograph.analysis.host;
+
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import io.heliograph.api.v1.GetHostRequest;
+import io.heliograph.api.v1.GetHostResponse;
+import io.heliograph.api.v1.HostServiceGrpc;
+import io.heliograph.api.v1.ListHostsRequest;
+import io.heliograph.api.v1.ListHostsResponse;
+import io.heliograph.api.v1.TimeRange;
+import io.heliograph.promql.evaluation.EvaluationSteps;
+import io.heliograph.query.alert.AlertQueries;
+import io.heliograph.query.call.ApiConversions;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Implements {@code HostService}. Thread-safe. */
+public final class HostApi implements BindableService {
+
+  private static final int HOSTS_DEFAULT = 200;
+  private static final int HOSTS_MAX = 10_000;
+  private static final int STEPS_MAX = 240;
+  private static final long STEP_UNIT_MILLIS = 5_000;
+  private static final long RANGE_DEFAULT_MILLIS = TimeUnit.HOURS.toMillis(1);
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  private static final Comparator<HostEntry> BY_NAME =
+      Comparator.comparing(HostEntry::name).thenComparing(HostEntry::namespace);
+
+  private final AlertQueries queries;
+  private final Placements placements;
+  private final CallRunner calls;
+  private final InstantSource clock;
+
+  private HostApi(QueryContext context) {
+    this.queries = new AlertQueries(context.shards(), context.clock());
+    this.placements = new Placements(context.traceql(), context.logs());
+    this.calls = context.calls();
+    this.clock = context.clock();
+  }
+
+  public static QueryFeature feature() {
+    return new QueryFeature(HostApi::new);
+  }
+
+  @Override
+  public ServerServiceDefinition bindService() {
+    return new Rpcs(calls, HostServiceGrpc.getServiceDescriptor())
+        .unary(HostServiceGrpc.getListHostsMethod(), this::list)
+        .unary(HostServiceGrpc.getGetHostMethod(), this::get)
+        .build();
+  }
+
+  private ListHostsResponse list(Call call, ListHostsRequest request) {
+    int limit = ApiErrors.limit("limit", request.getLimit(), HOSTS_DEFAULT, HOSTS_MAX);
+    Comparator<HostEntry> order = order(request.getOrderBy(), request.getPods());
+    MillisRange range = range(request.getRange());
+    Set<String> warnings = new LinkedHashSet<>();
+    HostMetrics metrics = new HostMetrics(queries, call, request.getEnvironment(), warnings);
+    HostInventory inventory = metrics.inventory(range.start, range.end);
+    placements
+        .at(call, range.end, request.getEnvironment(), warnings)
+        .forEach(inventory::addService);
+    List<HostEntry> matching =
+        (request.getPods() ? inventory.pods() : inventory.hosts())
+            .stream()
+                .filter(entry -> entry.contains(request.getContains()))
+                .filter(entry -> request.getService().isEmpty() || entry.runs(request.getService()))
+                .toList();
+    metrics.addUsage(matching, range.end);
+    return ListHostsResponse.newBuilder()
+        .addAllHosts(
+            matching.stream().sorted(order).limit(limit).map(HostEntry::toMessage).toList())
+        .setTotalCount(matching.size())
+        .setTimeUnixNano(range.end * NANOS_PER_MILLI)
+        .setStatistics(ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()))
+        .build();
+  }
+
+  private GetHostResponse get(Call call, GetHostRequest request) {
+    if (request.getName().isEmpty()) {
+      throw ApiErrors.invalid("name", "empty (expected: the name of a host or pod)");
+    }
+    MillisRange range = range(request.getRange());
+    Set<String> warnings = new LinkedHashSet<>();
+    HostMetrics metrics = new HostMetrics(queries, call, request.getEnvironment(), warnings);
+    HostInventory inventory = metrics.inventory(range.start, range.end);
+    long time = time(request, range, find(inventory, request));
+    placements.at(call, time, request.getEnvironment(), warnings).forEach(inventory::addService);
+    HostEntry host =
+        find(inventory, request).orElseThrow(() -> notFound(inventory, request, warnings));
+    List<HostEntry> pods = host.isPod() ? List.of() : inventory.podsOn(host);
+    metrics.addUsage(Stream.concat(Stream.of(host), pods.stream()).toList(), time);
+    EvaluationSteps steps = range.steps();
+    return GetHostResponse.newBuilder()
+        .setHost(host.toMessage())
+        .setTimeUnixNano(time * NANOS_PER_MILLI)
+        .addAllSeries(metrics.series(host, steps))
+        .setStartUnixNano(steps.start() * NANOS_PER_MILLI)
+        .setStepNanos(steps.interval() * NANOS_PER_MILLI)
+        .addAllPods(pods.stream().sorted(order("", true)).map(HostEntry::toMessage).toList())
+        .setStatistics(ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()))
+        .build();
+  }
+
+  private static Optional<HostEntry> find(HostInventory inventory, GetHostRequest request) {
+    Optional<HostEntry> host =
+        request.getPod() ? Optional.empty() : inventory.host(request.getName());
+    return host.or(() -> inventory.pod(request.getNamespace(), request.getName()));
+  }
+
+  private static RuntimeException notFound(
+      HostInventory inventory, GetHostRequest request, Set<String> warnings) {
+    List<String> namespaces = inventory.namespacesOf(request.getName());
+    return namespaces.isEmpty() || !request.getNamespace().isEmpty()
+        ? ApiErrors.notFound(
+            "no host or pod '" + request.getName() + "' in the time range", List.copyOf(warnings))
+        : ApiErrors.invalid(
+            "namespace",
+            "missing, and several pods have this name (expected: one of " + namespaces + ")");
+  }
+
+  private static long time(GetHostRequest request, MillisRange range, Optional<HostEntry> host) {
+    long requested = request.getTimeUnixNano() / NANOS_PER_MILLI;
+    if (requested >= range.start && requested <= range.end) {
+      return requested;
+    }
+    return host.map(HostEntry::lastSeenUnixMillis)
+        .filter(seen -> seen <= range.end - HostPromql.LOOKBACK.toMillis())
+        .orElse(range.end);
+  }
+
+  private static Comparator<HostEntry> order(String key, boolean forPods) {
+    if (key.equals("name")) {
+      return BY_NAME;
+    }
+    // Pods have a CPU utilization only if they have a limit, and nodes may report only the cores
+    // used.
+    Comparator<HostEntry> first =
+        key.isEmpty()
+            ? highest(forPods ? HostMeasure.CPU_CORES : HostMeasure.CPU_UTILIZATION)
+            : highest(measure(key));
+    return first.thenComparing(highest(HostMeasure.CPU_CORES)).thenComparing(BY_NAME);
+  }
+
+  private static Comparator<HostEntry> highest(HostMeasure measure) {
+    return Comparator.<HostEntry>comparingDouble(entry -> entry.usage(measure)).reversed();
+  }
+
+  private static HostMeasure measure(String key) {
+    List<String> keys = Stream.of(HostMeasure.values()).map(HostMeasure::key).toList();
+    return Stream.of(HostMeasure.values())
+        .filter(measure -> measure.key().equals(key))
+        .findFirst()
+        .orElseThrow(() ->
+            ApiErrors.invalid(
+                "order_by", "'%s' (expected: name, %s)".formatted(key, String.join(", ", keys))));
+  }
+
+  private MillisRange range(TimeRange given) {
+    long end =
+        Math.min(
+            ApiConversions.range(given, "range").endUnixNanos() / NANOS_PER_MILLI, clock.millis());
+    long start =
+        given.getStartUnixNano() == 0
+            ? end - RANGE_DEFAULT_MILLIS
+            : given.getStartUnixNano() / NANOS_PER_MILLI;
+    return new MillisRange(Math.clamp(start, 0, end), end);
+  }
+
+  /** Unix milliseconds, both inclusive. */
+  private record MillisRange(long start, long end) {
+
+    /** Steps that end with the range, so that the last values equal those in the host list. */
+    EvaluationSteps steps() {
+      long units = Math.max(1, Math.ceilDiv(end - start, STEPS_MAX * STEP_UNIT_MILLIS));
+      long step = units * STEP_UNIT_MILLIS;
+      return EvaluationSteps.between(end - (end - start) / step * step, end, step);
+    }
+  }
+}

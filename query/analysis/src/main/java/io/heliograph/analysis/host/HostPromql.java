@@ -1,0 +1,89 @@
+package io.heliograph.analysis.host;
+
+import io.heliograph.syntax.Literals;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Writes the parts of PromQL expressions that have one result per host. Immutable.
+ *
+ * @param by the labels that identify a host, separated by commas
+ * @param scope the matchers that every selector gets
+ * @param step the interval between evaluations; zero for an instant query
+ */
+record HostPromql(String by, List<String> scope, Duration step) {
+
+  /** Holds two data points at the default interval of the Collector and the SDKs, one minute. */
+  static final Duration LOOKBACK = Duration.ofMinutes(3);
+
+  /** Up to this step, a value comes from the newest data points, so that short peaks show. */
+  private static final Duration FINE_STEP_MAX = Duration.ofMinutes(1);
+
+  /** Matchers that exclude other environments and keep series without one. */
+  static List<String> environment(String name) {
+    return name.isEmpty()
+        ? List.of()
+        : List.of(
+            eitherLabel(
+                name.replaceAll("[\\\\.*+?^$|()\\[\\]{}]", "\\\\$0"),
+                "deployment_environment_name",
+                "deployment_environment"));
+  }
+
+  /** Matches an attribute that has several names, of which a series has one. */
+  static String eitherLabel(String regex, String... labels) {
+    return matchers("=~", regex + "|", labels);
+  }
+
+  /** Excludes values of an attribute that has several names. */
+  static String neitherLabel(String regex, String... labels) {
+    return matchers("!~", regex, labels);
+  }
+
+  private static String matchers(String operator, String regex, String... labels) {
+    return String.join(
+        ", ", Stream.of(labels).map(label -> label + operator + Literals.quoted(regex)).toList());
+  }
+
+  /** The value of each series of a gauge. */
+  String level(String metric, String... matchers) {
+    return over(isFine() ? "last_over_time" : "avg_over_time", window(), metric, matchers);
+  }
+
+  /** The rate of each series of a counter, per second. */
+  String rate(String metric, String... matchers) {
+    return over(isFine() ? "irate" : "rate", window(), metric, matchers);
+  }
+
+  /** The time of each series' newest data point, in Unix seconds. */
+  String lastSeen(Duration window, String metric, String... matchers) {
+    return over("ts_of_last_over_time", window, metric, matchers);
+  }
+
+  String sum(String series) {
+    return "sum by (%s) (%s)".formatted(by, series);
+  }
+
+  String max(String series) {
+    return "max by (%s) (%s)".formatted(by, series);
+  }
+
+  /** One value per host and device, however many processes report it. */
+  String perDevice(String deviceLabels, String series) {
+    return "max by (%s, %s) (%s)".formatted(by, deviceLabels, series);
+  }
+
+  private String over(String function, Duration window, String metric, String... matchers) {
+    String all = String.join(", ", Stream.concat(scope.stream(), Stream.of(matchers)).toList());
+    return "%s(%s{%s}[%ss])".formatted(function, metric, all, Math.max(1, window.toSeconds()));
+  }
+
+  private boolean isFine() {
+    return step.compareTo(FINE_STEP_MAX) <= 0;
+  }
+
+  private Duration window() {
+    return step.compareTo(LOOKBACK) > 0 ? step : LOOKBACK;
+  }
+}

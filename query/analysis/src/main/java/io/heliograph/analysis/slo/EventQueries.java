@@ -1,0 +1,117 @@
+package io.heliograph.analysis.slo;
+
+import io.heliograph.analysis.slo.objective.Indicator;
+import io.heliograph.api.v1.QueriedSeries;
+import io.heliograph.api.v1.QueryRequest;
+import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.query.cache.CachedPromql;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallShards;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Counts the events of one indicator. Times are Unix milliseconds. Confined to one thread. */
+final class EventQueries {
+
+  static final long NANOS_PER_MILLI = 1_000_000;
+
+  /** After a longer gap, a counter's increase during the gap may be lost. */
+  private static final Duration COUNTER_GAP_MAX = Duration.ofHours(1);
+
+  /** Ranges are split at multiples of this many steps, to stay below the limit of a query. */
+  private static final int STEPS_PER_QUERY = 10_800;
+
+  private final CachedPromql promql;
+  private final Call call;
+  private final Indicator indicator;
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> infos = new LinkedHashSet<>();
+
+  EventQueries(CachedPromql promql, Call call, Indicator indicator) {
+    this.promql = promql;
+    this.call = call;
+    this.indicator = indicator;
+  }
+
+  /** The reasons why counts may be incomplete. */
+  Set<String> warnings() {
+    return warnings;
+  }
+
+  /** PromQL's hints, such as that a metric does not look like a counter. */
+  Set<String> infos() {
+    return infos;
+  }
+
+  /** The times up to which size limits have dropped data, on the shards that were read. */
+  List<CallShards.Horizon> horizons() {
+    return call.shards().horizons();
+  }
+
+  /** The events after {@code start} and up to {@code end}. */
+  Events between(long start, long end) {
+    // The range is unlikely to be requested again, so it must not displace cached results.
+    Call uncached = new Call(call.tenant(), call.budget(), false, call.shards());
+    return start >= end ? Events.NONE : count(uncached, end, end - start, 1).getFirst();
+  }
+
+  /** The events of consecutive steps. Both bounds are multiples of the step. */
+  List<Events> inSteps(long start, long end, long step) {
+    List<Events> events = new ArrayList<>();
+    long querySpan = step * STEPS_PER_QUERY;
+    for (long from = start; from < end; ) {
+      long to = Math.min(end, Math.floorDiv(from, querySpan) * querySpan + querySpan);
+      events.addAll(count(call, from + step, step, (int) ((to - from) / step)));
+      from = to;
+    }
+    return events;
+  }
+
+  private List<Events> count(Call caller, long first, long step, int steps) {
+    double[] part = values(caller, indicator.part(), first, step, steps);
+    double[] total = values(caller, indicator.total(), first, step, steps);
+    List<Events> events = new ArrayList<>(steps);
+    for (int i = 0; i < steps; i++) {
+      events.add(new Events(indicator.isPartGood() ? total[i] - part[i] : part[i], total[i]));
+    }
+    return events;
+  }
+
+  private double[] values(Call caller, Indicator.Count count, long first, long step, int steps) {
+    QueryRequest request =
+        QueryRequest.newBuilder()
+            .setQuery(count.over(Duration.ofMillis(step)))
+            .setStartUnixNano(first * NANOS_PER_MILLI)
+            .setEndUnixNano((first + (steps - 1) * step) * NANOS_PER_MILLI)
+            .setStepNanos(step * NANOS_PER_MILLI)
+            .setLookbackNanos(indicator.readsOnlyCounters() ? COUNTER_GAP_MAX.toNanos() : 0)
+            .build();
+    long reservedBytes = call.budget().reservedBytes();
+    try {
+      QueryResponse response = promql.query(caller, request);
+      warnings.addAll(response.getWarningsList());
+      infos.addAll(response.getInfosList());
+      double[] values = new double[steps];
+      response.getSeriesList().forEach(series -> copy(series, first, step, values));
+      return values;
+    } finally {
+      call.budget().release(Math.max(0, call.budget().reservedBytes() - reservedBytes));
+    }
+  }
+
+  private static void copy(QueriedSeries series, long first, long step, double[] values) {
+    if (series.getHistogramsCount() > 0) {
+      throw new IllegalArgumentException(
+          "ratio: returns a histogram (expected: a number, such as histogram_count of its rate)");
+    }
+    for (int i = 0; i < series.getValuesCount(); i++) {
+      if (Double.isFinite(series.getValues(i))) {
+        values[(int) ((series.getTimesUnixNano(i) / NANOS_PER_MILLI - first) / step)] =
+            series.getValues(i);
+      }
+    }
+  }
+}

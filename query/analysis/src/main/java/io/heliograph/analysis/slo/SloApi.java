@@ -1,0 +1,151 @@
+package io.heliograph.analysis.slo;
+
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import io.heliograph.analysis.slo.openslo.OpenSloImport;
+import io.heliograph.api.v1.GetSloRequest;
+import io.heliograph.api.v1.GetSloResponse;
+import io.heliograph.api.v1.ImportSlosRequest;
+import io.heliograph.api.v1.ImportSlosResponse;
+import io.heliograph.api.v1.ImportedSlo;
+import io.heliograph.api.v1.ListSlosRequest;
+import io.heliograph.api.v1.ListSlosResponse;
+import io.heliograph.api.v1.PreviewSloRequest;
+import io.heliograph.api.v1.PreviewSloResponse;
+import io.heliograph.api.v1.Slo;
+import io.heliograph.api.v1.SloServiceGrpc;
+import io.heliograph.api.v1.TimeRange;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.admin.ServerStatus;
+import io.heliograph.query.alert.AlertDocuments;
+import io.heliograph.query.cache.CachedPromql;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.Principal;
+import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.document.DocumentRequests;
+import io.heliograph.query.document.MessageDocuments;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Implements {@code SloService}. Thread-safe. */
+public final class SloApi implements BindableService {
+
+  private final MessageDocuments<Slo> documents;
+  private final CachedPromql promql;
+  private final CallRunner calls;
+  private final ServerStatus status;
+  private final Function<String, ZoneId> tenantZones;
+  private final InstantSource clock;
+
+  private SloApi(QueryContext context) {
+    this.documents =
+        new MessageDocuments<>(
+            AlertDocuments.SLO,
+            Slo.getDefaultInstance(),
+            context.documents(),
+            context.documentChanges());
+    this.promql = context.promql();
+    this.calls = context.calls();
+    this.status = context.status();
+    this.tenantZones = context.detection()::timeZone;
+    this.clock = context.clock();
+  }
+
+  public static QueryFeature feature() {
+    return new QueryFeature(SloApi::new);
+  }
+
+  @Override
+  public ServerServiceDefinition bindService() {
+    return new Rpcs(calls, SloServiceGrpc.getServiceDescriptor())
+        .unary(SloServiceGrpc.getListSlosMethod(), this::list)
+        .unary(SloServiceGrpc.getGetSloMethod(), this::get)
+        .unary(SloServiceGrpc.getPreviewSloMethod(), this::preview)
+        .awaited(SloServiceGrpc.getImportSlosMethod(), this::importFiles)
+        .buildReading(DocumentStore.NAME);
+  }
+
+  private ListSlosResponse list(Call call, ListSlosRequest request) {
+    SloReports reports = reports(call);
+    TimeRange range = TimeRange.newBuilder().setEndUnixNano(request.getEndUnixNano()).build();
+    ListSlosResponse.Builder response = ListSlosResponse.newBuilder();
+    new TreeMap<>(documents.all(call.tenant()))
+        .forEach((name, slo) -> {
+          if (isSelected(slo, request)) {
+            response.addSlos(reports.status(name, slo, range));
+          }
+        });
+    return response.setStatistics(reports.statistics()).build();
+  }
+
+  private static boolean isSelected(Slo slo, ListSlosRequest request) {
+    return (request.getService().isEmpty() || request.getService().equals(slo.getService()))
+        && (request.getEnvironment().isEmpty()
+            || slo.getEnvironment().isEmpty()
+            || request.getEnvironment().equals(slo.getEnvironment()));
+  }
+
+  private GetSloResponse get(Call call, GetSloRequest request) {
+    String name = request.getName();
+    if (!DocumentKey.isName(name)) {
+      throw ApiErrors.invalid("name", "invalid (expected: " + DocumentKey.NAME_RULE + ")");
+    }
+    Slo slo =
+        documents.find(call.tenant(), name).orElseThrow(() -> ApiErrors.notFound("no SLO " + name));
+    SloReports reports = reports(call);
+    return GetSloResponse.newBuilder()
+        .setReport(reports.report(name, slo, request.getRange()))
+        .setStatistics(reports.statistics())
+        .build();
+  }
+
+  private PreviewSloResponse preview(Call call, PreviewSloRequest request) {
+    SloReports reports = reports(call);
+    return PreviewSloResponse.newBuilder()
+        .setReport(reports.report("", request.getSlo(), request.getRange()))
+        .setStatistics(reports.statistics())
+        .build();
+  }
+
+  private SloReports reports(Call call) {
+    String tenant = call.tenant();
+    return new SloReports(
+        promql,
+        call,
+        TenantSettings.of(tenantZones.apply(tenant), status.of(tenant)),
+        clock.millis());
+  }
+
+  private ImportSlosResponse importFiles(String tenant, ImportSlosRequest request)
+      throws InterruptedException {
+    DocumentRequests.checkWritable(tenant);
+    ImportSlosResponse.Builder response =
+        ApiErrors.checked("files", () -> OpenSloImport.read(request.getFilesList())).toBuilder();
+    for (ImportedSlo.Builder imported : response.getSlosBuilderList()) {
+      imported.setChange(change(documents.find(tenant, imported.getName()), imported.getSlo()));
+      if (!request.getValidateOnly()) {
+        var _ =
+            documents.change(
+                tenant, imported.getName(), Principal.current(), _ -> imported.getSlo());
+      }
+    }
+    return response.build();
+  }
+
+  private static ImportedSlo.Change change(Optional<Slo> saved, Slo imported) {
+    return saved
+        .map(slo ->
+            slo.equals(imported)
+                ? ImportedSlo.Change.CHANGE_NONE
+                : ImportedSlo.Change.CHANGE_REPLACED)
+        .orElse(ImportedSlo.Change.CHANGE_CREATED);
+  }
+}

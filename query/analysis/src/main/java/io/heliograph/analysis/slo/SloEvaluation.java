@@ -1,0 +1,172 @@
+package io.heliograph.analysis.slo;
+
+import static io.heliograph.analysis.slo.EventQueries.NANOS_PER_MILLI;
+
+import io.heliograph.analysis.slo.objective.BurnAlert;
+import io.heliograph.analysis.slo.objective.ComplianceWindow;
+import io.heliograph.analysis.slo.objective.DurationFields;
+import io.heliograph.analysis.slo.objective.Objective;
+import io.heliograph.analysis.slo.objective.RequestSelection;
+import io.heliograph.api.v1.SloAlertStatus;
+import io.heliograph.api.v1.SloFiring;
+import io.heliograph.api.v1.SloReport;
+import io.heliograph.api.v1.SloSpans;
+import io.heliograph.api.v1.SloStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.DoubleConsumer;
+
+/** Evaluates one SLO at one time. Times are Unix milliseconds. Confined to one thread. */
+final class SloEvaluation {
+
+  /** The range of the status's burn rate. */
+  private static final Duration RECENT = Duration.ofHours(1);
+
+  private static final Duration FIRINGS_SPAN_MAX = Duration.ofDays(31);
+
+  /** A budget that is spent exactly must not appear overspent because of rounding. */
+  private static final double ROUNDING = 1e-12;
+
+  private final Objective objective;
+  private final EventQueries queries;
+  private final TenantSettings settings;
+  private final long now;
+  private final long end;
+  private final ComplianceWindow.Interval window;
+
+  SloEvaluation(
+      Objective objective, EventQueries queries, TenantSettings settings, long now, long end) {
+    this.objective = objective;
+    this.queries = queries;
+    this.settings = settings;
+    this.now = now;
+    this.end = end;
+    this.window = objective.window().at(end, settings.zone());
+  }
+
+  SloStatus status(String name) {
+    return status(name, timeline(end));
+  }
+
+  /**
+   * @param historyStart empty for the first event in the window
+   */
+  SloReport report(String name, OptionalLong historyStart) {
+    EventTimeline timeline = timeline(historyStart.orElse(window.startUnixMillis()));
+    SloStatus status = status(name, timeline);
+    long start =
+        historyStart.orElse(
+            Math.max(window.startUnixMillis(), status.getFirstEventUnixNano() / NANOS_PER_MILLI));
+    BudgetHistory history = new BudgetHistory(objective, timeline, start);
+    SloReport.Builder report =
+        SloReport.newBuilder()
+            .setStatus(status)
+            .setRange(BudgetHistory.range(start, end))
+            .addAllHistory(history.points(settings.zone()))
+            .addAllBurns(history.burns(status.getAllowedBadCount()))
+            .addAllFirings(firings(timeline, start))
+            .setBurnRateQuery(objective.burnRateQuery(RECENT));
+    objective.requests().map(this::spans).ifPresent(report::setSpans);
+    return report.build();
+  }
+
+  /** Reads the events that the figures from {@code start} on depend on. */
+  private EventTimeline timeline(long start) {
+    // A calendar window that starts exactly at this time needs nothing of the previous one.
+    long windowStart =
+        objective.window().at(Math.min(start + 1, end), settings.zone()).startUnixMillis();
+    return EventTimeline.read(queries, Math.min(windowStart, start - longestBurnWindow()), end);
+  }
+
+  private long longestBurnWindow() {
+    return objective.alerts().stream()
+        .mapToLong(alert -> alert.longWindow().toMillis())
+        .reduce(RECENT.toMillis(), Math::max);
+  }
+
+  private SloStatus status(String name, EventTimeline timeline) {
+    Events events = timeline.since(window.startUnixMillis());
+    SloStatus.Builder status =
+        SloStatus.newBuilder()
+            .setName(name)
+            .setSlo(objective.slo())
+            .setWindow(BudgetHistory.range(window.startUnixMillis(), window.endUnixMillis()))
+            .setState(SloStatus.State.STATE_NO_DATA);
+    if (objective.window() instanceof ComplianceWindow.CalendarAligned calendar) {
+      status.setTimeZone(calendar.zone().orElse(settings.zone()).getId());
+    }
+    if (!events.isEmpty()) {
+      double remaining = events.budgetRemaining(objective.budget());
+      status
+          .setState(
+              remaining < -ROUNDING ? SloStatus.State.STATE_BREACHED : SloStatus.State.STATE_MET)
+          .setTotalCount(events.total())
+          .setBadCount(events.bad())
+          .setAllowedBadCount(events.total() * objective.budget())
+          .setSliPercent(100 * (events.total() - events.bad()) / events.total())
+          .setBudgetRemaining(remaining)
+          .setFirstEventUnixNano(firstEvent(timeline) * NANOS_PER_MILLI);
+    }
+    ifNumber(burnRate(timeline, RECENT), status::setBurnRate);
+    objective.alerts().forEach(alert -> status.addAlerts(alertStatus(timeline, alert)));
+    Duration age = Duration.ofMillis(now - window.startUnixMillis());
+    return status
+        .addAllNotices(SloNotices.of(objective, settings.metricRetention(), age))
+        .addAllNotices(SloNotices.ofSizeLimits(queries.horizons(), window.startUnixMillis()))
+        .addAllNotices(queries.infos())
+        .build();
+  }
+
+  private long firstEvent(EventTimeline timeline) {
+    int position = Math.max(0, timeline.position(window.startUnixMillis() + 1) - 1);
+    while (position < timeline.lastPosition()
+        && timeline.between(position, position + 1).isEmpty()) {
+      position++;
+    }
+    return Math.max(window.startUnixMillis(), timeline.time(position));
+  }
+
+  private SloAlertStatus alertStatus(EventTimeline timeline, BurnAlert alert) {
+    double longRate = burnRate(timeline, alert.longWindow());
+    double shortRate = burnRate(timeline, alert.shortWindow());
+    SloAlertStatus.Builder status =
+        SloAlertStatus.newBuilder()
+            .setAlert(alert.message())
+            .setExceeded(alert.isExceeded(longRate, shortRate));
+    ifNumber(longRate, status::setLongBurnRate);
+    ifNumber(shortRate, status::setShortBurnRate);
+    return status.build();
+  }
+
+  private double burnRate(EventTimeline timeline, Duration range) {
+    return timeline.since(end - range.toMillis()).burnRate(objective.budget());
+  }
+
+  private static void ifNumber(double value, DoubleConsumer field) {
+    if (!Double.isNaN(value)) {
+      field.accept(value);
+    }
+  }
+
+  private List<SloFiring> firings(EventTimeline timeline, long historyStart) {
+    long start = Math.max(historyStart, end - FIRINGS_SPAN_MAX.toMillis());
+    EventTimeline fine =
+        timeline.step() == DurationFields.RESOLUTION.toMillis()
+            ? timeline
+            : EventTimeline.read(queries, start - longestBurnWindow(), end);
+    return new BudgetHistory(objective, fine, start).firings();
+  }
+
+  private SloSpans spans(RequestSelection requests) {
+    Duration retention = settings.traceRetention();
+    return SloSpans.newBuilder()
+        .setAllQuery(requests.allSpans())
+        .setBadQuery(requests.badSpans())
+        .setGoodQuery(requests.goodSpans())
+        .setApproximate(!objective.slo().hasRequests())
+        .setRetainedSinceUnixNano(
+            retention.isZero() ? 0 : Math.max(0, now - retention.toMillis()) * NANOS_PER_MILLI)
+        .build();
+  }
+}

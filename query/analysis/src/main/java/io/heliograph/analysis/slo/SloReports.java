@@ -1,0 +1,108 @@
+package io.heliograph.analysis.slo;
+
+import static io.heliograph.analysis.slo.EventQueries.NANOS_PER_MILLI;
+
+import io.grpc.StatusRuntimeException;
+import io.heliograph.analysis.slo.objective.Objective;
+import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.Slo;
+import io.heliograph.api.v1.SloReport;
+import io.heliograph.api.v1.SloStatus;
+import io.heliograph.api.v1.TimeRange;
+import io.heliograph.promql.evaluation.EvaluationException;
+import io.heliograph.query.cache.CachedPromql;
+import io.heliograph.query.call.ApiConversions;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.budget.SearchBudgetExceededException;
+import io.heliograph.storage.file.CapacityExceededException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Evaluates the SLOs of one call, and collects their warnings. Confined to one thread. */
+final class SloReports {
+
+  private static final Duration HISTORY_MAX = Duration.ofDays(400);
+
+  private final CachedPromql promql;
+  private final Call call;
+  private final TenantSettings settings;
+  private final long nowUnixMillis;
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  /** The query limit that the call has reached; empty if none. */
+  private String exceededLimit = "";
+
+  SloReports(CachedPromql promql, Call call, TenantSettings settings, long nowUnixMillis) {
+    this.promql = promql;
+    this.call = call;
+    this.settings = settings;
+    this.nowUnixMillis = nowUnixMillis;
+  }
+
+  /** The status for a list, in which one SLO's failure must not hide the others. */
+  SloStatus status(String name, Slo slo, TimeRange range) {
+    long end = end(range);
+    SloStatus.Builder failed = SloStatus.newBuilder().setName(name).setSlo(slo);
+    if (exceededLimit.isEmpty()) {
+      try {
+        Objective objective = Objective.of(slo);
+        EventQueries queries = new EventQueries(promql, call, objective.indicator());
+        SloStatus status =
+            new SloEvaluation(objective, queries, settings, nowUnixMillis, end).status(name);
+        warnings.addAll(queries.warnings());
+        return status;
+      } catch (SearchBudgetExceededException e) {
+        exceededLimit = String.valueOf(e.getMessage());
+        warnings.add("some SLOs were not evaluated: " + exceededLimit);
+      } catch (IllegalArgumentException | EvaluationException | CapacityExceededException e) {
+        return failure(failed, String.valueOf(e.getMessage()));
+      } catch (StatusRuntimeException e) {
+        if (call.shards().policy().needsAll()) {
+          throw e;
+        }
+        return failure(failed, String.valueOf(e.getStatus().getDescription()));
+      }
+    }
+    return failed.setState(SloStatus.State.STATE_SKIPPED).setProblem(exceededLimit).build();
+  }
+
+  private static SloStatus failure(SloStatus.Builder status, String problem) {
+    return status.setState(SloStatus.State.STATE_FAILED).setProblem(problem).build();
+  }
+
+  SloReport report(String name, Slo slo, TimeRange range) {
+    long end = end(range);
+    OptionalLong start = start(range, end);
+    Objective objective = ApiErrors.checked("slo", () -> Objective.of(slo));
+    EventQueries queries = new EventQueries(promql, call, objective.indicator());
+    SloReport report =
+        new SloEvaluation(objective, queries, settings, nowUnixMillis, end).report(name, start);
+    warnings.addAll(queries.warnings());
+    return report;
+  }
+
+  private long end(TimeRange range) {
+    long end = ApiConversions.range(range, "range").endUnixNanos() / NANOS_PER_MILLI;
+    return Math.clamp(end, 1, nowUnixMillis);
+  }
+
+  private static OptionalLong start(TimeRange range, long end) {
+    if (range.getStartUnixNano() == 0) {
+      return OptionalLong.empty();
+    }
+    long start = range.getStartUnixNano() / NANOS_PER_MILLI;
+    if (start >= end || end - start > HISTORY_MAX.toMillis()) {
+      throw ApiErrors.invalid(
+          "range", "empty, in the future or too long (expected: up to 400 days in the past)");
+    }
+    return OptionalLong.of(start);
+  }
+
+  QueryStatistics statistics() {
+    return ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics());
+  }
+}

@@ -1,0 +1,90 @@
+package io.heliograph.analysis.slo.objective;
+
+import io.heliograph.api.v1.Slo;
+import io.heliograph.promql.series.Labels;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A valid SLO, with its defaults filled in. Immutable.
+ *
+ * @param budget the fraction of events that may be bad
+ * @param requests the spans behind the events; empty if the SLO has no service
+ */
+public record Objective(
+    Slo slo,
+    Indicator indicator,
+    double budget,
+    ComplianceWindow window,
+    List<BurnAlert> alerts,
+    Optional<RequestSelection> requests) {
+
+  /**
+   * Validates an SLO.
+   *
+   * @throws IllegalArgumentException that names the invalid field
+   */
+  public static Objective of(Slo slo) {
+    if (slo.getTitle().isBlank()) {
+      throw new IllegalArgumentException("title: empty (expected: the name of the SLO)");
+    }
+    slo.getLabelsMap().keySet().forEach(Objective::checkLabel);
+    Indicator indicator = indicator(slo);
+    Duration slice = Duration.ZERO;
+    if (slo.hasSlices()) {
+      slice = DurationFields.slice(slo.getSlices().getDuration());
+      indicator = indicator.inSlices(slice, sliceTarget(slo.getSlices().getTargetPercent()));
+    }
+    ComplianceWindow window = ComplianceWindow.of(slo.getWindow());
+    return new Objective(
+        slo,
+        indicator,
+        budget(slo.getTargetPercent()),
+        window,
+        BurnAlert.of(slo.getAlertsList(), window.longest(), slice),
+        slo.getService().isEmpty() ? Optional.empty() : Optional.of(RequestSelection.of(slo)));
+  }
+
+  /** PromQL for the burn rate over a range. It has no value without events. */
+  public String burnRateQuery(Duration range) {
+    return indicator.badFraction(range) + " / " + BigDecimal.valueOf(budget).toPlainString();
+  }
+
+  private static Indicator indicator(Slo slo) {
+    return switch (slo.getIndicatorCase()) {
+      case REQUESTS -> RequestSelection.of(slo).indicator();
+      case RATIO -> Indicator.of(slo.getRatio());
+      case INDICATOR_NOT_SET ->
+          throw new IllegalArgumentException("indicator: missing (expected: requests or ratio)");
+    };
+  }
+
+  /** Decimal arithmetic makes the budget of 99.9% the double that is closest to 0.001. */
+  private static double budget(double targetPercent) {
+    if (!(targetPercent > 0 && targetPercent < 100)) {
+      throw new IllegalArgumentException(
+          "target_percent: " + targetPercent + " (expected: above 0 and below 100)");
+    }
+    return BigDecimal.ONE.subtract(fraction(targetPercent)).doubleValue();
+  }
+
+  private static double sliceTarget(double percent) {
+    if (!(percent >= 0 && percent <= 100)) {
+      throw new IllegalArgumentException(
+          "slices.target_percent: " + percent + " (expected: 0 to 100)");
+    }
+    return fraction(percent).doubleValue();
+  }
+
+  private static BigDecimal fraction(double percent) {
+    return BigDecimal.valueOf(percent).movePointLeft(2);
+  }
+
+  private static void checkLabel(String name) {
+    if (!Labels.isName(name) || name.equals(Labels.METRIC_NAME)) {
+      throw new IllegalArgumentException("labels: '" + name + "' (expected: a valid label name)");
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package io.heliograph.analysis;
+
+import static io.heliograph.analysis.CauseStory.FAULT_UNIX_NANOS;
+import static io.heliograph.analysis.CauseStory.LENGTH_NANOS;
+import static io.heliograph.analysis.CauseStory.in;
+import static io.heliograph.query.QueryFixture.TENANT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.heliograph.analysis.cause.RootCauses;
+import io.heliograph.analysis.cause.sample.LogSampler;
+import io.heliograph.analysis.cause.sample.SpanSample;
+import io.heliograph.analysis.cause.sample.SpanSampler;
+import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
+import io.heliograph.api.v1.FindRootCauseResponse;
+import io.heliograph.api.v1.RootCause;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.QueryFixture;
+import io.heliograph.query.ShardedFixture;
+import io.heliograph.query.Telemetry;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.document.Notes;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.testkit.Rounds;
+import io.heliograph.testkit.Seeds;
+import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.TracesData;
+import java.nio.file.Path;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Root-cause analysis with samples that are smaller than the data, on one shard and on three. */
+class RootCauseSampleTest {
+
+  private static final int SHARDS = 3;
+  private static final int SLICE_SPANS = 600;
+  private static final int SAMPLE_SPANS = 4_000;
+  private static final int SLICE_RECORDS = 200;
+  private static final TimeRange RANGE =
+      new TimeRange(FAULT_UNIX_NANOS, FAULT_UNIX_NANOS + LENGTH_NANOS);
+
+  private final RandomGenerator random = Seeds.random("root cause samples");
+
+  private ShardedFixture single;
+  private ShardedFixture sharded;
+  private DocumentStore documents;
+  private CauseStory story;
+
+  @BeforeEach
+  void open(@TempDir Path directory) {
+    single = AnalysisFixture.cluster(directory.resolve("single"), 1);
+    sharded = AnalysisFixture.cluster(directory.resolve("sharded"), SHARDS);
+    documents = DocumentStore.open(directory.resolve("documents"), () -> 0);
+    // Each instance goes to any shard, so traces are split as they are after a change of the map.
+    story =
+        new CauseStory((signal, data) -> {
+          single.send(0, signal, TENANT, data);
+          sharded.send(random.nextInt(SHARDS), signal, TENANT, data);
+        });
+  }
+
+  @AfterEach
+  void close() {
+    documents.close();
+    sharded.close();
+    single.close();
+  }
+
+  private static <T> T read(ShardedFixture fixture, Function<Call, T> reader) {
+    fixture.tick();
+    long memoryBytes = 64L << 20;
+    SearchBudget.Limits limits =
+        new SearchBudget.Limits(QueryFixture.TIMEOUT, Long.MAX_VALUE, memoryBytes);
+    try (SearchBudget budget =
+        new SearchBudget(limits, new MemoryBudget(memoryBytes), System::nanoTime)) {
+      return reader.apply(new Call(TENANT, budget));
+    }
+  }
+
+  private static SpanSampler spans(ShardedFixture fixture) {
+    return new SpanSampler(fixture.front().shards(), SLICE_SPANS, SAMPLE_SPANS);
+  }
+
+  private RootCause analyse(ShardedFixture fixture) {
+    LogSampler logs = new LogSampler(fixture.front().shards(), SLICE_RECORDS);
+    RootCauses causes = new RootCauses(spans(fixture), logs, new Notes(documents));
+    return read(fixture, call -> causes.find(call, CauseStory.request().setLimit(20).build()))
+        .getRootCause();
+  }
+
+  @Test
+  void sampleIsBounded_andResultsAreEqualOnAnyNumberOfShards() {
+    story.before(600, _ -> {});
+    sharded.checkpoint();
+    story.after(
+        600,
+        in(
+            "ledger",
+            ledger -> {
+              ledger.logs.add("failed to lock account");
+              ledger.exception = ledger.venue.equals("XLON") ? "Deadlock" : "";
+            }));
+
+    SpanSample sample = read(single, call -> spans(single).sample(call, RANGE, Filter.ALL));
+    RootCause cause = analyse(single);
+
+    assertThat(sample.traces().stream().mapToInt(trace -> trace.spans().size()).sum())
+        .isBetween(SAMPLE_SPANS - 20, SAMPLE_SPANS);
+    assertThat(sample.tracesPerSecond()).isBetween(0.8, 1.2);
+    assertThat(sample)
+        .isEqualTo(read(sharded, call -> spans(sharded).sample(call, RANGE, Filter.ALL)));
+    assertThat(cause.getSummary()).startsWith("Likely root cause: ledger.");
+    assertThat(cause.getSuspects(0).getDetailsList())
+        .anyMatch(one -> one.getText().contains("XLON"));
+    assertThat(analyse(sharded)).isEqualTo(cause);
+  }
+
+  @Test
+  void rareOperationThatChanged_getsASampleOfItsOwn() {
+    story.before(1_500, _ -> {}).after(1_500, _ -> {});
+    story.before(20, in("risk", risk -> risk.name = "recalculate"));
+    story.after(
+        20,
+        in(
+            "risk",
+            risk -> {
+              risk.name = "recalculate";
+              risk.selfFactor = 100;
+            }));
+
+    assertThat(analyse(single).getSummary())
+        .startsWith("Likely root cause: risk. Self time of \"recalculate\"");
+  }
+
+  @Test
+  void missingShard_makesTheResultIncomplete() {
+    story.before(30, _ -> {}).after(30, _ -> {});
+    sharded.tick();
+    sharded.stop(2);
+
+    FindRootCauseResponse found =
+        sharded
+            .front()
+            .stub(CorrelationServiceBlockingStub.class)
+            .findRootCause(CauseStory.request().build());
+
+    assertThat(found.getStatistics().getComplete()).isFalse();
+    assertThat(found.getStatistics().getWarningsList())
+        .anyMatch(warning -> warning.contains("shard 2"));
+  }
+
+  /** Spans with cycles, shared IDs, any kind and absurd durations. */
+  @Test
+  void malformedTraces_giveFiniteAndEqualResults() {
+    for (int round = 0; round < Rounds.of(3, 50); round++) {
+      for (int service = 0; service < 4; service++) {
+        TracesData.Builder data = TracesData.newBuilder();
+        var scope =
+            data.addResourceSpansBuilder()
+                .setResource(Telemetry.resource("s" + service))
+                .addScopeSpansBuilder();
+        for (int i = 0; i < 300; i++) {
+          scope.addSpans(malformedSpan(100 * round + random.nextInt(100)));
+        }
+        single.send(0, Signal.TRACES, TENANT, data.build());
+        sharded.send(random.nextInt(SHARDS), Signal.TRACES, TENANT, data.build());
+      }
+
+      RootCause cause = analyse(single);
+
+      assertThat(cause.getTraceCount()).isPositive();
+      assertThat(cause.toString()).doesNotContain("NaN", "Infinity");
+      assertThat(analyse(sharded)).isEqualTo(cause);
+    }
+  }
+
+  private Span.Builder malformedSpan(int trace) {
+    long start = FAULT_UNIX_NANOS + random.nextLong(-LENGTH_NANOS, LENGTH_NANOS);
+    Span.Builder span =
+        Span.newBuilder()
+            .setTraceId(Telemetry.traceId(trace))
+            .setSpanId(ByteString.fromHex(Telemetry.spanIdText(trace, random.nextInt(10))))
+            .setParentSpanId(ByteString.fromHex(Telemetry.spanIdText(trace, random.nextInt(14))))
+            .setName("n".repeat(random.nextInt(3)))
+            .setKindValue(random.nextInt(7))
+            .setStartTimeUnixNano(start)
+            .setEndTimeUnixNano(start + (random.nextLong() >> random.nextInt(64)));
+    span.getStatusBuilder().setCodeValue(start < FAULT_UNIX_NANOS ? 0 : random.nextInt(3));
+    return span;
+  }
+}

@@ -1,4 +1,0 @@
-package io.heliograph.query.cause.evidence;
-
-/** The spans of a service that have the same name. */
-record OperationName(String service, String name) {}

@@ -1,8 +1,0 @@
-package io.heliograph.query.cause.evidence;
-
-/**
- * A time that was measured at a span.
- *
- * @param nanos at least 0
- */
-record Timing(SpanNode node, long nanos) {}

@@ -1,4 +1,0 @@
-package io.heliograph.query.cause.sample;
-
-/** The samples of one time range. */
-public record RangeSample(SpanSample spans, LogSample logs) {}

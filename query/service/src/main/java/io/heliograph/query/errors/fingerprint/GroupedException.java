@@ -1,9 +1,0 @@
-package io.heliograph.query.errors.fingerprint;
-
-/**
- * An exception and its group. Immutable.
- *
- * @param message the first line of the root cause's message
- * @param wrapperType the recorded type if it differs from the root cause's; otherwise empty
- */
-public record GroupedException(Fingerprint fingerprint, String message, String wrapperType) {}

@@ -1,6 +1,0 @@
-package io.heliograph.query.errors.scan;
-
-import java.util.List;
-
-/** Recordings of one group in one source. */
-public record Recordings(GroupSource source, List<Recording> list) {}
