@@ -28,6 +28,7 @@ class ArchitectureTest {
   private static final String SERVER = "io.heliograph.server..";
   private static final String RECEIVER = "io.heliograph.receiver..";
   private static final String QUERY = "io.heliograph.query..";
+  private static final String ANALYSIS = "io.heliograph.analysis..";
   private static final String GATEWAY = "io.heliograph.gateway..";
   private static final String LOG = "io.heliograph.ingestlog..";
   private static final String KAFKA_LOG = "io.heliograph.kafkalog..";
@@ -53,6 +54,48 @@ class ArchitectureTest {
   /** The immutable values of the alerting that Prometheus's API shows. */
   private static final String STATE_OF_RULES =
       ".*\\.(GroupStatus|RuleStatus|RuleGroup|Rule|Alert|RuleExpression|ExpressionLink|RuleFileException)(\\$.*)?";
+
+  /** The packages of the query service with which any feature declares and runs its calls. */
+  private static final List<String> FEATURE_PACKAGES =
+      List.of("feature", "call", "shard", "shard.codec", "filter");
+
+  /** The other classes of the query service that analyses may use, with their nested classes. */
+  private static final List<String> FEATURE_CLASSES =
+      List.of(
+          // Reads of all shards.
+          "spans.Traces",
+          "records.Logs",
+          "records.PatternComparison",
+          "series.Metrics",
+          "series.OwnedSeries",
+          "series.SeriesOwners",
+          // Query languages.
+          "cache.CachedPromql",
+          "cache.CachedTraceql",
+          "alert.AlertQueries",
+          "alert.ValueSeries",
+          "promql.OrderedParallelEvaluator",
+          // Documents and server state.
+          "document.DocumentChanges",
+          "document.DocumentRequests",
+          "document.MessageDocuments",
+          "document.Notes",
+          "alert.AlertDocuments",
+          "admin.ServerStatus",
+          "detection.Detection",
+          // Rules for requests and responses that all services must apply alike.
+          "trace.TraceIdText",
+          "trace.TraceMessages",
+          "trace.red.RedMessages",
+          "traceql.SpanConditions",
+          "log.LogContexts",
+          "log.LogMessages",
+          "log.PatternMessages",
+          "records.line.RecordLabels",
+          "metric.MetricMessages",
+          "promql.AttributeNaming",
+          "promql.HostCounters",
+          "promql.SeriesSelection");
 
   private static JavaClasses classes;
 
@@ -91,6 +134,7 @@ class ArchitectureTest {
           "alerting.",
           "alertingruntime",
           "query",
+          "analysis",
           "gateway",
           "server"
         }) {
@@ -310,6 +354,33 @@ class ArchitectureTest {
   }
 
   @Test
+  void only_the_server_and_the_alerting_runtime_depend_on_the_analyses() {
+    forbid(noClasses().that().resideOutsideOfPackages(ANALYSIS, RUNTIME, SERVER), ANALYSIS);
+  }
+
+  @Test
+  void analyses_use_only_the_declared_api_of_the_query_service() {
+    forbid(noClasses().that().resideInAPackage(ANALYSIS), RECEIVER, LOG, ALERTING, GATEWAY);
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(ANALYSIS)
+            .should()
+            .dependOnClassesThat(
+                JavaClass.Predicates.resideInAPackage(QUERY)
+                    .and(
+                        DescribedPredicate.describe(
+                            "are not declared for features", type -> !isFeatureApi(type)))));
+  }
+
+  private static boolean isFeatureApi(JavaClass type) {
+    String name =
+        type.getBaseComponentType().getName().replaceAll("^io\\.heliograph\\.query\\.|\\$.*", "");
+    return FEATURE_CLASSES.contains(name)
+        || FEATURE_PACKAGES.contains(name.replaceAll("\\.\\w+$", ""));
+  }
+
+  @Test
   void gateway_depends_only_on_the_api_and_the_languages() {
     forbid(
         noClasses().that().resideInAPackage(GATEWAY),
@@ -384,6 +455,7 @@ class ArchitectureTest {
                 ACCESS,
                 RECEIVER,
                 QUERY,
+                ANALYSIS,
                 GATEWAY,
                 "io.heliograph.client..",
                 "io.heliograph.cli..",

@@ -31,6 +31,7 @@ class ForeignApiHomesTest {
           "alerting/runtime",
           "server/access",
           "query/service",
+          "query/analysis",
           "query/gateway",
           "server/app");
 
