@@ -18,6 +18,7 @@ import (
 	"go.opentelemetry.io/collector/exporter/otlpexporter"
 	"go.opentelemetry.io/collector/exporter/otlphttpexporter"
 	"go.opentelemetry.io/collector/otelcol"
+	"go.opentelemetry.io/collector/processor"
 	"go.opentelemetry.io/collector/processor/batchprocessor"
 	"go.opentelemetry.io/collector/processor/memorylimiterprocessor"
 	"go.opentelemetry.io/collector/receiver/otlpreceiver"
@@ -49,7 +50,7 @@ func factories() (all otelcol.Factories, err error) {
 	if err != nil {
 		return all, err
 	}
-	all.Processors, err = otelcol.MakeFactoryMap(
+	all.Processors, err = otelcol.MakeFactoryMap[processor.Factory](
 		batchprocessor.NewFactory(), memorylimiterprocessor.NewFactory(),
 		resourcedetectionprocessor.NewFactory(), tailsamplingprocessor.NewFactory())
 	if err != nil {
