@@ -26,9 +26,9 @@ data:
         {{- else if .Values.tls.hasAuthority }}
         tls: { ca_file: "${env:HELIOGRAPH_CA_FILE}" }
         {{- end }}
-        # Longer than a server waits for Kafka: a request that is given up and sent again may be stored twice.
+        # Longer than a server waits for Kafka, so that a broker failover causes no retries.
         timeout: 45s
-        # A server pushes back while it starts or is behind.
+        # A server applies backpressure while it starts or lags.
         retry_on_failure: { max_elapsed_time: 10m }
         sending_queue:
           sizer: bytes

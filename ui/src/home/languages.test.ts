@@ -125,6 +125,8 @@ test.each([
   [".NET", "dotnet.sh"],
   ["curl", "curl.sh"],
   ["Collector", "collector.yaml"],
+  ["Log files", "log-files.sh"],
+  ["Tail sampling", "tail-sampling.sh"],
   ["Prometheus", "prometheus.yaml"],
   ["Grafana", "grafana.yaml"],
 ])("the lines for %s are those that the tests of clients run", (name, file) => {
@@ -190,6 +192,13 @@ test("the Collector's pipelines name what is configured", () => {
   expect(new Set(named)).toEqual(new Set(["otlp", "otlp_grpc/heliograph"]));
   named.forEach((name) => expect(lines).toContain(`  ${name}:`));
   expect(lines).toContain("    endpoint: http://localhost:4317");
+});
+
+test("all Collector recipes have the same exporter, which outwaits a stall of Kafka", () => {
+  const exporter = /^exporters:\n.*?key_file.*?$/ms;
+  const recipes = LANGUAGES.filter(({ file }) => file.includes("pipelines:"));
+  const distinct = new Set(recipes.map(({ file }) => exporter.exec(file)?.[0]));
+  expect([...distinct]).toEqual([expect.stringContaining("timeout: 45s")]);
 });
 
 test.each([

@@ -7,10 +7,12 @@ import grafana from "./commands/grafana.yaml?raw";
 import hosts from "./commands/hosts.yaml?raw";
 import java from "./commands/java.sh?raw";
 import kubernetes from "./commands/kubernetes.yaml?raw";
+import logFiles from "./commands/log-files.sh?raw";
 import nodeExporter from "./commands/node-exporter.yaml?raw";
 import node from "./commands/node.sh?raw";
 import prometheus from "./commands/prometheus.yaml?raw";
 import python from "./commands/python.sh?raw";
+import tailSampling from "./commands/tail-sampling.sh?raw";
 
 /** Where clients reach the server's ports, as URLs. */
 export interface Endpoints {
@@ -143,8 +145,18 @@ export const LANGUAGES: readonly Language[] = [
   },
   {
     name: "Collector",
-    note: "A complete configuration for a Collector that runs next to this server: otelcol --config collector.yaml. For an existing Collector, add the exporter and list it in the pipelines. Before version 0.144, the exporter type is otlp.",
+    note: "A complete configuration for a Collector that runs next to this server: otelcol --config collector.yaml. For an existing Collector, add the exporter and list it in the pipelines. Its timeout is longer than a server waits for Kafka. Before version 0.144, the exporter type is otlp.",
     file: collector,
+  },
+  {
+    name: "Log files",
+    note: "Set your files and service name. Each record must start like 2026-03-02T14:30:05.123Z ERROR; other lines, such as a stack trace, join the record before them. For another format, change line_start_pattern, regex and layout. The directory otelcol-storage holds file offsets and unsent records across restarts. Needs Collector 0.153 or newer.",
+    file: logFiles,
+  },
+  {
+    name: "Tail sampling",
+    note: "Keeps all traces with an error and 10% of the others. The feature gate records each trace's sampling probability. Without it, request rates are too low and error rates too high, and the server cannot detect that. Needs Collector 0.154 or newer.",
+    file: tailSampling,
   },
   {
     name: "Prometheus",
@@ -154,12 +166,12 @@ export const LANGUAGES: readonly Language[] = [
   },
   {
     name: "Hosts",
-    note: "Run a Collector with this configuration on each host: otelcol-contrib --config hosts.yaml. Its CPU, memory, disk and network usage appears under Hosts.",
+    note: "Run a Collector with this configuration on each host: otelcol-contrib --config hosts.yaml. Its CPU, memory, disk and network usage appears under Hosts. Needs Collector 0.153 or newer.",
     file: hosts,
   },
   {
     name: "Kubernetes",
-    note: "Run otelcol-k8s with this configuration as a DaemonSet. Set K8S_NODE_NAME to spec.nodeName, and OTEL_RESOURCE_ATTRIBUTES to k8s.node.name=$(K8S_NODE_NAME). Its service account needs get on nodes/stats and nodes/pods (nodes/proxy before Kubernetes 1.33). Nodes and pods appear under Hosts.",
+    note: "Run otelcol-k8s with this configuration as a DaemonSet. Set K8S_NODE_NAME to spec.nodeName, and OTEL_RESOURCE_ATTRIBUTES to k8s.node.name=$(K8S_NODE_NAME). Its service account needs get on nodes/stats and nodes/pods (nodes/proxy before Kubernetes 1.33). Nodes and pods appear under Hosts. Needs Collector 0.153 or newer.",
     file: kubernetes,
   },
   {

@@ -6,6 +6,7 @@ receivers:
 exporters:
   otlp_grpc/heliograph:
     endpoint: http://localhost:4317
+    timeout: 45s
     headers: # if token
       authorization: Bearer ${env:HELIOGRAPH_TOKEN} # if token
     tls: { insecure: true } # if plain

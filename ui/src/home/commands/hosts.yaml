@@ -1,5 +1,5 @@
 receivers:
-  hostmetrics:
+  host_metrics:
     collection_interval: 15s
     scrapers:
       cpu:
@@ -10,12 +10,13 @@ receivers:
       disk:
       network:
 processors:
-  resourcedetection:
+  resource_detection:
     detectors: [env, system]
     system: { hostname_sources: [os] }
 exporters:
   otlp_grpc/heliograph:
     endpoint: http://localhost:4317
+    timeout: 45s
     headers: # if token
       authorization: Bearer ${env:HELIOGRAPH_TOKEN} # if token
     tls: { insecure: true } # if plain
@@ -26,6 +27,6 @@ exporters:
 service:
   pipelines:
     metrics:
-      receivers: [hostmetrics]
-      processors: [resourcedetection]
+      receivers: [host_metrics]
+      processors: [resource_detection]
       exporters: [otlp_grpc/heliograph]

@@ -1,5 +1,5 @@
 receivers:
-  kubeletstats:
+  kubelet_stats:
     collection_interval: 15s
     auth_type: serviceAccount
     endpoint: https://${env:K8S_NODE_NAME}:10250
@@ -8,11 +8,12 @@ receivers:
       k8s.pod.cpu_limit_utilization: { enabled: true }
       k8s.pod.memory_limit_utilization: { enabled: true }
 processors:
-  resourcedetection:
+  resource_detection:
     detectors: [env]
 exporters:
   otlp_grpc/heliograph:
     endpoint: http://localhost:4317
+    timeout: 45s
     headers: # if token
       authorization: Bearer ${env:HELIOGRAPH_TOKEN} # if token
     tls: { insecure: true } # if plain
@@ -23,6 +24,6 @@ exporters:
 service:
   pipelines:
     metrics:
-      receivers: [kubeletstats]
-      processors: [resourcedetection]
+      receivers: [kubelet_stats]
+      processors: [resource_detection]
       exporters: [otlp_grpc/heliograph]
