@@ -150,6 +150,22 @@ class ServiceGraphRandomizedTest {
     assertThat(check(TimeRange.ALL)).isZero();
   }
 
+  @Test
+  void evictionBeforeTheNextUpdate_leavesUnrelatedRollupsValid() throws IOException {
+    unsent.addAll(traces.trace(START));
+    sendByService();
+    unsent.addAll(traces.trace(START + 600 * MINUTE));
+    send(unsent.size());
+    commitAndRollUp();
+    unsent.addAll(traces.trace(START + 600 * MINUTE));
+    send(unsent.size());
+    store.pass(Duration.ofMinutes(2));
+    evict();
+
+    assertThat(check(new TimeRange(START - 120 * MINUTE, START + 120 * MINUTE))).isZero();
+    check(TimeRange.ALL);
+  }
+
   /** A crash can come between a rollup and the manifest. */
   @Test
   void rollupsThatDoNotMatchTheManifest_areNotUsed_andAreRebuilt() throws IOException {

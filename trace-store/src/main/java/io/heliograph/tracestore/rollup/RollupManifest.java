@@ -73,8 +73,12 @@ record RollupManifest(long joinedOffset, long generation, Map<Path, Entry> parti
   RollupManifest validate(List<PartitionReader> current) {
     Map<Path, Long> rows = new HashMap<>();
     current.forEach(each -> rows.put(each.directory(), rowsBelow(each, joinedOffset)));
+    // The rows of a partition that was evicted before it was joined include some above the offset.
     boolean hasGrown =
-        rows.entrySet().stream().anyMatch(now -> now.getValue() > entry(now.getKey()).rows());
+        current.stream()
+            .filter(each -> !each.isEvicted() || each.state().endOffset() <= joinedOffset)
+            .map(PartitionReader::directory)
+            .anyMatch(directory -> rows.getOrDefault(directory, 0L) > entry(directory).rows());
     Map<Path, Entry> valid = new HashMap<>();
     for (PartitionReader partition : current) {
       Entry entry = entry(partition.directory());
