@@ -1,6 +1,8 @@
 package io.heliograph.ingestlog;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one partition in order from an offset, following new appends indefinitely. Confined to one
@@ -31,6 +33,14 @@ public interface LogReader extends AutoCloseable {
    * as missing, or skipped because of its kind.
    */
   long nextOffset();
+
+  /**
+   * The payload of the frame that the last poll delivered, as a Zstandard frame, so that a copy of
+   * the log need not compress it again. Null if that is not available. Valid until the next poll.
+   */
+  default @Nullable ByteBuffer compressedPayload() {
+    return null;
+  }
 
   @Override
   void close();

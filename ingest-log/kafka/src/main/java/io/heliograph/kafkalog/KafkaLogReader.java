@@ -7,6 +7,7 @@ import io.heliograph.ingestlog.LogReader;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -53,6 +54,8 @@ final class KafkaLogReader implements LogReader {
 
   /** Describes a record that this version cannot read. No later record is delivered. */
   private @Nullable String unreadable;
+
+  private TopicRecord.@Nullable Frame delivered;
 
   KafkaLogReader(Source source, long fromOffset, Set<FrameKind> kinds) {
     this.source = source;
@@ -168,6 +171,7 @@ final class KafkaLogReader implements LogReader {
     } else if (fetched.record() instanceof TopicRecord.Frame stored) {
       IngestFrame frame = decoder.decode(stored);
       if (frame != null) {
+        delivered = stored;
         return new LogEntry.Delivered(new LogPosition(0, nextOffset++), frame);
       }
     }
@@ -187,6 +191,15 @@ final class KafkaLogReader implements LogReader {
 
   private StorageUnavailableException unavailable(Exception cause) {
     return new StorageUnavailableException("cannot read " + source.config(), cause);
+  }
+
+  @Override
+  public @Nullable ByteBuffer compressedPayload() {
+    if (delivered == null || !delivered.isCompressed()) {
+      return null;
+    }
+    IngestFrame stored = delivered.stored();
+    return ByteBuffer.wrap(stored.payload(), stored.payloadOffset(), stored.payloadLength());
   }
 
   @Override

@@ -4,8 +4,10 @@ import com.google.common.collect.Comparators;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.archive.layout.ArchiveKeys;
 import io.heliograph.archive.layout.Timeline;
+import io.heliograph.archive.log.LocalLogShipper;
 import io.heliograph.archive.log.LogShipper;
 import io.heliograph.archive.log.RunMarks;
+import io.heliograph.archive.log.SharedLogShipper;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.objectstore.CreateOnlyCheck;
@@ -24,9 +26,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a server's archiving. The {@code archive} thread does periodic rounds of work, and on a
- * single server the {@code log-shipper} thread uploads the log. Neither blocks ingestion or
- * queries. Thread-safe.
+ * Runs a server's archiving. The {@code archive} thread does periodic rounds of work, and the
+ * {@code log-shipper} thread uploads the log. Neither blocks ingestion or queries. Thread-safe.
  */
 public final class Archive implements AutoCloseable {
 
@@ -41,7 +42,7 @@ public final class Archive implements AutoCloseable {
   private final Timeline timeline;
   private final UUID writer;
   private final ArchiveConfig config;
-  private final Optional<LogShipper> shipper;
+  private volatile Optional<LogShipper> shipper;
   private final TaskErrors errors = new TaskErrors();
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
   private final CountDownLatch stopping = new CountDownLatch(1);
@@ -63,7 +64,7 @@ public final class Archive implements AutoCloseable {
     this.shipper =
         log instanceof FileIngestLog fileLog
             ? Optional.of(
-                new LogShipper(
+                new LocalLogShipper(
                     store, ArchiveKeys.log(timeline.number()), fileLog, System::nanoTime))
             : Optional.empty();
   }
@@ -100,16 +101,29 @@ public final class Archive implements AutoCloseable {
   /**
    * Starts the threads.
    *
+   * @param shared the log to ship, if the archive was not opened with a local one
    * @param afterRound runs on the archive's thread
    */
-  public void start(ArchivedServer server, InstantSource clock, Runnable afterRound) {
+  public void start(
+      ArchivedServer server,
+      Optional<SharedLogShipper.Source> shared,
+      InstantSource clock,
+      Runnable afterRound) {
+    if (shared.isPresent()) {
+      String prefix = ArchiveKeys.log(timeline.number());
+      SharedLogShipper log =
+          new SharedLogShipper(store, prefix, shared.get(), shippingInterval(), System::nanoTime);
+      shipper = Optional.of(log);
+      threads.add(start("log-shipper", () -> shipShared(log)));
+    } else {
+      shipper.ifPresent(log -> threads.add(start("log-shipper", () -> shipLocal(log))));
+    }
     Archiver rounds =
         new Archiver(
             new ArchiveContext(store, timeline, writer, config, server, clock, System::nanoTime),
             errors,
             () -> shipper.map(LogShipper::wholeFromOffset).orElse(0L));
     archiver = rounds;
-    shipper.ifPresent(log -> threads.add(start("log-shipper", () -> ship(log))));
     threads.add(start("archive", () -> runRounds(rounds, afterRound)));
   }
 
@@ -141,16 +155,15 @@ public final class Archive implements AutoCloseable {
   }
 
   /** Ships the log periodically. On shutdown, ships the remainder and records a clean stop. */
-  private void ship(LogShipper log) throws InterruptedException {
-    long intervalNanos = Comparators.min(SHIPPING_INTERVAL, config.roundInterval()).toNanos();
+  private void shipLocal(LogShipper log) throws InterruptedException {
     RunMarks marks = new RunMarks(store, timeline.number());
     boolean isMarked = false;
-    long nextNanos;
+    long startNanos;
     do {
-      nextNanos = System.nanoTime() + intervalNanos;
+      startNanos = System.nanoTime();
       isMarked = isMarked || errors.attempt("recording the start", marks::started);
       errors.attempt(SHIPPING, log::ship);
-    } while (!stopping.await(nextNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
+    } while (awaitRound(log, startNanos));
     errors.attempt(
         SHIPPING,
         () -> {
@@ -160,12 +173,34 @@ public final class Archive implements AutoCloseable {
         });
   }
 
+  /** Records no stop, because other servers may continue the log. */
+  private void shipShared(SharedLogShipper log) throws InterruptedException {
+    try (log) {
+      long startNanos;
+      do {
+        startNanos = System.nanoTime();
+        errors.attempt(SHIPPING, log::ship);
+      } while (awaitRound(log, startNanos));
+      errors.attempt(SHIPPING, log::shipAll);
+    }
+  }
+
+  /** Waits for the next round of shipping; returns false on shutdown. */
+  private boolean awaitRound(LogShipper log, long startNanos) throws InterruptedException {
+    long nextNanos = startNanos + log.interval(shippingInterval()).toNanos();
+    return !stopping.await(nextNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+  }
+
+  private Duration shippingInterval() {
+    return Comparators.min(SHIPPING_INTERVAL, config.roundInterval());
+  }
+
   public ArchiveProgress progress() {
     Archiver rounds = archiver;
     return rounds == null ? ArchiveProgress.UNKNOWN : rounds.progress();
   }
 
-  /** The log shipper; empty if the log is shared. */
+  /** The log shipper; for a shared log, empty until the archive is started. */
   public Optional<LogShipper> shipper() {
     return shipper;
   }

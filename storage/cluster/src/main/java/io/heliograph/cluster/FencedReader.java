@@ -4,6 +4,7 @@ import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.LogReader;
 import io.heliograph.storage.LogPosition;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,8 @@ final class FencedReader implements LogReader {
   /** A fenced frame that waits until the heartbeats before it have been read. */
   private LogEntry.@Nullable Delivered pending;
 
+  private boolean wasFenced;
+
   FencedReader(LogReader reader, Set<FrameKind> kinds, MemberList members) {
     this.reader = reader;
     this.kinds = kinds;
@@ -31,8 +34,10 @@ final class FencedReader implements LogReader {
   public LogEntry poll(Duration timeout) {
     LogEntry entry = pending == null ? reader.poll(timeout) : pending;
     if (!(entry instanceof LogEntry.Delivered read) || read.frame().kind() != FrameKind.FENCED) {
+      wasFenced = false;
       return entry;
     }
+    wasFenced = true;
     LogPosition position = read.position();
     FencedFrame fenced = FencedFrame.of(read.frame()).orElse(null);
     if (fenced == null) {
@@ -66,6 +71,11 @@ final class FencedReader implements LogReader {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  @Override
+  public @Nullable ByteBuffer compressedPayload() {
+    return wasFenced ? null : reader.compressedPayload();
   }
 
   @Override

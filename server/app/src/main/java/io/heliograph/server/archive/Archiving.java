@@ -4,13 +4,16 @@ import io.heliograph.archive.Archive;
 import io.heliograph.archive.ArchiveConfig;
 import io.heliograph.archive.ArchivedServer;
 import io.heliograph.archive.ArchivedStore;
+import io.heliograph.archive.log.SharedLogShipper;
 import io.heliograph.cluster.snapshot.Snapshots;
+import io.heliograph.kafkalog.Progress;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;
@@ -33,6 +36,9 @@ public final class Archiving {
   private final boolean isShared;
   private final List<ArchivedStore> stores;
   private final Optional<Archive> archive;
+
+  /** The first offset that a store needs, before any has consumed a frame. */
+  private final long neededOffset;
 
   private record ServerAdapter(
       Storage storage,
@@ -75,6 +81,7 @@ public final class Archiving {
     this.isShared = mode.isShared();
     this.stores = stores(settings, storage);
     this.archive = archive;
+    this.neededOffset = Progress.of(storage.consumers()).checkpointedOffset();
   }
 
   /**
@@ -145,6 +152,7 @@ public final class Archiving {
       open.add(archive.get())
           .start(
               new ServerAdapter(storage, isShared, stores, running, snapshots),
+              running.sharedLog().map(log -> shippingSource(log, clock)),
               clock,
               () -> {
                 report.roundEnded();
@@ -152,6 +160,11 @@ public final class Archiving {
               });
     }
     return report;
+  }
+
+  private SharedLogShipper.Source shippingSource(Mode.SharedLog log, InstantSource clock) {
+    return new SharedLogShipper.Source(
+        log.fenced(), neededOffset, UnixNanos.of(clock.instant()), log.membership()::isHeld);
   }
 
   /** Objects removed by retention or a deletion leave the cache too. */

@@ -166,7 +166,7 @@ final class ClusterMode implements Mode {
 
     @Override
     public Optional<SharedLog> sharedLog() {
-      return Optional.of(new SharedLog(log, membership));
+      return Optional.of(new SharedLog(log, members.fencedLog(), membership));
     }
 
     @Override

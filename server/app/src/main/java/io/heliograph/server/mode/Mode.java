@@ -6,6 +6,7 @@ import io.heliograph.cluster.Lease;
 import io.heliograph.cluster.Membership;
 import io.heliograph.cluster.ShardingReport;
 import io.heliograph.cluster.snapshot.Snapshots;
+import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
 import io.heliograph.kafkalog.KafkaIngestLog;
@@ -76,8 +77,12 @@ public sealed interface Mode permits SingleMode, ClusterMode {
    */
   Running follow(List<LogConsumer> consumers, Closeables open);
 
-  /** A cluster member's topic, and the servers that consume it. */
-  record SharedLog(KafkaIngestLog topic, Membership membership) {}
+  /**
+   * A cluster member's topic, and the servers that consume it.
+   *
+   * @param fenced the topic as the stores read it
+   */
+  record SharedLog(KafkaIngestLog topic, IngestLog fenced, Membership membership) {}
 
   /** A server whose stores are consuming the log. Thread-safe. */
   interface Running {

@@ -45,15 +45,20 @@ record ShippedObject(
   static String keyOf(String prefix, UUID incarnation, Excerpt excerpt, long settledOffset) {
     return String.format(
         Locale.ROOT,
-        "%s%019d-%019d-%d-%s-%s-%s%s",
+        "%s%s-%s-%d-%s-%s-%s%s",
         prefix,
-        excerpt.fromOffset(),
-        excerpt.end().offset(),
+        digitsOf(excerpt.fromOffset()),
+        digitsOf(excerpt.end().offset()),
         settledOffset,
         Long.toUnsignedString(excerpt.earliestUnixNanos()),
         Long.toUnsignedString(excerpt.latestUnixNanos()),
         incarnation,
         SUFFIX);
+  }
+
+  /** An offset as it appears at the start of a key. */
+  static String digitsOf(long offset) {
+    return String.format(Locale.ROOT, "%019d", offset);
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.heliograph.archive.log;
 
+import static java.util.Objects.requireNonNullElse;
+
+import com.google.common.base.Strings;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
@@ -29,8 +32,20 @@ public final class ShippedObjects {
    * @throws IOException if listing fails, or a key has the suffix but cannot be parsed
    */
   public static ShippedObjects list(ObjectStore store, String prefix) throws IOException {
+    return parse(prefix, store.list(prefix));
+  }
+
+  /** Lists the objects that begin between two offsets, and usually only a few others. */
+  static ShippedObjects listBetween(ObjectStore store, String prefix, long first, long last)
+      throws IOException {
+    String digits =
+        Strings.commonPrefix(ShippedObject.digitsOf(first), ShippedObject.digitsOf(last));
+    return parse(prefix, store.list(prefix + digits));
+  }
+
+  private static ShippedObjects parse(String prefix, List<StoredObject> listed) throws IOException {
     List<ShippedObject> objects = new ArrayList<>();
-    for (StoredObject stored : store.list(prefix)) {
+    for (StoredObject stored : listed) {
       if (stored.key().endsWith(ShippedObject.SUFFIX)) {
         objects.add(ShippedObject.parse(prefix, stored));
       }
@@ -100,6 +115,17 @@ public final class ShippedObjects {
   /** Holes below this offset are permanent. */
   long settledOffset() {
     return objects.stream().mapToLong(ShippedObject::settledOffset).max().orElse(0);
+  }
+
+  /** The offsets without a hole around the settled one. A shipper resumes at their end. */
+  Range<Long> contiguous() {
+    long settled = settledOffset();
+    RangeSet<Long> offsets = offsets();
+    Range<Long> around = offsets.rangeContaining(settled);
+    return around != null
+        ? around
+        : requireNonNullElse(
+            offsets.rangeContaining(settled - 1), Range.closedOpen(settled, settled));
   }
 
   /** The offsets that the objects cover. */

@@ -1,6 +1,5 @@
 /**
- * The log of a single server in an object store. The format is described in {@code
- * docs/format/shipped-log.md}.
+ * The ingest log in an object store. The format is described in {@code docs/format/shipped-log.md}.
  *
  * <p>{@link io.heliograph.archive.log.LogShipper} uploads it, {@link
  * io.heliograph.archive.log.ShippedLog} reads it back, and {@link

@@ -51,7 +51,7 @@ final class Shipping implements AutoCloseable {
   final NavigableMap<Long, Long> acknowledged = new TreeMap<>();
 
   FileIngestLog log;
-  LogShipper shipper;
+  LocalLogShipper shipper;
 
   private final FileIngestLogConfig config;
   private final SplittableRandom random = new SplittableRandom(1);
@@ -82,8 +82,8 @@ final class Shipping implements AutoCloseable {
     return FileIngestLog.open(config, disk.path(directory), nextOffsetMin, random, clock::nanoTime);
   }
 
-  private LogShipper newShipper() {
-    return new LogShipper(store, PREFIX, log, clock::nanoTime, OBJECT_BYTES);
+  private LocalLogShipper newShipper() {
+    return new LocalLogShipper(store, PREFIX, log, clock::nanoTime, OBJECT_BYTES);
   }
 
   void restart() {

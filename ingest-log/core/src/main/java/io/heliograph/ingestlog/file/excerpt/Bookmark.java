@@ -4,8 +4,8 @@ import io.heliograph.ingestlog.file.chain.Segment;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
 
 /**
- * An offset in a {@code FileIngestLog} and, if known, the file position of its frame, which avoids
- * scanning the segment from the start. Valid until the log is closed. Immutable.
+ * An offset in a log and, if known, the file position of its frame, which avoids scanning the
+ * segment from the start. Valid until the log is closed. Immutable.
  */
 public final class Bookmark {
 

@@ -1,7 +1,5 @@
 package io.heliograph.ingestlog.file.excerpt;
 
-import io.heliograph.ingestlog.file.chain.Segment;
-import io.heliograph.ingestlog.file.chain.SegmentChain;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,16 +8,20 @@ import java.util.LongSummaryStatistics;
 import java.util.Objects;
 
 /**
- * Consecutive intact frames of one segment, preceded by a header that lets {@link ExcerptReader}
- * read them without the log. The frames' bytes stay in the segment's file. Immutable.
+ * Consecutive intact frames, preceded by a header that lets {@link ExcerptReader} read them without
+ * the log. Immutable.
  */
 public final class Excerpt implements Cut {
 
-  private final SegmentChain chain;
-  private final Segment segment;
+  /** Opens a byte range of the frames. */
+  interface Frames {
+    InputStream open(long offset, long length) throws IOException;
+  }
+
   private final ExcerptLayout.Header header;
-  private final long startPosition;
-  private final long endPosition;
+  private final Bookmark end;
+  private final Frames frames;
+  private final long framesBytes;
   private final LongSummaryStatistics received;
   private final boolean isOnlyTime;
 
@@ -27,18 +29,16 @@ public final class Excerpt implements Cut {
    * @param received statistics of the frames' receive times; this object takes ownership
    */
   Excerpt(
-      SegmentChain chain,
-      Segment segment,
       ExcerptLayout.Header header,
-      long startPosition,
-      long endPosition,
+      Bookmark end,
+      Frames frames,
+      long framesBytes,
       LongSummaryStatistics received,
       boolean isOnlyTime) {
-    this.chain = chain;
-    this.segment = segment;
     this.header = header;
-    this.startPosition = startPosition;
-    this.endPosition = endPosition;
+    this.end = end;
+    this.frames = frames;
+    this.framesBytes = framesBytes;
     this.received = received;
     this.isOnlyTime = isOnlyTime;
   }
@@ -50,7 +50,7 @@ public final class Excerpt implements Cut {
 
   @Override
   public Bookmark end() {
-    return new Bookmark(header.toOffset(), segment.sequence(), endPosition);
+    return end;
   }
 
   /** The earliest receive time of its frames. */
@@ -69,7 +69,7 @@ public final class Excerpt implements Cut {
   }
 
   public long sizeBytes() {
-    return ExcerptLayout.FRAMES_START + endPosition - startPosition;
+    return ExcerptLayout.FRAMES_START + framesBytes;
   }
 
   /**
@@ -80,9 +80,8 @@ public final class Excerpt implements Cut {
     Objects.checkFromToIndex(offset, offset + length, sizeBytes());
     int headerFrom = (int) Math.min(offset, ExcerptLayout.FRAMES_START);
     int headerBytes = (int) Math.min(length, ExcerptLayout.FRAMES_START - headerFrom);
-    long start = startPosition + offset - headerFrom;
     return new SequenceInputStream(
         new ByteArrayInputStream(ExcerptLayout.encode(header), headerFrom, headerBytes),
-        SegmentStream.open(chain, segment, start, start + length - headerBytes));
+        frames.open(offset - headerFrom, length - headerBytes));
   }
 }

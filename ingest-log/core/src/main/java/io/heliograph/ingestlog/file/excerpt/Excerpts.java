@@ -128,7 +128,13 @@ public final class Excerpts {
             fromOffset,
             firstOffset,
             firstOffset + received.getCount());
-    return new Excerpt(chain, segment, header, start, end, received, isOnlyTime);
+    return new Excerpt(
+        header,
+        new Bookmark(header.toOffset(), segment.sequence(), end),
+        (at, length) -> SegmentStream.open(chain, segment, start + at, start + at + length),
+        end - start,
+        received,
+        isOnlyTime);
   }
 
   /**

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LogShipperTest {
+class LocalLogShipperTest {
 
   @TempDir Path directory;
   private Shipping shipping;
@@ -238,7 +238,7 @@ class LogShipperTest {
     try (Shipping ahead = new Shipping(directory.resolve("ahead"))) {
       ahead.append(5);
       ahead.shipper.ship();
-      LogShipper shipper = new LogShipper(ahead.bucket, PREFIX, shipping.log, () -> 0);
+      LocalLogShipper shipper = new LocalLogShipper(ahead.bucket, PREFIX, shipping.log, () -> 0);
 
       assertThatThrownBy(shipper::ship)
           .hasMessageStartingWith(
