@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -160,6 +162,23 @@ final class Topic implements AutoCloseable {
         .describeTopics(List.of(config.topic()))
         .allTopicNames()
         .thenApply(topics -> requireNonNull(topics.get(config.topic())));
+  }
+
+  /** The name of another topic; empty if the brokers do not have it, or do not reveal it. */
+  Optional<String> nameOf(UUID topicId) throws InterruptedException {
+    Uuid id = new Uuid(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits());
+    try {
+      return admin
+          .describeTopics(TopicCollection.ofTopicIds(List.of(id)))
+          .allTopicIds()
+          .get()
+          .values()
+          .stream()
+          .map(TopicDescription::name)
+          .findFirst();
+    } catch (ExecutionException e) {
+      return Optional.empty();
+    }
   }
 
   TopicState state() throws ExecutionException, InterruptedException {

@@ -75,7 +75,13 @@ public final class Restore implements Callable<Integer> {
     Settings settings =
         options.resolve(
             dataDirectory == null ? Map.of() : Map.of(ConfigKey.DATA_DIR, dataDirectory));
-    Restoration.run(settings, time).lines().forEach(System.out::println);
+    Restoration.Outcome outcome = Restoration.run(settings, time);
+    outcome.lines().forEach(System.out::println);
+    if (outcome.isOfCluster()) {
+      System.out.println(
+          "next: with shards, restore one server of every other shard with the same --to. Start the"
+              + " restored servers on new topics, then all others with empty data directories");
+    }
     return 0;
   }
 

@@ -90,7 +90,7 @@ public final class Archive implements AutoCloseable {
     return new Archive(store, entered, writer, config, log, true);
   }
 
-  private static void check(ObjectStore store) throws IOException {
+  static void check(ObjectStore store) throws IOException {
     try {
       CreateOnlyCheck.run(store);
     } catch (UnsafeStoreException e) {

@@ -69,15 +69,21 @@ public record RestorePoint(Timeline timeline, String key, SnapshotCommit commit)
     return Optional.empty();
   }
 
+  /** The newest snapshot of the selected timelines that has an intact commit. */
+  public static Optional<RestorePoint> newest(ObjectStore store, Predicate<Timeline> isWanted)
+      throws IOException, InterruptedException {
+    return useNewest(store, isWanted, Long.MAX_VALUE, point -> point);
+  }
+
   private static List<ArchiveKeys.Snapshot> snapshots(ObjectStore store, Timeline timeline)
       throws IOException {
     return ArchiveKeys.snapshotCommits(store.list(ArchiveKeys.snapshots(timeline.number())));
   }
 
-  /** An offset above every frame that left data in the archive, in any timeline. */
-  public static long endOffset(ObjectStore store) throws IOException {
+  /** An offset above every frame that left data in the archive, in these timelines. */
+  public static long endOffset(ObjectStore store, List<Timeline> timelines) throws IOException {
     long end = 0;
-    for (Timeline timeline : Timeline.all(store)) {
+    for (Timeline timeline : timelines) {
       end = Math.max(end, timeline.restoredBelowOffset());
       end =
           Math.max(end, ShippedObjects.list(store, ArchiveKeys.log(timeline.number())).endOffset());

@@ -26,6 +26,19 @@ public final class Timelines {
     }
   }
 
+  /** Another server was first to start a shared log, with different data. */
+  public static final class OtherOriginException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    OtherOriginException(ObjectStore store) {
+      super(
+          ("another server has already continued %s on this topic, with different data; to use"
+                  + " that data, start this server with an empty data-dir; to use this server's,"
+                  + " stop the others, run heliograph restore again and set a new topic")
+              .formatted(store.url()));
+    }
+  }
+
   /** The timeline that the directory has recorded for this store and log. Makes no request. */
   static Optional<Timeline> noted(ObjectStore store, Path root, UUID incarnation) {
     return ArchiveLink.read(root)
@@ -40,6 +53,13 @@ public final class Timelines {
    * in the directory.
    */
   static Timeline enter(ObjectStore store, Path root, UUID incarnation, UUID writer)
+      throws IOException {
+    Timeline newest = find(store, root, incarnation, writer);
+    new ArchiveLink(store.url(), newest).write(root);
+    return newest;
+  }
+
+  private static Timeline find(ObjectStore store, Path root, UUID incarnation, UUID writer)
       throws IOException {
     Optional<Timeline> noted = ArchiveLink.read(root).map(ArchiveLink::timeline);
     long restoredBelow = noted.map(Timeline::restoredBelowOffset).orElse(0L);
@@ -58,8 +78,49 @@ public final class Timelines {
     if (!newest.incarnation().equals(incarnation)) {
       throw foreign(store);
     }
-    new ArchiveLink(store.url(), newest).write(root);
     return newest;
+  }
+
+  /**
+   * Checks that a directory may use a shared log, before the server writes to that log. If no
+   * server has written to it, also enters its timeline.
+   *
+   * <p>The new timeline inherits the writer ID that the directory has recorded. A restore derives
+   * that ID from the data that it restored, so servers that restored the same data agree on it.
+   *
+   * @param isLogNew whether no server has written to the log
+   * @param hasLocalLog whether the directory was restored or a single server's, so that it lacks a
+   *     position in an earlier shared log
+   * @throws OtherOriginException if the log continues other data than this directory's
+   * @throws ForeignArchiveException if the archive belongs to another log
+   */
+  public static void admit(
+      ObjectStore store, Path root, UUID incarnation, boolean isLogNew, boolean hasLocalLog)
+      throws IOException {
+    if (noted(store, root, incarnation).isPresent()) {
+      return;
+    }
+    Optional<UUID> origin = ArchiveLink.read(root).map(link -> link.timeline().writer());
+    Optional<Timeline> entered;
+    if (isLogNew) {
+      Archive.check(store);
+      entered = Optional.of(find(store, root, incarnation, origin.orElseGet(UUID::randomUUID)));
+    } else {
+      entered =
+          Timeline.all(store).reversed().stream()
+              .limit(1)
+              .filter(newest -> newest.incarnation().equals(incarnation))
+              .findFirst();
+    }
+    if (hasLocalLog
+        && origin.isPresent()
+        && entered.isPresent()
+        && !entered.get().writer().equals(origin.get())) {
+      throw new OtherOriginException(store);
+    }
+    if (isLogNew) {
+      new ArchiveLink(store.url(), entered.orElseThrow()).write(root);
+    }
   }
 
   private static Timeline begin(ObjectStore store, Timeline next) throws IOException {
@@ -91,7 +152,7 @@ public final class Timelines {
     if (!store.list(ArchiveKeys.TIMELINES).isEmpty()) {
       throw new ForeignArchiveException(
           ("%s already contains a server's data, but data-dir is empty; run heliograph restore"
-                  + " first, or use another prefix")
+                  + " to recover it. Only a server that is unrelated to that data needs another prefix")
               .formatted(store.url()));
     }
   }
@@ -99,7 +160,8 @@ public final class Timelines {
   private static ForeignArchiveException foreign(ObjectStore store) {
     return new ForeignArchiveException(
         ("%s belongs to a server with a different ingest log, such as one restored from this"
-                + " archive; use another prefix, or set object-store.read-only=true")
+                + " archive; check object-store.url and the topic, or set"
+                + " object-store.read-only=true to run beside that server")
             .formatted(store.url()));
   }
 }

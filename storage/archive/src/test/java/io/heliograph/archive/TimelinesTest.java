@@ -7,6 +7,7 @@ import io.heliograph.archive.layout.ArchiveLink;
 import io.heliograph.archive.layout.Timeline;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,9 +44,30 @@ final class TimelinesTest {
   }
 
   @Test
+  void restoredDirectories_shareANewLog_onlyIfTheyHaveTheSameData(@TempDir Path earlier)
+      throws IOException {
+    var _ = Timelines.enter(bucket, one, FIRST, WRITER);
+    ArchiveLink latest = new ArchiveLink(bucket.url(), new Timeline(1, FIRST, new UUID(5, 5), 70));
+    latest.write(one);
+    latest.write(other);
+    new ArchiveLink(bucket.url(), new Timeline(1, FIRST, new UUID(6, 6), 70)).write(earlier);
+
+    Timelines.admit(bucket, one, SECOND, true, true);
+
+    assertThat(Timelines.noted(bucket, one, SECOND))
+        .contains(new Timeline(2, SECOND, new UUID(5, 5), 70));
+    for (boolean isLogNew : List.of(false, true)) {
+      Timelines.admit(bucket, other, SECOND, isLogNew, true);
+      assertThatThrownBy(() -> Timelines.admit(bucket, earlier, SECOND, isLogNew, true))
+          .isInstanceOf(Timelines.OtherOriginException.class);
+    }
+    assertThat(Timelines.noted(bucket, earlier, SECOND)).isEmpty();
+  }
+
+  @Test
   void restoredDirectory_beginsTheNext_once() throws IOException {
     Timeline first = Timelines.enter(bucket, one, FIRST, WRITER);
-    new ArchiveLink(bucket.url(), first.restoredBelow(70)).write(other);
+    new ArchiveLink(bucket.url(), new Timeline(1, FIRST, WRITER, 70)).write(other);
 
     assertThat(Timelines.enter(bucket, other, SECOND, WRITER))
         .isEqualTo(new Timeline(2, SECOND, WRITER, 70));

@@ -5,8 +5,10 @@ import io.heliograph.archive.SnapshotDownload;
 import io.heliograph.archive.Timelines;
 import io.heliograph.cluster.snapshot.Staging;
 import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.kafkalog.TopicProbe;
 import io.heliograph.metricstore.state.BlockFormat;
 import io.heliograph.objectstore.ObjectStore;
+import io.heliograph.objectstore.Retries;
 import io.heliograph.objectstore.cache.BlockCache;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
@@ -15,6 +17,7 @@ import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.server.storage.DirectoryVerifier;
+import io.heliograph.server.storage.Storage;
 import io.heliograph.storage.engine.directory.PartitionFormat;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.UnitFormat;
@@ -81,10 +84,40 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
   }
 
   @Override
+  public void restoreIfNeeded(
+      Path root, TopicProbe topic, Storage.Config config, Storage.Environment environment)
+      throws InterruptedException {
+    var _ =
+        withRetries(() -> {
+          new DisasterRecovery(this, topic, config, environment).restoreIfNeeded(root);
+          return true;
+        });
+  }
+
+  @Override
+  public void admit(Path root, TopicProbe topic, boolean hasLocalLog) throws InterruptedException {
+    var _ =
+        withRetries(() -> {
+          admitOnce(root, topic, hasLocalLog);
+          return true;
+        });
+  }
+
+  void admitOnce(Path root, TopicProbe topic, boolean hasLocalLog) throws IOException {
+    if (!isReadOnly) {
+      Timelines.admit(store, root, topic.id(), !topic.isInitialized(), hasLocalLog);
+    }
+  }
+
+  @Override
   public boolean fill(Path root, IngestLog log) throws InterruptedException {
+    return withRetries(() -> fillOnce(root, log));
+  }
+
+  private static <T> T withRetries(Retries.Attempt<T> attempt) throws InterruptedException {
     try {
-      return ObjectStoreSettings.AT_START.run(() -> fillOnce(root, log));
-    } catch (IOException e) {
+      return ObjectStoreSettings.AT_START.run(attempt);
+    } catch (IOException | CorruptFileException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException(e.getMessage());
       }

@@ -1,5 +1,7 @@
 package io.heliograph.server.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.heliograph.archive.RestorePoint;
 import io.heliograph.archive.layout.ArchiveKeys;
 import io.heliograph.archive.layout.ArchiveLink;
@@ -14,6 +16,7 @@ import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.file.FileIngestLog;
+import io.heliograph.kafkalog.Progress;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
@@ -37,6 +40,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +57,7 @@ public final class Restoration {
   private final Storage.Config config;
   private final ArchiveSource source;
   private final Storage.Environment environment;
+  private final List<Timeline> timelines;
   private final long untilUnixNanos;
 
   /**
@@ -63,9 +68,15 @@ public final class Restoration {
    * @param gaps the data that is missing before that time
    * @param ending whether data may be missing after that time
    * @param nextOffset the offset at which the new log begins
+   * @param isOfCluster whether the data is that of a cluster, or of one of its shards
    */
   public record Outcome(
-      Instant snapshot, Instant last, List<String> gaps, Ending ending, long nextOffset) {
+      Instant snapshot,
+      Instant last,
+      List<String> gaps,
+      Ending ending,
+      long nextOffset,
+      boolean isOfCluster) {
 
     public List<String> lines() {
       List<String> lines = new ArrayList<>();
@@ -88,14 +99,24 @@ public final class Restoration {
     }
   }
 
-  private Restoration(
-      Settings settings,
+  /** Decides whether a restored directory is used. */
+  interface Acceptance {
+    void check(Path restored) throws IOException;
+  }
+
+  /**
+   * @param timelines the timelines to restore from, the oldest first
+   */
+  Restoration(
+      Storage.Config config,
       ArchiveSource source,
       Storage.Environment environment,
+      List<Timeline> timelines,
       long untilUnixNanos) {
-    this.config = StoreConfigs.storage(settings);
+    this.config = config;
     this.source = source;
     this.environment = environment;
+    this.timelines = timelines;
     this.untilUnixNanos = untilUnixNanos;
   }
 
@@ -125,8 +146,13 @@ public final class Restoration {
       Storage.Environment environment =
           StorageThreads.environment(clock, guarded, DiskSpace.UNLIMITED, source.cache(), open);
       long untilUnixNanos = until.map(UnixNanos::of).orElse(Long.MAX_VALUE);
-      return new Restoration(settings, source, environment, untilUnixNanos)
-          .into(new Staging(root))
+      return new Restoration(
+              StoreConfigs.storage(settings),
+              source,
+              environment,
+              Timeline.all(source.store()),
+              untilUnixNanos)
+          .into(new Staging(root), _ -> {})
           .orElseThrow(() ->
               new ConfigException(
                   "%s has no valid snapshot%s; check object-store.url and --to"
@@ -138,17 +164,20 @@ public final class Restoration {
     }
   }
 
-  private Optional<Outcome> into(Staging staging) throws IOException, InterruptedException {
+  /** Empty if there is no intact snapshot. */
+  Optional<Outcome> into(Staging staging, Acceptance acceptance)
+      throws IOException, InterruptedException {
     try {
       return RestorePoint.useNewest(
           source.store(),
-          _ -> true,
+          timelines::contains,
           untilUnixNanos,
           point -> {
             Path directory = staging.begin();
             source.download(point, directory);
             Outcome outcome = complete(point, directory);
             DataDirectory.deleteLock(directory);
+            acceptance.check(directory);
             staging.commit();
             return outcome;
           });
@@ -165,39 +194,71 @@ public final class Restoration {
       DataDirectory directory = open.add(DataDirectory.open(root));
       directory.delete(directory.cluster());
       open.add(() -> directory.delete(scratch));
-      ShippedLog shipped =
-          open.add(
-              ShippedLog.open(
-                  source.store(),
-                  ArchiveKeys.log(point.timeline().number()),
-                  point.timeline().incarnation(),
-                  neededOffset,
-                  untilUnixNanos,
-                  scratch));
-      Storage storage = open.add(Storage.open(config, directory, environment, _ -> shipped));
-      replay(shipped, storage);
+      ShippedLog first = open.add(openLog(point.timeline(), neededOffset, scratch));
+      Storage storage = open.add(Storage.open(config, directory, environment, _ -> first));
+      replay(first, storage);
+      ShippedLog shipped = first;
+      // A later timeline may have shipped frames before it had a snapshot.
+      for (Timeline later :
+          timelines.subList(timelines.indexOf(point.timeline()) + 1, timelines.size())) {
+        long offset = Progress.of(storage.consumers()).checkpointedOffset();
+        ShippedLog next = open.add(openLog(later, offset, scratch));
+        if (next.lastReceivedUnixNanos().isPresent()) {
+          replay(next, storage);
+          shipped = next;
+        }
+      }
       List<String> gaps = gaps(storage, neededOffset);
       Instant last =
           Instant.ofEpochSecond(
               0, shipped.lastReceivedUnixNanos().orElse(point.commit().takenUnixNanos()));
-      Timeline newest = Timeline.all(source.store()).getLast();
-      Ending ending =
-          newest.number() == point.timeline().number() ? ending(newest, shipped) : Ending.OPEN;
+      Ending ending = ending(point, shipped);
       long nextOffset =
           beginLog(directory, storage, shipped.nextOffsetMin(storage.consumers()), ending, last);
-      new ArchiveLink(source.store().url(), newest.restoredBelow(nextOffset)).write(root);
-      return new Outcome(point.taken(), last, gaps, ending, nextOffset);
+      link(point, shipped, nextOffset).write(root);
+      return new Outcome(point.taken(), last, gaps, ending, nextOffset, isOfCluster(point));
     }
   }
 
-  private Ending ending(Timeline timeline, ShippedLog replayed) throws IOException {
-    String prefix = ArchiveKeys.log(timeline.number());
-    ShippedObjects all = ShippedObjects.list(source.store(), prefix).of(timeline.incarnation());
+  private ShippedLog openLog(Timeline timeline, long fromOffset, Path scratch) throws IOException {
+    return ShippedLog.open(
+        source.store(),
+        ArchiveKeys.log(timeline.number()),
+        timeline.incarnation(),
+        fromOffset,
+        untilUnixNanos,
+        scratch);
+  }
+
+  static boolean isOfCluster(RestorePoint point) {
+    return DataSnapshots.isOfCluster(point.commit().list());
+  }
+
+  private Ending ending(RestorePoint point, ShippedLog replayed) throws IOException {
+    Timeline newest = timelines.getLast();
+    // No server of a cluster knows that it is the last to stop.
+    if (isOfCluster(point) || !newest.equals(point.timeline())) {
+      return Ending.OPEN;
+    }
+    String prefix = ArchiveKeys.log(newest.number());
+    ShippedObjects all = ShippedObjects.list(source.store(), prefix).of(newest.incarnation());
     long endOffset = replayed.endOffset(0);
-    // Servers on Kafka ship no log, and a point-in-time restore omits the end of the log.
+    // A point-in-time restore omits the end of the log.
     return all.count() == 0 || all.endOffset() > endOffset
         ? Ending.OPEN
-        : new RunMarks(source.store(), timeline.number()).ending(endOffset);
+        : new RunMarks(source.store(), newest.number()).ending(endOffset);
+  }
+
+  /** The writer ID identifies the restored data, so that equal restores can share a topic. */
+  private ArchiveLink link(RestorePoint point, ShippedLog replayed, long nextOffset) {
+    Timeline newest = timelines.getLast();
+    String origin =
+        "%s %s %d %d"
+            .formatted(newest.incarnation(), point.key(), replayed.endOffset(0), nextOffset);
+    UUID writer = UUID.nameUUIDFromBytes(origin.getBytes(UTF_8));
+    return new ArchiveLink(
+        source.store().url(),
+        new Timeline(newest.number(), newest.incarnation(), writer, nextOffset));
   }
 
   /**
@@ -213,7 +274,7 @@ public final class Restoration {
         FileIngestLog.open(
             config.ingestLog(),
             directory.ingestLog(),
-            Math.max(offsetMin, RestorePoint.endOffset(source.store())),
+            Math.max(offsetMin, RestorePoint.endOffset(source.store(), timelines)),
             environment.random(),
             environment.nanoTime())) {
       long start = log.startOffset(0);

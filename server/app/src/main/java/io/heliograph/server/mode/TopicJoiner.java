@@ -5,9 +5,11 @@ import io.heliograph.cluster.snapshot.FetchException;
 import io.heliograph.cluster.snapshot.PeerCredentials;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.kafkalog.KafkaIngestLog;
 import io.heliograph.kafkalog.Progress;
 import io.heliograph.kafkalog.TopicException;
+import io.heliograph.kafkalog.TopicProbe;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Role;
@@ -69,13 +71,16 @@ final class TopicJoiner {
    */
   Storage openStorage() {
     try {
+      prepareTopic();
+      boolean hasHistory = true;
       if (DataSnapshots.isEmpty(directory.root())) {
-        fill();
+        hasHistory = fill();
         SpanMetricsBackfill.none(directory.root());
-      } else if (!Files.exists(directory.bookmark()) && Files.exists(directory.ingestLog())) {
+      } else if (hasLocalLog()) {
         drainLocalLog();
       }
-      return Storage.open(config, directory, environment, this::join);
+      return Storage.open(
+          config, directory, environment, hasHistory ? this::join : this::joinWithoutHistory);
     } catch (TopicException | IOException e) {
       throw new ConfigException("ingest-log.kafka: " + e.getMessage());
     } catch (InterruptedException e) {
@@ -84,11 +89,52 @@ final class TopicJoiner {
     }
   }
 
+  /**
+   * The first server on a topic decides which data the topic continues. A server may therefore be
+   * first only with the archive's data, and a receiver never.
+   */
+  private void prepareTopic() throws InterruptedException {
+    if (archive.isEmpty() && settings.role() != Role.RECEIVER) {
+      return;
+    }
+    try (TopicProbe topic = TopicProbe.open(settings.kafka())) {
+      if (archive.isEmpty()) {
+        topic.awaitInitialized("waiting for a front server to join the topic");
+        return;
+      }
+      if (DataSnapshots.isEmpty(directory.root())) {
+        archive.get().restoreIfNeeded(directory.root(), topic, config, environment);
+      }
+      archive.get().admit(directory.root(), topic, hasLocalLog());
+    }
+  }
+
+  private boolean hasLocalLog() {
+    return !Files.exists(directory.bookmark()) && Files.exists(directory.ingestLog());
+  }
+
   /** Deletes the local log only after the topic is open, so that a failed join changes nothing. */
   private IngestLog join(List<LogConsumer> stores) {
     return Closeables.opening(open -> {
       IngestLog log = open.add(openLog(Progress.of(Storage.consumersOf(settings.role(), stores))));
       directory.delete(directory.ingestLog());
+      return log;
+    });
+  }
+
+  /** Records a gap before the topic's first frame, so that queries over that time are flagged. */
+  private IngestLog joinWithoutHistory(List<LogConsumer> stores) {
+    return Closeables.opening(open -> {
+      IngestLog log = open.add(join(stores));
+      long start = log.startOffset(0);
+      String detail =
+          "data from before this server started with " + ConfigKey.CLUSTER_FETCH.key() + "=false";
+      for (LogConsumer store : Storage.consumersOf(settings.role(), stores)) {
+        store.follow(log.incarnation(), 0, start);
+        store.missing(
+            new LogEntry.Gap(0, 0, start, LogEntry.GapReason.TRUNCATED, detail, 0, Long.MAX_VALUE));
+        store.checkpoint(0, start);
+      }
       return log;
     });
   }
@@ -118,14 +164,18 @@ final class TopicJoiner {
     }
   }
 
-  /** Copies the data from the archive or from a peer, unless reading the topic is enough. */
-  private void fill() throws IOException, InterruptedException {
+  /**
+   * Copies the data from the archive or from a peer, unless reading the topic is enough.
+   *
+   * @return false if the server starts without the older data
+   */
+  private boolean fill() throws IOException, InterruptedException {
     directory.delete(directory.cluster());
     List<URI> peers = List.of();
     boolean hasFullHistory;
     try (KafkaIngestLog log = openLog(Progress.NONE)) {
       if (archive.isPresent() && archive.get().fill(directory.root(), log)) {
-        return;
+        return true;
       }
       hasFullHistory = log.hasAllHistory();
       if (settings.mustFetch() && (!hasFullHistory || log.endOffset(0) > SHORT_LOG_FRAMES)) {
@@ -135,6 +185,7 @@ final class TopicJoiner {
     try {
       if (!peers.isEmpty()) {
         fetch(peers);
+        return true;
       } else if (!hasFullHistory) {
         beginWithoutHistory("no other server is sending heartbeats");
       }
@@ -146,6 +197,7 @@ final class TopicJoiner {
           .addKeyValue("why", e.getMessage())
           .log("no snapshot was fetched; reading the whole topic instead");
     }
+    return hasFullHistory;
   }
 
   private void fetch(List<URI> peers) throws IOException, InterruptedException {
@@ -170,8 +222,13 @@ final class TopicJoiner {
     if (settings.mustFetch()) {
       throw new ConfigException(
           ("data-dir is empty, %s does not contain the cluster's full history, and %s; "
-                  + "start a server that has the data, or set %s=false to start without it")
-              .formatted(settings.kafka(), reason, ConfigKey.CLUSTER_FETCH.key()));
+                  + "start a server that has the data, or check %s. Only if the data is lost, set"
+                  + " %s=false to start without it")
+              .formatted(
+                  settings.kafka(),
+                  reason,
+                  ConfigKey.OBJECT_STORE_URL.key(),
+                  ConfigKey.CLUSTER_FETCH.key()));
     }
     LOG.warn(
         "starting from the earliest offset of the topic: older data on other servers is missing on this one");

@@ -50,6 +50,11 @@ public final class DataSnapshots {
 
   private DataSnapshots() {}
 
+  /** Whether a snapshot was taken by a server on a Kafka topic. */
+  public static boolean isOfCluster(SnapshotList snapshot) {
+    return snapshot.directories().contains(DataDirectory.CLUSTER);
+  }
+
   /** The snapshots of a running server; to be closed before the agents. */
   public static Snapshots open(Path root, ConsumerAgents agents, LongSupplier nanoTime) {
     return Snapshots.open(

@@ -17,18 +17,14 @@ import java.util.UUID;
  *
  * @param number the timeline's number, starting at 1
  * @param incarnation the identity of that log
- * @param writer the server that started the timeline
+ * @param writer the server that started the timeline; in a cluster, identifies the data that the
+ *     timeline started with
  * @param restoredBelowOffset frames missing below this offset were lost in a restore, so no server
  *     has them; 0 if there was no restore
  */
 public record Timeline(int number, UUID incarnation, UUID writer, long restoredBelowOffset) {
 
   private static final CheckedFile FORMAT = new CheckedFile("HGTL", 1);
-
-  /** Returns this timeline for a directory that was restored from it and continues at an offset. */
-  public Timeline restoredBelow(long offset) {
-    return new Timeline(number, incarnation, writer, offset);
-  }
 
   public byte[] encode() {
     ByteOutput out = new ByteOutput(64);

@@ -1,0 +1,92 @@
+package io.heliograph.kafkalog;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Inspects a topic before a server joins it. The first server to join <i>initializes</i> the topic
+ * with its offsets, which cannot be undone, so a probe writes no record. All methods throw {@link
+ * TopicException} if Kafka does not respond. Confined to one thread.
+ */
+public final class TopicProbe implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TopicProbe.class);
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final int POLLS_PER_WARNING = 30;
+
+  private final KafkaLogConfig config;
+  private final Topic topic;
+  private final UUID id;
+
+  private TopicProbe(KafkaLogConfig config, Topic topic, UUID id) {
+    this.config = config;
+    this.topic = topic;
+    this.id = id;
+  }
+
+  /** Creates the topic if necessary, and checks its settings. */
+  public static TopicProbe open(KafkaLogConfig config) throws InterruptedException {
+    Topic unowned = null;
+    try {
+      unowned = new Topic(config);
+      TopicProbe probe = new TopicProbe(config, unowned, unowned.ensure());
+      unowned.settings().check();
+      unowned = null;
+      return probe;
+    } catch (ExecutionException | KafkaException | NoClassDefFoundError e) {
+      throw TopicException.ofOpening(config, e);
+    } finally {
+      if (unowned != null) {
+        unowned.close();
+      }
+    }
+  }
+
+  /** The topic's ID, which is the incarnation of its log. */
+  public UUID id() {
+    return id;
+  }
+
+  public String name() {
+    return config.topic();
+  }
+
+  /** Whether a server has joined the topic, and retention has left a record. */
+  public boolean isInitialized() {
+    try (TopicCursor cursor = new TopicCursor(config, OffsetMapping.tagOf(id))) {
+      return cursor.numbering(config.startTimeout()).isPresent();
+    } catch (KafkaException e) {
+      throw TopicException.ofOpening(config, e);
+    }
+  }
+
+  /**
+   * Waits without a time limit until another server has joined the topic.
+   *
+   * @param warning logged regularly meanwhile
+   */
+  public void awaitInitialized(String warning) throws InterruptedException {
+    for (int polls = 0; !isInitialized(); polls++) {
+      if (polls % POLLS_PER_WARNING == 0) {
+        LOG.atWarn().addKeyValue("topic", name()).log(warning);
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  /** The name of the topic with an ID; empty if these brokers do not have it. */
+  public Optional<String> nameOf(UUID topicId) throws InterruptedException {
+    return topic.nameOf(topicId);
+  }
+
+  @Override
+  public void close() {
+    topic.close();
+  }
+}
