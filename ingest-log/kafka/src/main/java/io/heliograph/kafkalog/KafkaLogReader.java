@@ -172,7 +172,8 @@ final class KafkaLogReader implements LogReader {
       IngestFrame frame = decoder.decode(stored);
       if (frame != null) {
         delivered = stored;
-        return new LogEntry.Delivered(new LogPosition(0, nextOffset++), frame);
+        return LostHistory.entryOf(
+            new LogPosition(0, nextOffset++), frame, source.config().topic());
       }
     }
     return gap(

@@ -1,5 +1,6 @@
 package io.heliograph.kafkalog;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -33,29 +35,47 @@ final class ShardTopic implements ShardWriter {
   private final KafkaLogConfig config;
   private final RenewingProducer producer;
   private final PayloadCompressor compressor;
+  private final ShardTopics.Admission admission;
+  private final CountDownLatch firstAttempt = new CountDownLatch(1);
 
   /** The appends that wait for the first attempt. Guarded by itself. */
   private final List<Runnable> waiting = new ArrayList<>();
 
-  private volatile boolean isFirstAttempt = true;
   private volatile @Nullable Connection connection;
   private volatile String connectError = "";
+
+  /** Null until the current topic has been read. */
+  private volatile @Nullable Verdict verdict;
+
+  /**
+   * @param refusal why the topic must not be used; empty if it may be
+   */
+  private record Verdict(TopicOrigin origin, Optional<String> refusal) {}
 
   private record Connection(
       UUID topicId, OffsetMapping numbering, TopicWriter writer, Faults faults) {}
 
-  ShardTopic(KafkaLogConfig config, RenewingProducer producer, PayloadCompressor compressor) {
+  ShardTopic(
+      KafkaLogConfig config,
+      RenewingProducer producer,
+      PayloadCompressor compressor,
+      ShardTopics.Admission admission) {
     this.config = config;
     this.producer = producer;
     this.compressor = compressor;
+    this.admission = admission;
+  }
+
+  private boolean isFirstAttempt() {
+    return firstAttempt.getCount() > 0;
   }
 
   @Override
   public void append(IngestFrame frame, AppendListener listener) {
     frame.requirePayloadAtMost(RecordLayout.PAYLOAD_BYTES_MAX);
-    if (isFirstAttempt) {
+    if (isFirstAttempt()) {
       synchronized (waiting) {
-        if (isFirstAttempt) {
+        if (isFirstAttempt()) {
           waiting.add(() -> send(frame, listener));
           return;
         }
@@ -66,7 +86,7 @@ final class ShardTopic implements ShardWriter {
 
   private void send(IngestFrame frame, AppendListener listener) {
     Connection open = connection;
-    if (open == null || open.faults().broken() != null) {
+    if (open == null || open.faults().broken() != null || refusal().isPresent()) {
       listener.completed(TopicWriter.FAILING);
       return;
     }
@@ -77,11 +97,13 @@ final class ShardTopic implements ShardWriter {
   @Override
   public Optional<AppendResult.Rejected> rejection() {
     // A caller whose waiting frame was just rejected must find the topic rejected too.
-    if (isFirstAttempt && connectError.isEmpty()) {
+    if (isFirstAttempt() && connectError.isEmpty()) {
       return Optional.empty();
     }
     Connection open = connection;
-    return open == null ? Optional.of(TopicWriter.FAILING) : open.writer().rejection();
+    return open == null || refusal().isPresent()
+        ? Optional.of(TopicWriter.FAILING)
+        : open.writer().rejection();
   }
 
   /** Why frames cannot be written; empty if they can, or if that is not known yet. */
@@ -91,7 +113,40 @@ final class ShardTopic implements ShardWriter {
         ? Optional.of(connectError).filter(error -> !error.isEmpty())
         : Optional.ofNullable(open.faults().broken())
             .or(open.writer()::writeError)
+            .or(this::refusal)
             .map(reason -> config + ": " + reason);
+  }
+
+  /** Why the admission has refused the topic; empty if it has not. */
+  Optional<String> refusal() {
+    Verdict known = verdict;
+    return known == null ? Optional.empty() : known.refusal();
+  }
+
+  /** Empty until the topic has been read. */
+  Optional<TopicOrigin> origin() {
+    return Optional.ofNullable(verdict).map(Verdict::origin);
+  }
+
+  /** Why the topic is not admitted. Waits for the first attempt to read it. */
+  Optional<String> admissionFailure() {
+    var _ = Uninterruptibles.awaitUninterruptibly(firstAttempt, ShardTopics.TIMEOUT);
+    Verdict known = verdict;
+    if (known == null) {
+      return Optional.of(connectError.isEmpty() ? config + ": not read yet" : connectError);
+    }
+    return known.refusal().map(reason -> config + ": " + reason);
+  }
+
+  private void judge(TopicOrigin origin) {
+    Optional<String> refusal = admission.refusal(config.topic(), origin);
+    if (refusal.isPresent() && !refusal.equals(refusal())) {
+      LOG.atError()
+          .addKeyValue("topic", config.topic())
+          .addKeyValue("why", refusal.get())
+          .log("not using a shard's topic");
+    }
+    verdict = new Verdict(origin, refusal);
   }
 
   /**
@@ -106,7 +161,10 @@ final class ShardTopic implements ShardWriter {
       Connection open = connection;
       if (open == null || !open.topicId().equals(topicId)) {
         reconnect(open, topicId);
-      } else if (open.faults().broken() == null && open.writer().needsProbe(IDLE_MAX)) {
+        return;
+      }
+      origin().ifPresent(this::judge);
+      if (open.faults().broken() == null && open.writer().needsProbe(IDLE_MAX)) {
         open.writer().write(RecordLayout.mark(open.numbering()), 0, _ -> {});
       }
     } catch (TopicException e) {
@@ -122,6 +180,7 @@ final class ShardTopic implements ShardWriter {
       throws ExecutionException, InterruptedException {
     connection = null;
     if (old != null) {
+      verdict = null;
       // Records in flight carry the old topic's ID. Readers skip them, so they must not succeed.
       old.faults().markBroken(config + " was deleted and recreated");
     }
@@ -132,6 +191,9 @@ final class ShardTopic implements ShardWriter {
               .numbering(ShardTopics.TIMEOUT)
               .orElseThrow(
                   () -> new TopicException(config, "no server of the shard has joined it"));
+      judge(
+          new TopicOrigin(
+              topicId, numbering.baseOffset() > 0, cursor.startTime(ShardTopics.TIMEOUT)));
     }
     Faults faults = new Faults();
     TopicWriter writer = new TopicWriter(producer, config.topic(), faults);
@@ -153,7 +215,7 @@ final class ShardTopic implements ShardWriter {
     synchronized (waiting) {
       waiting.forEach(Runnable::run);
       waiting.clear();
-      isFirstAttempt = false;
+      firstAttempt.countDown();
     }
   }
 }

@@ -3,6 +3,7 @@ package io.heliograph.kafkalog;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.PayloadCompressor;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -34,16 +36,27 @@ public final class ShardTopics implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final KafkaLogConfig config;
+  private final Admission admission;
   private final Admin admin;
   private final RenewingProducer producer;
   private final PayloadCompressor compressor = new PayloadCompressor();
   private final Map<String, Watched> topics = new ConcurrentHashMap<>();
   private volatile boolean isClosed;
 
+  /** Decides whether frames may be written to a topic. Called once per second for each topic. */
+  public interface Admission {
+    Admission ALL = (_, _) -> Optional.empty();
+
+    /** Why the topic must not be used; empty if it may be. */
+    Optional<String> refusal(String topic, TopicOrigin origin);
+  }
+
   /** A topic and the virtual thread that maintains its connection. */
   private record Watched(ShardTopic topic, Thread thread) {}
 
-  private ShardTopics(KafkaLogConfig config, Admin admin, RenewingProducer producer) {
+  private ShardTopics(
+      KafkaLogConfig config, Admission admission, Admin admin, RenewingProducer producer) {
+    this.admission = admission;
     this.config = config;
     this.admin = admin;
     this.producer = producer;
@@ -54,10 +67,10 @@ public final class ShardTopics implements AutoCloseable {
    *
    * @param config the connection settings; its topic is not used
    */
-  public static ShardTopics open(KafkaLogConfig config) {
+  public static ShardTopics open(KafkaLogConfig config, Admission admission) {
     RenewingProducer producer = RenewingProducer.open(() -> KafkaClients.sharedProducer(config));
     try {
-      return new ShardTopics(config, KafkaClients.admin(config), producer);
+      return new ShardTopics(config, admission, KafkaClients.admin(config), producer);
     } catch (KafkaException e) {
       producer.close();
       throw e;
@@ -74,13 +87,64 @@ public final class ShardTopics implements AutoCloseable {
     return watched(topic).topic().failure();
   }
 
+  /**
+   * Why a topic is not admitted, which includes that it could not be read; empty if it is. Waits a
+   * few seconds for a topic that was first used just now.
+   */
+  public Optional<String> admissionFailure(String topic) {
+    return watched(topic).topic().admissionFailure();
+  }
+
+  /** Whether a topic was read, and its admission refused. */
+  public boolean isRefused(String topic) {
+    return watched(topic).topic().refusal().isPresent();
+  }
+
+  /** The origin of a topic as it was last read; empty if it has not been. */
+  public Optional<TopicOrigin> knownOrigin(String topic) {
+    return watched(topic).topic().origin();
+  }
+
+  /**
+   * Reads the origin of any topic.
+   *
+   * @throws TopicException if the topic cannot be read or written
+   */
+  public TopicOrigin readOrigin(String topic) throws InterruptedException {
+    return connect(topic).origin().orElseThrow();
+  }
+
+  /**
+   * Makes the stores of a topic's shard record a gap over all time until {@code unixNanos}. The
+   * topic need not be admitted.
+   *
+   * @throws TopicException if the topic cannot be read or written
+   */
+  public void declareHistoryLost(String topic, long unixNanos) throws InterruptedException {
+    CompletableFuture<AppendResult> result = new CompletableFuture<>();
+    connect(topic).append(LostHistory.frame(unixNanos), result::complete);
+    if (result.join() instanceof AppendResult.Rejected) {
+      throw new TopicException(config.withTopic(topic), "cannot be written");
+    }
+  }
+
+  private ShardTopic connect(String name) throws InterruptedException {
+    ShardTopic topic = new ShardTopic(config.withTopic(name), producer, compressor, Admission.ALL);
+    topic.maintain(describe(name));
+    Optional<String> failure = topic.failure();
+    if (failure.isPresent()) {
+      throw new TopicException(failure.get());
+    }
+    return topic;
+  }
+
   private Watched watched(String name) {
     Watched known = topics.get(name);
     return known != null ? known : topics.computeIfAbsent(name, this::watch);
   }
 
   private Watched watch(String name) {
-    ShardTopic topic = new ShardTopic(config.withTopic(name), producer, compressor);
+    ShardTopic topic = new ShardTopic(config.withTopic(name), producer, compressor, admission);
     return new Watched(
         topic, Thread.ofVirtual().name("kafka-watch-" + name).start(() -> maintain(name, topic)));
   }

@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.file.HumanUnits;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -117,6 +119,14 @@ final class TopicCursor implements AutoCloseable {
       offset = next.offset() + 1;
     }
     return claimed;
+  }
+
+  /** When the record at offset 0 was written; empty if the topic does not have it. */
+  Optional<Instant> startTime(Duration timeout) {
+    return Optional.ofNullable(
+            consumer.offsetsForTimes(Map.of(partition, 0L), timeout).get(partition))
+        .filter(first -> first.offset() == 0)
+        .map(first -> Instant.ofEpochMilli(first.timestamp()));
   }
 
   /** The first offset that the topic still has. */

@@ -5,8 +5,15 @@ import com.google.common.base.Throwables;
 /** The topic cannot be used as this server's log. The message gives the reason and the remedy. */
 public final class TopicException extends RuntimeException {
 
+  /**
+   * @param message names the topic
+   */
+  TopicException(String message) {
+    super(message);
+  }
+
   TopicException(KafkaLogConfig config, String reason) {
-    super(config + ": " + reason);
+    this(config + ": " + reason);
   }
 
   TopicException(KafkaLogConfig config, String reason, Throwable cause) {

@@ -60,7 +60,7 @@ class ShardTopicsIT {
     KafkaLogConfig second = Topics.newTopic(brokers);
     try (KafkaIngestLog one = join(first, Progress.NONE);
         KafkaIngestLog two = join(second, new Progress(5, 5));
-        ShardTopics topics = ShardTopics.open(first)) {
+        ShardTopics topics = ShardTopics.open(first, ShardTopics.Admission.ALL)) {
       long start = two.endOffset(0);
       for (int id = 0; id < 9; id++) {
         assertThat(append(topics.writer(first.topic()), TestFrames.frame(id)).join())
@@ -79,7 +79,7 @@ class ShardTopicsIT {
   @Test
   void missing_or_recreated_topic_is_rejected_until_a_server_joins_it() throws Exception {
     KafkaLogConfig config = Topics.newTopic(brokers);
-    try (ShardTopics topics = ShardTopics.open(config);
+    try (ShardTopics topics = ShardTopics.open(config, ShardTopics.Admission.ALL);
         Admin admin = KafkaClients.admin(config)) {
       ShardWriter writer = topics.writer(config.topic());
       assertThat(append(writer, TestFrames.frame(0)).join()).isEqualTo(TopicWriter.FAILING);
@@ -113,7 +113,7 @@ class ShardTopicsIT {
     KafkaLogConfig other = Topics.newTopic(brokers);
     join(slow, Progress.NONE).close();
     join(other, Progress.NONE).close();
-    try (ShardTopics topics = ShardTopics.open(slow)) {
+    try (ShardTopics topics = ShardTopics.open(slow, ShardTopics.Admission.ALL)) {
       ShardWriter writer = topics.writer(slow.topic());
       CountDownLatch resume = new CountDownLatch(1);
       assertThat(append(topics.writer(other.topic()), TestFrames.frame(0)).join())

@@ -20,6 +20,7 @@ import io.heliograph.storage.shard.Periods;
 import io.heliograph.storage.shard.ShardMap;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -56,7 +57,7 @@ public final class ShardStatuses {
     GetStatusResponse.Builder status = own.toBuilder().clearStores();
     for (int shard : map.numbers()) {
       ShardStatus.Builder entry =
-          partials.of(shard).orElseGet(() -> missing(shards, shard, responses)).toBuilder();
+          partials.of(shard).orElseGet(() -> missing(shards, shard)).toBuilder();
       if (shard != 0) {
         // The replica that responded has marked itself.
         entry
@@ -64,6 +65,7 @@ public final class ShardStatuses {
             .getServersBuilderList()
             .forEach(ClusterServer.Builder::clearIsSelf);
       }
+      Optional.ofNullable(responses.report().missing().get(shard)).ifPresent(entry::setFailure);
       status.addShards(entry.setNumber(shard).setWriteError(server.writeFailure(shard).orElse("")));
     }
     for (StoreStatus store : own.getStoresList()) {
@@ -82,7 +84,7 @@ public final class ShardStatuses {
         .build();
   }
 
-  private static ShardStatus missing(Shards shards, int shard, CallShards responses) {
+  private static ShardStatus missing(Shards shards, int shard) {
     ClusterStatus.Builder known = ClusterStatus.newBuilder();
     shards
         .directory()
@@ -93,10 +95,7 @@ public final class ShardStatuses {
                     .setName(replica.name())
                     .setAddress(replica.name())
                     .setState(ClusterServer.State.STATE_SILENT)));
-    return ShardStatus.newBuilder()
-        .setFailure(responses.report().missing().getOrDefault(shard, "no response"))
-        .setCluster(known)
-        .build();
+    return ShardStatus.newBuilder().setFailure("no response").setCluster(known).build();
   }
 
   private static Periods periods(ShardMap map, String signal) {

@@ -227,6 +227,7 @@ public final class Shards {
     if (isSingle()) {
       return;
     }
+    directory.untrusted().forEach(call.shards()::missing);
     if (!call.shards().policy().isStrong()) {
       directory.lagWarning().ifPresent(call.shards()::warn);
     }

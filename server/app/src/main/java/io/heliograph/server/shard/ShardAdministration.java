@@ -72,8 +72,26 @@ final class ShardAdministration {
           "the stores lag, so it is unknown whether the cluster has data; retry later");
     }
     ShardMap next = new ShardMapChange(added, removed).applyTo(map, starts(isNow));
+    for (Shard shard : added) {
+      if (shard.number() != 0) {
+        acceptTopic(shard);
+      }
+    }
     if (!next.equals(map) && !(map.isSingle() && next.isSingle())) {
       write(withFrontServers(next), principal);
+    }
+  }
+
+  private void acceptTopic(Shard shard) throws InterruptedException {
+    long now = UnixNanos.of(dependencies.clock().instant());
+    try {
+      if (!sharding.histories().accept(shard, sharding.topics(), changes, now)) {
+        throw failure(
+            Status.ABORTED,
+            "shard %d was changed at the same time; repeat the call".formatted(shard.number()));
+      }
+    } catch (TopicException e) {
+      throw failure(Status.UNAVAILABLE, e.getMessage() + "; the shard map is unchanged");
     }
   }
 

@@ -96,6 +96,9 @@ public final class ShardMaintenance implements AutoCloseable {
 
   private boolean tryRound(ShardMap map) throws InterruptedException {
     try {
+      if (!map.isSingle()) {
+        sharding.histories().recordMissing(sharding.topics(), changes);
+      }
       refreshAddresses(map);
       removeExpired(sharding.map());
       divideLimits(sharding.map());

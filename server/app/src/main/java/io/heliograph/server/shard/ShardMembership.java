@@ -14,7 +14,9 @@ import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.storage.shard.ShardMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * This server as a replica of its shard, for the servers of other shards. Thread-safe.
@@ -22,7 +24,12 @@ import java.util.Optional;
  * @param sharding empty on a shard server
  */
 public record ShardMembership(
-    int shard, String zone, Membership membership, Readiness readiness, Optional<Sharding> sharding)
+    int shard,
+    String zone,
+    UUID topicId,
+    Membership membership,
+    Readiness readiness,
+    Optional<Sharding> sharding)
     implements RosterDirectory.Owner {
 
   /**
@@ -44,6 +51,7 @@ public record ShardMembership(
           new ShardMembership(
               shard,
               settings.text(ConfigKey.CLUSTER_ZONE),
+              running.sharedLog().get().topic().incarnation(),
               running.sharedLog().get().membership(),
               readiness,
               sharding);
@@ -71,7 +79,18 @@ public record ShardMembership(
             .filter(member -> member.isRunning() && !member.isReceiver())
             .map(Member::report)
             .map(report -> report.identity().address())
-            .toList());
+            .toList(),
+        topicId.toString());
+  }
+
+  @Override
+  public Map<Integer, String> untrustedTopics() {
+    return sharding.map(Sharding::untrustedTopics).orElse(Map.of());
+  }
+
+  @Override
+  public Optional<String> topicIdOf(int other) {
+    return sharding.flatMap(present -> present.topicIdOf(other)).map(UUID::toString);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.ShardWriter;
 import io.heliograph.kafkalog.ShardTopics;
+import io.heliograph.kafkalog.TopicOrigin;
 import io.heliograph.receiver.routing.ShardRouter;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.ConsumerAgents;
@@ -26,6 +27,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
@@ -68,6 +71,7 @@ public final class Sharding implements AutoCloseable {
 
   private final Dependencies dependencies;
   private final StoredShardMap map;
+  private final ShardHistories histories;
   private final ScheduledThreadPoolExecutor joinTimers;
   private final ShardRouter router;
   private final SharedRates rates = new SharedRates();
@@ -91,7 +95,10 @@ public final class Sharding implements AutoCloseable {
 
   private Sharding(Dependencies dependencies) {
     this.dependencies = dependencies;
-    this.map = new StoredShardMap(dependencies.storage().documents());
+    this.map =
+        new StoredShardMap(
+            dependencies.storage().documents(), dependencies.log().topic().config().topic());
+    this.histories = new ShardHistories(dependencies.storage().documents(), map);
     this.joinTimers =
         new ScheduledThreadPoolExecutor(
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
@@ -167,9 +174,12 @@ public final class Sharding implements AutoCloseable {
     return errors;
   }
 
-  private static String withAdvice(String failure, int shard) {
-    return "%s; check Kafka, or run 'heliograph shards add %d' if the shard has moved to another topic"
-        .formatted(failure, shard);
+  /** A refusal of the topic has its own advice. */
+  private String withAdvice(String failure, int shard) {
+    return map().shard(shard).filter(known -> topics().isRefused(known.topic())).isPresent()
+        ? failure
+        : "%s; check Kafka, or run 'heliograph shards add %d' if the shard has moved to another topic"
+            .formatted(failure, shard);
   }
 
   /** Why this server cannot write to a shard of the map; empty if it can. */
@@ -211,6 +221,30 @@ public final class Sharding implements AutoCloseable {
         : topics().failure(shard.topic());
   }
 
+  /** The shards that lack their history, or whose topics could not be read to check that. */
+  Map<Integer, String> untrustedTopics() {
+    Map<Integer, String> reasons = new TreeMap<>();
+    for (Shard shard : map().shards()) {
+      if (shard.number() != 0) {
+        topics().admissionFailure(shard.topic()).ifPresent(why -> reasons.put(shard.number(), why));
+      }
+    }
+    return reasons;
+  }
+
+  /** The ID of another shard's topic; empty until it has been read. */
+  Optional<UUID> topicIdOf(int shard) {
+    return map()
+        .shard(shard)
+        .filter(_ -> shard != 0)
+        .flatMap(known -> topics().knownOrigin(known.topic()))
+        .map(TopicOrigin::id);
+  }
+
+  ShardHistories histories() {
+    return histories;
+  }
+
   Dependencies dependencies() {
     return dependencies;
   }
@@ -222,7 +256,10 @@ public final class Sharding implements AutoCloseable {
       return open;
     }
     synchronized (topicsLock) {
-      topics = topics == null ? ShardTopics.open(dependencies.log().topic().config()) : topics;
+      topics =
+          topics == null
+              ? ShardTopics.open(dependencies.log().topic().config(), histories::refusal)
+              : topics;
       return topics;
     }
   }

@@ -7,8 +7,12 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.shard.Shard;
 import io.heliograph.storage.shard.ShardMap;
 import io.heliograph.storage.shard.ShardMapJson;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,6 +27,7 @@ final class StoredShardMap implements Supplier<ShardMap> {
   private static final DocumentKey KEY = new DocumentKey("shard-map", "current", "");
 
   private final DocumentStore documents;
+  private final String frontTopic;
   private final AtomicReference<Parsed> parsed =
       new AtomicReference<>(new Parsed(0, ShardMap.SINGLE, ""));
 
@@ -32,7 +37,11 @@ final class StoredShardMap implements Supplier<ShardMap> {
    */
   private record Parsed(long version, ShardMap map, String error) {}
 
-  StoredShardMap(DocumentStore documents) {
+  /**
+   * @param frontTopic the topic that this server consumes
+   */
+  StoredShardMap(DocumentStore documents, String frontTopic) {
+    this.frontTopic = frontTopic;
     this.documents = documents;
   }
 
@@ -63,6 +72,7 @@ final class StoredShardMap implements Supplier<ShardMap> {
           documents
               .read(ShardMap.TENANT, KEY, version)
               .map(document -> ShardMapJson.read(version, document.json()))
+              .map(this::onCurrentTopics)
               .orElse(previous);
       return new Parsed(version, map, "");
     } catch (IllegalArgumentException | CorruptFileException e) {
@@ -70,6 +80,39 @@ final class StoredShardMap implements Supplier<ShardMap> {
       LOG.atError().addKeyValue("why", error).log("keeping the previous shard map");
       return new Parsed(version, previous, error);
     }
+  }
+
+  /**
+   * After a restore onto topics with new names, the map still has the old names, and addresses that
+   * may belong to the old cluster. Shards with default topic names then follow the new name, and
+   * are found again by their heartbeats. The leader stores the result.
+   */
+  private ShardMap onCurrentTopics(ShardMap map) {
+    String former = map.shards().getFirst().topic();
+    if (former.equals(frontTopic)) {
+      return map;
+    }
+    // A change of topic leaves a gap. Without one, an older release has kept a stale name.
+    boolean hasMoved = !documents.warnings().isEmpty();
+    List<Shard> shards =
+        map.shards().stream()
+            .map(shard ->
+                shard.number() == 0
+                        || (hasMoved && shard.topic().equals(Shard.topicOf(shard.number(), former)))
+                    ? new Shard(
+                        shard.number(), Shard.topicOf(shard.number(), frontTopic), List.of())
+                    : shard)
+            .toList();
+    return new ShardMap(map.version(), shards, map.spans(), map.logs(), map.points());
+  }
+
+  /** The time of the oldest retained version since which the map has listed a shard. */
+  Optional<Instant> listedSince(int shard) {
+    return documents.versions(ShardMap.TENANT, KEY).stream()
+        .takeWhile(
+            version -> parse(version.version(), ShardMap.SINGLE).map().shard(shard).isPresent())
+        .map(version -> Instant.EPOCH.plusNanos(version.changedUnixNanos()))
+        .min(Comparator.naturalOrder());
   }
 
   /**

@@ -39,6 +39,9 @@ final class ProbedReplica {
   private long probedNanos;
   private boolean isLate;
 
+  /** From the last probe; empty if unknown. */
+  private String topicId = "";
+
   ProbedReplica(int shard, String address, ManagedChannel channel, long nowNanos) {
     this.shard = shard;
     this.channel = channel;
@@ -99,6 +102,7 @@ final class ProbedReplica {
     if (replica.health() == Health.DOWN) {
       log.info("replica is reachable again: shard={} address={}", shard, replica.name());
     }
+    topicId = roster.topicId();
     replica.inZone(!ownZone.isEmpty() && roster.zone().equals(ownZone));
     if (!roster.isReady()) {
       replica.health(Health.BEHIND);
@@ -108,7 +112,13 @@ final class ProbedReplica {
     return Optional.of(roster.addresses());
   }
 
+  /** Whether the replica has reported that it consumes another topic. */
+  boolean consumesOtherThan(String expectedTopicId) {
+    return !topicId.isEmpty() && !topicId.equals(expectedTopicId);
+  }
+
   private void down(String reason) {
+    topicId = "";
     if (replica.health() != Health.DOWN) {
       log.warn("replica is unreachable: shard={} address={}: {}", shard, replica.name(), reason);
     }

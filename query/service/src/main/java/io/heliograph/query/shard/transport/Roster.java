@@ -8,5 +8,7 @@ import java.util.List;
  * @param zone its availability zone; empty if unknown
  * @param isReady whether it has caught up with its log and can serve queries
  * @param addresses the running servers of its shard, from their heartbeats
+ * @param topicId the ID of the topic that it consumes; empty in the roster of release 77075f8
  */
-public record Roster(int shard, String zone, boolean isReady, List<String> addresses) {}
+public record Roster(
+    int shard, String zone, boolean isReady, List<String> addresses, String topicId) {}

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -43,6 +44,12 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
     Roster roster();
 
     Optional<String> lagWarning();
+
+    /** The other shards whose topics lack their history, or are unread, with the reasons. */
+    Map<Integer, String> untrustedTopics();
+
+    /** The ID of the topic to which this server writes a shard's data; empty if unknown. */
+    Optional<String> topicIdOf(int shard);
   }
 
   private static final class Tracked {
@@ -175,6 +182,30 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
       }
     }
     return owner.roster();
+  }
+
+  @Override
+  public Map<Integer, String> untrusted() {
+    Map<Integer, String> reasons = new TreeMap<>(owner.untrustedTopics());
+    for (int shard : owner.map().numbers()) {
+      owner
+          .topicIdOf(shard)
+          .flatMap(topicId -> replicaOnOtherTopic(shard, topicId))
+          .ifPresent(address ->
+              reasons.putIfAbsent(
+                  shard,
+                  address
+                      + " consumes another topic than the shard's; stop it, or correct its Kafka settings"));
+    }
+    return reasons;
+  }
+
+  private synchronized Optional<String> replicaOnOtherTopic(int shard, String topicId) {
+    return Optional.ofNullable(tracked.get(shard)).stream()
+        .flatMap(known -> known.byAddress.values().stream())
+        .filter(probed -> probed.consumesOtherThan(topicId))
+        .map(probed -> probed.replica.name())
+        .findFirst();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.heliograph.query.shard.transport;
 import io.grpc.Status;
 import io.heliograph.storage.shard.ShardMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The shards of a cluster and their replicas, as one server knows them. Thread-safe. */
@@ -40,6 +41,11 @@ public interface ShardDirectory {
     throw Status.UNIMPLEMENTED
         .withDescription("this server is not in a cluster")
         .asRuntimeException();
+  }
+
+  /** The shards whose responses may lack older data without saying so, with the reasons. */
+  default Map<Integer, String> untrusted() {
+    return Map.of();
   }
 
   /** A warning for responses while this server lags far behind its log. */

@@ -1,5 +1,6 @@
 package io.heliograph.query.shard.transport;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Server;
@@ -54,12 +55,22 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
 
   @Override
   public Roster roster() {
-    return new Roster(0, "east", true, List.of());
+    return new Roster(0, "east", true, List.of(), "");
   }
 
   @Override
   public Optional<String> lagWarning() {
     return Optional.empty();
+  }
+
+  @Override
+  public Map<Integer, String> untrustedTopics() {
+    return Map.of();
+  }
+
+  @Override
+  public Optional<String> topicIdOf(int shard) {
+    return Optional.of("id-" + shard);
   }
 
   @AfterEach
@@ -107,10 +118,26 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
   }
 
   @Test
+  void shard_is_untrusted_while_a_replica_consumes_another_topic() throws Exception {
+    start("a", new Roster(1, "", true, List.of("a", "old"), "id-1"));
+    start("old", new Roster(1, "", true, List.of("a", "old"), ""));
+    tickUntil(() -> health().equals(List.of(Health.READY, Health.READY)));
+    assertThat(directory.untrusted()).isEmpty();
+
+    rosters.put("a", new Roster(1, "", true, List.of("a", "old"), "other"));
+    tickUntil(() -> !directory.untrusted().isEmpty());
+    assertThat(directory.untrusted().get(1)).startsWith("a consumes another topic");
+
+    rosters.remove("a");
+    requireNonNull(servers.get("a")).shutdownNow();
+    tickUntil(() -> directory.untrusted().isEmpty());
+  }
+
+  @Test
   void replicas_are_discovered_from_a_seed_and_the_one_in_the_zone_comes_first() throws Exception {
-    start("a", new Roster(1, "west", true, List.of("a", "b", "c")));
-    start("b", new Roster(1, "east", true, List.of("a", "b", "c")));
-    start("c", new Roster(1, "east", false, List.of()));
+    start("a", new Roster(1, "west", true, List.of("a", "b", "c"), ""));
+    start("b", new Roster(1, "east", true, List.of("a", "b", "c"), ""));
+    start("c", new Roster(1, "east", false, List.of(), ""));
 
     tickUntil(() -> health().equals(List.of(Health.READY, Health.READY, Health.BEHIND)));
 
@@ -121,7 +148,7 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
 
   @Test
   void silent_replica_is_suspect_within_three_seconds() throws Exception {
-    start("a", new Roster(1, "", true, List.of("a")));
+    start("a", new Roster(1, "", true, List.of("a"), ""));
     tickUntil(() -> health().equals(List.of(Health.READY)));
 
     rosters.clear();
@@ -135,11 +162,11 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
   void replica_is_down_until_a_server_of_its_shard_responds() throws Exception {
     tickUntil(() -> health().equals(List.of(Health.DOWN)));
 
-    start("a", new Roster(2, "", true, List.of("x")));
+    start("a", new Roster(2, "", true, List.of("x"), ""));
     tickUntil(() -> directory.replicas(1).getFirst().failure().equals("it belongs to shard 2"));
     assertThat(health()).containsExactly(Health.DOWN);
 
-    rosters.put("a", new Roster(1, "", true, List.of("a")));
+    rosters.put("a", new Roster(1, "", true, List.of("a"), ""));
     tickUntil(() -> health().equals(List.of(Health.READY)));
   }
 }

@@ -1,0 +1,41 @@
+package io.heliograph.kafkalog;
+
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.LogEntry;
+import io.heliograph.storage.LogPosition;
+import java.time.Instant;
+
+/**
+ * The frame that declares all earlier data of a shard lost. Readers turn it into a gap. It is a
+ * time frame, so that older releases pass over it.
+ */
+final class LostHistory {
+
+  private static final String TENANT = "_lost";
+
+  private LostHistory() {}
+
+  static IngestFrame frame(long unixNanos) {
+    return new IngestFrame(FrameKind.TIME, TENANT, unixNanos, 0, new byte[0], 0, 0, null);
+  }
+
+  /** The gap that a frame declares, or else the frame. */
+  static LogEntry entryOf(LogPosition position, IngestFrame frame, String topic) {
+    if (frame.kind() != FrameKind.TIME || !frame.tenant().equals(TENANT)) {
+      return new LogEntry.Delivered(position, frame);
+    }
+    String detail =
+        "the shard of topic %s lost its data from before %s"
+            .formatted(topic, Instant.EPOCH.plusNanos(frame.receivedUnixNanos()));
+    // A start time of 0 would mean the time of the preceding frame.
+    return new LogEntry.Gap(
+        position.partition(),
+        position.offset(),
+        position.offset() + 1,
+        LogEntry.GapReason.TRUNCATED,
+        detail,
+        1,
+        frame.receivedUnixNanos());
+  }
+}
