@@ -70,6 +70,10 @@ final class BrokerProcesses implements AutoCloseable {
                 "listeners=CLIENT://%s,CONTROLLER://%s"
                     .formatted(node.clientAddress(), node.controllerAddress()),
                 "controller.quorum.voters=" + voters,
+                // Longer than the defaults, so that a busy machine causes no elections.
+                "broker.session.timeout.ms=18000",
+                "controller.quorum.fetch.timeout.ms=8000",
+                "controller.quorum.election.timeout.ms=4000",
                 "log.dirs=" + directory.resolve("node-" + node.id())))
         .redirectErrorStream(true)
         .redirectOutput(output(node).toFile())
