@@ -3,6 +3,9 @@ package io.heliograph.metricstore;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.ingestlog.TimeFrames;
+import io.heliograph.metricstore.manifest.SeriesAllowance;
+import io.heliograph.storage.LogPosition;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -11,11 +14,15 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Golden files of all versions still yield the data that they were written from. */
 class GoldenFormatTest {
@@ -23,26 +30,56 @@ class GoldenFormatTest {
   private static final List<String> FILES =
       List.of("manifest", "tenant/0000000000000002.block", "tenant/0000000000000003.block");
 
-  /** Version 3 has a time frame. */
+  /** The time between the first requests and the last two. */
+  private static final Duration AGE = Duration.ofHours(2);
+
+  /** Version 3 adds a time frame, version 7 a span, and version 8 an allowance. */
   @ParameterizedTest
-  @CsvSource({"v2, 40", "v3, 41"})
-  void files_opened_haveTheirPoints(String version, long frames) throws IOException {
-    Path directory = FaultFileSystem.create().path("/metrics");
-    Files.createDirectories(directory.resolve("tenant"));
-    for (String file : FILES) {
-      try (InputStream golden = getClass().getResourceAsStream("/format/" + version + "/" + file)) {
-        Files.write(directory.resolve(file), requireNonNull(golden, file).readAllBytes());
-      }
-    }
+  @CsvSource({"2, 40", "3, 41", "7, 42", "8, 43"})
+  void files_opened_haveTheirPoints(int version, long frames) throws IOException {
     PointModel expected = new PointModel();
     content().forEach(data -> expected.apply(data, 0, Long.MAX_VALUE));
-    try (MetricStore store =
-        MetricStore.open(
-            StoreHarness.CONFIG, directory, new VirtualClock(StoreHarness.START), Runnable::run)) {
+    try (MetricStore store = open(version)) {
       assertThat(StoreHarness.read(store, "tenant", StoreHarness.everything()))
           .isEqualTo(expected.series());
       assertThat(store.consumer().checkpointedOffset(0)).isEqualTo(frames);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {7, 8})
+  void openStep_closesWithItsSpan(int version) throws IOException {
+    try (MetricStore store = open(version)) {
+      assertThat(StoreHarness.read(store, "spans", StoreHarness.everything())).isEmpty();
+      long offset = store.consumer().checkpointedOffset(0);
+      for (int seconds = 10; seconds <= 50; seconds += 10) {
+        Instant time = StoreHarness.START.plus(AGE).plusSeconds(seconds);
+        store.consumer().apply(TimeFrames.frame(time), new LogPosition(0, offset++));
+      }
+
+      assertThat(StoreHarness.read(store, "spans", StoreHarness.everything()).keySet())
+          .anyMatch(series -> series.toString().contains("traces_spanmetrics_calls"));
+    }
+  }
+
+  @Test
+  void allowance_ofVersion8_stillLimitsItsTenant() throws IOException {
+    try (MetricStore store = open(8)) {
+      assertThat(store.seriesUse("listed").allowed()).isEqualTo(30);
+    }
+  }
+
+  private MetricStore open(int version) throws IOException {
+    Path directory = FaultFileSystem.create().path("/metrics");
+    Files.createDirectories(directory.resolve("tenant"));
+    for (String file : FILES) {
+      try (InputStream golden =
+          getClass().getResourceAsStream("/format/v" + version + "/" + file)) {
+        Files.write(directory.resolve(file), requireNonNull(golden, file).readAllBytes());
+      }
+    }
+    VirtualClock clock = new VirtualClock(StoreHarness.START.plus(AGE));
+    return MetricStore.open(StoreHarness.CONFIG, directory, clock, Runnable::run);
   }
 
   /** All kinds of points: most in a sealed block, the last two requests in an increment. */
@@ -57,13 +94,19 @@ class GoldenFormatTest {
   }
 
   /** Writes what the test reads; for a new version of the format only. */
-  static void write(Path directory) {
+  static void write(Path directory, boolean isShard) {
     StoreHarness harness = new StoreHarness(StoreHarness.CONFIG, () -> directory);
     List<MetricsData> all = content();
     all.subList(0, 38).forEach(data -> harness.send("tenant", data));
-    harness.pass(Duration.ofHours(2));
+    harness.pass(AGE);
     harness.store().checkpoint();
     all.subList(38, 40).forEach(data -> harness.send("tenant", data));
+    long now = harness.clock.unixNanos();
+    harness.append(
+        Spans.frame("spans", now, Spans.of("cart", "", Spans.span("pay", now, Duration.ZERO))));
+    if (isShard) {
+      harness.append(new SeriesAllowance(2, Map.of("listed", 30)).frame(now));
+    }
     harness.store().checkpoint();
   }
 }

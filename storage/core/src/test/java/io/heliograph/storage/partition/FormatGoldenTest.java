@@ -60,7 +60,7 @@ class FormatGoldenTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"v3", "v4"})
+  @ValueSource(strings = {"v3", "v4", "v5"})
   void sealed_partition_is_read(String version) throws Exception {
     Path directory = golden(version + "/partition/" + TestPartitions.ID.directoryName());
     assertThat(PartitionVerifier.verify(directory)).isEmpty();
