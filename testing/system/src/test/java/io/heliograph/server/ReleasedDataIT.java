@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data that releases have stored, and its query results. */
@@ -89,9 +89,11 @@ class ReleasedDataIT {
     }
   }
 
-  @Test
-  void archive_without_a_record_of_its_stop_restores_to_the_same_responses() throws Exception {
-    Path release = RELEASES.resolve("2aa342c");
+  /** Release 2aa342c did not record that it stopped. */
+  @ParameterizedTest
+  @CsvSource({"2aa342c, UNRECORDED", "77075f8, CLEAN"})
+  void archive_restores_to_the_same_responses(String name, Ending ending) throws Exception {
+    Path release = RELEASES.resolve(name);
     ReleasedData data = new ReleasedData(release);
     data.unpack("archive.tar.zst", directory);
     Map<String, String> keys = new HashMap<>(KEEP_ALL);
@@ -99,7 +101,7 @@ class ReleasedDataIT {
     Path restored = directory.resolve("restored");
 
     assertThat(Restoration.run(RunningServer.settings(restored, keys), Optional.empty()).ending())
-        .isEqualTo(Ending.UNRECORDED);
+        .isEqualTo(ending);
 
     try (HeliographServer server = RunningServer.start(restored, keys)) {
       assertThat(answersThatDiffer(release, data, server)).isEmpty();
