@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.heliograph.archive.log.RunMarks.Ending;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.server.archive.Restoration;
 import io.heliograph.server.storage.DirectoryVerifier;
+import io.heliograph.storage.shard.Shard;
+import io.heliograph.storage.shard.ShardMap;
+import io.heliograph.storage.shard.ShardMapJson;
 import io.heliograph.testkit.Repository;
 import java.io.IOException;
 import java.net.URI;
@@ -21,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +111,26 @@ class ReleasedDataIT {
 
     try (HeliographServer server = RunningServer.start(restored, keys)) {
       assertThat(answersThatDiffer(release, data, server)).isEmpty();
+    }
+  }
+
+  /** No server is started: it would call the map's addresses, which other programs may use now. */
+  @Test
+  void directories_of_a_cluster_are_intact_and_have_its_shard_map() throws Exception {
+    new ReleasedData(RELEASES.resolve("77075f8")).unpack("shards.tar.zst", directory);
+    assertThat(corruption(directory.resolve("front"))).isEmpty();
+    assertThat(corruption(directory.resolve("shard-1"))).isEmpty();
+
+    try (DocumentStore documents =
+        DocumentStore.open(directory.resolve("front/documents"), System::nanoTime)) {
+      DocumentKey key = new DocumentKey("shard-map", "current", "");
+      String json = documents.read(ShardMap.TENANT, key, 1).orElseThrow().json();
+      List<Shard> shards =
+          List.of(
+              new Shard(0, "log-1", List.of("http://127.0.0.1:26835", "http://127.0.0.1:27491")),
+              new Shard(
+                  1, "log-1-shard-1", List.of("http://127.0.0.1:20479", "http://127.0.0.1:29631")));
+      assertThat(ShardMapJson.read(1, json)).isEqualTo(ShardMap.of(1, shards, List.of(0, 1)));
     }
   }
 
