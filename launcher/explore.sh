@@ -1,4 +1,4 @@
-# The part of soak that looks for new failures: Java tests with new seeds, and the fuzzers.
+# The part of soak that looks for new failures: Java tests with new seeds, upgrades, and the fuzzers.
 
 # Runs all Java tests $1 times in their long form, each time with a new seed. This includes the tests
 # that need versitygw, Prometheus, promtool and the Collector.
@@ -14,6 +14,29 @@ soak_seeds() {
     say "Java tests with seed $seed: $round of $1"
     explore "seed-$seed" "-Dheliograph.test.seed=$seed" -Dheliograph.test.long=true verify
     round=$((round + 1))
+  done
+  soak_upgrades
+}
+
+# Builds each release that has shards from Git history, and upgrades a cluster of it under load.
+soak_upgrades() {
+  for protocol in "$root"/testing/system/src/test/resources/released/*/shard-protocol.txt; do
+    [ -e "$protocol" ] || continue
+    release=$(basename -- "$(dirname -- "$protocol")")
+    tree=$root/target/soak/release-$release
+    say "rolling upgrade from $release"
+    if [ ! -d "$tree" ]; then
+      git -C "$root" cat-file -e "$release^{commit}" ||
+        fail "this clone's history lacks release $release; run git fetch --unshallow"
+      mkdir -p "$tree.new"
+      git -C "$root" archive "$release" | tar -x -C "$tree.new"
+      mv "$tree.new" "$tree"
+    fi
+    # Any command of the server makes the launcher build its jars.
+    "$tree/heliograph" verify --help >/dev/null || fail "the build of release $release failed, see above"
+    explore "upgrade-$release" -pl testing/system -am -Dit.test=RollingUpgradeIT \
+      -Dfailsafe.failIfNoSpecifiedTests=false "-Dheliograph.test.upgradeFrom=$tree" \
+      test-compile failsafe:integration-test failsafe:verify
   done
 }
 

@@ -42,6 +42,17 @@ public final class QuickJava {
     return new QuickJava(directory, String.join(java.io.File.pathSeparator, jars));
   }
 
+  /** Uses the server's jars that {@code ./heliograph} has built in other sources instead. */
+  static QuickJava ofBuild(Path sources, Path directory) throws IOException {
+    Path lib = sources.resolve("target/launcher/lib");
+    List<String> jars =
+        Files.readAllLines(lib.resolve("server.classpath")).stream()
+            .map(jar -> lib.resolve(jar).toString())
+            .toList();
+    return new QuickJava(
+        Files.createDirectories(directory), String.join(java.io.File.pathSeparator, jars));
+  }
+
   private static void pack(Path classes, Path jar) throws IOException {
     try (OutputStream out = Files.newOutputStream(jar);
         JarOutputStream packed = new JarOutputStream(out);

@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 /** A server in a process of its own, always on the same ports and data. Confined to one thread. */
 final class ServerProcess implements AutoCloseable {
 
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
 
-  private final QuickJava java;
   private final Path dataDirectory;
   private final Path output;
   private final Map<String, String> settings;
   private final int grpcPort = ReservedPorts.next();
   private final int httpPort = ReservedPorts.next();
   private final int queryPort = ReservedPorts.next();
+  private QuickJava java;
   private @Nullable Process process;
   private long startedNanos;
   private Duration lastStartTime = Duration.ZERO;
@@ -41,6 +41,11 @@ final class ServerProcess implements AutoCloseable {
     this.java = java;
     this.dataDirectory = dataDirectory;
     this.output = outputDirectory.resolve("server.out");
+  }
+
+  /** Makes the next start use another version. */
+  void install(QuickJava version) {
+    java = version;
   }
 
   /** Lets the JVM learn from a start and a stop. */

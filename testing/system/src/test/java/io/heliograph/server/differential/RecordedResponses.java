@@ -1,0 +1,77 @@
+package io.heliograph.server.differential;
+
+import io.heliograph.server.differential.CaseFile.Block;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+
+/**
+ * The responses of a cluster to the cases that read the shop's history, for comparison with its
+ * later responses. Confined to one thread.
+ */
+public final class RecordedResponses {
+
+  /** These change data, or describe the servers or their progress. */
+  private static final Pattern SKIPPED =
+      Pattern.compile("^server |AdminService|DetectionService|/(Put|Update|Import|Tail)");
+
+  private record Request(String rpc, String text) {}
+
+  private final Map<Request, Map<String, Object>> responses = new LinkedHashMap<>();
+
+  /** Requests that fail are left out: a release does not know later RPCs. */
+  public RecordedResponses(Shop shop, Endpoint endpoint, SplittableRandom random) {
+    List<String> records = endpoint.listRecords();
+    Grammar grammar = new Grammar(random, shop, () -> records.get(random.nextInt(records.size())));
+    for (Block test : CaseFile.cases()) {
+      if (!SKIPPED.matcher(test.toString()).find()) {
+        for (int i = 0; i < test.repetitions(); i++) {
+          test.lines()
+              .forEach(line -> add(new Request(test.name(), grammar.expand(line)), endpoint));
+        }
+      }
+    }
+  }
+
+  private void add(Request request, Endpoint endpoint) {
+    Map<String, Object> response = endpoint.query(request.rpc, request.text, false);
+    if (response.containsKey("pages")) {
+      responses.put(request, response);
+    }
+  }
+
+  public int size() {
+    return responses.size();
+  }
+
+  /**
+   * Repeats the requests, and describes each response that differs.
+   *
+   * @param corrected RPCs whose results may differ, and of which only the statistics are compared
+   */
+  public List<String> differences(Endpoint endpoint, Set<String> corrected) {
+    List<String> found = new ArrayList<>();
+    responses.forEach((request, recorded) -> {
+      Map<String, Object> response = endpoint.query(request.rpc, request.text, false);
+      Optional<String> difference =
+          corrected.contains(request.rpc)
+              ? TreeDifference.first(statistics(recorded), statistics(response))
+              : TreeDifference.first(recorded, response);
+      difference.ifPresent(
+          text -> found.add("%s %s%n  %s".formatted(request.rpc, request.text, text)));
+    });
+    return found;
+  }
+
+  /** They say whether a response is complete. A failed response is returned whole. */
+  private static Object statistics(Map<String, Object> response) {
+    return response.get("pages") instanceof List<?> pages
+        ? pages.stream().map(page -> ((Map<?, ?>) page).get("statistics")).distinct().toList()
+        : response;
+  }
+}
