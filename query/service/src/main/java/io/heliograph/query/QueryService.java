@@ -20,21 +20,15 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.admin.AdminApi;
-import io.heliograph.query.admin.DeletionRequests;
 import io.heliograph.query.admin.IngestFeed;
-import io.heliograph.query.admin.PointDeletions;
-import io.heliograph.query.admin.RecordDeletions;
 import io.heliograph.query.admin.RowDeletions;
 import io.heliograph.query.admin.ServerStatus;
-import io.heliograph.query.admin.SlowQueries;
-import io.heliograph.query.admin.SpanDeletions;
 import io.heliograph.query.alert.AlertApi;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.baseline.SeriesExpectations;
 import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.cache.ResultCacheStatistics;
-import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.CheckedRequests;
 import io.heliograph.query.call.QueryLoad;
@@ -49,9 +43,6 @@ import io.heliograph.query.document.SecretApi;
 import io.heliograph.query.document.SecretCipher;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
-import io.heliograph.query.plan.QueryPlans;
-import io.heliograph.query.records.Logs;
-import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.usage.TenantAccounts;
 import io.heliograph.query.usage.UsageReports;
@@ -145,31 +136,24 @@ public final class QueryService implements AutoCloseable {
       ServerView server,
       List<QueryFeature> features,
       LongSupplier nanoTime) {
-    InstantSource clock = InstantSource.system();
-    Logs logs = new Logs(stores.shards());
-    Metrics metrics = new Metrics(stores.shards());
-    QueryPlans plans = new QueryPlans(stores.shards(), logs, metrics, clock);
-    SlowQueries slow =
-        new SlowQueries(config.slowThreshold(), plans, stores.shards().local(), clock, nanoTime);
     ShardQueries shard =
-        new ShardQueries(
+        ShardQueries.open(
             config,
             stores.shards(),
             new ShardQueries.Server(server.watermark(), server.status(), server.deletions()),
             features,
-            nanoTime,
-            slow);
+            nanoTime);
     CallRunner calls = shard.calls;
-    Budgets backgroundBudgets = shard.aside;
-    UsageReports usage = new UsageReports(stores.shards(), server.accounts(), shard.rates);
+    InstantSource clock = shard.clock;
+    UsageReports usage = new UsageReports(stores.shards(), server.accounts(), shard.rates());
     ResultCache cache = new ResultCache(stores.shards(), config.cacheBytes());
     QueryContext context =
         new QueryContext(
             stores.shards(),
-            logs,
+            shard.logs,
             cache,
             calls,
-            backgroundBudgets,
+            shard.backgroundBudgets,
             stores.documents(),
             server.documents(),
             server.status(),
@@ -189,14 +173,10 @@ public final class QueryService implements AutoCloseable {
             new AlertApi(server.alerts(), stores.documents(), calls),
             new AdminApi(
                 calls,
-                stores.shards(),
+                shard.backgroundBudgets,
                 server.feed(),
-                new DeletionRequests(
-                    new RecordDeletions(stores.shards(), backgroundBudgets),
-                    new SpanDeletions(
-                        stores.shards(), config.timeout().stores(), backgroundBudgets),
-                    new PointDeletions(stores.shards(), backgroundBudgets)),
-                new AdminApi.Reports(plans, slow, usage)));
+                shard.admin,
+                new AdminApi.Reports(shard.plans, shard.slow, usage)));
     List<ServerServiceDefinition> services =
         Streams.concat(
                 shard.features.stream().map(feature -> feature.api().apply(context)),

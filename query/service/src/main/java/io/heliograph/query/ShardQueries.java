@@ -4,12 +4,16 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import io.heliograph.query.admin.AdminApi;
+import io.heliograph.query.admin.DeletionRequests;
+import io.heliograph.query.admin.DerivedSeries;
 import io.heliograph.query.admin.RowDeletions;
 import io.heliograph.query.admin.ServerStatus;
+import io.heliograph.query.admin.ShardProgress;
+import io.heliograph.query.admin.ShardStatuses;
+import io.heliograph.query.admin.SlowQueries;
 import io.heliograph.query.cache.DataVersions;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.CallRunner;
-import io.heliograph.query.call.CompletedCall;
 import io.heliograph.query.call.QueryLoad;
 import io.heliograph.query.call.QueryRateLimiter;
 import io.heliograph.query.call.QueryThreads;
@@ -17,13 +21,17 @@ import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.log.LogApi;
 import io.heliograph.query.metric.MetricApi;
-import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.plan.QueryPlans;
+import io.heliograph.query.records.Logs;
+import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.ShardService;
 import io.heliograph.query.shard.ShardWatermark;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.trace.TraceApi;
+import io.heliograph.query.usage.QuotaReads;
 import io.heliograph.storage.budget.MemoryBudget;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -40,45 +48,52 @@ public final class ShardQueries implements AutoCloseable {
   /** The server's state and operations that the parts of queries use. */
   public record Server(ReadWatermark watermark, ServerStatus status, RowDeletions deletions) {}
 
-  final Budgets aside;
-  final QueryRateLimiter rates;
+  final InstantSource clock = InstantSource.system();
+  final Budgets backgroundBudgets;
+  final Logs logs;
+  final QueryPlans plans;
+  final SlowQueries slow;
   final CallRunner calls;
+  final AdminApi.Operations admin;
   final List<QueryFeature> features;
   private final Shards shards;
+  private final QueryRateLimiter rates;
+  private final QuotaReads quotas;
 
-  /**
-   * @param listener notified when a call of the public API ends
-   */
-  ShardQueries(
+  private ShardQueries(
       QueryConfig config,
       Shards shards,
       Server server,
-      List<QueryFeature> features,
-      LongSupplier nanoTime,
-      CompletedCall.Listener listener) {
+      List<QueryFeature> others,
+      LongSupplier nanoTime) {
     QueryThreads threads = QueryThreads.open();
     MemoryBudget memory = new MemoryBudget(config.maxMemoryBytes());
     Budgets budgets = new Budgets(config.limits(), memory, nanoTime, threads::part);
     this.shards = shards;
+    this.backgroundBudgets =
+        budgets.within(memory.part(config.maxMemoryBytes() / BACKGROUND_MEMORY_DIVISOR));
+    this.logs = new Logs(shards);
+    this.plans = new QueryPlans(shards, logs, new Metrics(shards), clock);
+    this.slow = new SlowQueries(config.slowThreshold(), plans, backgroundBudgets, clock, nanoTime);
+    this.rates = new QueryRateLimiter(config.rates(), nanoTime);
+    this.calls = new CallRunner(server.watermark, config.timeout(), budgets, threads, slow, rates);
+    this.quotas = new QuotaReads(shards, server.watermark, backgroundBudgets);
+    DerivedSeries derived = new DerivedSeries(shards, server.watermark, config.timeout().stores());
+    this.admin =
+        new AdminApi.Operations(
+            new ShardStatuses(shards, server.status, backgroundBudgets),
+            new ShardProgress(shards, server.watermark),
+            new DeletionRequests(shards, logs, derived, server.deletions, backgroundBudgets));
     this.features =
         Stream.concat(
-                Stream.of(TraceApi.feature(), LogApi.feature(), MetricApi.feature()),
-                features.stream())
+                Stream.of(
+                    TraceApi.feature(), LogApi.feature(backgroundBudgets), MetricApi.feature()),
+                others.stream())
             .toList();
-    this.aside = budgets.within(memory.part(config.maxMemoryBytes() / BACKGROUND_MEMORY_DIVISOR));
-    this.rates = new QueryRateLimiter(config.rates(), nanoTime);
-    this.calls =
-        new CallRunner(server.watermark, config.timeout(), budgets, threads, listener, rates);
-    LocalShard local = shards.local();
-    local.provide(Budgets.class, aside);
-    local.provide(QueryRateLimiter.class, rates);
-    local.provide(ReadWatermark.class, server.watermark);
-    local.provide(RowDeletions.class, server.deletions);
-    local.provide(ServerStatus.class, server.status);
   }
 
   /**
-   * Opens the query side of a shard server.
+   * Starts the query threads.
    *
    * @param features served in addition to those of traces, logs and metrics
    */
@@ -88,7 +103,15 @@ public final class ShardQueries implements AutoCloseable {
       Server server,
       List<QueryFeature> features,
       LongSupplier nanoTime) {
-    return new ShardQueries(config, shards, server, features, nanoTime, _ -> {});
+    return new ShardQueries(config, shards, server, features, nanoTime);
+  }
+
+  public QueryRateLimiter rates() {
+    return rates;
+  }
+
+  public QuotaReads quotas() {
+    return quotas;
   }
 
   /** The internal service through which other servers query this server's shard. */
@@ -107,7 +130,8 @@ public final class ShardQueries implements AutoCloseable {
   List<ShardMethod> methods() {
     return Streams.stream(
             Iterables.concat(
-                AdminApi.shardMethods(),
+                admin.shardMethods(),
+                quotas.shardMethods(),
                 DataVersions.METHODS,
                 ShardWatermark.METHODS,
                 Iterables.concat(

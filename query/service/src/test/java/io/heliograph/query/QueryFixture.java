@@ -27,6 +27,7 @@ import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.ShardService;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.shard.transport.ShardDirectory;
+import io.heliograph.query.usage.QuotaReads;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -220,6 +221,10 @@ public class QueryFixture implements AutoCloseable {
 
   ShardService shardService(List<ShardMethod> others) {
     return queries.shard().service(others);
+  }
+
+  QuotaReads quotas() {
+    return queries.shard().quotas();
   }
 
   /** How many queries run and wait. */

@@ -24,7 +24,7 @@ class QuotaUseTest {
       cluster.send(1, Signal.TRACES, "a", Telemetry.trace(1));
       cluster.checkpoint();
 
-      Map<Integer, QuotaUse> uses = QuotaUse.ofAll(cluster.front().shards(), LOGS_LIMITED);
+      Map<Integer, QuotaUse> uses = cluster.front().quotas().ofAll(LOGS_LIMITED);
 
       QuotaUse remote = requireNonNull(uses.get(1));
       assertThat(uses).containsEntry(0, new QuotaUse(Map.of(), Map.of(), Map.of(), Map.of()));
@@ -33,7 +33,7 @@ class QuotaUseTest {
       assertThat(remote.traces()).isEmpty();
 
       cluster.stop(1);
-      assertThatThrownBy(() -> QuotaUse.ofAll(cluster.front().shards(), LOGS_LIMITED))
+      assertThatThrownBy(() -> cluster.front().quotas().ofAll(LOGS_LIMITED))
           .hasMessageContaining("shard 1 is unavailable");
     }
   }

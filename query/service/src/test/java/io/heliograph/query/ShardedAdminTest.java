@@ -29,7 +29,6 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceServiceGrpc.TraceServiceBlockingStub;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.read.SeriesScan;
-import io.heliograph.query.admin.ServerStatus;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.shard.ShardMap;
@@ -97,15 +96,14 @@ class ShardedAdminTest {
   void status_sums_the_stores_and_lists_skew_targets_and_a_missing_shard() {
     cluster.forEachServer(server -> {
       var shard = server.shards().local();
-      shard.provide(
-          ServerStatus.class,
+      server.server.status =
           tenant ->
               GetStatusResponse.newBuilder()
                   .addStores(
                       StoreStatus.newBuilder()
                           .setSignal("logs")
                           .setItemCount(shard.logs().storageTotals(tenant).rows()))
-                  .build());
+                  .build();
     });
     cluster.sendCounted(1, Telemetry.trace(0));
     cluster.advance(Duration.ofMinutes(1));

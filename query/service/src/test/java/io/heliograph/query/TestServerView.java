@@ -8,6 +8,7 @@ import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.api.v1.TestReceiverResponse;
 import io.heliograph.query.admin.IngestFeed;
 import io.heliograph.query.admin.RowDeletions;
+import io.heliograph.query.admin.ServerStatus;
 import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ReadWatermark;
@@ -35,13 +36,15 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
   public volatile Map<String, String> behind = Map.of();
   public final BlockingQueue<IngestEvent> events = new LinkedBlockingQueue<>();
   public volatile int recentWanted;
+  public volatile ServerStatus status =
+      tenant -> GetStatusResponse.newBuilder().setVersion("test of " + tenant).build();
   public final CountDownLatch subscriptionClosed = new CountDownLatch(1);
 
   QueryService.ServerView view(DocumentChanges documents, RowDeletions deletions) {
     return new QueryService.ServerView(
         this,
         this,
-        tenant -> GetStatusResponse.newBuilder().setVersion("test of " + tenant).build(),
+        tenant -> status.of(tenant),
         documents,
         (tenant, name, value) -> "{\"sealed\": \"" + value.length() + "\"}",
         deletions,

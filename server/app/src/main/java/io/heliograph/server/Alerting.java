@@ -216,7 +216,7 @@ record Alerting(
    * this server's shard, so a mark for them ignores the other shards.
    */
   private static DataWatermark watermark(ConsumerAgents agents, QueryService.Stores stores) {
-    ShardWatermark otherShards = ShardWatermark.of(stores.shards());
+    ShardWatermark otherShards = stores.shards().watermark();
     return new DataWatermark() {
       @Override
       public Mark mark() {

@@ -11,7 +11,6 @@ import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.ShardQueries;
-import io.heliograph.query.call.QueryRateLimiter;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.Safeguards;
@@ -250,13 +249,13 @@ public final class HeliographServer implements AutoCloseable {
                 view,
                 Analyses.features(exceptions),
                 System::nanoTime));
-    backend.shareRate(
-        ConfigKey.LIMITS_QUERIES, stores.shards().local().shared(QueryRateLimiter.class).buckets());
+    backend.shareRate(ConfigKey.LIMITS_QUERIES, queries.shard().rates().buckets());
     backend
         .sharding()
         .ifPresent(sharding ->
             open.add(
-                ShardMaintenance.start(settings, sharding, stores.shards(), backend.documents())));
+                ShardMaintenance.start(
+                    settings, sharding, shards, queries.shard().quotas(), backend.documents())));
     QueryMetrics.register(backend.meter(), queries::load);
     QueryMetrics.registerCache(backend.meter(), queries::cacheStatistics);
     SeriesMetrics.register(backend.meter(), storage.metrics());

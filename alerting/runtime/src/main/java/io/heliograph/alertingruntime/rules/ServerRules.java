@@ -26,7 +26,6 @@ import io.heliograph.query.QueryService;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.call.Budgets;
-import io.heliograph.query.shard.ShardWatermark;
 import io.heliograph.receiver.ingest.Tenants;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -145,8 +144,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
 
   private TenantRules open(String tenant, List<String> files) {
     RuleSeries series =
-        new RuleSeries(
-            queries, ShardWatermark.of(dependencies.stores.shards()), tenant, budgets, slots);
+        new RuleSeries(queries, dependencies.stores.shards().watermark(), tenant, budgets, slots);
     RuleResults results = new RuleResults(dependencies.log, tenant, dependencies.clock);
     RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
     UiLinks pages = pages(config, tenant);

@@ -22,7 +22,6 @@ import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.shard.ShardWatermark;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.budget.MemoryBudget;
@@ -137,7 +136,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
 
   Live start(AlertRule.Builder rule) {
     RuleSeries series =
-        new RuleSeries(queries, ShardWatermark.of(shards), TENANT, budgets, new Semaphore(1));
+        new RuleSeries(queries, shards.watermark(), TENANT, budgets, new Semaphore(1));
     return new Live(
         new GroupEvaluation(
             AlertMessages.rule("alert-rule/test", rule.build()).group(),

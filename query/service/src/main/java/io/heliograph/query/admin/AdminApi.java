@@ -26,14 +26,13 @@ import io.heliograph.query.filter.FilterTranslator;
 import io.heliograph.query.filter.FilteredItem;
 import io.heliograph.query.plan.QueryPlans;
 import io.heliograph.query.shard.ShardMethod;
-import io.heliograph.query.shard.Shards;
-import io.heliograph.query.usage.QuotaUse;
 import io.heliograph.query.usage.ShardUsage;
 import io.heliograph.query.usage.UsageReports;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.time.Duration;
-import java.util.function.BiFunction;
+import java.util.List;
+import java.util.function.Function;
 
 /** Implements {@code AdminService}. Thread-safe. */
 public final class AdminApi implements BindableService {
@@ -50,38 +49,39 @@ public final class AdminApi implements BindableService {
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(8);
 
   private final CallRunner calls;
-  private final Shards shards;
+  private final Budgets budgets;
   private final IngestFeed feed;
-  private final DeletionRequests deletions;
+  private final Operations operations;
   private final Reports reports;
+
+  /** The operations that need the state of each shard's server. Every server has them. */
+  public record Operations(
+      ShardStatuses statuses, ShardProgress progress, DeletionRequests deletions) {
+
+    /** The methods that shards run for this service. */
+    public Iterable<ShardMethod> shardMethods() {
+      return Iterables.concat(
+          List.of(statuses.statusCall),
+          progress.shardMethods(),
+          deletions.shardMethods(),
+          QueryPlans.METHODS,
+          ShardUsage.METHODS);
+    }
+  }
 
   /** The sources of reports on queries and tenants. */
   public record Reports(QueryPlans plans, SlowQueries slow, UsageReports usage) {}
 
+  /**
+   * @param budgets for requests that take no query slot
+   */
   public AdminApi(
-      CallRunner calls,
-      Shards shards,
-      IngestFeed feed,
-      DeletionRequests deletions,
-      Reports reports) {
+      CallRunner calls, Budgets budgets, IngestFeed feed, Operations operations, Reports reports) {
     this.calls = calls;
-    this.shards = shards;
+    this.budgets = budgets.limitedTo(STATUS_TIMEOUT);
     this.feed = feed;
-    this.deletions = deletions;
+    this.operations = operations;
     this.reports = reports;
-  }
-
-  /** The methods that shards run for this service. */
-  public static Iterable<ShardMethod> shardMethods() {
-    return Iterables.concat(
-        ShardStatuses.METHODS,
-        ShardProgress.METHODS,
-        SpanDeletions.SHARD_METHODS,
-        RecordDeletions.SHARD_METHODS,
-        PointDeletions.SHARD_METHODS,
-        QueryPlans.METHODS,
-        ShardUsage.METHODS,
-        QuotaUse.METHODS);
   }
 
   @Override
@@ -89,16 +89,16 @@ public final class AdminApi implements BindableService {
     return new Rpcs(calls, AdminServiceGrpc.getServiceDescriptor())
         .light(
             AdminServiceGrpc.getGetStatusMethod(),
-            (tenant, request) -> onShards(tenant, ShardStatuses::of))
+            (tenant, request) -> onShards(tenant, operations.statuses::of))
         .light(
             AdminServiceGrpc.getGetWatermarkMethod(),
-            (tenant, request) -> onShards(tenant, ShardProgress::watermark))
+            (tenant, request) -> onShards(tenant, operations.progress::watermark))
         .subscription(
             AdminServiceGrpc.getWatchIngestMethod(),
             (tenant, request, responses) -> watch(tenant, request.getRecent(), responses))
         .awaited(
             AdminServiceGrpc.getFlushMethod(),
-            (tenant, request) -> onShards(tenant, ShardProgress::flush))
+            (tenant, request) -> onShards(tenant, operations.progress::flush))
         .unary(AdminServiceGrpc.getGetQueryPlanMethod(), reports.plans()::plan)
         .light(
             AdminServiceGrpc.getListSlowQueriesMethod(),
@@ -114,10 +114,9 @@ public final class AdminApi implements BindableService {
   }
 
   /** Gives a budget to a call that has no query slot. */
-  private <T> T onShards(String tenant, BiFunction<Shards, Call, T> body) {
-    Budgets budgets = shards.local().shared(Budgets.class).limitedTo(STATUS_TIMEOUT);
+  private <T> T onShards(String tenant, Function<Call, T> body) {
     try (SearchBudget budget = budgets.begin(Context.current()::isCancelled)) {
-      return body.apply(shards, new Call(tenant, budget, false, CallShards.current()));
+      return body.apply(new Call(tenant, budget, false, CallShards.current()));
     }
   }
 
@@ -146,12 +145,13 @@ public final class AdminApi implements BindableService {
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SPAN, "filter");
     responses.send(
-        deletions.spans(tenant, filter, DeletionChecks.range(request.getRange()), responses));
+        operations.deletions.spans(
+            tenant, filter, DeletionChecks.range(request.getRange()), responses));
   }
 
   private void deleteLogRecords(
       DeleteLogRecordsRequest request, StreamObserver<DeleteLogRecordsResponse> observer) {
-    RecordDeletions records = deletions.logRecords();
+    RecordDeletions records = operations.deletions.logRecords();
     if (request.getLogql().isEmpty()) {
       calls.subscription(
           observer,
@@ -170,7 +170,8 @@ public final class AdminApi implements BindableService {
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SERIES, "filter");
     DeletedSeries deleted =
-        deletions.dataPoints(tenant, filter, DeletionChecks.range(request.getRange()), responses);
+        operations.deletions.dataPoints(
+            tenant, filter, DeletionChecks.range(request.getRange()), responses);
     responses.send(
         DeleteDataPointsResponse.newBuilder()
             .setSeriesCount(deleted.count())

@@ -4,25 +4,39 @@ import io.heliograph.api.v1.DeleteSpansResponse;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.ResponseStream;
+import io.heliograph.query.records.Logs;
+import io.heliograph.query.shard.ShardMethod;
+import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import java.util.List;
 
 /**
  * Starts deletions and waits for them. A deletion continues if its client disconnects. Thread-safe.
  */
 public final class DeletionRequests {
 
+  private final DerivedSeries derived;
   private final RecordDeletions records;
   private final SpanDeletions spans;
   private final PointDeletions points;
 
-  public DeletionRequests(RecordDeletions records, SpanDeletions spans, PointDeletions points) {
+  /**
+   * @param budgets for requests that take no query slot
+   */
+  public DeletionRequests(
+      Shards shards, Logs logs, DerivedSeries derived, RowDeletions rows, Budgets budgets) {
+    this.derived = derived;
+    this.records = new RecordDeletions(shards, logs, rows, budgets);
+    this.spans = new SpanDeletions(shards, derived, rows, budgets);
+    this.points = new PointDeletions(shards, rows, budgets);
+  }
 
-    this.records = records;
-    this.spans = spans;
-    this.points = points;
+  List<ShardMethod> shardMethods() {
+    return List.of(records.delete, spans.delete, points.delete, derived.exclusiveLabels);
   }
 
   /** Deletes spans, and the span metrics with label values that only those spans had. */

@@ -24,7 +24,7 @@ import java.util.Set;
  * Decides which span metrics are deleted with some spans: the series with a label value that no
  * other span has. Series that other spans share stay, with their counts.
  */
-final class DerivedSeries {
+public final class DerivedSeries {
 
   /**
    * @param filter selects the series to delete; empty if there are none
@@ -41,22 +41,28 @@ final class DerivedSeries {
   /** The label values that no remaining span of a shard has. */
   record Exclusive(List<SpanLabel> labels, List<String> warnings) {}
 
-  static final ShardCall<Request, Exclusive> EXCLUSIVE_LABELS =
-      ShardCall.of(
-          "traces.exclusiveLabels", Request.class, Exclusive.class, DerivedSeries::exclusive);
+  final ShardCall<Request, Exclusive> exclusiveLabels =
+      ShardCall.of("traces.exclusiveLabels", Request.class, Exclusive.class, this::exclusive);
 
-  private DerivedSeries() {}
+  private final Shards shards;
+  private final ReadWatermark watermark;
+  private final Duration timeout;
 
   /**
-   * Must be called before the spans are deleted.
-   *
    * @param timeout how long to wait for the stores to apply all acknowledged spans
    */
-  static Plan plan(Shards shards, Call call, Filter spans, TimeRange range, Duration timeout) {
+  public DerivedSeries(Shards shards, ReadWatermark watermark, Duration timeout) {
+    this.shards = shards;
+    this.watermark = watermark;
+    this.timeout = timeout;
+  }
+
+  /** Must be called before the spans are deleted. */
+  Plan plan(Call call, Filter spans, TimeRange range) {
     Set<String> reasons = new LinkedHashSet<>();
     List<Exclusive> found =
         shards
-            .all(call, EXCLUSIVE_LABELS, new Request(spans, range, Optional.empty(), timeout))
+            .all(call, exclusiveLabels, new Request(spans, range, Optional.empty(), timeout))
             .values();
     found.forEach(shard -> reasons.addAll(shard.warnings()));
     List<SpanLabel> labels =
@@ -64,7 +70,7 @@ final class DerivedSeries {
             found.stream().flatMap(shard -> shard.labels().stream()), reasons::add);
     if (found.size() > 1 && !labels.isEmpty()) {
       Request check = new Request(spans, range, Optional.of(List.copyOf(labels)), timeout);
-      for (Exclusive shard : shards.all(call, EXCLUSIVE_LABELS, check).values()) {
+      for (Exclusive shard : shards.all(call, exclusiveLabels, check).values()) {
         labels.retainAll(new HashSet<>(shard.labels()));
         reasons.addAll(shard.warnings());
       }
@@ -80,9 +86,9 @@ final class DerivedSeries {
     return new Plan(Optional.of(SpanSeriesFilter.ofLabels(labels)), warnings);
   }
 
-  private static Exclusive exclusive(LocalShard shard, Call call, Request request)
+  private Exclusive exclusive(LocalShard shard, Call call, Request request)
       throws InterruptedException {
-    if (!shard.shared(ReadWatermark.class).awaitApplied(request.timeout())) {
+    if (!watermark.awaitApplied(request.timeout())) {
       return new Exclusive(List.of(), List.of("the stores are behind the ingest log"));
     }
     TraceStore store = shard.traces();

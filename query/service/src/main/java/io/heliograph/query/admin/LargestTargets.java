@@ -10,7 +10,6 @@ import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.filter.Filter;
@@ -44,9 +43,9 @@ final class LargestTargets {
   private final Cache<String, List<TargetSize>> byTenant =
       CacheBuilder.newBuilder().expireAfterWrite(REFRESH).build();
 
-  LargestTargets(LocalShard shard) {
-    this.metrics = shard.metrics();
-    this.budgets = shard.shared(Budgets.class).limitedTo(TIME_MAX);
+  LargestTargets(MetricStore metrics, Budgets budgets) {
+    this.metrics = metrics;
+    this.budgets = budgets.limitedTo(TIME_MAX);
   }
 
   List<TargetSize> of(Call call) {

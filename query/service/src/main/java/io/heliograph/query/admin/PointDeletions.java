@@ -5,31 +5,28 @@ import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
-import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Deletes data points on every shard. Thread-safe. */
-public final class PointDeletions {
+final class PointDeletions {
 
-  private record Request(Filter series, TimeRange range) {}
+  record Request(Filter series, TimeRange range) {}
 
-  private static final ShardCall<Request, DeletedSeries> DELETE =
-      ShardCall.of(
-              "metrics.delete", Request.class, DeletedSeries.class, PointDeletions::deleteOnShard)
+  final ShardCall<Request, DeletedSeries> delete =
+      ShardCall.of("metrics.delete", Request.class, DeletedSeries.class, this::deleteOnShard)
           .mutating();
 
-  public static final List<ShardMethod> SHARD_METHODS = List.of(DELETE);
-
   private final Shards shards;
+  private final RowDeletions rows;
   private final Budgets budgets;
 
-  public PointDeletions(Shards shards, Budgets budgets) {
+  PointDeletions(Shards shards, RowDeletions rows, Budgets budgets) {
     this.shards = shards;
+    this.rows = rows;
     this.budgets = budgets;
   }
 
@@ -38,7 +35,7 @@ public final class PointDeletions {
     shards.requireReady();
     try (SearchBudget budget = budgets.begin(isCancelled)) {
       return shards
-          .all(new Call(tenant, budget), DELETE, new Request(filter, range))
+          .all(new Call(tenant, budget), delete, new Request(filter, range))
           .merge(all ->
               new DeletedSeries(
                   all.stream().mapToLong(DeletedSeries::count).sum(),
@@ -46,10 +43,9 @@ public final class PointDeletions {
     }
   }
 
-  private static DeletedSeries deleteOnShard(LocalShard shard, Call call, Request request)
+  private DeletedSeries deleteOnShard(LocalShard shard, Call call, Request request)
       throws InterruptedException {
     return PendingDeletion.await(
-        shard.shared(RowDeletions.class).dataPoints(call.tenant(), request.series, request.range),
-        call.budget()::isAbandoned);
+        rows.dataPoints(call.tenant(), request.series, request.range), call.budget()::isAbandoned);
   }
 }

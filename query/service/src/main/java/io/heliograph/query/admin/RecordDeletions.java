@@ -9,48 +9,40 @@ import io.heliograph.query.logql.ExactLineFilter;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
-import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
  * Deletes log records on all shards. The request is translated to a filter once, with the keys of
  * all shards, so it matches the records that a search with its query shows. Thread-safe.
  */
-public final class RecordDeletions {
+final class RecordDeletions {
 
   record Selection(Filter filter, TimeRange range) {}
 
-  private static final ShardCall<Selection, DeletedRows> DELETE =
-      ShardCall.of("logs.delete", Selection.class, DeletedRows.class, RecordDeletions::deleteIn)
-          .mutating();
-
-  /** The parts that shards run for this class. */
-  public static final List<ShardMethod> SHARD_METHODS = List.of(DELETE);
+  final ShardCall<Selection, DeletedRows> delete =
+      ShardCall.of("logs.delete", Selection.class, DeletedRows.class, this::deleteIn).mutating();
 
   private final Shards shards;
   private final Logs logs;
+  private final RowDeletions rows;
   private final Budgets budgets;
 
-  /**
-   * @param budgets for requests that take no query slot
-   */
-  public RecordDeletions(Shards shards, Budgets budgets) {
+  RecordDeletions(Shards shards, Logs logs, RowDeletions rows, Budgets budgets) {
     this.shards = shards;
-    this.logs = new Logs(shards);
+    this.logs = logs;
+    this.rows = rows;
     this.budgets = budgets;
   }
 
-  private static DeletedRows deleteIn(LocalShard shard, Call call, Selection records)
+  private DeletedRows deleteIn(LocalShard shard, Call call, Selection records)
       throws InterruptedException {
     return PendingDeletion.await(
-        shard.shared(RowDeletions.class).logRecords(call.tenant(), records.filter, records.range),
-        call.budget()::isAbandoned);
+        rows.logRecords(call.tenant(), records.filter, records.range), call.budget()::isAbandoned);
   }
 
   /** Runs a request without LogQL, which reads no records and so needs no query slot. */
@@ -68,7 +60,7 @@ public final class RecordDeletions {
     Selection records = selection(allShardsCall, request);
     shards.requireReady();
     DeleteLogRecordsResponse.Builder response = DeleteLogRecordsResponse.newBuilder();
-    for (DeletedRows deleted : shards.all(allShardsCall, DELETE, records).values()) {
+    for (DeletedRows deleted : shards.all(allShardsCall, delete, records).values()) {
       response
           .setDeletedCount(response.getDeletedCount() + deleted.count())
           .addAllWarnings(deleted.unread());

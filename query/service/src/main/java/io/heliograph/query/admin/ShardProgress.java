@@ -25,32 +25,39 @@ public final class ShardProgress {
 
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(60);
 
-  private static final ShardCall<GetWatermarkRequest, GetWatermarkResponse> WATERMARK =
+  private final ShardCall<GetWatermarkRequest, GetWatermarkResponse> watermarkCall =
       ShardCall.of(
               "admin.watermark",
               GetWatermarkRequest.class,
               GetWatermarkResponse.class,
-              (shard, _, _) -> watermark(shard))
+              (shard, _, _) -> watermarkOnShard(shard))
           .light();
 
-  private static final ShardCall<FlushRequest, FlushResponse> FLUSH =
+  private final ShardCall<FlushRequest, FlushResponse> flushCall =
       ShardCall.of(
-              "admin.flush", FlushRequest.class, FlushResponse.class, (shard, _, _) -> flush(shard))
+              "admin.flush", FlushRequest.class, FlushResponse.class, (_, _, _) -> flushOnShard())
           .mutating();
 
-  public static final List<ShardMethod> METHODS = List.of(WATERMARK, FLUSH);
+  private final Shards shards;
+  private final ReadWatermark watermark;
 
-  private ShardProgress() {}
+  public ShardProgress(Shards shards, ReadWatermark watermark) {
+    this.shards = shards;
+    this.watermark = watermark;
+  }
+
+  List<ShardMethod> shardMethods() {
+    return List.of(watermarkCall, flushCall);
+  }
 
   /** The positions of one replica of each shard, with the shard's number as the partition. */
-  static GetWatermarkResponse watermark(Shards shards, Call call) {
+  GetWatermarkResponse watermark(Call call) {
     return shards
-        .all(call, WATERMARK, GetWatermarkRequest.getDefaultInstance())
+        .all(call, watermarkCall, GetWatermarkRequest.getDefaultInstance())
         .merge(ShardProgress::join);
   }
 
-  private static GetWatermarkResponse watermark(LocalShard shard) {
-    ReadWatermark watermark = shard.shared(ReadWatermark.class);
+  private GetWatermarkResponse watermarkOnShard(LocalShard shard) {
     GetWatermarkResponse.Builder response = GetWatermarkResponse.newBuilder();
     response.addAllAcknowledged(positions(shard, watermark.acknowledged()));
     for (ReadWatermark.StoreProgress store : watermark.stores()) {
@@ -86,12 +93,12 @@ public final class ShardProgress {
   }
 
   /** Makes all acknowledged data durable on one replica of each shard. */
-  static FlushResponse flush(Shards shards, Call call) {
-    return shards.all(call, FLUSH, FlushRequest.getDefaultInstance()).merge(List::getFirst);
+  FlushResponse flush(Call call) {
+    return shards.all(call, flushCall, FlushRequest.getDefaultInstance()).merge(List::getFirst);
   }
 
-  private static FlushResponse flush(LocalShard shard) throws InterruptedException {
-    if (!shard.shared(ReadWatermark.class).flush(FLUSH_TIMEOUT)) {
+  private FlushResponse flushOnShard() throws InterruptedException {
+    if (!watermark.flush(FLUSH_TIMEOUT)) {
       throw Status.DEADLINE_EXCEEDED
           .withDescription(
               "flush timed out: data was not durable within "

@@ -9,12 +9,12 @@ import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.LimitedMetric;
 import io.heliograph.api.v1.ShardStatus;
 import io.heliograph.api.v1.StoreStatus;
+import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
-import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.shard.Periods;
 import io.heliograph.storage.shard.ShardMap;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** Builds the status of a sharded cluster: the totals per store, and the status of each shard. */
 public final class ShardStatuses {
 
-  private static final ShardCall<GetStatusRequest, ShardStatus> STATUS =
+  final ShardCall<GetStatusRequest, ShardStatus> statusCall =
       ShardCall.of(
               "admin.status",
               GetStatusRequest.class,
@@ -35,13 +35,19 @@ public final class ShardStatuses {
               (shard, call, _) -> status(shard, call))
           .light();
 
-  public static final List<ShardMethod> METHODS = List.of(STATUS);
+  private final Shards shards;
+  private final ServerStatus server;
+  private final LargestTargets targets;
 
-  private ShardStatuses() {}
+  public ShardStatuses(Shards shards, ServerStatus server, Budgets budgets) {
+    this.shards = shards;
+    this.server = server;
+    this.targets = new LargestTargets(shards.local().metrics(), budgets);
+  }
 
   /** A missing shard is reported in its entry, so the call's own warnings stay empty. */
-  static GetStatusResponse of(Shards shards, Call call) {
-    ServerStatus server = shards.local().shared(ServerStatus.class);
+  GetStatusResponse of(Call call) {
+
     GetStatusResponse own = server.of(call.tenant());
     if (shards.isSingle()) {
       return own;
@@ -52,12 +58,11 @@ public final class ShardStatuses {
         shards.on(
             new Call(call.tenant(), call.budget(), false, responses),
             map.numbers(),
-            STATUS,
+            statusCall,
             _ -> GetStatusRequest.getDefaultInstance());
     GetStatusResponse.Builder status = own.toBuilder().clearStores();
     for (int shard : map.numbers()) {
-      ShardStatus.Builder entry =
-          partials.of(shard).orElseGet(() -> missing(shards, shard)).toBuilder();
+      ShardStatus.Builder entry = partials.of(shard).orElseGet(() -> missing(shard)).toBuilder();
       if (shard != 0) {
         // The replica that responded has marked itself.
         entry
@@ -74,17 +79,17 @@ public final class ShardStatuses {
     return status.build();
   }
 
-  private static ShardStatus status(LocalShard shard, Call call) {
-    GetStatusResponse own = shard.shared(ServerStatus.class).of(call.tenant());
+  private ShardStatus status(LocalShard shard, Call call) {
+    GetStatusResponse own = server.of(call.tenant());
     return ShardStatus.newBuilder()
         .setNumber(shard.number())
         .setCluster(own.getCluster())
         .addAllStores(own.getStoresList())
-        .addAllLargestTargets(shard.shared(LargestTargets.class, LargestTargets::new).of(call))
+        .addAllLargestTargets(targets.of(call))
         .build();
   }
 
-  private static ShardStatus missing(Shards shards, int shard) {
+  private ShardStatus missing(int shard) {
     ClusterStatus.Builder known = ClusterStatus.newBuilder();
     shards
         .directory()

@@ -12,7 +12,6 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CompletedCall;
 import io.heliograph.query.plan.PlannedRequests;
 import io.heliograph.query.plan.QueryPlans;
-import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -34,24 +33,24 @@ public final class SlowQueries implements CompletedCall.Listener {
 
   private final Duration threshold;
   private final QueryPlans plans;
-  private final LocalShard shard;
+  private final Budgets budgets;
   private final InstantSource clock;
   private final SlowQueryLog log;
   private final RecentQueries recent = new RecentQueries(TENANT_BYTES);
 
   /**
    * @param threshold the duration from which a query is slow
-   * @param shard provides the budgets for planning
+   * @param budgets for planning
    */
   public SlowQueries(
       Duration threshold,
       QueryPlans plans,
-      LocalShard shard,
+      Budgets budgets,
       InstantSource clock,
       LongSupplier nanoTime) {
     this.threshold = threshold;
     this.plans = plans;
-    this.shard = shard;
+    this.budgets = budgets.limitedTo(PLAN_TIMEOUT);
     this.clock = clock;
     this.log = new SlowQueryLog(nanoTime);
   }
@@ -86,8 +85,7 @@ public final class SlowQueries implements CompletedCall.Listener {
 
   /** Returns no steps if the query is invalid or planning exceeds its budget. */
   private List<PlanStep> plan(CompletedCall call) {
-    try (SearchBudget budget =
-        shard.shared(Budgets.class).limitedTo(PLAN_TIMEOUT).begin(() -> false)) {
+    try (SearchBudget budget = budgets.begin(() -> false)) {
       Optional<GetQueryPlanRequest> query = PlannedRequests.of(call.request());
       return query
           .map(request -> plans.plan(new Call(call.tenant(), budget), request).getStepsList())

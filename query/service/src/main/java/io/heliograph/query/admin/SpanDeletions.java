@@ -7,13 +7,11 @@ import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
-import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +22,7 @@ import java.util.stream.Stream;
  * Deletes spans on every shard, and the span metrics with label values that only those spans had.
  * Thread-safe.
  */
-public final class SpanDeletions {
+final class SpanDeletions {
 
   /**
    * @param series selects the span metrics to delete; empty for none
@@ -33,23 +31,18 @@ public final class SpanDeletions {
 
   record Deleted(long spans, long series, List<String> warnings) {}
 
-  private static final ShardCall<Request, Deleted> DELETE =
-      ShardCall.of("traces.delete", Request.class, Deleted.class, SpanDeletions::deleteOnShard)
-          .mutating();
-
-  public static final List<ShardMethod> SHARD_METHODS =
-      List.of(DELETE, DerivedSeries.EXCLUSIVE_LABELS);
+  final ShardCall<Request, Deleted> delete =
+      ShardCall.of("traces.delete", Request.class, Deleted.class, this::deleteOnShard).mutating();
 
   private final Shards shards;
-  private final Duration timeout;
+  private final DerivedSeries derived;
+  private final RowDeletions rows;
   private final Budgets budgets;
 
-  /**
-   * @param timeout how long to wait for the stores to apply all acknowledged spans
-   */
-  public SpanDeletions(Shards shards, Duration timeout, Budgets budgets) {
+  SpanDeletions(Shards shards, DerivedSeries derived, RowDeletions rows, Budgets budgets) {
     this.shards = shards;
-    this.timeout = timeout;
+    this.derived = derived;
+    this.rows = rows;
     this.budgets = budgets;
   }
 
@@ -58,7 +51,7 @@ public final class SpanDeletions {
     shards.requireReady();
     DerivedSeries.Plan plan;
     try (SearchBudget budget = budgets.begin(isCancelled)) {
-      plan = DerivedSeries.plan(shards, new Call(tenant, budget), filter, range, timeout);
+      plan = derived.plan(new Call(tenant, budget), filter, range);
     }
     if (isCancelled.getAsBoolean()) {
       // Without the spans, a retry could not find the names that the search has not reached.
@@ -68,7 +61,7 @@ public final class SpanDeletions {
     try (SearchBudget budget = budgets.begin(isCancelled)) {
       deleted =
           shards
-              .all(new Call(tenant, budget), DELETE, new Request(filter, range, plan.filter()))
+              .all(new Call(tenant, budget), delete, new Request(filter, range, plan.filter()))
               .values();
     }
     return DeleteSpansResponse.newBuilder()
@@ -80,9 +73,9 @@ public final class SpanDeletions {
         .build();
   }
 
-  private static Deleted deleteOnShard(LocalShard shard, Call call, Request request)
+  private Deleted deleteOnShard(LocalShard shard, Call call, Request request)
       throws InterruptedException {
-    RowDeletions rows = shard.shared(RowDeletions.class);
+
     // Delete the series first: after a crash in between, a retry still finds the spans. A point is
     // later than the start of its spans, so the range has no end.
     TimeRange points = new TimeRange(request.range().startUnixNanos(), Long.MAX_VALUE);

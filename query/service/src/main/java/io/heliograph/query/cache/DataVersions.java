@@ -19,7 +19,6 @@ import io.heliograph.storage.encoding.ByteOutput;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The version of a tenant's data in one store, on every shard. A version is valid only in the
@@ -33,9 +32,6 @@ public final class DataVersions {
   private static final ImmutableRangeSet<Long> ALL_TIMES = ImmutableRangeSet.of(Range.all());
 
   private record Version(String replica, long process, long number) {}
-
-  /** Identifies a run of a server. Never 0. */
-  private record ProcessId(long value) {}
 
   private record Since(ChangedStore store, long process, long version) {}
 
@@ -103,10 +99,7 @@ public final class DataVersions {
   }
 
   private static Changed changes(LocalShard shard, Call call, Since since) {
-    long process =
-        shard.shared(
-                ProcessId.class, _ -> new ProcessId(ThreadLocalRandom.current().nextLong() | 1))
-            .value;
+    long process = shard.processId();
     ChangeTracker tracker = since.store.tracker(shard);
     return new Changed(
         process,

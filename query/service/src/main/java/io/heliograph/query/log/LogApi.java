@@ -29,6 +29,7 @@ import io.heliograph.query.cache.CachedLogHistogram;
 import io.heliograph.query.cache.CachedLogql;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.ResponseStream;
@@ -79,8 +80,8 @@ public final class LogApi implements BindableService {
     this.tails = new Tails(logs, logql, context.backgroundBudgets());
   }
 
-  public static QueryFeature feature() {
-    return new QueryFeature(LogApi::new, () -> Logs.SHARD_METHODS);
+  public static QueryFeature feature(Budgets backgroundBudgets) {
+    return new QueryFeature(LogApi::new, () -> Logs.shardMethods(backgroundBudgets));
   }
 
   @Override

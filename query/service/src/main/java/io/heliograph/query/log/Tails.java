@@ -72,7 +72,7 @@ final class Tails {
 
   private RecordTail recordTail(Call call, TailLogsRequest request) {
     Filter filter = LogFilters.of(request.getFilter(), request.getQuery(), logs.seenKeys(call));
-    return logs.tail(call, filter, request.getCursor(), CAPACITY);
+    return logs.tail(call, budgets, filter, request.getCursor(), CAPACITY);
   }
 
   private static TailLogsResponse next(RecordTail tail) throws InterruptedException {
@@ -88,7 +88,8 @@ final class Tails {
   void lines(
       String tenant, TailLogLinesRequest request, ResponseStream<TailLogLinesResponse> responses)
       throws InterruptedException {
-    try (LineTail tail = open(tenant, responses, call -> logql.tail(call, request, CAPACITY))) {
+    try (LineTail tail =
+        open(tenant, responses, call -> logql.tail(call, budgets, request, CAPACITY))) {
       responses.send(TailLogLinesResponse.newBuilder().setCursor(tail.cursor()).build());
       send(
           responses,

@@ -27,6 +27,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.promql.PromqlMessages;
@@ -238,9 +239,10 @@ public final class LogqlQueries {
    * Starts a live tail of a log query. The caller must close it.
    *
    * @param call used only to open the tail
+   * @param budgets for the polls of the tail
    * @param capacity the maximum number of records read from a shard at a time
    */
-  public LineTail tail(Call call, TailLogLinesRequest request, int capacity) {
+  public LineTail tail(Call call, Budgets budgets, TailLogLinesRequest request, int capacity) {
     LogQuery query = selection(FIELD, request.getQuery());
     long gatherNanos = request.getGatherNanos();
     if (gatherNanos < 0 || gatherNanos > GATHER_NANOS_MAX) {
@@ -249,7 +251,7 @@ public final class LogqlQueries {
     }
     Filter filter =
         LineFilters.ofArriving(Pipeline.request(query, Long.MIN_VALUE, Long.MAX_VALUE, false));
-    RecordTail tail = logs.tail(call, filter, request.getCursor(), capacity);
+    RecordTail tail = logs.tail(call, budgets, filter, request.getCursor(), capacity);
     return new LineTail(tail, query, Duration.ofNanos(gatherNanos), clock);
   }
 

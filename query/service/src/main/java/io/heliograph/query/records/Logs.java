@@ -1,5 +1,6 @@
 package io.heliograph.query.records;
 
+import com.google.common.collect.Iterables;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
@@ -10,6 +11,7 @@ import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Precondition;
 import io.heliograph.query.call.StoreWaits;
@@ -26,7 +28,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The log records of all shards, with the results that one index with all of them would give.
@@ -37,27 +38,31 @@ import java.util.stream.Stream;
  */
 public final class Logs {
 
-  /** The methods that shards serve for this class. */
-  public static final List<ShardMethod> SHARD_METHODS =
-      Stream.of(
-              RecordSearches.SHARD_METHODS,
-              RecordContexts.SHARD_METHODS,
-              RecordCounts.SHARD_METHODS,
-              LogCatalogue.SHARD_METHODS,
-              SeenKeys.SHARD_METHODS,
-              ShardLines.SHARD_METHODS,
-              RecordTail.SHARD_METHODS)
-          .flatMap(List::stream)
-          .toList();
-
   private final Shards shards;
   private final LogCatalogue catalogue;
   private final RecordCounts counts;
+  private final SeenKeys seenKeys = new SeenKeys();
 
   public Logs(Shards shards) {
     this.shards = shards;
     this.catalogue = new LogCatalogue(shards);
     this.counts = new RecordCounts(shards);
+  }
+
+  /**
+   * The parts that run on shards.
+   *
+   * @param budgets for the polls of tails
+   */
+  public static Iterable<ShardMethod> shardMethods(Budgets budgets) {
+    return Iterables.concat(
+        RecordSearches.SHARD_METHODS,
+        RecordContexts.SHARD_METHODS,
+        RecordCounts.SHARD_METHODS,
+        LogCatalogue.SHARD_METHODS,
+        SeenKeys.SHARD_METHODS,
+        ShardLines.SHARD_METHODS,
+        RecordTail.shardMethods(budgets));
   }
 
   /**
@@ -160,7 +165,7 @@ public final class Logs {
    * meaning of {@code order:17}. Confined to the thread of the call.
    */
   public Predicate<String> seenKeys(Call call) {
-    return shards.local().shared(SeenKeys.class, _ -> new SeenKeys()).of(shards, call);
+    return seenKeys.of(shards, call);
   }
 
   /**
@@ -200,11 +205,12 @@ public final class Logs {
    * Opens a live tail of the matching records. The caller must close it.
    *
    * @param call used only to open the tail
+   * @param budgets for the polls of the tail
    * @param cursor from an earlier tail; empty for the records that arrive from now on
    * @param capacity maximum number of records that a shard delivers at a time
    * @throws IllegalArgumentException if the cursor is not a tail's
    */
-  public RecordTail tail(Call call, Filter filter, String cursor, int capacity) {
-    return RecordTail.open(shards, call, filter, cursor, capacity);
+  public RecordTail tail(Call call, Budgets budgets, Filter filter, String cursor, int capacity) {
+    return RecordTail.open(shards, call, budgets, filter, cursor, capacity);
   }
 }

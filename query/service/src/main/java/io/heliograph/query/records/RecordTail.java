@@ -54,11 +54,6 @@ public final class RecordTail implements AutoCloseable {
               (shard, call, filter) -> shard.logs().tail(call.tenant(), filter, 1).cursor())
           .light();
 
-  private static final ShardStream<Follow, Progress> FOLLOW =
-      ShardStream.of("logs.tail", Follow.class, Progress.class, RecordTail::follow);
-
-  static final List<ShardMethod> SHARD_METHODS = List.of(POSITION, FOLLOW);
-
   private final TailCursor cursor;
   private final ShardFeed<Progress> feed;
 
@@ -70,9 +65,21 @@ public final class RecordTail implements AutoCloseable {
     this.feed = feed;
   }
 
+  static List<ShardMethod> shardMethods(Budgets budgets) {
+    return List.of(POSITION, stream(budgets));
+  }
+
+  private static ShardStream<Follow, Progress> stream(Budgets budgets) {
+    return ShardStream.of(
+        "logs.tail",
+        Follow.class,
+        Progress.class,
+        (shard, call, request, sink) -> follow(shard, call, budgets, request, sink));
+  }
+
   /** See {@link Logs#tail}. */
   static RecordTail open(
-      Shards shards, Call call, Filter filter, String resumeCursor, int capacity) {
+      Shards shards, Call call, Budgets budgets, Filter filter, String resumeCursor, int capacity) {
     Partials<String> now = shards.all(call, POSITION, filter);
     TailCursor cursor = resumeCursor.isEmpty() ? new TailCursor() : TailCursor.parse(resumeCursor);
     Set<Integer> starting = new HashSet<>();
@@ -87,12 +94,13 @@ public final class RecordTail implements AutoCloseable {
         cursor,
         shards.subscribe(
             call.tenant(),
-            FOLLOW,
+            budgets.memory(),
+            stream(budgets),
             shard -> new Follow(filter, capacity, cursor.of(shard), !starting.remove(shard))));
   }
 
   private static void follow(
-      LocalShard shard, Call call, Follow request, ShardStream.Sink<Progress> sink)
+      LocalShard shard, Call call, Budgets budgets, Follow request, ShardStream.Sink<Progress> sink)
       throws InterruptedException {
     LogTail tail = shard.logs().tail(call.tenant(), request.filter, request.capacity);
     if (request.cursor.isEmpty()) {
@@ -106,7 +114,7 @@ public final class RecordTail implements AutoCloseable {
     } else {
       tail.startAt(request.cursor);
     }
-    Budgets budgets = shard.shared(Budgets.class);
+
     while (!sink.isCancelled()) {
       String before = tail.cursor();
       LogTail.Arrived arrived;

@@ -2,11 +2,11 @@ package io.heliograph.query.shard;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardUnavailableException;
+import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,17 +40,22 @@ public final class ShardFeed<R> implements AutoCloseable {
   private final Set<Integer> connected = new HashSet<>();
   private final NavigableMap<Integer, Outage> outages = new TreeMap<>();
 
-  private ShardFeed(Shards shards, BiConsumer<StreamPump<R>, SearchBudget> starter) {
+  private ShardFeed(
+      Shards shards, MemoryBudget memory, BiConsumer<StreamPump<R>, SearchBudget> starter) {
     this.shards = shards;
     this.starter = starter;
-    this.budget =
-        SearchBudget.unlimited(shards.local().shared(Budgets.class).memory(), System::nanoTime);
+    this.budget = SearchBudget.unlimited(memory, System::nanoTime);
   }
 
   static <Q, R> ShardFeed<R> open(
-      Shards shards, String tenant, ShardStream<Q, R> method, IntFunction<Q> requests) {
+      Shards shards,
+      String tenant,
+      MemoryBudget memory,
+      ShardStream<Q, R> method,
+      IntFunction<Q> requests) {
     return new ShardFeed<>(
         shards,
+        memory,
         (pump, budget) ->
             pump.start(
                 shards,

@@ -36,13 +36,8 @@ public final class ShardWatermark {
   private final ReentrantLock reading = new ReentrantLock();
   private volatile Outcome latest = NOTHING;
 
-  private ShardWatermark(Shards shards) {
+  ShardWatermark(Shards shards) {
     this.shards = shards;
-  }
-
-  /** The server's watermark. */
-  public static ShardWatermark of(Shards shards) {
-    return shards.local().shared(ShardWatermark.class, _ -> new ShardWatermark(shards));
   }
 
   /** Returns a mark for the data that is acknowledged now. */

@@ -12,6 +12,7 @@ import io.heliograph.query.shard.transport.ShardConnection;
 import io.heliograph.query.shard.transport.ShardDirectory;
 import io.heliograph.query.shard.transport.ShardTraffic;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.shard.ShardMap;
 import io.heliograph.tracestore.TraceStore;
@@ -37,6 +38,7 @@ public final class Shards {
   private final LocalShard local;
   private final ShardDirectory directory;
   private final ShardClient client;
+  private final ShardWatermark watermark = new ShardWatermark(this);
 
   /**
    * @param number the number of this server's shard, which owns the given stores
@@ -64,6 +66,10 @@ public final class Shards {
 
   public ShardDirectory directory() {
     return directory;
+  }
+
+  public ShardWatermark watermark() {
+    return watermark;
   }
 
   ShardClient client() {
@@ -179,11 +185,12 @@ public final class Shards {
   /**
    * Subscribes to a stream on all shards, without a time limit.
    *
+   * @param memory limits the batches that the feed holds
    * @param requests called again whenever a shard reconnects, so that it can resume
    */
   public <Q, R> ShardFeed<R> subscribe(
-      String tenant, ShardStream<Q, R> method, IntFunction<Q> requests) {
-    return ShardFeed.open(this, tenant, method, requests);
+      String tenant, MemoryBudget memory, ShardStream<Q, R> method, IntFunction<Q> requests) {
+    return ShardFeed.open(this, tenant, memory, method, requests);
   }
 
   /**

@@ -305,7 +305,7 @@ class ShardsTest {
   @Test
   void watermark_is_shared_by_earlier_marks_and_fails_calls_while_a_shard_is_missing()
       throws Exception {
-    ShardWatermark watermark = ShardWatermark.of(shards);
+    ShardWatermark watermark = shards.watermark();
     long first = watermark.mark();
     long second = watermark.mark();
 
@@ -350,7 +350,8 @@ class ShardsTest {
   void feed_resumes_on_another_replica_and_names_a_missing_shard() throws Exception {
     cluster.stop(2);
     int[] next = new int[3];
-    try (ShardFeed<Integer> feed = shards.subscribe("desk", count, shard -> next[shard])) {
+    try (ShardFeed<Integer> feed =
+        shards.subscribe("desk", new MemoryBudget(1 << 20), count, shard -> next[shard])) {
       while (next[0] < 1_000 || next[1] < 1_000 || feed.warnings().isEmpty()) {
         feed.poll(Duration.ofMillis(10))
             .ifPresent(partial -> {

@@ -9,6 +9,7 @@ import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.metricstore.manifest.SeriesAllowance;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.query.usage.QuotaReads;
 import io.heliograph.query.usage.QuotaUse;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.storage.StoreConfigs;
@@ -43,7 +44,7 @@ public final class ShardMaintenance implements AutoCloseable {
   private static final Duration RETENTION_MARGIN = Duration.ofDays(2);
 
   private final Sharding sharding;
-  private final Shards shards;
+  private final QuotaReads quotas;
   private final ShardAddresses addresses;
   private final DocumentChanges changes;
   private final Settings settings;
@@ -54,9 +55,13 @@ public final class ShardMaintenance implements AutoCloseable {
   private boolean isFailing;
 
   private ShardMaintenance(
-      Settings settings, Sharding sharding, Shards shards, DocumentChanges changes) {
+      Settings settings,
+      Sharding sharding,
+      Shards shards,
+      QuotaReads quotas,
+      DocumentChanges changes) {
     this.sharding = sharding;
-    this.shards = shards;
+    this.quotas = quotas;
     this.addresses = new ShardAddresses(new ShardDiscovery(sharding), shards.directory());
     this.changes = changes;
     this.settings = settings;
@@ -70,8 +75,13 @@ public final class ShardMaintenance implements AutoCloseable {
 
   /** Starts the thread, which does nothing until a map is written. */
   public static ShardMaintenance start(
-      Settings settings, Sharding sharding, Shards shards, DocumentChanges changes) {
-    ShardMaintenance maintenance = new ShardMaintenance(settings, sharding, shards, changes);
+      Settings settings,
+      Sharding sharding,
+      Shards shards,
+      QuotaReads quotas,
+      DocumentChanges changes) {
+    ShardMaintenance maintenance =
+        new ShardMaintenance(settings, sharding, shards, quotas, changes);
     maintenance.thread.start();
     return maintenance;
   }
@@ -155,7 +165,7 @@ public final class ShardMaintenance implements AutoCloseable {
   }
 
   private void divideLimits(ShardMap map) throws InterruptedException, ExecutionException {
-    Map<Integer, QuotaUse> byShard = QuotaUse.ofAll(shards, sizeLimits);
+    Map<Integer, QuotaUse> byShard = quotas.ofAll(sizeLimits);
     if (!byShard.keySet().equals(Set.copyOf(map.numbers()))) {
       // The map has changed meanwhile, which starts another round.
       return;
