@@ -93,7 +93,7 @@ class DisasterRecoveryIT {
             () -> cluster.start("gated", 0, auth),
             () -> cluster.start("one", 1),
             () -> cluster.start("two", 2),
-            () -> cluster.start("receiver", 0, Map.of("cluster.role", "receiver")));
+            () -> cluster.start("receiver", 0, GatedServer.with(auth, "cluster.role", "receiver")));
     List<HeliographServer> servers = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (Future<HeliographServer> start : threads.invokeAll(starts)) {
