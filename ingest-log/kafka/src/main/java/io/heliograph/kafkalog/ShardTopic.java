@@ -164,15 +164,22 @@ final class ShardTopic implements ShardWriter {
         return;
       }
       origin().ifPresent(this::judge);
-      if (open.faults().broken() == null && open.writer().needsProbe(IDLE_MAX)) {
-        open.writer().write(RecordLayout.mark(open.numbering()), 0, _ -> {});
-      }
+      probe(IDLE_MAX);
     } catch (TopicException e) {
       recordConnectError(String.valueOf(e.getMessage()));
     } catch (ExecutionException | KafkaException e) {
       recordConnectError(String.valueOf(TopicException.ofOpening(config, e).getMessage()));
+      // The topic may be deleted, or one broker's metadata stale. A write decides.
+      probe(Duration.ZERO);
     } finally {
       endFirstAttempt();
+    }
+  }
+
+  private void probe(Duration idleMax) {
+    Connection open = connection;
+    if (open != null && open.faults().broken() == null && open.writer().needsProbe(idleMax)) {
+      open.writer().write(RecordLayout.mark(open.numbering()), 0, _ -> {});
     }
   }
 

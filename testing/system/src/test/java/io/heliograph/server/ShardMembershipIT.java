@@ -6,9 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
+import io.heliograph.api.v1.AdminServiceGrpc;
 import io.heliograph.api.v1.ChangeShardsRequest;
 import io.heliograph.api.v1.ClusterServer;
+import io.heliograph.api.v1.GetStatusRequest;
+import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.ListShardsRequest;
+import io.heliograph.api.v1.ShardEntry;
 import io.heliograph.api.v1.ShardSpec;
 import io.heliograph.gateway.bridge.IncompleteHeader;
 import io.heliograph.gateway.jaeger.apiv3.GetServicesRequest;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,6 +101,44 @@ class ShardMembershipIT {
   }
 
   @Test
+  void front_server_is_not_ready_while_the_map_names_a_deleted_topic() throws Exception {
+    HeliographServer front = start("front", 0, Map.of());
+    ServerClient client = client(front);
+    String topic = cluster.topic() + "-other";
+    HeliographServer one = start("one", 1, Map.of("ingest-log.kafka.topic", topic));
+    ClusterFixture.changeShards(client, add(ShardSpec.newBuilder().setTopic(topic + "-shard-1")));
+
+    ShardEntry repeated =
+        client.cluster().changeShards(add(ShardSpec.newBuilder())).getMap().getShards(1);
+
+    assertThat(repeated.getTopic()).isEqualTo(topic + "-shard-1");
+    assertThat(client.get("/readyz").statusCode()).isEqualTo(200);
+
+    one.close();
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers.addresses().getFirst()))) {
+      admin.deleteTopics(List.of(repeated.getTopic())).all().get();
+    }
+    start("moved", 1, Map.of());
+    await().atMost(TIMEOUT).until(() -> client.get("/readyz").statusCode() == 503);
+
+    assertThat(client.get("/readyz").body())
+        .contains("shard 1: ", repeated.getTopic(), "shards add 1");
+    GetStatusResponse status =
+        AdminServiceGrpc.newBlockingStub(client.eventualTraces().getChannel())
+            .getStatus(GetStatusRequest.getDefaultInstance());
+    assertThat(status.getShards(1).getWriteError()).contains(repeated.getTopic());
+    assertThat(client.get("/readyz/queries").statusCode()).isEqualTo(200);
+    assertThat(client.get("/livez").statusCode()).isEqualTo(200);
+
+    var _ = client.cluster().changeShards(add(ShardSpec.newBuilder()));
+
+    await().atMost(TIMEOUT).until(() -> client.get("/readyz").statusCode() == 200);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> client.postQuery("/zipkin/api/v2/spans", calls()).statusCode() == 202);
+  }
+
+  @Test
   void status_has_the_backups_of_every_shard_and_marks_one_server() throws Exception {
     Path bucket = cluster.directory().resolve("bucket");
     Map<String, String> settings =
@@ -129,9 +172,7 @@ class ShardMembershipIT {
     ServerClient client = client(front);
     HeliographServer one = start("one", 1, Map.of());
     ClusterFixture.changeShards(client, add(ShardSpec.newBuilder()));
-    client.postQuery(
-        "/zipkin/api/v2/spans",
-        IntStream.rangeClosed(1, 30).mapToObj(ShardMembershipIT::call).toList().toString());
+    client.postQuery("/zipkin/api/v2/spans", calls());
     ClusterFixture.awaitAllShards(client);
     List<String> jaeger =
         List.of(
@@ -169,6 +210,11 @@ class ShardMembershipIT {
             .getServices(GetServicesRequest.getDefaultInstance());
     assertThat(String.valueOf(trailers.get()))
         .contains(IncompleteHeader.NAME + "=shard 1 is unavailable");
+  }
+
+  /** Enough traces to reach both shards. */
+  private static String calls() {
+    return IntStream.rangeClosed(1, 30).mapToObj(ShardMembershipIT::call).toList().toString();
   }
 
   /** A Zipkin span of a call from shop to bank, in a trace of its own. */
