@@ -11,7 +11,8 @@ Kills a storage process N times (2000) and a whole server N times (200), and sim
 Progress is saved in target/soak, so an interrupted run resumes. The result is
 written to bench/results/soak.md.
 
-Then it runs the Java tests with new seeds, each fuzzer, and the slow checks of the UI.
+Then it runs the Java tests with new seeds, a rolling upgrade from each release with shards (not with
+--seeds 0), each fuzzer, and the slow checks of the UI.
 
 Then three zones, each with a Kafka broker and a server in a network namespace, are cut off, killed,
 paused and emptied in turn; the failover time is written to bench/results/zones.md. That needs
