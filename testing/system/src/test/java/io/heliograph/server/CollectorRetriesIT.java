@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,9 +77,9 @@ class CollectorRetriesIT {
     front = start("front", 0);
     otherFront = start("other-front", 0);
     shard = start("shard", 1);
-    awaitReady(front);
-    awaitReady(shard);
-    awaitReady(otherFront);
+    front.awaitReady();
+    shard.awaitReady();
+    otherFront.awaitReady();
 
     ServerClient client = open.add(front.client());
     ClusterFixture.changeShards(
@@ -149,12 +148,12 @@ class CollectorRetriesIT {
     front.kill();
     brokers.signal("CONT");
     front.start(NO_METADATA);
-    awaitReady(front);
+    front.awaitReady();
     awaitRecovery(load);
 
     shard.kill();
     shard.start(NO_METADATA);
-    awaitReady(shard);
+    shard.awaitReady();
     awaitRecovery(load);
 
     brokers.killLeader(cluster.topic() + "-shard-1");
@@ -186,14 +185,6 @@ class CollectorRetriesIT {
     ServerProcess process = open.add(new ServerProcess(java, home.resolve("data"), home, settings));
     process.start(NO_METADATA);
     return process;
-  }
-
-  /** A server starts slowly beside six other processes. */
-  private static void awaitReady(ServerProcess server) {
-    await()
-        .atMost(RETRY_PERIOD)
-        .ignoreException(ConditionTimeoutException.class)
-        .untilAsserted(server::awaitReady);
   }
 
   /** Waits until exports succeed, so that the Collector's queue does not overflow. */
