@@ -1,6 +1,8 @@
 package io.heliograph.ingestlog;
 
 import io.heliograph.ingestlog.LogConsumerContractTest.OpenStore;
+import io.heliograph.ingestlog.retry.JoinedRequests;
+import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -29,6 +31,7 @@ public final class SnapshotStore implements LogConsumer, OpenStore {
   private final Path directory;
   private final Path file;
   private final Map<Long, Integer> counts = new TreeMap<>();
+  private final RetryFilter retries = new RetryFilter();
   private ConsumerLogState log = new ConsumerLogState();
   private long passed;
   private long checkpointed;
@@ -77,9 +80,12 @@ public final class SnapshotStore implements LogConsumer, OpenStore {
   public void apply(IngestFrame frame, LogPosition position) {
     log.given(position.partition(), frame.receivedUnixNanos());
     passed = position.offset() + 1;
-    if (frame.kind().isExport()) {
-      long id = new ByteInput(frame.payload(), frame.payloadOffset()).u64();
-      counts.merge(id, 1, Integer::sum);
+    IngestFrame fresh = retries.filter(frame, position);
+    if (fresh != null && fresh.kind().isExport()) {
+      for (IngestFrame request : JoinedRequests.separate(fresh)) {
+        long id = new ByteInput(request.payload(), request.payloadOffset()).u64();
+        counts.merge(id, 1, Integer::sum);
+      }
     }
   }
 
@@ -96,6 +102,7 @@ public final class SnapshotStore implements LogConsumer, OpenStore {
     ByteOutput out = new ByteOutput(1024);
     out.u64(passed);
     log.encode(out);
+    out.byteString(retries.encode());
     out.varint(counts.size());
     counts.forEach((id, count) -> {
       out.varint(id);
@@ -113,6 +120,7 @@ public final class SnapshotStore implements LogConsumer, OpenStore {
   @Override
   public void rollBack() {
     counts.clear();
+    retries.restore(new byte[0]);
     log = new ConsumerLogState();
     passed = 0;
     if (Files.exists(file)) {
@@ -126,6 +134,7 @@ public final class SnapshotStore implements LogConsumer, OpenStore {
       ByteInput in = new ByteInput(Files.readAllBytes(file));
       passed = in.u64();
       log = ConsumerLogState.decode(in);
+      retries.restore(in.byteString());
       for (int left = in.count(); left > 0; left--) {
         counts.put(in.varint(), in.size());
       }
