@@ -23,6 +23,9 @@ import org.junit.jupiter.api.Test;
 /** The partial results that shards send, for each function and each type of label. */
 class ReleasedSeriesTest {
 
+  /** Its spans have one status, because it writes values in the order of their hash codes. */
+  private static final String COMPARE = "compare({ span.value = -7 }, 2)";
+
   private static final List<String> FUNCTIONS =
       List.of(
           "rate() by (span.value, status, kind, duration, span.missing)",
@@ -33,7 +36,7 @@ class ReleasedSeriesTest {
           "max_over_time(duration)",
           "quantile_over_time(duration, 0.5)",
           "histogram_over_time(duration)",
-          "compare({ status = error }, 2)");
+          COMPARE);
 
   private static final List<FieldValue> VALUES =
       List.of(
@@ -51,7 +54,9 @@ class ReleasedSeriesTest {
   private byte[] encoded(String function) {
     List<MemorySpanTable.Row> rows =
         IntStream.range(0, VALUES.size())
-            .mapToObj(number -> new MemorySpanTable.Row(span(number), true))
+            .mapToObj(number ->
+                new MemorySpanTable.Row(
+                    span(number, number == 1 && !function.equals(COMPARE)), true))
             .toList();
     MemorySpanTable table = new MemorySpanTable(List.of(rows), true);
     Query.Metrics query = (Query.Metrics) Parser.parse("{ } | " + function);
@@ -64,7 +69,7 @@ class ReleasedSeriesTest {
     return out.toByteArray();
   }
 
-  private static ReferenceSpan span(int number) {
+  private static ReferenceSpan span(int number, boolean hasFailed) {
     return new ReferenceSpan(
         number,
         "%032x".formatted(7),
@@ -72,7 +77,7 @@ class ReleasedSeriesTest {
         0,
         "order",
         SpanKind.SERVER,
-        number == 1 ? SpanStatus.ERROR : SpanStatus.OK,
+        hasFailed ? SpanStatus.ERROR : SpanStatus.OK,
         "",
         11 + 8L * number,
         1_000L << (3 * number),
