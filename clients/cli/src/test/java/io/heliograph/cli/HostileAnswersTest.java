@@ -97,7 +97,8 @@ class HostileAnswersTest {
         for (Terminal terminal : List.of(Terminal.NONE, new Terminal(80, true))) {
           int status = console.run(terminal, arguments);
 
-          assertThat(status).as(console.err()).isIn(0, 3);
+          // The responses report an unavailable shard, which makes "servers" fail.
+          assertThat(status).as(console.err()).isIn(0, command.startsWith("servers") ? 1 : 3);
           // The output without the client's own colour sequences.
           String text = (console.out() + console.err()).replaceAll("\u001b\\[\\d+m", "");
           assertThat(text.codePoints().filter(HostileAnswersTest::isActive)).isEmpty();
