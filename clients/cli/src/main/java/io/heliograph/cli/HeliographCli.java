@@ -1,5 +1,6 @@
 package io.heliograph.cli;
 
+import com.google.common.collect.ImmutableMap;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.cli.backtest.BacktestCommand;
 import io.heliograph.cli.completion.CompleteCommand;
@@ -22,6 +23,7 @@ import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
@@ -39,6 +41,41 @@ public final class HeliographCli {
    */
   private static final Logger GRPC_LOGGER = Logger.getLogger("io.grpc");
 
+  private static final ImmutableMap<String, Function<Environment, Object>> SUBCOMMANDS =
+      ImmutableMap.<String, Function<Environment, Object>>builder()
+          .put("trace", TraceCommand::new)
+          .put("traces", TracesCommand::new)
+          .put("logs", LogsCommand::new)
+          .put("metrics", MetricsCommand::new)
+          .put("analyze", AnalyzeCommand::new)
+          .put("hosts", HostsCommand::new)
+          .put("services", ServicesCommand::new)
+          .put("dependencies", DependenciesCommand::new)
+          .put("changes", ChangesCommand::new)
+          .put("errors", ErrorsCommand::new)
+          .put("incidents", IncidentsCommand::new)
+          .put("detection", DetectionCommand::new)
+          .put("calendar", CalendarCommand::new)
+          .put("slos", SlosCommand::of)
+          .put("explain", ExplainCommand::new)
+          .put("compare", CompareCommand::new)
+          .put("correlate", CorrelateCommand::new)
+          .put("patterns", PatternsCommand::new)
+          .put("plan", PlanCommand::new)
+          .put("slow-queries", SlowQueriesCommand::new)
+          .put("servers", ServersCommand::new)
+          .put("shards", ShardsCommand::of)
+          .put("mcp", McpCommand::new)
+          .put("documents", DocumentsCommand::of)
+          .put("secrets", SecretsCommand::new)
+          .put("tokens", TokensCommand::of)
+          .put("whoami", WhoamiCommand::new)
+          .put("rules", _ -> new RulesCommand())
+          .put("backtest", BacktestCommand::new)
+          .put("completion", _ -> new CompletionCommand())
+          .put("complete", CompleteCommand::new)
+          .buildOrThrow();
+
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -53,7 +90,7 @@ public final class HeliographCli {
     GRPC_LOGGER.setLevel(Level.OFF);
     // Hide SLF4J's own warnings. Rule results already include the messages that rules log.
     System.setProperty("slf4j.internal.verbosity", "ERROR");
-    CommandLine commandLine = commandLine(Environment.ofProcess());
+    CommandLine commandLine = commandLine(Environment.ofProcess(), arguments);
     commandLine.setOut(standardOutput());
     System.exit(commandLine.execute(arguments));
   }
@@ -64,42 +101,21 @@ public final class HeliographCli {
         new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8));
   }
 
-  static CommandLine commandLine(Environment environment) {
-    CommandLine commandLine =
-        new CommandLine(new HeliographCli())
-            .addSubcommand(new TraceCommand(environment))
-            .addSubcommand(new TracesCommand(environment))
-            .addSubcommand(new LogsCommand(environment))
-            .addSubcommand(new MetricsCommand(environment))
-            .addSubcommand(new AnalyzeCommand(environment))
-            .addSubcommand(new HostsCommand(environment))
-            .addSubcommand(new ServicesCommand(environment))
-            .addSubcommand(new DependenciesCommand(environment))
-            .addSubcommand(new ChangesCommand(environment))
-            .addSubcommand(new ErrorsCommand(environment))
-            .addSubcommand(new IncidentsCommand(environment))
-            .addSubcommand(new DetectionCommand(environment))
-            .addSubcommand(new CalendarCommand(environment))
-            .addSubcommand(SlosCommand.of(environment))
-            .addSubcommand(new ExplainCommand(environment))
-            .addSubcommand(new CompareCommand(environment))
-            .addSubcommand(new CorrelateCommand(environment))
-            .addSubcommand(new PatternsCommand(environment))
-            .addSubcommand(new PlanCommand(environment))
-            .addSubcommand(new SlowQueriesCommand(environment))
-            .addSubcommand(new ServersCommand(environment))
-            .addSubcommand(ShardsCommand.of(environment))
-            .addSubcommand(new McpCommand(environment))
-            .addSubcommand(DocumentsCommand.of(environment))
-            .addSubcommand(new SecretsCommand(environment))
-            .addSubcommand(TokensCommand.of(environment))
-            .addSubcommand(new WhoamiCommand(environment))
-            .addSubcommand(new RulesCommand())
-            .addSubcommand(new BacktestCommand(environment))
-            .addSubcommand(new CompletionCommand())
-            .addSubcommand(new CompleteCommand(environment));
+  /**
+   * Returns the parser for these arguments. It has only the subcommand that they name, because
+   * inspecting the others would only delay the start.
+   */
+  static CommandLine commandLine(Environment environment, String... arguments) {
+    CommandLine commandLine = new CommandLine(new HeliographCli());
+    String name = arguments.length == 0 ? "" : arguments[0];
+    boolean needsAll = !SUBCOMMANDS.containsKey(name) || name.equals("completion");
+    SUBCOMMANDS.forEach((key, factory) -> {
+      if (needsAll || key.equals(name)) {
+        commandLine.addSubcommand(key, factory.apply(environment));
+      }
+    });
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-    commandLine.setParameterExceptionHandler((error, arguments) -> usage(error));
+    commandLine.setParameterExceptionHandler((error, _) -> usage(error));
     commandLine.setExecutionExceptionHandler((error, command, result) -> {
       if (error instanceof OutputClosedException) {
         return ExitStatus.OUTPUT_CLOSED;

@@ -56,7 +56,7 @@ public final class Console implements AutoCloseable {
   private int run(Environment environment, String... arguments) {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
-    CommandLine commandLine = HeliographCli.commandLine(environment);
+    CommandLine commandLine = HeliographCli.commandLine(environment, arguments);
     commandLine.setOut(new PrintWriter(out));
     commandLine.setErr(new PrintWriter(err));
     return commandLine.execute(arguments);
