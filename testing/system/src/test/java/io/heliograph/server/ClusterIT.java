@@ -286,8 +286,10 @@ class ClusterIT {
         await()
             .atMost(TIMEOUT)
             .until(() -> second.get("/readyz/queries").body().contains("behind the shared log"));
+        assertThat(second.get("/readyz").body()).contains("data points are rejected");
+        held.releaseDocuments();
+        await().atMost(TIMEOUT).until(() -> second.get("/readyz").statusCode() == 200);
         assertThat(second.get("/readyz/queries").statusCode()).isEqualTo(503);
-        assertThat(second.get("/readyz").statusCode()).isEqualTo(200);
         assertThat(second.get("/metrics").body())
             .containsPattern("heliograph_cluster_lag_seconds\\S* [1-9]")
             .containsPattern("heliograph_cluster_lease_held\\S* 0")

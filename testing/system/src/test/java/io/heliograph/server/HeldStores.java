@@ -1,5 +1,6 @@
 package io.heliograph.server;
 
+import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.ForwardingConsumer;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
@@ -11,15 +12,21 @@ import java.util.function.UnaryOperator;
 /** Stores that consume no log frames until released. Thread-safe. */
 final class HeldStores implements UnaryOperator<List<LogConsumer>>, AutoCloseable {
 
-  private final CountDownLatch released = new CountDownLatch(1);
+  private final CountDownLatch documents = new CountDownLatch(1);
+  private final CountDownLatch telemetry = new CountDownLatch(1);
 
   @Override
   public List<LogConsumer> apply(List<LogConsumer> stores) {
     return stores.stream().<LogConsumer>map(Held::new).toList();
   }
 
+  void releaseDocuments() {
+    documents.countDown();
+  }
+
   void release() {
-    released.countDown();
+    documents.countDown();
+    telemetry.countDown();
   }
 
   /** A server could not stop otherwise. */
@@ -37,7 +44,7 @@ final class HeldStores implements UnaryOperator<List<LogConsumer>>, AutoCloseabl
     @Override
     public void apply(IngestFrame frame, LogPosition position) {
       try {
-        released.await();
+        (name().equals(DocumentStore.NAME) ? documents : telemetry).await();
       } catch (InterruptedException e) {
         throw new IllegalStateException(e);
       }
