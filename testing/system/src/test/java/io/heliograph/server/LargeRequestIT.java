@@ -24,7 +24,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -71,16 +70,19 @@ class LargeRequestIT {
   void concurrent_requests_of_41_megabytes_are_all_served_with_a_heap_of_512_megabytes()
       throws Exception {
     ExportTraceServiceRequest request = backlog();
-    byte[] body = request.toByteArray();
-    byte[] gzip = gzip(body);
+    byte[] body = distinct(request, "plain").toByteArray();
+    byte[] gzip = gzip(distinct(request, "gzip").toByteArray());
     QuickJava java = QuickJava.open(directory.resolve("java"));
     try (ServerProcess process = new ServerProcess(java, directory.resolve("crowd"), directory);
         ServerClient client = process.client();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       process.start("-Xmx512m", "-XX:+ExitOnOutOfMemoryError");
       process.awaitReady();
-      List<Callable<Boolean>> senders =
-          new ArrayList<>(Collections.nCopies(GRPC_SENDERS, () -> isTaken(client, request)));
+      List<Callable<Boolean>> senders = new ArrayList<>();
+      for (int i = 0; i < GRPC_SENDERS; i++) {
+        ExportTraceServiceRequest own = distinct(request, "grpc-" + i);
+        senders.add(() -> isTaken(client, own));
+      }
       senders.add(() -> client.post("/v1/traces", PROTOBUF, body) == 200);
       senders.add(
           () -> client.post("/v1/traces", PROTOBUF, gzip, "content-encoding", "gzip") == 200);
@@ -96,6 +98,14 @@ class LargeRequestIT {
       assertThat(client.status().getStores(0).getItemCount())
           .isEqualTo((long) senders.size() * SPANS);
     }
+  }
+
+  /** The same spans in other bytes, so that the request does not count as a retry. */
+  private static ExportTraceServiceRequest distinct(
+      ExportTraceServiceRequest request, String sender) {
+    return request.toBuilder()
+        .addResourceSpans(ResourceSpans.newBuilder().setSchemaUrl(sender))
+        .build();
   }
 
   /** False if the sender is to come again, as exporters do. */
