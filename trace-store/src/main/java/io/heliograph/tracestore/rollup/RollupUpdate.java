@@ -81,7 +81,7 @@ final class RollupUpdate implements CountedCalls {
   }
 
   /**
-   * Adds the next pages of a partition. A rollup whose calls are stale starts anew.
+   * Adds the next pages of a partition. A rollup whose calls are stale is rebuilt.
    *
    * @param spansMax no batch begins once the update has added this many spans
    */

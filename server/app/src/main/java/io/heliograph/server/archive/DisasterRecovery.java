@@ -119,7 +119,7 @@ final class DisasterRecovery {
   private IOException noSnapshot() {
     return new IOException(
         ("%s was used with another topic, but has no valid snapshot to restore; start a server that"
-                + " still has its data-dir. Only if none is left, start anew with another prefix")
+                + " still has its data-dir. Only if none is left, start empty with another prefix")
             .formatted(store.url()));
   }
 
