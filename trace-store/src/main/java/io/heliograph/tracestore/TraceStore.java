@@ -32,12 +32,12 @@ import io.heliograph.tracestore.catalogue.RedRequest;
 import io.heliograph.tracestore.catalogue.RedSums;
 import io.heliograph.tracestore.catalogue.ServiceCount;
 import io.heliograph.tracestore.catalogue.Services;
+import io.heliograph.tracestore.copy.CopiedExtents;
+import io.heliograph.tracestore.copy.CopySources;
+import io.heliograph.tracestore.copy.SpanCopy;
 import io.heliograph.tracestore.dependency.DependencyRead;
-import io.heliograph.tracestore.lending.Lenders;
-import io.heliograph.tracestore.lending.LentExtents;
-import io.heliograph.tracestore.lending.Loan;
 import io.heliograph.tracestore.live.LiveSpans;
-import io.heliograph.tracestore.outline.ExtentLender;
+import io.heliograph.tracestore.outline.ExtentCopier;
 import io.heliograph.tracestore.outline.OutlineCache;
 import io.heliograph.tracestore.page.ServiceTally;
 import io.heliograph.tracestore.read.ReadOutcome;
@@ -55,7 +55,7 @@ import io.heliograph.tracestore.search.EndedSpanScanner;
 import io.heliograph.tracestore.search.ExclusiveLabels;
 import io.heliograph.tracestore.search.SearchGaps;
 import io.heliograph.tracestore.search.SlowestTraces;
-import io.heliograph.tracestore.search.SpanLender;
+import io.heliograph.tracestore.search.SpanCopier;
 import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.SpanSamples;
 import io.heliograph.tracestore.search.SpanScan;
@@ -92,18 +92,18 @@ public final class TraceStore implements AutoCloseable {
   private final PageStore<LiveSpans> store;
   private final Rollups rollups;
   private final OutlineCache outlines;
-  private final Lenders lenders;
+  private final CopySources sources;
 
   private TraceStore(
       PageStoreConsumer<LiveSpans> consumer,
       Rollups rollups,
       OutlineCache outlines,
-      Lenders lenders) {
+      CopySources sources) {
     this.consumer = consumer;
     this.store = consumer.store();
     this.rollups = rollups;
     this.outlines = outlines;
-    this.lenders = lenders;
+    this.sources = sources;
   }
 
   /** Opens the store at its last checkpoint, creating {@code directory} if it is missing. */
@@ -113,29 +113,29 @@ public final class TraceStore implements AutoCloseable {
     PageStoreConsumer<LiveSpans> consumer =
         PageStoreConsumer.open(Signal.TRACES, directory, config.pages(), environment, intake);
     return new TraceStore(
-        consumer, new Rollups(consumer.store(), directory), new OutlineCache(), Lenders.NONE);
+        consumer, new Rollups(consumer.store(), directory), new OutlineCache(), CopySources.NONE);
   }
 
   /**
    * Returns a view of this store in which a trace also has its spans from other shards. Spans are
    * still found and counted only in this store. Do not close the view.
    */
-  public TraceStore borrowingFrom(Lenders others) {
+  public TraceStore copyingFrom(CopySources others) {
     return new TraceStore(consumer, rollups, outlines, others);
   }
 
-  /** Lends the spans of traces to another shard; see {@link SpanLender#lend}. */
-  public Loan lend(
+  /** Copies the spans of traces to another shard; see {@link SpanCopier#copy}. */
+  public SpanCopy copy(
       String tenant,
       int shard,
       List<TraceId> traceIds,
       Optional<LogEnds> pinned,
       SearchBudget budget) {
-    return read(tenant, budget, reads -> SpanLender.lend(reads, shard, traceIds, pinned));
+    return read(tenant, budget, reads -> SpanCopier.copy(reads, shard, traceIds, pinned));
   }
 
-  /** Lends the extents of traces to another shard; see {@link ExtentLender#lend}. */
-  public LentExtents lendExtents(
+  /** Copies the extents of traces to another shard; see {@link ExtentCopier#copy}. */
+  public CopiedExtents copyExtents(
       String tenant,
       int shard,
       long fromOffset,
@@ -143,7 +143,7 @@ public final class TraceStore implements AutoCloseable {
       Predicate<TraceId> isShared,
       SearchBudget budget) {
     return read(
-        tenant, budget, reads -> ExtentLender.lend(reads, shard, fromOffset, rowsMax, isShared));
+        tenant, budget, reads -> ExtentCopier.copy(reads, shard, fromOffset, rowsMax, isShared));
   }
 
   /** The log consumer for spans and deletions; it is closed with the store. */
@@ -299,7 +299,7 @@ public final class TraceStore implements AutoCloseable {
 
   /** Opens a snapshot to sample from. The caller must close it. */
   public SpanSamples samples(String tenant, SearchBudget budget) {
-    return new SpanSamples(new TraceReads(store.snapshot(tenant), budget, lenders));
+    return new SpanSamples(new TraceReads(store.snapshot(tenant), budget, sources));
   }
 
   /** Lists the services that have spans starting in {@code range}, sorted by name. */
@@ -350,7 +350,7 @@ public final class TraceStore implements AutoCloseable {
 
   private <T> T read(String tenant, SearchBudget budget, Function<TraceReads, T> action) {
     try (SearchSnapshot snapshot = store.snapshot(tenant)) {
-      return action.apply(new TraceReads(snapshot, budget, lenders));
+      return action.apply(new TraceReads(snapshot, budget, sources));
     }
   }
 
@@ -373,7 +373,7 @@ public final class TraceStore implements AutoCloseable {
       String tenant, TraceId traceId, SearchBudget budget, Function<TraceReads, TraceRead> action) {
     try (SearchSnapshot snapshot =
         store.snapshot(tenant, lane -> lane.has(traceId.high(), traceId.low()))) {
-      return action.apply(new TraceReads(snapshot, budget, lenders));
+      return action.apply(new TraceReads(snapshot, budget, sources));
     }
   }
 

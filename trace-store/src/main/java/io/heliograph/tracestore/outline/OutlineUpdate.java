@@ -35,7 +35,7 @@ final class OutlineUpdate {
 
   private final List<PageOutline> joinedInOrder = new ArrayList<>();
   private final List<Outlined> added = new ArrayList<>();
-  private final List<PageOutline> addedBorrowed = new ArrayList<>();
+  private final List<PageOutline> addedCopies = new ArrayList<>();
   private long addedTraces;
 
   /** Spans in all scanned pages. The fields below count only pages that have an outline. */
@@ -44,7 +44,7 @@ final class OutlineUpdate {
   private long spans;
   private long traces;
   private long sizeBytes;
-  private long borrowedBytes;
+  private long copiedBytes;
 
   private OutlineUpdate(TraceReads reads, Map<PageKey, PageOutline> kept) {
     this.reads = reads;
@@ -62,11 +62,11 @@ final class OutlineUpdate {
       TraceReads reads,
       TimeRange range,
       Map<PageKey, PageOutline> kept,
-      BorrowedOutlines borrowed,
-      long lentRowsMax) {
+      CopiedOutlines copied,
+      long sourceRowsMax) {
     OutlineUpdate update = new OutlineUpdate(reads, kept);
     try {
-      update.run(reads.scanAround(range), borrowed, lentRowsMax);
+      update.run(reads.scanAround(range), copied, sourceRowsMax);
       return update.joined;
     } catch (RuntimeException e) {
       update.memory.release();
@@ -76,15 +76,15 @@ final class OutlineUpdate {
     }
   }
 
-  private void run(PageScan all, BorrowedOutlines borrowed, long lentRowsMax) {
+  private void run(PageScan all, CopiedOutlines copied, long sourceRowsMax) {
     List<ScannedPage> unknown = reuseCached(all.rest());
-    for (PageOutline outline : borrowed.keptFor(reads.lenders())) {
-      borrowedBytes += outline.sizeBytes();
+    for (PageOutline outline : copied.keptFor(reads.sources())) {
+      copiedBytes += outline.sizeBytes();
       joinedInOrder.add(outline);
     }
     reserve();
     try {
-      borrowed.catchUp(reads.lenders(), lentRowsMax, this::addBorrowed);
+      copied.catchUp(reads.sources(), sourceRowsMax, this::addCopies);
       reads.evaluateAll(all.again(unknown), this::outline, this::add);
     } finally {
       join();
@@ -127,10 +127,10 @@ final class OutlineUpdate {
     }
   }
 
-  private void addBorrowed(List<PageOutline> outlines) {
-    addedBorrowed.addAll(outlines);
+  private void addCopies(List<PageOutline> outlines) {
+    addedCopies.addAll(outlines);
     for (PageOutline outline : outlines) {
-      borrowedBytes += outline.sizeBytes();
+      copiedBytes += outline.sizeBytes();
       addedTraces += outline.traceCount();
     }
     reserve();
@@ -150,7 +150,7 @@ final class OutlineUpdate {
   /** Reserves memory, extrapolating to all pages once enough traces are known, to fail early. */
   private void reserve() {
     memory.growTo(
-        borrowedBytes
+        copiedBytes
             + (traces < JOIN_TRACES
                 ? sizeBytes
                 : (long) ((double) totalSpans / spans * sizeBytes)));
@@ -158,7 +158,7 @@ final class OutlineUpdate {
 
   private void join() {
     List<PageOutline> outlines =
-        Stream.concat(addedBorrowed.stream(), added.stream().map(Outlined::outline)).toList();
+        Stream.concat(addedCopies.stream(), added.stream().map(Outlined::outline)).toList();
     FragmentJoin.join(outlines, joinedInOrder);
     joinedInOrder.addAll(outlines);
     for (Outlined page : added) {
@@ -169,7 +169,7 @@ final class OutlineUpdate {
       }
     }
     added.clear();
-    addedBorrowed.clear();
+    addedCopies.clear();
     addedTraces = 0;
   }
 }

@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.outline;
 
 import io.heliograph.storage.page.ByteHash;
-import io.heliograph.tracestore.lending.LentExtents;
+import io.heliograph.tracestore.copy.CopiedExtents;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.page.TraceRows;
@@ -70,9 +70,9 @@ public final class PageOutline {
     return of(envelopes, rows::id);
   }
 
-  /** Builds the outline of another shard's page from one of the {@link LentExtents#pages}. */
+  /** Builds the outline of another shard's page from one of the {@link CopiedExtents#pages}. */
   static PageOutline of(long[] extents) {
-    int width = LentExtents.LONGS_PER_TRACE;
+    int width = CopiedExtents.LONGS_PER_TRACE;
     Envelope[] envelopes = new Envelope[extents.length / width];
     Arrays.setAll(
         envelopes, trace -> new Envelope(extents[width * trace + 2], extents[width * trace + 3]));

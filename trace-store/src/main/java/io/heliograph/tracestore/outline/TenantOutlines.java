@@ -26,25 +26,25 @@ public final class TenantOutlines {
   private final Map<PageKey, PageOutline> kept = new HashMap<>();
 
   /** Joined with {@link #kept}. Guarded by {@link #lock}. */
-  private final BorrowedOutlines borrowed = new BorrowedOutlines();
+  private final CopiedOutlines copied = new CopiedOutlines();
 
   /**
    * Returns the joined outlines of the pages {@linkplain TraceReads#scanAround around} a range,
    * excluding corrupt pages. Their memory is reserved from the read's budget. After a failure, the
    * next search resumes where this one stopped.
    *
-   * @param lentRowsMax the maximum number of spans that other shards may have to read for it
+   * @param sourceRowsMax the maximum number of spans that other shards may have to read for it
    * @throws SearchBudgetExceededException if the budget is exhausted, or other shards would exceed
    *     that number
    * @throws io.heliograph.storage.file.CapacityExceededException if the outlines exceed the memory
    *     limit
    */
-  public Map<PageKey, PageOutline> of(TraceReads reads, TimeRange range, long lentRowsMax) {
+  public Map<PageKey, PageOutline> of(TraceReads reads, TimeRange range, long sourceRowsMax) {
     while (!Uninterruptibles.tryLockUninterruptibly(lock, WAIT)) {
       reads.budget().checkTime();
     }
     try {
-      return OutlineUpdate.run(reads, range, kept, borrowed, lentRowsMax);
+      return OutlineUpdate.run(reads, range, kept, copied, sourceRowsMax);
     } finally {
       lock.unlock();
     }

@@ -54,7 +54,7 @@ final class TraceFragments {
       reads.run(() -> reads.snapshot().limitGapsTo(found.extent()));
     }
     reads.run(() ->
-        reads.addGapsOfLenders(
+        reads.addGapsOfSources(
             traceId, () -> found.fragments.isEmpty() ? TimeRange.ALL : found.extent()));
     return found;
   }

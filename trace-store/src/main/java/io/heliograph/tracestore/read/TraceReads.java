@@ -13,8 +13,8 @@ import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.tracestore.lending.BorrowedPage;
-import io.heliograph.tracestore.lending.Lenders;
+import io.heliograph.tracestore.copy.CopiedPage;
+import io.heliograph.tracestore.copy.CopySources;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.TraceId;
@@ -54,11 +54,10 @@ public final class TraceReads {
 
   private final SearchSnapshot snapshot;
   private final SearchBudget budget;
-  private final Lenders lenders;
+  private final CopySources sources;
 
   /** The latest batch. A search reads the same traces several times in a row. */
-  private final AtomicReference<BorrowedTraces> borrowed =
-      new AtomicReference<>(BorrowedTraces.NONE);
+  private final AtomicReference<CopiedTraces> copied = new AtomicReference<>(CopiedTraces.NONE);
 
   /** The read's share of the budget. */
   private final double allowed;
@@ -73,9 +72,9 @@ public final class TraceReads {
         }
       };
 
-  public TraceReads(SearchSnapshot snapshot, SearchBudget budget, Lenders lenders) {
+  public TraceReads(SearchSnapshot snapshot, SearchBudget budget, CopySources sources) {
     this.snapshot = snapshot;
-    this.lenders = lenders;
+    this.sources = sources;
     this.budget = budget;
     this.allowed = budget.allowed();
   }
@@ -93,8 +92,8 @@ public final class TraceReads {
     forEachPage(scan(candidates, range, ScanOrder.OLDEST_FIRST), visitor);
   }
 
-  public Lenders lenders() {
-    return lenders;
+  public CopySources sources() {
+    return sources;
   }
 
   /**
@@ -106,36 +105,36 @@ public final class TraceReads {
    */
   public void forEachPageOf(
       Collection<TraceId> traceIds, TimeRange range, Consumer<ScannedPage> visitor) {
-    List<BorrowedPage> others = borrow(traceIds);
-    others.stream().filter(BorrowedPage::isOfLowerShard).forEach(visitor);
+    List<CopiedPage> others = copy(traceIds);
+    others.stream().filter(CopiedPage::isOfLowerShard).forEach(visitor);
     forEachPage(SpanFields.traces(List.copyOf(traceIds)), range, visitor);
     others.stream().filter(page -> !page.isOfLowerShard()).forEach(visitor);
   }
 
   /** Returns the pages in which other shards have spans of the given traces. Thread-safe. */
-  public List<BorrowedPage> borrow(Collection<TraceId> traceIds) {
+  public List<CopiedPage> copy(Collection<TraceId> traceIds) {
     return batchWith(traceIds).pagesOf(traceIds);
   }
 
-  /** Borrows in one request the traces that the next lookups will need. */
-  public void borrowAhead(Collection<TraceId> traceIds) {
+  /** Copies in one request the traces that the next lookups will need. */
+  public void copyAhead(Collection<TraceId> traceIds) {
     var _ = batchWith(traceIds);
   }
 
-  private BorrowedTraces batchWith(Collection<TraceId> traceIds) {
-    BorrowedTraces batch = borrowed.get();
-    if (!lenders.equals(Lenders.NONE) && !batch.traceIds().containsAll(traceIds)) {
-      batch = BorrowedTraces.fetch(lenders, traceIds, budget, warnings);
+  private CopiedTraces batchWith(Collection<TraceId> traceIds) {
+    CopiedTraces batch = copied.get();
+    if (!sources.equals(CopySources.NONE) && !batch.traceIds().containsAll(traceIds)) {
+      batch = CopiedTraces.fetch(sources, traceIds, budget, warnings);
       budget.reserve(batch.sizeBytes());
-      budget.release(borrowed.getAndSet(batch).sizeBytes());
+      budget.release(copied.getAndSet(batch).sizeBytes());
     }
     return batch;
   }
 
   /** Reports the gaps that the other homes of the last visited trace have in a range. */
-  void addGapsOfLenders(TraceId traceId, Supplier<TimeRange> range) {
-    if (borrowed.get().hasGaps()) {
-      warnings.addAll(lenders.gapWarnings(traceId, range.get()));
+  void addGapsOfSources(TraceId traceId, Supplier<TimeRange> range) {
+    if (copied.get().hasGaps()) {
+      warnings.addAll(sources.gapWarnings(traceId, range.get()));
     }
   }
 

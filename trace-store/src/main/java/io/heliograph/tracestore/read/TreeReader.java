@@ -39,7 +39,7 @@ public final class TreeReader {
     for (int i = 0; i < traceIds.size(); i++) {
       if (i % TraceReads.BATCH == 0) {
         List<TraceId> batch = traceIds.subList(i, Math.min(traceIds.size(), i + TraceReads.BATCH));
-        reads.run(() -> reads.borrowAhead(batch));
+        reads.run(() -> reads.copyAhead(batch));
       }
       Optional<StoredTree> tree = reader.read(traceIds.get(i));
       if (reads.isOver()) {

@@ -98,7 +98,7 @@ final class LongestTraces {
             page.forEach((traceId, inPage) -> envelopes.merge(traceId, inPage, Envelope::union));
     reads.evaluateAll(pagesOfTraces(), this::fragments, widen);
     for (List<TraceId> batch : Iterables.partition(traces.keySet(), LOOK_UP_MAX)) {
-      reads.borrow(batch).forEach(page -> fragments(page).ifPresent(widen));
+      reads.copy(batch).forEach(page -> fragments(page).ifPresent(widen));
     }
   }
 

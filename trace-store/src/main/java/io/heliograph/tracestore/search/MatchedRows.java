@@ -12,7 +12,7 @@ import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.tracestore.lending.BorrowedPage;
+import io.heliograph.tracestore.copy.CopiedPage;
 import io.heliograph.tracestore.outline.Envelope;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
@@ -49,7 +49,7 @@ final class MatchedRows {
    * @throws IllegalArgumentException if the filter is malformed
    */
   MatchedRows(TraceReads reads, Filter filter, TimeRange range) {
-    this(reads, filter, range, reads.lenders().pinned().orElseGet(reads.snapshot()::applied));
+    this(reads, filter, range, reads.sources().pinned().orElseGet(reads.snapshot()::applied));
   }
 
   /**
@@ -118,7 +118,7 @@ final class MatchedRows {
 
   /** Whether all spans of a page had arrived when the search began. */
   boolean isAllVisible(ScannedPage scanned) {
-    return scanned instanceof BorrowedPage
+    return scanned instanceof CopiedPage
         || scanned.summary().maxLogOffset() < pinned.end(scanned.logPartition());
   }
 

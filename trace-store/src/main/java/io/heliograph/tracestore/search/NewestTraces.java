@@ -104,9 +104,9 @@ final class NewestTraces {
       if (traces.getFirst().getValue() < best.leastKey()) {
         break;
       }
-      // Most searches end with their first batch. The others borrow the rest of a page at once.
+      // Most searches end with their first batch. The others copy the rest of a page at once.
       if (!settled.isEmpty() && batch > 1) {
-        reads.borrowAhead(pending.keySet());
+        reads.copyAhead(pending.keySet());
       }
       settle(traces);
       traces.forEach(trace -> pending.remove(trace.getKey()));

@@ -9,7 +9,7 @@ import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.tracestore.lending.BorrowedPage;
+import io.heliograph.tracestore.copy.CopiedPage;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.page.SpanPageBuilder;
@@ -46,7 +46,7 @@ final class WholeTraces {
   private static final int GROWTH = 2;
 
   /** Consecutive spans of a trace in one page. */
-  record Fragment(SpanPage page, RowSet visible, int trace, boolean isBorrowed) {
+  record Fragment(SpanPage page, RowSet visible, int trace, boolean isCopied) {
 
     RowRange rows() {
       return page.traces().rows(trace);
@@ -144,7 +144,7 @@ final class WholeTraces {
   }
 
   private void addMatchesOfLowerShard(ScannedPage page, Set<TraceId> traceIds) {
-    if (page instanceof BorrowedPage borrowed && borrowed.isOfLowerShard()) {
+    if (page instanceof CopiedPage copied && copied.isOfLowerShard()) {
       rows.evaluate(page)
           .ifPresent(
               matched -> matched.forEachTrace(trace -> traceIds.add(matched.traceId(trace))));
@@ -200,7 +200,7 @@ final class WholeTraces {
     for (int trace = 0; trace < page.traces().count(); trace++) {
       TraceId traceId = page.traces().id(trace);
       if (wanted.contains(traceId)) {
-        Fragment fragment = new Fragment(page, visible, trace, scanned instanceof BorrowedPage);
+        Fragment fragment = new Fragment(page, visible, trace, scanned instanceof CopiedPage);
         int first = visible.next(fragment.rows().from());
         if (first >= 0 && first < fragment.rows().to()) {
           found.computeIfAbsent(traceId, ignored -> new ArrayList<>(1)).add(fragment);
@@ -293,7 +293,7 @@ final class WholeTraces {
           copies
               .computeIfAbsent(fragment.page(), page -> new SpanPageCopy(page, builder))
               .add(traceId, fragment.rows(), kept.get(i));
-          uncounted.set(first, builder.rowCount(), isOwnSpansOnly && fragment.isBorrowed());
+          uncounted.set(first, builder.rowCount(), isOwnSpansOnly && fragment.isCopied());
           memory.growTo(GROWTH * builder.sizeBytes());
           reads.budget().checkTime();
         }

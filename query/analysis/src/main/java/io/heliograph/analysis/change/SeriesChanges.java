@@ -73,7 +73,7 @@ public final class SeriesChanges {
         new TimeRange(
             Math.min(baseline.startUnixNanos(), range.startUnixNanos()),
             Math.max(baseline.endUnixNanos(), range.endUnixNanos()));
-    SeriesOwners owners = metrics.owners(query.call()).withoutShares().in(both);
+    SeriesOwners owners = metrics.owners(query.call()).withUnmergedSpanMetrics().in(both);
     Request request =
         new Request(owners, query.scope().ofResources(), baseline, range, query.limit());
     Scores all = metrics.shards().all(query.call(), SCORE, request).merge(SeriesChanges::merge);

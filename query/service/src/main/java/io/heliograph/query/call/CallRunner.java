@@ -25,7 +25,7 @@ public final class CallRunner implements AutoCloseable {
   private static final int SUBSCRIPTIONS_MAX = 400;
   private static final int STORE_WAITS_MAX = 400;
 
-  /** Parts of other servers' calls that take no query slot: streams, waits and lending. */
+  /** Parts of other servers' calls that take no query slot: streams, waits and copying. */
   private static final int UNQUEUED_PARTS_MAX = 2_000;
 
   /** Memory per serialized byte of a unary response: its objects and their protobuf or JSON. */

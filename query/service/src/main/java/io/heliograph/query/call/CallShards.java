@@ -45,13 +45,13 @@ public final class CallShards {
    * The report that a remote part returns to its caller.
    *
    * @param missing the reason for each shard that the part could not reach
-   * @param hasBorrowed whether the part read from other shards
+   * @param hasCopies whether the part read from other shards
    */
   public record Report(
       List<String> warnings,
       Map<Integer, String> missing,
       LogEnds required,
-      boolean hasBorrowed,
+      boolean hasCopies,
       List<Horizon> horizons) {}
 
   /** The time up to which a shard has dropped a signal's data because of a size limit. */
@@ -178,6 +178,6 @@ public final class CallShards {
     report.missing.forEach(missing::putIfAbsent);
     horizons.addAll(report.horizons);
     require(report.required);
-    hasMixedReplicas |= report.hasBorrowed;
+    hasMixedReplicas |= report.hasCopies;
   }
 }

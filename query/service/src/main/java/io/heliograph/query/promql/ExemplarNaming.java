@@ -41,17 +41,19 @@ record ExemplarNaming(List<List<LabelMatcher>> selectors, TimeRange range) {
 
   /**
    * @param distinguishing the distinguishing labels of each selector
-   * @param own the bucket bounds of the histograms that have recent points
-   * @param assumed for the other histograms, the bounds of their metrics
+   * @param seriesBounds the bucket bounds of the histograms that have recent points
+   * @param metricBounds for the other histograms, the bounds of their metrics
    */
   record Names(
       List<DistinguishingLabels> distinguishing,
-      Map<SeriesId, List<Double>> own,
-      Map<SeriesId, List<Double>> assumed) {
+      Map<SeriesId, List<Double>> seriesBounds,
+      Map<SeriesId, List<Double>> metricBounds) {
 
     /** The upper bound of the bucket that contains a value. */
     double upperBound(SeriesId series, double value) {
-      return own.getOrDefault(series, assumed.getOrDefault(series, List.of())).stream()
+      return seriesBounds
+          .getOrDefault(series, metricBounds.getOrDefault(series, List.of()))
+          .stream()
           .filter(bound -> Double.compare(bound, value) >= 0)
           .min(Double::compare)
           .orElse(Double.POSITIVE_INFINITY);
@@ -102,17 +104,18 @@ record ExemplarNaming(List<List<LabelMatcher>> selectors, TimeRange range) {
         first = Math.min(first, exemplar.pointTimeUnixNanos());
       }
     }
-    Request request = new Request(this, metrics.owners(call).withoutShares(), histograms, first);
+    Request request =
+        new Request(this, metrics.owners(call).withUnmergedSpanMetrics(), histograms, first);
     return metrics.shards().all(call, NAME, request).merge(this::merge);
   }
 
   private Names merge(List<Names> shards) {
-    Map<SeriesId, List<Double>> own = new HashMap<>();
-    Map<SeriesId, List<Double>> assumed = new HashMap<>();
+    Map<SeriesId, List<Double>> seriesBounds = new HashMap<>();
+    Map<SeriesId, List<Double>> metricBounds = new HashMap<>();
     for (Names shard : shards) {
-      own.putAll(shard.own);
-      shard.assumed.forEach((series, bounds) ->
-          assumed.computeIfAbsent(series, _ -> new ArrayList<>()).addAll(bounds));
+      seriesBounds.putAll(shard.seriesBounds);
+      shard.metricBounds.forEach((series, bounds) ->
+          metricBounds.computeIfAbsent(series, _ -> new ArrayList<>()).addAll(bounds));
     }
     return new Names(
         IntStream.range(0, selectors.size())
@@ -120,8 +123,8 @@ record ExemplarNaming(List<List<LabelMatcher>> selectors, TimeRange range) {
                 DistinguishingLabels.merge(
                     shards.stream().map(shard -> shard.distinguishing.get(i)).toList()))
             .toList(),
-        own,
-        assumed);
+        seriesBounds,
+        metricBounds);
   }
 
   private static Names namesOnShard(LocalShard shard, Call call, Request request) {
@@ -129,10 +132,10 @@ record ExemplarNaming(List<List<LabelMatcher>> selectors, TimeRange range) {
     TimeRange points = new TimeRange(request.firstPointUnixNanos, Long.MAX_VALUE);
     NewestBoundaries boundaries =
         NewestBoundaries.read(owned.in(points), request.histograms.values(), points);
-    Map<SeriesId, List<Double>> own = new HashMap<>();
-    Map<SeriesId, List<Double>> assumed = new HashMap<>();
+    Map<SeriesId, List<Double>> seriesBounds = new HashMap<>();
+    Map<SeriesId, List<Double>> metricBounds = new HashMap<>();
     request.histograms.forEach((series, metric) ->
-        (boundaries.hasOwn(series) ? own : assumed)
+        (boundaries.hasPoint(series) ? seriesBounds : metricBounds)
             .put(series, List.copyOf(boundaries.of(series, metric))));
     ExemplarNaming query = request.query;
     return new Names(
@@ -140,13 +143,13 @@ record ExemplarNaming(List<List<LabelMatcher>> selectors, TimeRange range) {
             .map(matchers ->
                 query.distinguishing(owned.in(query.range), new StoreSelector(matchers)))
             .toList(),
-        own,
-        assumed);
+        seriesBounds,
+        metricBounds);
   }
 
   private DistinguishingLabels distinguishing(OwnedSeries owned, StoreSelector selector) {
     try (SeriesScan scan =
-        owned.scan(SelectorLoan.open(owned, selector, range, CopyDetail.TIMES), range)) {
+        owned.scan(SelectorCopyRequest.open(owned, selector, range, CopyDetail.TIMES), range)) {
       return DistinguishingLabels.find(
           scan, selector, true, SeriesLister.samples(range), owned.call().budget());
     }

@@ -63,7 +63,7 @@ record NamingReads(Metrics metrics, Call call) {
   /** The distinguishing labels of a selector's series. */
   Optional<DistinguishingLabels> labels(List<LabelMatcher> matchers, SampleRange range) {
     LabelsRequest request =
-        new LabelsRequest(metrics.owners(call).withoutShares(), matchers, range);
+        new LabelsRequest(metrics.owners(call).withUnmergedSpanMetrics(), matchers, range);
     return all(metrics.shards().all(call, LABELS, request).values(), Chosen::labels)
         .map(DistinguishingLabels::merge);
   }
@@ -93,7 +93,7 @@ record NamingReads(Metrics metrics, Call call) {
     TimeRange times = StoreSeries.times(request.range.from(), request.range.to());
     OwnedSeries owned = new OwnedSeries(shard, call, request.owners.in(times));
     try (SeriesScan scan =
-        owned.scan(SelectorLoan.open(owned, selector, times, CopyDetail.TIMES), times)) {
+        owned.scan(SelectorCopyRequest.open(owned, selector, times, CopyDetail.TIMES), times)) {
       return new Chosen(
           labels(scan, selector, request.range, call).filter(_ -> scan.statistics().complete()));
     }

@@ -129,7 +129,7 @@ final class NewestBoundaries {
   }
 
   /** Whether a series had a point, so that its boundaries are not assumed. */
-  boolean hasOwn(SeriesId series) {
+  boolean hasPoint(SeriesId series) {
     return ofSeries.containsKey(series);
   }
 }

@@ -39,7 +39,7 @@ public final class PromqlQueries {
   public static List<ShardMethod> shardMethods() {
     return List.of(
         ShardedSeries.EVALUATE,
-        SelectorLoan.LEND,
+        SelectorCopyRequest.COPY,
         SampleReads.READ,
         SeriesLists.SERIES,
         SeriesLists.NAMES,

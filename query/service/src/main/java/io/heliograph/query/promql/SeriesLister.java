@@ -127,7 +127,7 @@ final class SeriesLister {
       return;
     }
     try (SeriesScan scan =
-        owned.survey(SelectorLoan.open(owned, selector, range, CopyDetail.TIMES), range)) {
+        owned.survey(SelectorCopyRequest.open(owned, selector, range, CopyDetail.TIMES), range)) {
       work.accept(scan);
       warnings.addAll(scan.statistics().warnings());
     } catch (SearchBudgetExceededException e) {

@@ -65,7 +65,10 @@ public final class SeriesLists {
   public ListSeriesResponse series(Call call, ListSeriesRequest request) {
     return metrics
         .shards()
-        .all(call, SERIES, new SeriesRequest(metrics.owners(call).withoutShares(), request))
+        .all(
+            call,
+            SERIES,
+            new SeriesRequest(metrics.owners(call).withUnmergedSpanMetrics(), request))
         .merge(shards -> {
           FirstEntries<Labels> series = new FirstEntries<>(request.getLimit());
           for (ListSeriesResponse shard : shards) {
@@ -81,7 +84,7 @@ public final class SeriesLists {
   public ListLabelNamesResponse labelNames(Call call, ListLabelNamesRequest request) {
     return metrics
         .shards()
-        .all(call, NAMES, new NamesRequest(metrics.owners(call).withoutShares(), request))
+        .all(call, NAMES, new NamesRequest(metrics.owners(call).withUnmergedSpanMetrics(), request))
         .merge(shards -> {
           FirstEntries<String> names = new FirstEntries<>(request.getLimit());
           shards.forEach(shard ->

@@ -41,7 +41,7 @@ public final class SeriesSelection {
   /** Begins a scan that has the identities of the selected series of all shards. */
   public SeriesScan scan(Metrics metrics, Call call, TimeRange range) {
     OwnedSeries all = metrics.gathered(call);
-    return all.scan(SelectorLoan.open(all, selector, range, CopyDetail.IDENTITY), range);
+    return all.scan(SelectorCopyRequest.open(all, selector, range, CopyDetail.IDENTITY), range);
   }
 
   /** Matches all selected series of a scan, and possibly a few others. */

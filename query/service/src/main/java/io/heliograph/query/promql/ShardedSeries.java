@@ -114,7 +114,7 @@ public final class ShardedSeries implements ShardedSource {
     Request request =
         new Request(
             fragment,
-            fragment.isAdditive() ? owners.withoutShares() : owners,
+            fragment.isAdditive() ? owners.withUnmergedSpanMetrics() : owners,
             labels,
             decisions.labels());
     List<Response> responses = metrics.shards().all(call, EVALUATE, request).values();

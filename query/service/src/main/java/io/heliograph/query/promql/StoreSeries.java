@@ -82,7 +82,8 @@ final class StoreSeries implements SeriesSource {
     }
     StoreSelector selector = new StoreSelector(matchers);
     TimeRange times = times(range.from(), range.to());
-    StoredMetrics store = SelectorLoan.open(owned.in(times), selector, times, CopyDetail.POINTS);
+    StoredMetrics store =
+        SelectorCopyRequest.open(owned.in(times), selector, times, CopyDetail.POINTS);
     try (SeriesScan scan = owned.scan(store, times)) {
       SeriesGroups groups =
           new SelectorView(scan, selector, range, budget).groups(decisions.labels(matchers));

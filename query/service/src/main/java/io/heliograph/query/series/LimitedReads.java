@@ -37,9 +37,9 @@ final class LimitedReads {
 
   record CountRequest(SeriesOwners owners, LimitedSelection selection) {}
 
-  static final ShardStream<LimitedSelection, LentSeries> COPY =
+  static final ShardStream<LimitedSelection, CopiedSeries> COPY =
       ShardStream.of(
-          "metrics.copyFirst", LimitedSelection.class, LentSeries.class, LimitedReads::copy);
+          "metrics.copyFirst", LimitedSelection.class, CopiedSeries.class, LimitedReads::copy);
 
   static final ShardCall<CountRequest, long[]> COUNT =
       ShardCall.of("metrics.count", CountRequest.class, long[].class, LimitedReads::count);
@@ -102,9 +102,9 @@ final class LimitedReads {
         shards.numbers(),
         COPY,
         _ -> selection,
-        lent -> {
-          lent.value().addTo(copies);
-          lent.value().statistics().ifPresent(statistics::add);
+        copied -> {
+          copied.value().addTo(copies);
+          copied.value().statistics().ifPresent(statistics::add);
         });
     StoredMetrics reader = store.only(copies);
     return new Gathering(reader, notCopied(selection, counts(reader, call, selection)));
@@ -144,7 +144,10 @@ final class LimitedReads {
   }
 
   private static void copy(
-      LocalShard shard, Call call, LimitedSelection selection, ShardStream.Sink<LentSeries> sink) {
+      LocalShard shard,
+      Call call,
+      LimitedSelection selection,
+      ShardStream.Sink<CopiedSeries> sink) {
     OwnedSeries stored = new OwnedSeries(shard, call, SeriesOwners.STORING);
     // As on one server, a read of all metrics of a resource does not count as usage of those
     // metrics.
@@ -152,7 +155,7 @@ final class LimitedReads {
         selection instanceof LimitedSelection.OfResources
             ? stored.survey(shard.metrics(), selection.range())
             : stored.scan(shard.metrics(), selection.range())) {
-      LentSeries.send(scan, (_, copier) -> copy(selection, scan, copier), sink::send);
+      CopiedSeries.send(scan, (_, copier) -> copy(selection, scan, copier), sink::send);
     }
   }
 

@@ -76,7 +76,7 @@ public final class Metrics {
           KEYS,
           FIRST,
           CARDINALITY,
-          OwnedSeries.LEND,
+          OwnedSeries.COPY,
           LimitedReads.COPY,
           LimitedReads.COUNT,
           ExemplarReads.LIST,

@@ -26,20 +26,21 @@ public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
   /**
    * @param series restricts the series that match the filter; empty for no restriction
    */
-  record FilterLoan(SeriesLoan loan, Filter filter, Set<SeriesId> series) {}
+  record FilterCopyRequest(SeriesCopyRequest scope, Filter filter, Set<SeriesId> series) {}
 
-  static final ShardStream<FilterLoan, LentSeries> LEND =
-      ShardStream.of("metrics.lend", FilterLoan.class, LentSeries.class, OwnedSeries::lend);
+  static final ShardStream<FilterCopyRequest, CopiedSeries> COPY =
+      ShardStream.of(
+          "metrics.lend", FilterCopyRequest.class, CopiedSeries.class, OwnedSeries::copy);
 
-  private static void lend(
-      LocalShard shard, Call call, FilterLoan request, ShardStream.Sink<LentSeries> sink) {
-    request.loan.serve(
+  private static void copy(
+      LocalShard shard, Call call, FilterCopyRequest request, ShardStream.Sink<CopiedSeries> sink) {
+    request.scope.serve(
         shard,
         call,
         (scan, copier) ->
             scan.select(request.filter).stream()
                 .filter(one -> request.series.isEmpty() || request.series.contains(one.id()))
-                .forEach(one -> copier.add(one, request.loan.detail())),
+                .forEach(one -> copier.add(one, request.scope.detail())),
         sink);
   }
 
@@ -52,33 +53,33 @@ public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
     return new OwnedSeries(shard, call, others);
   }
 
-  /** Borrows the series that match a filter, and returns a reader for them in the range. */
+  /** Copies the series that match a filter, and returns a reader for them in the range. */
   public StoredMetrics open(TimeRange range, CopyDetail detail, Filter filter) {
     return open(range, detail, filter, Set.of());
   }
 
   StoredMetrics open(TimeRange range, CopyDetail detail, Filter filter, Set<SeriesId> series) {
-    return open(range, detail, LEND, loan -> new FilterLoan(loan, filter, series));
+    return open(range, detail, COPY, scope -> new FilterCopyRequest(scope, filter, series));
   }
 
   /**
-   * Borrows series, and returns a reader for them in the range.
+   * Copies series, and returns a reader for them in the range.
    *
-   * @param lend selects the series with {@link SeriesLoan#serve}
+   * @param method selects the series with {@link SeriesCopyRequest#serve}
    */
   public <Q> StoredMetrics open(
       TimeRange range,
       CopyDetail detail,
-      ShardStream<Q, LentSeries> lend,
-      Function<SeriesLoan, Q> request) {
+      ShardStream<Q, CopiedSeries> method,
+      Function<SeriesCopyRequest, Q> request) {
     SeriesOwnership own = owners.ofStore(shard.number(), shard.number(), call.tenant());
-    List<Integer> lenders = lenders(range);
-    if (lenders.isEmpty()) {
+    List<Integer> sources = sources(range);
+    if (sources.isEmpty()) {
       return shard.metrics().with(own, Optional.empty());
     }
     SeriesCopies copies = new SeriesCopies(call.budget());
-    Q loan = request.apply(new SeriesLoan(owners, shard.number(), range, detail));
-    shard.shards().forEach(call, lenders, lend, _ -> loan, lent -> lent.value().addTo(copies));
+    Q message = request.apply(new SeriesCopyRequest(owners, shard.number(), range, detail));
+    shard.shards().forEach(call, sources, method, _ -> message, part -> part.value().addTo(copies));
     return shard.metrics().with(own, Optional.of(copies));
   }
 
@@ -99,7 +100,7 @@ public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
     MetricStoreStatistics stored = shard.metrics().statistics(call.tenant());
     long start = stored.oldestUnixNanos();
     long end = stored.newestUnixNanos() + 1;
-    if (!lenders(range).isEmpty()) {
+    if (!sources(range).isEmpty()) {
       start = 0;
       end = Math.max(end, owners.newest().startUnixNanos());
     }
@@ -107,7 +108,7 @@ public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
     return new TimeRange(start, Math.max(start, Math.min(end, range.endUnixNanos())));
   }
 
-  private List<Integer> lenders(TimeRange range) {
-    return owners.lenders(shard.number(), range, shard.shards()::numbers);
+  private List<Integer> sources(TimeRange range) {
+    return owners.sources(shard.number(), range, shard.shards()::numbers);
   }
 }

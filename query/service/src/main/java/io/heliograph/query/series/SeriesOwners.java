@@ -16,8 +16,8 @@ import java.util.function.Supplier;
  * Assigns each series to one shard for the duration of a query. Immutable.
  *
  * <p>A series usually belongs to the shard that stores it. If the shard map changed within the
- * query's range, a target belongs to its newest home, which borrows the points from the former
- * ones. All series of a target have one owner, because their labels depend on each other.
+ * query's range, a target belongs to its newest home, which copies the points from the former ones.
+ * All series of a target have one owner, because their labels depend on each other.
  *
  * @param points the periods of data points, as the front server knows them
  * @param gathered the series that belong to shard 0, the front server itself
@@ -44,10 +44,10 @@ public record SeriesOwners(Periods points, Gathered gathered) {
   }
 
   /**
-   * Returns the owners for a query that reads no span metrics, or that adds or unites their shares
-   * itself.
+   * Leaves each shard's part of the span metrics on that shard. For a query that reads no span
+   * metrics, or that merges the shards' parts itself.
    */
-  public SeriesOwners withoutShares() {
+  public SeriesOwners withUnmergedSpanMetrics() {
     return gathered == Gathered.SHARES ? new SeriesOwners(points, Gathered.NOTHING) : this;
   }
 
@@ -61,8 +61,8 @@ public record SeriesOwners(Periods points, Gathered gathered) {
 
   /** Selects the series in the store of {@code holder} that belong to {@code owner}. */
   SeriesOwnership ofStore(int holder, int owner, String tenant) {
-    boolean mayLend = (gathered != Gathered.NOTHING && holder != 0) || hasMoves();
-    return holder == owner && !mayLend
+    boolean mayCopy = (gathered != Gathered.NOTHING && holder != 0) || hasMoves();
+    return holder == owner && !mayCopy
         ? SeriesOwnership.ALL
         : (resource, isShare) -> owner(holder, tenant, resource, isShare) == owner;
   }
@@ -85,17 +85,17 @@ public record SeriesOwners(Periods points, Gathered gathered) {
   }
 
   /** The shards that may store points of {@code owner}'s series in a range, ascending. */
-  List<Integer> lenders(int owner, TimeRange range, Supplier<List<Integer>> allShards) {
-    Set<Integer> lenders = new TreeSet<>();
+  List<Integer> sources(int owner, TimeRange range, Supplier<List<Integer>> allShards) {
+    Set<Integer> sources = new TreeSet<>();
     if (owner == 0 && gathered != Gathered.NOTHING) {
-      lenders.addAll(allShards.get());
+      sources.addAll(allShards.get());
     } else if (hasMoves() && newest().shards().contains(owner)) {
       in(range).points.all().stream()
           .filter(period -> !hasAllKeysOf(owner, period))
-          .forEach(period -> lenders.addAll(period.shards()));
+          .forEach(period -> sources.addAll(period.shards()));
     }
-    lenders.remove(owner);
-    return List.copyOf(lenders);
+    sources.remove(owner);
+    return List.copyOf(sources);
   }
 
   /** Appending shards moves keys only to the new ones, so an older shard has gained none. */

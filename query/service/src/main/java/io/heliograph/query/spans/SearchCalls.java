@@ -8,8 +8,8 @@ import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardEnds;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.shard.codec.ShardCodecs;
-import io.heliograph.query.spancopy.LendingCalls;
-import io.heliograph.query.spancopy.ShardLenders;
+import io.heliograph.query.spancopy.ShardCopySources;
+import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.query.traceql.SpansetSearch;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.filter.Filter;
@@ -61,7 +61,7 @@ final class SearchCalls {
       ShardCall.of(
               "traces.search", TraceSearch.class, Found.class, CODECS, SearchCalls::searchShard)
           .after((shard, search) ->
-              LendingCalls.reached(shard, SearchMerge.cursor(search).map(Cursor::pinned)));
+              SpanCopyCalls.reached(shard, SearchMerge.cursor(search).map(Cursor::pinned)));
 
   static final ShardCall<TraceSearch, TraceSearchResult> SLOWEST =
       ShardCall.of(
@@ -70,7 +70,7 @@ final class SearchCalls {
           TraceSearchResult.class,
           CODECS,
           (shard, call, search) ->
-              ShardLenders.forScans(shard, call)
+              ShardCopySources.forScans(shard, call)
                   .slowest(
                       call.tenant(),
                       search.range(),
@@ -98,7 +98,7 @@ final class SearchCalls {
   private static Found searchShard(LocalShard shard, Call call, TraceSearch search) {
     Optional<Cursor> cursor = SearchMerge.cursor(search);
     TraceSearch own = search.withCursor(cursor.map(all -> ofShard(all, shard.number())).orElse(""));
-    TraceStore store = ShardLenders.forScans(shard, call, cursor.map(Cursor::pinned));
+    TraceStore store = ShardCopySources.forScans(shard, call, cursor.map(Cursor::pinned));
     return new Found(store.search(call.tenant(), own, call.budget()), spansets(search));
   }
 

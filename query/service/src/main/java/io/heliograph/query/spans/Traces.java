@@ -6,8 +6,8 @@ import io.heliograph.query.call.StoreWaits;
 import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.query.spancopy.LendingCalls;
-import io.heliograph.query.spancopy.ShardLenders;
+import io.heliograph.query.spancopy.ShardCopySources;
+import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * Reads the spans of all shards, with the results that one {@link TraceStore} with all those spans
  * would give. Methods are documented there. Thread-safe.
  *
- * <p>A trace that is read by ID is assembled on this server, from the pages that its homes lend.
+ * <p>A trace that is read by ID is assembled on this server, from pages copied from its homes.
  * Every other read runs on each shard, and limits apply after the merge.
  */
 public final class Traces {
@@ -81,7 +81,7 @@ public final class Traces {
   }
 
   private TraceStore byId(Call call) {
-    return ShardLenders.forLookups(shards, call);
+    return ShardCopySources.forLookups(shards, call);
   }
 
   /**
@@ -161,6 +161,6 @@ public final class Traces {
     Set<Integer> numbers =
         new TreeSet<>(shards.map().homesOfTrace(call.tenant(), traceId.high(), traceId.low()));
     numbers.add(shards.local().number());
-    return LendingCalls.gapWarnings(shards, call, numbers, TimeRange.ALL);
+    return SpanCopyCalls.gapWarnings(shards, call, numbers, TimeRange.ALL);
   }
 }

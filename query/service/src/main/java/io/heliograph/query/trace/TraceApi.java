@@ -28,7 +28,7 @@ import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.filter.FilterTranslator;
 import io.heliograph.query.filter.FilteredItem;
-import io.heliograph.query.spancopy.LendingCalls;
+import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.query.trace.analysis.TraceAnalysis;
 import io.heliograph.query.trace.analysis.TraceComparison;
@@ -78,7 +78,7 @@ public final class TraceApi implements BindableService {
         () ->
             Iterables.concat(
                 Traces.SHARD_METHODS,
-                LendingCalls.SHARD_METHODS,
+                SpanCopyCalls.SHARD_METHODS,
                 TraceMetrics.SHARD_METHODS,
                 TraceExtents.SHARD_METHODS,
                 SpanWindows.SHARD_METHODS));

@@ -6,7 +6,7 @@ import io.heliograph.query.shard.Partial;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.query.spancopy.ShardLenders;
+import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.search.TimeRange;
@@ -99,7 +99,7 @@ public final class SpanWindows {
     Extent extent = query.needsWholeTraces() ? Extent.TRACES : Extent.SPANS;
     var aggregation = SpanAccumulator.aggregation(query, call.budget());
     EndedSpanScan.Outcome outcome =
-        ShardLenders.forScans(shard, call)
+        ShardCopySources.forScans(shard, call)
             .aggregateEnded(
                 call.tenant(),
                 new EndedSpanScan(ends, request.late(), query.countedSpans(), extent),

@@ -9,8 +9,8 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.query.spancopy.LendingCalls;
-import io.heliograph.query.spancopy.ShardLenders;
+import io.heliograph.query.spancopy.ShardCopySources;
+import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.change.WrittenTimes;
 import io.heliograph.storage.filter.Filter;
@@ -35,7 +35,7 @@ public final class TraceExtents {
 
   private static final ShardCall<Scan, Scanned> SCAN =
       ShardCall.of("traces.extents", Scan.class, Scanned.class, TraceExtents::scan)
-          .after((shard, scan) -> LendingCalls.reached(shard, scan.pinned()));
+          .after((shard, scan) -> SpanCopyCalls.reached(shard, scan.pinned()));
 
   public static final List<ShardMethod> SHARD_METHODS = List.of(SCAN);
 
@@ -50,7 +50,7 @@ public final class TraceExtents {
     if (times.isEmpty()) {
       return extents;
     }
-    Scan scan = new Scan(coalesced(times), filter, ShardLenders.pin(shards, call));
+    Scan scan = new Scan(coalesced(times), filter, ShardCopySources.pin(shards, call));
     for (Scanned shard : shards.all(call, SCAN, scan).values()) {
       if (!shard.isComplete()) {
         return ALL;
@@ -64,7 +64,7 @@ public final class TraceExtents {
   }
 
   private static Scanned scan(LocalShard shard, Call call, Scan request) {
-    TraceStore store = ShardLenders.forScans(shard, call, request.pinned());
+    TraceStore store = ShardCopySources.forScans(shard, call, request.pinned());
     RangeSet<Long> extents = TreeRangeSet.create();
     for (TimeRange starts : request.ranges()) {
       SpanScan scan = new SpanScan(starts, request.filter(), SpanScan.Extent.TRACES);

@@ -12,8 +12,8 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.query.spancopy.LendingCalls;
-import io.heliograph.query.spancopy.ShardLenders;
+import io.heliograph.query.spancopy.ShardCopySources;
+import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -55,7 +55,7 @@ public final class TraceMetrics {
   private static final ShardCall<Scan, Scanned> SCAN =
       ShardCall.of(
               "traces.metrics", Scan.class, Scanned.class, PartialSeries.CODECS, TraceMetrics::scan)
-          .after((shard, scan) -> LendingCalls.reached(shard, scan.pinned()));
+          .after((shard, scan) -> SpanCopyCalls.reached(shard, scan.pinned()));
 
   public static final List<ShardMethod> SHARD_METHODS = List.of(SCAN);
 
@@ -133,7 +133,7 @@ public final class TraceMetrics {
             range,
             exemplars,
             SpanSeriesQuery.needsWholeTraces(metrics)
-                ? ShardLenders.pin(shards, call)
+                ? ShardCopySources.pin(shards, call)
                 : Optional.empty());
     List<Scanned> scanned = shards.all(call, SCAN, scan).values();
     return new Merged(
@@ -148,7 +148,7 @@ public final class TraceMetrics {
     SpanScan scan = new SpanScan(request.range(), query.candidates(), extent(query));
     var aggregation = SpanAccumulator.aggregation(query, call.budget());
     ReadOutcome outcome =
-        ShardLenders.forScans(shard, call, request.pinned())
+        ShardCopySources.forScans(shard, call, request.pinned())
             .aggregate(call.tenant(), scan, call.budget(), aggregation);
     return new Scanned(aggregation.merged().result(), outcome.warnings());
   }

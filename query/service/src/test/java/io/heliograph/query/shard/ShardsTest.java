@@ -269,7 +269,7 @@ class ShardsTest {
   }
 
   @Test
-  void lending_needs_no_query_slot() throws Exception {
+  void copying_needs_no_query_slot() throws Exception {
     // Each level would hold a slot on shard 1 or 2, which have two per core.
     int depth = 4 * Runtime.getRuntime().availableProcessors() + 2;
     part =

@@ -29,7 +29,7 @@ class PartnersRandomizedTest {
       }
       sharing.remove(0);
 
-      assertThat(ShardLenders.partners(periods, 0)).as("%s", periods).isEqualTo(sharing);
+      assertThat(ShardCopySources.partners(periods, 0)).as("%s", periods).isEqualTo(sharing);
     }
   }
 

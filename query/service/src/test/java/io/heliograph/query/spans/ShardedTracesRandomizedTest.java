@@ -278,7 +278,7 @@ class ShardedTracesRandomizedTest {
   }
 
   @Test
-  void lending_endsWhenTheOldPeriodIsPruned() {
+  void copying_endsWhenTheOldPeriodIsPruned() {
     both.change(List.of(2));
     both.send(newTrace());
     var lookup = GetTraceRequest.newBuilder().setTraceId(traceIds.getFirst()).build();

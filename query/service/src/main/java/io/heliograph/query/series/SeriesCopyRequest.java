@@ -11,25 +11,26 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** The request of a shard for copies of the series that it owns and another shard stores. */
-public record SeriesLoan(SeriesOwners owners, int borrower, TimeRange range, CopyDetail detail) {
+public record SeriesCopyRequest(
+    SeriesOwners owners, int destination, TimeRange range, CopyDetail detail) {
 
   /**
-   * Serves the request on the lending shard.
+   * Serves the request on the source shard.
    *
-   * @param selection copies the wanted series from a scan of the borrower's series
+   * @param selection copies the wanted series from a scan of the destination's series
    */
   public void serve(
       LocalShard shard,
       Call call,
       BiConsumer<SeriesScan, SeriesCopier> selection,
-      ShardStream.Sink<LentSeries> sink) {
+      ShardStream.Sink<CopiedSeries> sink) {
     try (SeriesScan scan =
         shard
             .metrics()
-            .with(owners.ofStore(shard.number(), borrower, call.tenant()), Optional.empty())
+            .with(owners.ofStore(shard.number(), destination, call.tenant()), Optional.empty())
             .surveySeries(
                 call.tenant(), range.startUnixNanos(), range.endUnixNanos(), call.budget())) {
-      LentSeries.send(scan, selection, sink::send);
+      CopiedSeries.send(scan, selection, sink::send);
     }
   }
 }

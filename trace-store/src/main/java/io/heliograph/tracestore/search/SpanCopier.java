@@ -10,7 +10,7 @@ import io.heliograph.storage.paging.StoreBehindException;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.tracestore.lending.Loan;
+import io.heliograph.tracestore.copy.SpanCopy;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPageCopy;
 import io.heliograph.tracestore.read.TraceReads;
@@ -23,15 +23,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Lends the spans of traces to another of their homes. Confined to the reading thread. */
-public final class SpanLender {
+/** Copies the spans of traces to another of their homes. Confined to the reading thread. */
+public final class SpanCopier {
 
   private final TraceReads reads;
   private final MatchedRows rows;
   private final Set<TraceId> wanted;
-  private final List<Loan.Page> pages = new ArrayList<>();
+  private final List<SpanCopy.Page> pages = new ArrayList<>();
 
-  private SpanLender(TraceReads reads, Set<TraceId> wanted, LogEnds pinned) {
+  private SpanCopier(TraceReads reads, Set<TraceId> wanted, LogEnds pinned) {
     this.reads = reads;
     this.rows = new MatchedRows(reads, Filter.ALL, TimeRange.ALL, pinned);
     this.wanted = wanted;
@@ -41,53 +41,53 @@ public final class SpanLender {
    * Returns one page for each page that has spans of the traces.
    *
    * @param shard the number of this shard
-   * @param pinned the frames that are visible to the borrower; empty for all
+   * @param pinned the frames that are visible to the destination; empty for all
    * @throws StoreBehindException if the snapshot lacks some of those frames
    */
-  public static Loan lend(
+  public static SpanCopy copy(
       TraceReads reads, int shard, List<TraceId> traceIds, Optional<LogEnds> pinned) {
     SearchSnapshot snapshot = reads.snapshot();
     LogEnds visible = pinned.orElseGet(snapshot::applied);
     if (!visible.isWithin(snapshot.applied())) {
       throw new StoreBehindException(snapshot.applied(), visible);
     }
-    SpanLender lender = new SpanLender(reads, new HashSet<>(traceIds), visible);
-    reads.run(() -> reads.forEachPage(SpanFields.traces(traceIds), TimeRange.ALL, lender::add));
-    // Only the borrower knows the time range whose gaps matter.
+    SpanCopier copier = new SpanCopier(reads, new HashSet<>(traceIds), visible);
+    reads.run(() -> reads.forEachPage(SpanFields.traces(traceIds), TimeRange.ALL, copier::add));
+    // Only the destination knows the time range whose gaps matter.
     snapshot.ignoreGaps();
-    return new Loan(shard, lender.pages, reads.outcome().warnings(), snapshot.hasScannedGaps());
+    return new SpanCopy(shard, copier.pages, reads.outcome().warnings(), snapshot.hasScannedGaps());
   }
 
   private void add(ScannedPage scanned) {
     PageReader columns = scanned.open();
     SpanPage page = new SpanPage(columns);
-    RowSet lent = RowSet.none(page.rowCount());
+    RowSet copied = RowSet.none(page.rowCount());
     List<TraceId> traceIds = new ArrayList<>();
     page.traces()
         .forEachOf(
             wanted,
             (traceId, range) -> {
               traceIds.add(traceId);
-              lent.add(range.from(), range.to());
+              copied.add(range.from(), range.to());
             });
-    lent.and(rows.visible(scanned, page));
-    if (lent.isEmpty()) {
+    copied.and(rows.visible(scanned, page));
+    if (copied.isEmpty()) {
       return;
     }
     // Copying a large trace span by span would cost far more than the rest of the page.
     if (columns instanceof EncodedPage stored
         && rows.isAllVisible(scanned)
-        && 2 * lent.count() >= page.rowCount()) {
+        && 2 * copied.count() >= page.rowCount()) {
       add(traceIds, scanned.summary(), stored.toByteArray());
     } else {
       SpanPageCopy.write(
-          page, lent, (encoded, _, summary, _) -> add(traceIds, summary, copy(encoded)));
+          page, copied, (encoded, _, summary, _) -> add(traceIds, summary, copy(encoded)));
     }
   }
 
   private void add(List<TraceId> traceIds, PageSummary summary, byte[] bytes) {
     reads.reserve(bytes.length);
-    pages.add(new Loan.Page(traceIds, summary, bytes));
+    pages.add(new SpanCopy.Page(traceIds, summary, bytes));
   }
 
   private static byte[] copy(ByteBuffer encoded) {

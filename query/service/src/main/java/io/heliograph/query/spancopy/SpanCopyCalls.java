@@ -14,8 +14,8 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.shard.Period;
 import io.heliograph.storage.shard.Periods;
 import io.heliograph.storage.shard.ShardKeys;
-import io.heliograph.tracestore.lending.LentExtents;
-import io.heliograph.tracestore.lending.Loan;
+import io.heliograph.tracestore.copy.CopiedExtents;
+import io.heliograph.tracestore.copy.SpanCopy;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Collection;
 import java.util.List;
@@ -23,33 +23,33 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The lender's side of {@link ShardLenders}. */
-public final class LendingCalls {
+/** The source's side of {@link ShardCopySources}. */
+public final class SpanCopyCalls {
 
   /**
-   * @param pinned the frames that the borrower's read sees, by shard; empty for all
+   * @param pinned the frames that the destination's read sees, by shard; empty for all
    */
   record Spans(List<TraceId> traceIds, Optional<LogEnds> pinned) {}
 
   /**
-   * @param periods the borrower's periods, for which it caches the result
+   * @param periods the destination's periods, for which it caches the result
    */
   record Extents(
-      int borrower, Periods periods, long fromOffset, long rowsMax, Optional<LogEnds> pinned) {}
+      int destination, Periods periods, long fromOffset, long rowsMax, Optional<LogEnds> pinned) {}
 
   record Gaps(List<String> warnings) {}
 
   record NoArguments() {}
 
-  static final ShardCall<Spans, Loan> SPANS =
+  static final ShardCall<Spans, SpanCopy> SPANS =
       ShardCall.of(
               "traces.lend",
               Spans.class,
-              Loan.class,
+              SpanCopy.class,
               (shard, call, request) ->
                   shard
                       .traces()
-                      .lend(
+                      .copy(
                           call.tenant(),
                           shard.number(),
                           request.traceIds(),
@@ -57,8 +57,8 @@ public final class LendingCalls {
                           call.budget()))
           .after((shard, request) -> reached(shard, request.pinned()));
 
-  static final ShardCall<Extents, LentExtents> EXTENTS =
-      ShardCall.of("traces.lendExtents", Extents.class, LentExtents.class, LendingCalls::extents)
+  static final ShardCall<Extents, CopiedExtents> EXTENTS =
+      ShardCall.of("traces.lendExtents", Extents.class, CopiedExtents.class, SpanCopyCalls::extents)
           .after((shard, request) -> reached(shard, request.pinned()));
 
   private static final ShardCall<TimeRange, Gaps> GAPS =
@@ -79,7 +79,7 @@ public final class LendingCalls {
 
   public static final List<ShardMethod> SHARD_METHODS = List.of(SPANS, EXTENTS, GAPS, APPLIED);
 
-  private LendingCalls() {}
+  private SpanCopyCalls() {}
 
   /** Warnings for the ingest log gaps of some shards that affect a read of the range. */
   public static List<String> gapWarnings(
@@ -111,13 +111,13 @@ public final class LendingCalls {
     return pinned.map(ends -> ShardEnds.ofShard(ends, shard.number()));
   }
 
-  private static LentExtents extents(LocalShard shard, Call call, Extents request) {
+  private static CopiedExtents extents(LocalShard shard, Call call, Extents request) {
     List<Period> periods = request.periods().all();
     Predicate<TraceId> isShared =
         traceId -> {
           long key = ShardKeys.ofTrace(traceId.high(), traceId.low());
           for (Period period : periods) {
-            if (period.home(key) == request.borrower()) {
+            if (period.home(key) == request.destination()) {
               return true;
             }
           }
@@ -125,7 +125,7 @@ public final class LendingCalls {
         };
     return shard
         .traces()
-        .lendExtents(
+        .copyExtents(
             call.tenant(),
             shard.number(),
             request.fromOffset(),

@@ -5,35 +5,37 @@ import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SeriesCopier;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.syntax.LabelMatcher;
-import io.heliograph.query.series.LentSeries;
+import io.heliograph.query.series.CopiedSeries;
 import io.heliograph.query.series.OwnedSeries;
-import io.heliograph.query.series.SeriesLoan;
+import io.heliograph.query.series.SeriesCopyRequest;
 import io.heliograph.query.shard.ShardStream;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 
 /** A request to another shard for copies of the series that a selector needs. */
-record SelectorLoan(SeriesLoan loan, List<LabelMatcher> matchers) {
+record SelectorCopyRequest(SeriesCopyRequest scope, List<LabelMatcher> matchers) {
 
-  static final ShardStream<SelectorLoan, LentSeries> LEND =
+  static final ShardStream<SelectorCopyRequest, CopiedSeries> COPY =
       ShardStream.of(
           "promql.lend",
-          SelectorLoan.class,
-          LentSeries.class,
-          (shard, call, request, sink) -> request.loan.serve(shard, call, request::copy, sink));
+          SelectorCopyRequest.class,
+          CopiedSeries.class,
+          (shard, call, request, sink) -> request.scope.serve(shard, call, request::copy, sink));
 
   /** Returns a reader that has a shard's series for a selector in a range. */
   static StoredMetrics open(
       OwnedSeries series, StoreSelector selector, TimeRange range, CopyDetail detail) {
-    return (selector.mayMatchSpanMetrics() ? series : series.with(series.owners().withoutShares()))
-        .open(range, detail, LEND, loan -> new SelectorLoan(loan, selector.matchers()));
+    return (selector.mayMatchSpanMetrics()
+            ? series
+            : series.with(series.owners().withUnmergedSpanMetrics()))
+        .open(range, detail, COPY, scope -> new SelectorCopyRequest(scope, selector.matchers()));
   }
 
   private void copy(SeriesScan scan, SeriesCopier copier) {
     StoreSelector selector = new StoreSelector(matchers);
     SeriesSelection selection = new SeriesSelection(selector);
-    selection.select(scan, selection.filter(scan)).forEach(one -> copier.add(one, loan.detail()));
-    if (selector.wantsTargetInfo() && loan.detail() != CopyDetail.IDENTITY) {
+    selection.select(scan, selection.filter(scan)).forEach(one -> copier.add(one, scope.detail()));
+    if (selector.wantsTargetInfo() && scope.detail() != CopyDetail.IDENTITY) {
       copier.addTimesOfResources(scan.select(selector.ofTargets()));
     }
   }

@@ -14,16 +14,18 @@ import java.util.function.Consumer;
  *
  * @param statistics the read statistics; present only in the last message
  */
-public record LentSeries(Optional<SeriesCopyBatch> batch, Optional<ReadStatistics> statistics) {
+public record CopiedSeries(Optional<SeriesCopyBatch> batch, Optional<ReadStatistics> statistics) {
 
   /** Sends the series that {@code selection} copies, or as many as the budget allows. */
   static void send(
-      SeriesScan scan, BiConsumer<SeriesScan, SeriesCopier> selection, Consumer<LentSeries> sink) {
+      SeriesScan scan,
+      BiConsumer<SeriesScan, SeriesCopier> selection,
+      Consumer<CopiedSeries> sink) {
     SeriesCopier copier =
-        scan.copier(batch -> sink.accept(new LentSeries(Optional.of(batch), Optional.empty())));
+        scan.copier(batch -> sink.accept(new CopiedSeries(Optional.of(batch), Optional.empty())));
     scan.untilBudgetEnds(() -> selection.accept(scan, copier));
     copier.flush();
-    sink.accept(new LentSeries(Optional.empty(), Optional.of(scan.statistics())));
+    sink.accept(new CopiedSeries(Optional.empty(), Optional.of(scan.statistics())));
   }
 
   void addTo(SeriesCopies copies) {

@@ -15,7 +15,7 @@ import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.view.LiveSource;
-import io.heliograph.tracestore.lending.LentExtents;
+import io.heliograph.tracestore.copy.CopiedExtents;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.TraceRows;
 import io.heliograph.tracestore.read.TraceReads;
@@ -28,11 +28,11 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Describes a store's traces to a shard that is another home of some of them. The borrower keeps a
- * log offset, which is the same on all replicas, so each span is described about once. Confined to
- * the reading thread, except for {@link #extents}.
+ * Describes a store's traces to a shard that is another home of some of them. The destination keeps
+ * a log offset, which is the same on all replicas, so each span is described about once. Confined
+ * to the reading thread, except for {@link #extents}.
  */
-public final class ExtentLender {
+public final class ExtentCopier {
 
   /** Spans that are read for one response. Bounds its size and the work lost at a timeout. */
   private static final long ROWS_PER_RESPONSE = 1 << 20;
@@ -43,7 +43,7 @@ public final class ExtentLender {
   private final long fromOffset;
   private final Predicate<TraceId> isShared;
 
-  private ExtentLender(long fromOffset, Predicate<TraceId> isShared) {
+  private ExtentCopier(long fromOffset, Predicate<TraceId> isShared) {
     this.fromOffset = fromOffset;
     this.isShared = isShared;
   }
@@ -52,11 +52,11 @@ public final class ExtentLender {
    * Returns the extents of the next spans from a log offset on.
    *
    * @param shard the number of this shard
-   * @param isShared whether the borrower is a home of a trace; called concurrently
+   * @param isShared whether the destination is a home of a trace; called concurrently
    * @throws SearchBudgetExceededException if more than {@code rowsMax} spans remain, or some of
-   *     them cannot be read. The borrower then looks up its traces one batch at a time
+   *     them cannot be read. The destination then looks up its traces one batch at a time
    */
-  public static LentExtents lend(
+  public static CopiedExtents copy(
       TraceReads reads, int shard, long fromOffset, long rowsMax, Predicate<TraceId> isShared) {
     SearchSnapshot snapshot = reads.snapshot();
     PagesFrom selector = new PagesFrom(fromOffset);
@@ -72,15 +72,15 @@ public final class ExtentLender {
     int count = countForResponse(pages, fromOffset);
 
     List<long[]> extents = new ArrayList<>();
-    ExtentLender lender = new ExtentLender(fromOffset, isShared);
-    reads.evaluateAll(scan.again(pages.subList(0, count)), lender::extents, extents::add);
-    // The borrower never requests these spans again, so it must get all of them or none.
+    ExtentCopier copier = new ExtentCopier(fromOffset, isShared);
+    reads.evaluateAll(scan.again(pages.subList(0, count)), copier::extents, extents::add);
+    // The destination never requests these spans again, so it must get all of them or none.
     snapshot.ignoreGaps();
     require(snapshot.missing().isEmpty(), "some spans are unreadable");
     long end = snapshot.applied().end(0);
     long next =
         count < pages.size() ? Math.min(end, pages.get(count).summary().minLogOffset()) : end;
-    return new LentExtents(shard, extents, Math.max(fromOffset, next), next < end);
+    return new CopiedExtents(shard, extents, Math.max(fromOffset, next), next < end);
   }
 
   private static void require(boolean condition, String reason) {
@@ -90,7 +90,7 @@ public final class ExtentLender {
     }
   }
 
-  /** Includes all pages that begin at or before the offset, so that the borrower advances. */
+  /** Includes all pages that begin at or before the offset, so that the destination advances. */
   private static int countForResponse(List<ScannedPage> pages, long fromOffset) {
     int count = 0;
     for (long rows = 0; count < pages.size(); count++) {

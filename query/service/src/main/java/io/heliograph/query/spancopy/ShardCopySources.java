@@ -13,9 +13,9 @@ import io.heliograph.storage.shard.Period;
 import io.heliograph.storage.shard.Periods;
 import io.heliograph.storage.shard.ShardMap;
 import io.heliograph.tracestore.TraceStore;
-import io.heliograph.tracestore.lending.Lenders;
-import io.heliograph.tracestore.lending.LentExtents;
-import io.heliograph.tracestore.lending.Loan;
+import io.heliograph.tracestore.copy.CopiedExtents;
+import io.heliograph.tracestore.copy.CopySources;
+import io.heliograph.tracestore.copy.SpanCopy;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Collection;
 import java.util.HashSet;
@@ -26,33 +26,33 @@ import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 
-/** Borrows spans from the other homes of traces, for one read on one shard. Thread-safe. */
-public final class ShardLenders implements Lenders {
+/** Copies spans from the other homes of traces, for one read on one shard. Thread-safe. */
+public final class ShardCopySources implements CopySources {
 
   private final Shards shards;
   private final ShardMap map;
   private final Call call;
-  private final Call borrowing;
+  private final Call copying;
   private final Optional<LogEnds> pinned;
 
   /** The shards that are not queried: this one, and those that the cursor does not list. */
   private final Set<Integer> skipped = new HashSet<>();
 
-  private ShardLenders(Shards shards, ShardMap map, Call call, Optional<LogEnds> pinned) {
+  private ShardCopySources(Shards shards, ShardMap map, Call call, Optional<LogEnds> pinned) {
     this.shards = shards;
     this.map = map;
     this.call = call;
-    this.borrowing = pinned.isPresent() ? onAnyReplica(call) : call;
+    this.copying = pinned.isPresent() ? onAnyReplica(call) : call;
     this.pinned = pinned;
     pinned.ifPresent(ends -> {
       skipped.addAll(map.numbers());
       ends.positions().forEach(end -> skipped.remove(end.partition()));
     });
-    skipped.add(borrower());
+    skipped.add(destination());
   }
 
   /**
-   * Every replica lends the same spans of pinned frames. So a strong read needs no further wait,
+   * Every replica returns the same spans of pinned frames. So a strong read needs no further wait,
    * and the choice of replicas must not keep the call's result out of the cache.
    */
   private static Call onAnyReplica(Call call) {
@@ -70,7 +70,7 @@ public final class ShardLenders implements Lenders {
     }
     return shards.isSingle()
         ? store
-        : store.borrowingFrom(new ShardLenders(shards, shards.map(), call, Optional.empty()));
+        : store.copyingFrom(new ShardCopySources(shards, shards.map(), call, Optional.empty()));
   }
 
   /** A shard's store, for a read that runs on every shard and needs whole traces. */
@@ -83,43 +83,43 @@ public final class ShardLenders implements Lenders {
    */
   public static TraceStore forScans(LocalShard shard, Call call, Optional<LogEnds> pinned) {
     ShardMap map = shard.shards().map();
-    return !isLending(map, call)
+    return !isCopying(map, call)
         ? shard.traces()
-        : shard.traces().borrowingFrom(new ShardLenders(shard.shards(), map, call, pinned));
+        : shard.traces().copyingFrom(new ShardCopySources(shard.shards(), map, call, pinned));
   }
 
   /**
-   * Pins the frames for a scan of whole traces; empty if nothing is lent. The homes of a trace then
-   * agree on its spans and on which of them counts it, even while spans arrive.
+   * Pins the frames for a scan of whole traces; empty if nothing is copied. The homes of a trace
+   * then agree on its spans and on which of them counts it, even while spans arrive.
    */
   public static Optional<LogEnds> pin(Shards shards, Call call) {
-    return isLending(shards.map(), call)
-        ? Optional.of(LendingCalls.applied(shards, call))
+    return isCopying(shards.map(), call)
+        ? Optional.of(SpanCopyCalls.applied(shards, call))
         : Optional.empty();
   }
 
-  private static boolean isLending(ShardMap map, Call call) {
+  private static boolean isCopying(ShardMap map, Call call) {
     return !map.spans().isSingle() && ShardMap.isRouted(call.tenant());
   }
 
   @Override
-  public int borrower() {
+  public int destination() {
     return shards.local().number();
   }
 
   @Override
   public Optional<LogEnds> pinned() {
-    return LendingCalls.ownFrames(shards.local(), pinned);
+    return SpanCopyCalls.ownFrames(shards.local(), pinned);
   }
 
   @Override
-  public List<Loan> borrow(Collection<TraceId> traceIds) {
-    ListMultimap<Integer, TraceId> byLender = ArrayListMultimap.create();
-    traceIds.forEach(traceId -> homes(traceId).forEach(home -> byLender.put(home, traceId)));
+  public List<SpanCopy> copy(Collection<TraceId> traceIds) {
+    ListMultimap<Integer, TraceId> bySource = ArrayListMultimap.create();
+    traceIds.forEach(traceId -> homes(traceId).forEach(home -> bySource.put(home, traceId)));
     return request(
-        available(byLender.keySet()),
-        LendingCalls.SPANS,
-        lender -> new LendingCalls.Spans(byLender.get(lender), pinned));
+        available(bySource.keySet()),
+        SpanCopyCalls.SPANS,
+        source -> new SpanCopyCalls.Spans(bySource.get(source), pinned));
   }
 
   private List<Integer> homes(TraceId traceId) {
@@ -128,7 +128,7 @@ public final class ShardLenders implements Lenders {
 
   @Override
   public List<String> gapWarnings(TraceId traceId, TimeRange range) {
-    return LendingCalls.gapWarnings(shards, call, available(homes(traceId)), range);
+    return SpanCopyCalls.gapWarnings(shards, call, available(homes(traceId)), range);
   }
 
   @Override
@@ -137,17 +137,17 @@ public final class ShardLenders implements Lenders {
   }
 
   @Override
-  public List<LentExtents> extents(IntToLongFunction fromOffset, long rowsMax) {
-    List<Integer> lenders = available(partners(map.spans(), borrower()));
+  public List<CopiedExtents> extents(IntToLongFunction fromOffset, long rowsMax) {
+    List<Integer> sources = available(partners(map.spans(), destination()));
     return request(
-        lenders,
-        LendingCalls.EXTENTS,
-        lender ->
-            new LendingCalls.Extents(
-                borrower(),
+        sources,
+        SpanCopyCalls.EXTENTS,
+        source ->
+            new SpanCopyCalls.Extents(
+                destination(),
                 map.spans(),
-                fromOffset.applyAsLong(lender),
-                rowsMax / lenders.size(),
+                fromOffset.applyAsLong(source),
+                rowsMax / sources.size(),
                 pinned));
   }
 
@@ -177,17 +177,17 @@ public final class ShardLenders implements Lenders {
     return partners;
   }
 
-  private List<Integer> available(Collection<Integer> lenders) {
-    return lenders.stream().filter(lender -> !skipped.contains(lender)).sorted().toList();
+  private List<Integer> available(Collection<Integer> sources) {
+    return sources.stream().filter(source -> !skipped.contains(source)).sorted().toList();
   }
 
   private <Q, R> List<R> request(
-      List<Integer> lenders, ShardCall<Q, R> method, IntFunction<Q> request) {
-    if (lenders.isEmpty()) {
+      List<Integer> sources, ShardCall<Q, R> method, IntFunction<Q> request) {
+    if (sources.isEmpty()) {
       return List.of();
     }
-    List<R> lent = shards.on(borrowing, lenders, method, request).values();
-    borrowing.shards().report().missing().forEach(call.shards()::missing);
-    return lent;
+    List<R> copied = shards.on(copying, sources, method, request).values();
+    copying.shards().report().missing().forEach(call.shards()::missing);
+    return copied;
   }
 }

@@ -1,4 +1,4 @@
-package io.heliograph.tracestore.lending;
+package io.heliograph.tracestore.copy;
 
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CorruptFileException;
@@ -13,32 +13,32 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A page of a {@link Loan}. The lender has already removed the spans that the read must not see.
- * Thread-safe.
+ * A page of a {@link SpanCopy}. The source has already removed the spans that the read must not
+ * see. Thread-safe.
  */
-public final class BorrowedPage implements ScannedPage {
+public final class CopiedPage implements ScannedPage {
 
-  private final Loan.Page page;
+  private final SpanCopy.Page page;
   private final boolean isOfLowerShard;
   private final ReadableFile file;
   private final SearchBudget budget;
 
   /**
-   * @param borrower the number of the shard that reads the page
+   * @param destination the number of the shard that reads the page
    */
-  public BorrowedPage(Loan.Page page, int lender, int borrower, SearchBudget budget) {
+  public CopiedPage(SpanCopy.Page page, int source, int destination, SearchBudget budget) {
     this.page = page;
-    this.isOfLowerShard = lender < borrower;
-    this.file = new LentFile(Path.of("page lent by shard " + lender), page.bytes());
+    this.isOfLowerShard = source < destination;
+    this.file = new CopiedFile(Path.of("page copied from shard " + source), page.bytes());
     this.budget = budget;
   }
 
-  /** Whether the lender has a lower number than the borrower. */
+  /** Whether the source has a lower number than the destination. */
   public boolean isOfLowerShard() {
     return isOfLowerShard;
   }
 
-  /** The borrowed traces that have spans in this page. */
+  /** The copied traces that have spans in this page. */
   public List<TraceId> traceIds() {
     return page.traceIds();
   }
@@ -69,7 +69,7 @@ public final class BorrowedPage implements ScannedPage {
   }
 
   @SuppressWarnings("ArrayRecordComponent") // equal only for the same array, as a page key must be
-  private record LentFile(Path path, byte[] bytes) implements ReadableFile {
+  private record CopiedFile(Path path, byte[] bytes) implements ReadableFile {
 
     @Override
     public long sizeBytes() {

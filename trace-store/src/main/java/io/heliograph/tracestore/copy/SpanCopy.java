@@ -1,4 +1,4 @@
-package io.heliograph.tracestore.lending;
+package io.heliograph.tracestore.copy;
 
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.tracestore.span.TraceId;
@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * The spans that one shard has of some traces.
  *
- * @param lender the shard's number
+ * @param source the shard's number
  * @param warnings the reasons why spans may be missing, other than gaps
- * @param hasGaps whether the lender's ingest log has a gap at any time
+ * @param hasGaps whether the source's ingest log has a gap at any time
  */
-public record Loan(int lender, List<Page> pages, List<String> warnings, boolean hasGaps) {
+public record SpanCopy(int source, List<Page> pages, List<String> warnings, boolean hasGaps) {
 
   /**
    * An encoded page, which may also have spans of other traces.

@@ -1,4 +1,4 @@
-package io.heliograph.tracestore.lending;
+package io.heliograph.tracestore.copy;
 
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.search.TimeRange;
@@ -10,15 +10,15 @@ import java.util.function.IntToLongFunction;
 
 /**
  * The other homes of one tenant's traces, as one read on one shard sees them. The implementation
- * reports a lender that does not respond, which then lends nothing. Thread-safe.
+ * reports a source that does not respond, from which nothing is then copied. Thread-safe.
  */
-public interface Lenders {
+public interface CopySources {
 
   /** For a store that has all spans of its traces. */
-  Lenders NONE =
-      new Lenders() {
+  CopySources NONE =
+      new CopySources() {
         @Override
-        public List<Loan> borrow(Collection<TraceId> traceIds) {
+        public List<SpanCopy> copy(Collection<TraceId> traceIds) {
           return List.of();
         }
 
@@ -28,7 +28,7 @@ public interface Lenders {
         }
 
         @Override
-        public int borrower() {
+        public int destination() {
           return 0;
         }
 
@@ -43,19 +43,19 @@ public interface Lenders {
         }
 
         @Override
-        public List<LentExtents> extents(IntToLongFunction fromOffset, long rowsMax) {
+        public List<CopiedExtents> extents(IntToLongFunction fromOffset, long rowsMax) {
           return List.of();
         }
       };
 
-  /** The number of the shard that borrows. */
-  int borrower();
+  /** The number of the shard that receives the copies. */
+  int destination();
 
-  /** The frames of the borrower's own store that the read sees; empty for all. */
+  /** The frames of the destination's own store that the read sees; empty for all. */
   Optional<LogEnds> pinned();
 
-  /** Fetches the spans of traces from their other homes; one loan per home, by shard number. */
-  List<Loan> borrow(Collection<TraceId> traceIds);
+  /** Fetches the spans of traces from their other homes; one copy per home, by shard number. */
+  List<SpanCopy> copy(Collection<TraceId> traceIds);
 
   /** Warnings for the ingest log gaps of a trace's other homes that overlap a range. */
   List<String> gapWarnings(TraceId traceId, TimeRange range);
@@ -64,12 +64,12 @@ public interface Lenders {
   Object placement();
 
   /**
-   * Fetches the next extents from each shard that can have spans of the borrower's traces.
+   * Fetches the next extents from each shard that can have spans of the destination's traces.
    *
    * @param fromOffset returns, for a shard number, the log offset below which that shard's extents
    *     are already known
-   * @param rowsMax the maximum number of spans that the lenders may have to read to catch up
+   * @param rowsMax the maximum number of spans that the sources may have to read to catch up
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if catching up costs more
    */
-  List<LentExtents> extents(IntToLongFunction fromOffset, long rowsMax);
+  List<CopiedExtents> extents(IntToLongFunction fromOffset, long rowsMax);
 }
