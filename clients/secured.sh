@@ -123,7 +123,7 @@ export NEEDS="token tls certificate" HELIOGRAPH_CA_FILE="$work/ca.pem" \
   CLIENT_CERTIFICATE_FILE="$work/client.pem" CLIENT_KEY_FILE="$work/client.key"
 
 # No client names a tenant: it follows from the token.
-HELIOGRAPH_TOKEN=$(administer tokens create clients --rights ingest,read --tenants shop --for 1h 2>>"$log") ||
+HELIOGRAPH_TOKEN=$(administer tokens create clients --permissions ingest,read --tenants shop --for 1h 2>>"$log") ||
   give_up "no token"
 export HELIOGRAPH_TOKEN
 

@@ -39,8 +39,8 @@ final class CreateCommand extends ServerCommand {
   private String name = "";
 
   @Option(
-      names = "--rights",
-      paramLabel = "RIGHT",
+      names = {"--permissions", "--rights"},
+      paramLabel = "PERMISSION",
       required = true,
       split = ",",
       converter = Grants.RightConverter.class,

@@ -57,7 +57,8 @@ class TokensCommandTest {
 
   @Test
   void create_printsTheSecretAlone() throws InterruptedException {
-    assertThat(run("tokens create agent --rights ingest,READ --tenants a,b --for 90d")).isZero();
+    assertThat(run("tokens create agent --permissions ingest,READ --tenants a,b --for 90d"))
+        .isZero();
 
     assertThat(console.out()).isEqualTo("hg_k7_secret\n");
     assertThat(console.err()).contains("token k7: ingest,read in a,b").doesNotContain("hg_");
@@ -87,7 +88,7 @@ class TokensCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "tokens create a | --rights",
+        "tokens create a | --permissions",
         "tokens create a --rights all | (expected: ingest, read, write or administer)",
         "tokens create a --rights read --tenants a --all-tenants | mutually exclusive",
         "tokens create a --rights read --for 99999d | --for: too long",
