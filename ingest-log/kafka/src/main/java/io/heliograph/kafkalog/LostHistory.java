@@ -3,7 +3,9 @@ package io.heliograph.kafkalog;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
+import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Instant;
 
 /**
@@ -17,7 +19,7 @@ final class LostHistory {
   private LostHistory() {}
 
   static IngestFrame frame(long unixNanos) {
-    return new IngestFrame(FrameKind.TIME, TENANT, unixNanos, 0, new byte[0], 0, 0, null);
+    return TimeFrames.frame(TENANT, unixNanos, new ByteOutput(0));
   }
 
   /** The gap that a frame declares, or else the frame. */

@@ -157,13 +157,7 @@ public final class Archive implements AutoCloseable {
   /** Ships the log periodically. On shutdown, ships the remainder and records a clean stop. */
   private void shipLocal(LogShipper log) throws InterruptedException {
     RunMarks marks = new RunMarks(store, timeline.number());
-    boolean isMarked = false;
-    long startNanos;
-    do {
-      startNanos = System.nanoTime();
-      isMarked = isMarked || errors.attempt("recording the start", marks::started);
-      errors.attempt(SHIPPING, log::ship);
-    } while (awaitRound(log, startNanos));
+    shipUntilStopped(log, Optional.of(marks));
     errors.attempt(
         SHIPPING,
         () -> {
@@ -176,19 +170,24 @@ public final class Archive implements AutoCloseable {
   /** Records no stop, because other servers may continue the log. */
   private void shipShared(SharedLogShipper log) throws InterruptedException {
     try (log) {
-      long startNanos;
-      do {
-        startNanos = System.nanoTime();
-        errors.attempt(SHIPPING, log::ship);
-      } while (awaitRound(log, startNanos));
+      shipUntilStopped(log, Optional.empty());
       errors.attempt(SHIPPING, log::shipAll);
     }
   }
 
-  /** Waits for the next round of shipping; returns false on shutdown. */
-  private boolean awaitRound(LogShipper log, long startNanos) throws InterruptedException {
-    long nextNanos = startNanos + log.interval(shippingInterval()).toNanos();
-    return !stopping.await(nextNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+  /**
+   * @param marks where the start is recorded, which is retried in each round until it succeeds
+   */
+  private void shipUntilStopped(LogShipper log, Optional<RunMarks> marks)
+      throws InterruptedException {
+    boolean isMarked = marks.isEmpty();
+    long nextNanos;
+    do {
+      long startNanos = System.nanoTime();
+      isMarked = isMarked || errors.attempt("recording the start", marks.orElseThrow()::started);
+      errors.attempt(SHIPPING, log::ship);
+      nextNanos = startNanos + log.interval(shippingInterval()).toNanos();
+    } while (!stopping.await(nextNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
   }
 
   private Duration shippingInterval() {

@@ -82,44 +82,54 @@ public final class Timelines {
   }
 
   /**
-   * Checks that a directory may use a shared log, before the server writes to that log. If no
-   * server has written to it, also enters its timeline.
+   * Enters the timeline of a shared log that no server has written to. Call it before writing.
    *
    * <p>The new timeline inherits the writer ID that the directory has recorded. A restore derives
    * that ID from the data that it restored, so servers that restored the same data agree on it.
    *
-   * @param isLogNew whether no server has written to the log
    * @param hasLocalLog whether the directory was restored or a single server's, so that it lacks a
    *     position in an earlier shared log
    * @throws OtherOriginException if the log continues other data than this directory's
    * @throws ForeignArchiveException if the archive belongs to another log
    */
-  public static void admit(
-      ObjectStore store, Path root, UUID incarnation, boolean isLogNew, boolean hasLocalLog)
+  public static void enterNewLog(
+      ObjectStore store, Path root, UUID incarnation, boolean hasLocalLog) throws IOException {
+    if (noted(store, root, incarnation).isPresent()) {
+      return;
+    }
+    Optional<UUID> origin = origin(root);
+    Archive.check(store);
+    Timeline entered = find(store, root, incarnation, origin.orElseGet(UUID::randomUUID));
+    if (hasLocalLog) {
+      requireOrigin(store, entered, origin);
+    }
+    new ArchiveLink(store.url(), entered).write(root);
+  }
+
+  /**
+   * Checks that a restored or single server's directory may join a shared log that is in use.
+   *
+   * @throws OtherOriginException if the log continues other data than this directory's
+   */
+  public static void checkOrigin(ObjectStore store, Path root, UUID incarnation)
       throws IOException {
     if (noted(store, root, incarnation).isPresent()) {
       return;
     }
-    Optional<UUID> origin = ArchiveLink.read(root).map(link -> link.timeline().writer());
-    Optional<Timeline> entered;
-    if (isLogNew) {
-      Archive.check(store);
-      entered = Optional.of(find(store, root, incarnation, origin.orElseGet(UUID::randomUUID)));
-    } else {
-      entered =
-          Timeline.all(store).reversed().stream()
-              .limit(1)
-              .filter(newest -> newest.incarnation().equals(incarnation))
-              .findFirst();
+    List<Timeline> all = Timeline.all(store);
+    if (!all.isEmpty() && all.getLast().incarnation().equals(incarnation)) {
+      requireOrigin(store, all.getLast(), origin(root));
     }
-    if (hasLocalLog
-        && origin.isPresent()
-        && entered.isPresent()
-        && !entered.get().writer().equals(origin.get())) {
+  }
+
+  private static Optional<UUID> origin(Path root) throws IOException {
+    return ArchiveLink.read(root).map(link -> link.timeline().writer());
+  }
+
+  private static void requireOrigin(ObjectStore store, Timeline timeline, Optional<UUID> origin)
+      throws OtherOriginException {
+    if (origin.isPresent() && !timeline.writer().equals(origin.get())) {
       throw new OtherOriginException(store);
-    }
-    if (isLogNew) {
-      new ArchiveLink(store.url(), entered.orElseThrow()).write(root);
     }
   }
 

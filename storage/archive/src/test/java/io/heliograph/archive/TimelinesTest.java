@@ -7,7 +7,6 @@ import io.heliograph.archive.layout.ArchiveLink;
 import io.heliograph.archive.layout.Timeline;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,15 +51,16 @@ final class TimelinesTest {
     latest.write(other);
     new ArchiveLink(bucket.url(), new Timeline(1, FIRST, new UUID(6, 6), 70)).write(earlier);
 
-    Timelines.admit(bucket, one, SECOND, true, true);
+    Timelines.enterNewLog(bucket, one, SECOND, true);
 
     assertThat(Timelines.noted(bucket, one, SECOND))
         .contains(new Timeline(2, SECOND, new UUID(5, 5), 70));
-    for (boolean isLogNew : List.of(false, true)) {
-      Timelines.admit(bucket, other, SECOND, isLogNew, true);
-      assertThatThrownBy(() -> Timelines.admit(bucket, earlier, SECOND, isLogNew, true))
-          .isInstanceOf(Timelines.OtherOriginException.class);
-    }
+    Timelines.checkOrigin(bucket, other, SECOND);
+    assertThatThrownBy(() -> Timelines.checkOrigin(bucket, earlier, SECOND))
+        .isInstanceOf(Timelines.OtherOriginException.class);
+    Timelines.enterNewLog(bucket, other, SECOND, true);
+    assertThatThrownBy(() -> Timelines.enterNewLog(bucket, earlier, SECOND, true))
+        .isInstanceOf(Timelines.OtherOriginException.class);
     assertThat(Timelines.noted(bucket, earlier, SECOND)).isEmpty();
   }
 

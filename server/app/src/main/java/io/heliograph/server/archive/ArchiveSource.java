@@ -104,8 +104,13 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
   }
 
   void admitOnce(Path root, TopicProbe topic, boolean hasLocalLog) throws IOException {
-    if (!isReadOnly) {
-      Timelines.admit(store, root, topic.id(), !topic.isInitialized(), hasLocalLog);
+    if (isReadOnly) {
+      return;
+    }
+    if (!topic.isInitialized()) {
+      Timelines.enterNewLog(store, root, topic.id(), hasLocalLog);
+    } else if (hasLocalLog) {
+      Timelines.checkOrigin(store, root, topic.id());
     }
   }
 

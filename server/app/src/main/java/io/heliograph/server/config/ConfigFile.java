@@ -52,7 +52,7 @@ final class ConfigFile {
       if (name.startsWith(EXTENSION_PREFIX) || (key.isEmpty() && isEmptySection(name, value))) {
         continue;
       }
-      if (value.isMapping() && key.filter(ListSyntax::hasPairs).isEmpty()) {
+      if (value.isMapping() && key.filter(ListSyntax::acceptsMapping).isEmpty()) {
         flatten(name + ".", value.mapping());
         continue;
       }
@@ -77,10 +77,10 @@ final class ConfigFile {
     }
     List<String> entries = new ArrayList<>();
     for (YamlValue item : value.items()) {
-      if (item.isMapping() && ListSyntax.hasPairs(key)) {
+      if (item.isMapping() && ListSyntax.acceptsMapping(key)) {
         item.mapping().fields().forEach(pair -> entries.addAll(pairs(pair)));
       } else {
-        entries.addAll(ListSyntax.ofItem(key, text(item)));
+        entries.addAll(ListSyntax.splitYamlItem(key, text(item)));
       }
     }
     return new SettingValue(String.join(",", entries), List.copyOf(entries), origin);

@@ -11,15 +11,15 @@ import java.util.regex.Pattern;
 final class ListSyntax {
 
   private static final Pattern COMMA = Pattern.compile(",");
-  private static final Pattern BEFORE_PAIR = Pattern.compile(",(?=[\\h,]*+([^=,]++=|$))");
-  private static final Pattern BEFORE_URL =
+  private static final Pattern COMMA_BEFORE_PAIR = Pattern.compile(",(?=[\\h,]*+([^=,]++=|$))");
+  private static final Pattern COMMA_BEFORE_URL =
       Pattern.compile(",(?=\\h|[\"']?(https?://|\\$\\{)|,*+$)|(?<=\\h),");
-  private static final Pattern AFTER_ROLE =
+  private static final Pattern COMMA_AFTER_ROLE =
       Pattern.compile(
           "(?i)(?<==\\h{0,8}(viewer|editor|administrator)(\\h{0,8}:[^,=]{1,200})?[\"']?\\h{0,8}),");
 
   /** Brackets around a list, but not those of an IPv6 address. */
-  private static final Pattern BRACKETED =
+  private static final Pattern BRACKETED_LIST =
       Pattern.compile("(?s)(?!\\[[\\p{XDigit}.]*:[\\p{XDigit}:.]*])\\[.*]");
 
   private ListSyntax() {}
@@ -27,7 +27,7 @@ final class ListSyntax {
   /**
    * Whether the entries of a setting are {@code NAME=VALUE}, so that a YAML mapping can be used.
    */
-  static boolean hasPairs(ConfigKey key) {
+  static boolean acceptsMapping(ConfigKey key) {
     return switch (key.kind()) {
       case PAIRS, TENANT_COUNTS, TENANT_DURATIONS, TENANT_SIZES -> true;
       default -> key == ConfigKey.OIDC_ROLES;
@@ -35,9 +35,9 @@ final class ListSyntax {
   }
 
   /** The entries in one string: {@code a,b}, {@code [a, "b"]}, or one per line. */
-  static List<String> ofString(ConfigKey key, String written) {
-    String text = TextFiles.strip(written);
-    return BRACKETED.matcher(text).matches()
+  static List<String> splitValue(ConfigKey key, String value) {
+    String text = TextFiles.strip(value);
+    return BRACKETED_LIST.matcher(text).matches()
         ? split(key, text.substring(1, text.length() - 1)).stream()
             .map(ListSyntax::unquoted)
             .toList()
@@ -45,8 +45,8 @@ final class ListSyntax {
   }
 
   /** The entries in one item of a YAML list. {@code ["a:9092,b:9092"]} are still two brokers. */
-  static List<String> ofItem(ConfigKey key, String item) {
-    boolean isOneEntry = key.key().endsWith(".files") || (hasUrls(key) && item.contains("?"));
+  static List<String> splitYamlItem(ConfigKey key, String item) {
+    boolean isOneEntry = key.key().endsWith(".files") || (isUrlList(key) && item.contains("?"));
     return isOneEntry && !item.isBlank() ? List.of(TextFiles.strip(item)) : split(key, item);
   }
 
@@ -65,12 +65,14 @@ final class ListSyntax {
 
   private static Pattern separator(ConfigKey key) {
     if (key == ConfigKey.OIDC_ROLES) {
-      return AFTER_ROLE;
+      return COMMA_AFTER_ROLE;
     }
-    return hasUrls(key) ? BEFORE_URL : key.kind() == ConfigKey.Kind.PAIRS ? BEFORE_PAIR : COMMA;
+    return isUrlList(key)
+        ? COMMA_BEFORE_URL
+        : key.kind() == ConfigKey.Kind.PAIRS ? COMMA_BEFORE_PAIR : COMMA;
   }
 
-  private static boolean hasUrls(ConfigKey key) {
+  private static boolean isUrlList(ConfigKey key) {
     return key == ConfigKey.ALERTS_WEBHOOKS || key == ConfigKey.ALERTS_ALERTMANAGERS;
   }
 }

@@ -12,6 +12,6 @@ record SettingValue(String text, List<String> entries, String origin) {
 
   /** A value that was given as one string. */
   static SettingValue of(ConfigKey key, String text, String origin) {
-    return new SettingValue(text, ListSyntax.ofString(key, text), origin);
+    return new SettingValue(text, ListSyntax.splitValue(key, text), origin);
   }
 }
