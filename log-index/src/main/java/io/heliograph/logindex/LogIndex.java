@@ -8,6 +8,7 @@ import io.heliograph.logindex.facet.PartialFacets;
 import io.heliograph.logindex.pattern.PartialPatterns;
 import io.heliograph.logindex.pattern.PatternReadScan;
 import io.heliograph.logindex.record.RecordFields;
+import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.record.RecordServices;
 import io.heliograph.logindex.result.Aggregated;
@@ -41,6 +42,7 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.paging.SearchableFrames;
+import io.heliograph.storage.rollup.Rollups;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.SearchSnapshot;
@@ -68,13 +70,17 @@ public final class LogIndex implements AutoCloseable {
   private final PageStore<RecordRows> store;
   private final PageStoreEnvironment environment;
 
+  private final Rollups rollups;
   private final KeyCatalog keyCatalog = new KeyCatalog();
   private final PageStreams pageStreams = new PageStreams();
 
-  private LogIndex(PageStoreConsumer<RecordRows> consumer, PageStoreEnvironment environment) {
+  private LogIndex(
+      PageStoreConsumer<RecordRows> consumer, Path directory, PageStoreEnvironment environment) {
     this.consumer = consumer;
     this.store = consumer.store();
     this.environment = environment;
+    this.rollups =
+        new Rollups(store, directory, page -> new RecordPage(page).orderTimes(), List.of());
   }
 
   /** Opens the index at its last checkpoint, creating {@code directory} if it is missing. */
@@ -83,12 +89,18 @@ public final class LogIndex implements AutoCloseable {
     return new LogIndex(
         PageStoreConsumer.open(
             Signal.LOGS, directory, config.pages(), environment, new RecordIntake(config)),
+        directory,
         environment);
   }
 
   /** The log consumer for records and deletions; it is closed with the index. */
   public PageStoreConsumer<RecordRows> consumer() {
     return consumer;
+  }
+
+  /** The stored summaries of records. The owner must update them. */
+  public Rollups rollups() {
+    return rollups;
   }
 
   /** The event times at which records were added or removed. */

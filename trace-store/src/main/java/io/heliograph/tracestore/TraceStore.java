@@ -16,6 +16,7 @@ import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.paging.SearchableFrames;
+import io.heliograph.storage.rollup.Rollups;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
@@ -40,6 +41,7 @@ import io.heliograph.tracestore.live.LiveSpans;
 import io.heliograph.tracestore.outline.ExtentCopier;
 import io.heliograph.tracestore.outline.OutlineCache;
 import io.heliograph.tracestore.page.ServiceTally;
+import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.StoredTree;
 import io.heliograph.tracestore.read.TraceParts;
@@ -49,7 +51,7 @@ import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.read.TreeReader;
 import io.heliograph.tracestore.rollup.RedReads;
 import io.heliograph.tracestore.rollup.RollupView;
-import io.heliograph.tracestore.rollup.Rollups;
+import io.heliograph.tracestore.rollup.ServiceRollups;
 import io.heliograph.tracestore.search.EndedSpanScan;
 import io.heliograph.tracestore.search.EndedSpanScanner;
 import io.heliograph.tracestore.search.ExclusiveLabels;
@@ -90,17 +92,20 @@ public final class TraceStore implements AutoCloseable {
 
   private final PageStoreConsumer<LiveSpans> consumer;
   private final PageStore<LiveSpans> store;
+  private final ServiceRollups serviceRollups;
   private final Rollups rollups;
   private final OutlineCache outlines;
   private final CopySources sources;
 
   private TraceStore(
       PageStoreConsumer<LiveSpans> consumer,
+      ServiceRollups serviceRollups,
       Rollups rollups,
       OutlineCache outlines,
       CopySources sources) {
     this.consumer = consumer;
     this.store = consumer.store();
+    this.serviceRollups = serviceRollups;
     this.rollups = rollups;
     this.outlines = outlines;
     this.sources = sources;
@@ -112,8 +117,11 @@ public final class TraceStore implements AutoCloseable {
     SpanIngest intake = new SpanIngest(config, environment.nanoTime());
     PageStoreConsumer<LiveSpans> consumer =
         PageStoreConsumer.open(Signal.TRACES, directory, config.pages(), environment, intake);
-    return new TraceStore(
-        consumer, new Rollups(consumer.store(), directory), new OutlineCache(), CopySources.NONE);
+    ServiceRollups services = new ServiceRollups(directory);
+    Rollups rollups =
+        new Rollups(
+            consumer.store(), directory, page -> new SpanPage(page).starts(), List.of(services));
+    return new TraceStore(consumer, services, rollups, new OutlineCache(), CopySources.NONE);
   }
 
   /**
@@ -121,7 +129,7 @@ public final class TraceStore implements AutoCloseable {
    * still found and counted only in this store. Do not close the view.
    */
   public TraceStore copyingFrom(CopySources others) {
-    return new TraceStore(consumer, rollups, outlines, others);
+    return new TraceStore(consumer, serviceRollups, rollups, outlines, others);
   }
 
   /** Copies the spans of traces to another shard; see {@link SpanCopier#copy}. */
@@ -151,7 +159,7 @@ public final class TraceStore implements AutoCloseable {
     return consumer;
   }
 
-  /** The rollups behind RED metrics and the service graph. The owner must update them. */
+  /** The stored summaries of spans, including those of services. The owner must update them. */
   public Rollups rollups() {
     return rollups;
   }
@@ -318,7 +326,7 @@ public final class TraceStore implements AutoCloseable {
    * @throws IllegalArgumentException if the request's filter is malformed
    */
   public RedSums sums(String tenant, RedRequest request, SearchBudget budget) {
-    RollupView view = rollups.view(tenant);
+    RollupView view = serviceRollups.view(tenant);
     return read(tenant, budget, reads -> request.read(new RedReads(view, reads)));
   }
 

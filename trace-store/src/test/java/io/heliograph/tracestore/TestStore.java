@@ -205,7 +205,7 @@ final class TestStore implements AutoCloseable {
   /** Brings the rollups up to date with the committed pages. */
   void rollUp() {
     try {
-      while (store.rollups().update()) {
+      while (store.rollups().update(List.of())) {
         tick();
       }
     } catch (IOException e) {

@@ -8,12 +8,23 @@ import io.heliograph.analysis.host.HostApi;
 import io.heliograph.analysis.slo.SloApi;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.rollup.RollupKind;
 import java.util.List;
 
 /** The features of this module. */
 public final class Analyses {
 
   private Analyses() {}
+
+  /** The summaries of spans that the features read, for the server to build. */
+  public static List<RollupKind<?>> spanRollups() {
+    return List.of();
+  }
+
+  /** The summaries of log records that the features read, for the server to build. */
+  public static List<RollupKind<?>> logRollups() {
+    return List.of();
+  }
 
   /** Returns the features of a server that reads exceptions only for the API. */
   public static List<QueryFeature> features(Shards shards) {

@@ -153,7 +153,7 @@ record Backend(
         CapacityAnnouncer.start(
             log, HeapShares.ofThisProcess().series(settings), mode.isShared(), clock));
     open.add(TimeFrames.start(log, clock, System::nanoTime, storage.guard()::logRejects));
-    open.add(RollupUpdates.start(storage.traces().rollups()));
+    open.add(RollupUpdates.start(storage.traces().rollups(), storage.logs().rollups()));
     if (settings.enabled(ConfigKey.METRICS_SPAN_METRICS)) {
       open.add(SpanMetricsBackfill.open(storage.traces(), log, storage.root(), clock));
     }

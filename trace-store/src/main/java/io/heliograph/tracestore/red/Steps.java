@@ -2,6 +2,7 @@ package io.heliograph.tracestore.red;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.storage.rollup.TimeSteps;
 import io.heliograph.storage.search.TimeRange;
 
 /**
@@ -10,12 +11,9 @@ import io.heliograph.storage.search.TimeRange;
  * @param stepNanos length of a step; 0 makes the whole range, which may then be unbounded, a single
  *     step
  */
-public record Steps(TimeRange range, long stepNanos) {
+public record Steps(TimeRange range, long stepNanos) implements TimeSteps {
 
   public static final int COUNT_MAX = 1_500;
-
-  /** The step of a time outside the range. */
-  public static final int NONE = -1;
 
   public Steps {
     checkArgument(stepNanos >= 0, "step is negative: %s ns", stepNanos);
@@ -32,7 +30,7 @@ public record Steps(TimeRange range, long stepNanos) {
     }
   }
 
-  /** Returns the zero-based step that contains a time, or {@link #NONE}. */
+  @Override
   public int of(long unixNanos) {
     if (!range.contains(unixNanos)) {
       return NONE;

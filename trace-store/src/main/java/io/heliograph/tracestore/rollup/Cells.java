@@ -5,26 +5,20 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.primitives.Ints;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.rollup.SliceTable;
 import io.heliograph.tracestore.red.Red;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The encoded sums of one table in one time slice, a cell per key. Immutable.
- *
- * @param bytes reads the cells from memory or from an open file
- */
-record Cells(int sizeBytes, Supplier<byte[]> bytes) {
+/** The encoding of one table of a time slice: a cell of sums per key. */
+final class Cells {
 
-  static Cells of(byte[] bytes) {
-    return new Cells(bytes.length, () -> bytes);
-  }
+  private Cells() {}
 
   /** Encodes sums by key number, and omits those whose spans were all retracted. */
-  static Cells of(Map<Integer, Red> sums) {
+  static SliceTable of(Map<Integer, Red> sums) {
     int[] keys = Ints.toArray(sums.keySet());
     Arrays.sort(keys);
     ByteOutput out = new ByteOutput(32 * keys.length);
@@ -40,12 +34,7 @@ record Cells(int sizeBytes, Supplier<byte[]> bytes) {
         previous = key;
       }
     }
-    return of(out.toByteArray());
-  }
-
-  /** Returns a copy that is held in memory. */
-  Cells load() {
-    return of(bytes.get());
+    return SliceTable.of(out);
   }
 
   /**
@@ -53,8 +42,8 @@ record Cells(int sizeBytes, Supplier<byte[]> bytes) {
    *
    * @param sums returns null to skip a key
    */
-  void addTo(IntFunction<@Nullable Red> sums) {
-    ByteInput in = new ByteInput(bytes.get());
+  static void addTo(SliceTable cells, IntFunction<@Nullable Red> sums) {
+    ByteInput in = cells.input();
     int key = 0;
     while (in.remaining() > 0) {
       key += in.size();

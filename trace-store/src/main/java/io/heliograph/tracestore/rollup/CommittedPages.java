@@ -7,27 +7,25 @@ import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.remote.RemoteReadException;
+import io.heliograph.storage.rollup.PartitionPages;
+import io.heliograph.storage.rollup.TenantPages;
 import io.heliograph.storage.search.PageKey;
 import io.heliograph.storage.search.PageSelector;
 import io.heliograph.storage.search.ScannedPage;
-import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.join.PageSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A tenant's committed pages. Unlike a snapshot, it does not hold the spans in memory, so it can
- * stay open for long. Confined to one thread.
+ * A tenant's committed pages. Confined to one thread.
  *
- * @param partitions newest first; retained until {@link #close}
+ * @param partitions newest first
  * @param endOffset all of the tenant's spans below this log offset are in these partitions
  */
-record CommittedPages(List<PartitionReader> partitions, long endOffset)
-    implements PageSource, AutoCloseable {
+record CommittedPages(List<PartitionReader> partitions, long endOffset) implements PageSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(CommittedPages.class);
 
@@ -67,13 +65,12 @@ record CommittedPages(List<PartitionReader> partitions, long endOffset)
     }
   }
 
-  static CommittedPages retain(SearchSnapshot snapshot) {
-    List<PartitionReader> partitions = new ArrayList<>(snapshot.partitions());
-    partitions.sort(Comparator.comparingLong(partition -> -partition.id().startOffset()));
-    partitions.forEach(PartitionReader::retain);
+  static CommittedPages of(TenantPages pages) {
+    List<PartitionReader> partitions =
+        pages.partitions().stream().map(PartitionPages::partition).toList();
     // Frames of other tenants advance the applied offset, and must not cause updates.
     long end = partitions.stream().mapToLong(each -> each.state().endOffset()).max().orElse(0);
-    return new CommittedPages(partitions, Math.min(end, snapshot.committedOffset(0)));
+    return new CommittedPages(partitions, Math.min(end, pages.committedOffset()));
   }
 
   @Override
@@ -94,10 +91,5 @@ record CommittedPages(List<PartitionReader> partitions, long endOffset)
       throw failure;
     }
     LOG.warn("rollups omit the spans of a corrupt page: {}", failure.toString());
-  }
-
-  @Override
-  public void close() {
-    partitions.forEach(PartitionReader::release);
   }
 }

@@ -1,9 +1,11 @@
 package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.join.CountedCalls;
+import io.heliograph.tracestore.join.CountedCalls.Basis;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.red.RedKey;
 import java.util.Set;

@@ -7,12 +7,15 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
-import io.heliograph.storage.search.CandidatePages;
+import io.heliograph.storage.rollup.PartitionPages;
+import io.heliograph.storage.rollup.RestOfPages;
+import io.heliograph.storage.rollup.Rollup;
+import io.heliograph.storage.rollup.RollupPlan;
+import io.heliograph.storage.rollup.StepSlice;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.storage.summary.TermProbe;
 import io.heliograph.tracestore.join.CallJoin;
 import io.heliograph.tracestore.join.PageSource;
 import io.heliograph.tracestore.page.PageSums;
@@ -27,7 +30,6 @@ import io.heliograph.tracestore.span.SpanFilter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
@@ -64,7 +66,7 @@ public final class RedReads {
         Candidates.allOf(
             List.of(query.pages(), CandidateDerivation.derive(filter, SpanFields.INSTANCE)));
     TimeRange range = query.steps().range();
-    RestOfPages rest = new RestOfPages(new CandidatePages(new TermProbe(candidates), range));
+    RestOfPages rest = new RestOfPages(candidates, range);
     RedTotals<G> totals = new RedTotals<>(query, reads.budget());
     Queue<RedTotals<G>> scanned = new ConcurrentLinkedQueue<>();
     Set<ScannedPage> pages = ConcurrentHashMap.newKeySet();
@@ -93,7 +95,7 @@ public final class RedReads {
             .read(partition.directory(), query.table(), rollup -> plan(rollup, partition, query))
             .ifPresent(plan -> {
               totals.add(plan);
-              rest.limit(partition, plan.rest());
+              rest.limit(partition, plan);
             });
       }
     }
@@ -111,19 +113,21 @@ public final class RedReads {
     join.run(calls.scanned(), calls.rest().hasRollups() ? join.newPages(calls.range()) : List.of());
   }
 
-  private static Optional<RollupPlan> plan(
-      Rollup rollup, PartitionReader partition, RedQuery<?> query) {
-    for (RedKey key : rollup.keys()) {
+  private static Optional<RollupPlan<ServiceHeader, StepSlice>> plan(
+      Rollup<ServiceHeader> rollup, PartitionReader partition, RedQuery<?> query) {
+    for (RedKey key : rollup.header().keys()) {
       if (key instanceof RedKey.Spans spans
           && RollupKeys.isOverflow(spans)
           && query.needsNames().test(spans)) {
         return Optional.empty();
       }
     }
-    OptionalLong end = rollup.coverage().endIn(partition);
-    return end.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new RollupPlan(rollup, end.getAsLong(), query.table(), query.steps()));
+    return RollupPlan.of(
+        rollup,
+        PartitionPages.committed(partition),
+        query.steps().range(),
+        slice ->
+            StepSlice.of(slice, query.steps(), List.of(slice.tables().get(query.table().index()))));
   }
 
   /**

@@ -12,8 +12,9 @@ public enum RedTable {
   /** Calls, grouped by {@link RedKey.Calls}. */
   CALLS;
 
-  Cells of(TimeSlice slice) {
-    return this == SPANS ? slice.spans() : slice.calls();
+  /** The position of the table in a slice. */
+  int index() {
+    return this == SPANS ? 0 : 1;
   }
 
   void add(PageSums page, RowSet rows, RedSink sink) {

@@ -1,6 +1,8 @@
 package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.rollup.RollupPlan;
+import io.heliograph.storage.rollup.StepSlice;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
@@ -56,15 +58,15 @@ final class RedTotals<G> implements RedSink {
   }
 
   /** Adds the slices of a rollup that lie within a step. */
-  void add(RollupPlan plan) {
+  void add(RollupPlan<ServiceHeader, StepSlice> plan) {
     Map<Integer, Optional<SortedMap<Integer, Red>>> byNumber = new HashMap<>();
-    for (RollupPlan.Whole whole : plan.wholes()) {
-      budget.decoding(whole.cells().sizeBytes());
-      whole
-          .cells()
-          .addTo(number ->
+    for (StepSlice whole : plan.slices()) {
+      budget.decoding(whole.sizeBytes());
+      Cells.addTo(
+          whole.tables().getFirst(),
+          number ->
               byNumber
-                  .computeIfAbsent(number, _ -> steps(plan.keys().get(number)))
+                  .computeIfAbsent(number, _ -> steps(plan.header().keys().get(number)))
                   .map(steps -> at(steps, whole.step()))
                   .orElse(null));
     }

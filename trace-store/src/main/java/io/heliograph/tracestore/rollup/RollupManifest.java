@@ -7,6 +7,7 @@ import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.rollup.Rollup;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,8 +62,8 @@ record RollupManifest(long joinedOffset, long generation, Map<Path, Entry> parti
     return entry(partition).generation() != 0;
   }
 
-  boolean isCurrent(Path partition, Rollup rollup) {
-    return hasCalls(partition) && entry(partition).generation() == rollup.generation();
+  boolean isCurrent(Path partition, Rollup<ServiceHeader> rollup) {
+    return hasCalls(partition) && entry(partition).generation() == rollup.header().generation();
   }
 
   /**

@@ -5,10 +5,13 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.rollup.Coverage;
+import io.heliograph.storage.rollup.Rollup;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.join.CallJoin;
 import io.heliograph.tracestore.join.CountedCalls;
+import io.heliograph.tracestore.join.CountedCalls.Basis;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.red.RedKey;
@@ -27,9 +30,6 @@ import java.util.Set;
  * thread.
  */
 final class RollupUpdate implements CountedCalls {
-
-  /** Above this size, the rollups in memory lose their sparse slices early. */
-  static final long GROWING_BYTES = 32L << 20;
 
   /** Spans and changes are aggregated in batches of this size, which bounds a builder's memory. */
   private static final int BATCH_SIZE = 1 << 16;
@@ -56,7 +56,7 @@ final class RollupUpdate implements CountedCalls {
   private final long endOffset;
 
   /** The rollups that were needed so far; empty for a partition whose calls are stale. */
-  private final Map<PartitionReader, Optional<Rollup>> rollups = new HashMap<>();
+  private final Map<PartitionReader, Optional<Rollup<ServiceHeader>>> rollups = new HashMap<>();
 
   private final Set<PartitionReader> changed = new HashSet<>();
   private final Set<ScannedPage> added = new HashSet<>();
@@ -74,7 +74,7 @@ final class RollupUpdate implements CountedCalls {
     this.endOffset = Math.max(view.manifest().joinedOffset(), pages.endOffset());
   }
 
-  private Optional<Rollup> rollup(PartitionReader partition) {
+  private Optional<Rollup<ServiceHeader>> rollup(PartitionReader partition) {
     return rollups.computeIfAbsent(
         partition,
         _ -> view.read(partition.directory(), RedTable.CALLS, found -> Optional.of(found.load())));
@@ -90,7 +90,7 @@ final class RollupUpdate implements CountedCalls {
       return Progress.PAUSED;
     }
     try {
-      Coverage covered = rollup(partition).orElse(Rollup.EMPTY).coverage();
+      Coverage covered = rollup(partition).orElse(ServiceFormat.EMPTY).coverage();
       List<PageAddress> uncovered =
           partition.pages().stream()
               .filter(page -> !covered.covers(page.offset()))
@@ -127,9 +127,9 @@ final class RollupUpdate implements CountedCalls {
   private boolean add(PartitionReader partition, List<PageAddress> addresses) {
     List<CommittedPages.Page> batch =
         addresses.stream().map(address -> new CommittedPages.Page(partition, address)).toList();
-    RollupBuilder builder = new RollupBuilder(rollup(partition).orElse(Rollup.EMPTY));
+    RollupBuilder builder = new RollupBuilder(rollup(partition).orElse(ServiceFormat.EMPTY));
     batch.forEach(page -> builder.add(page.address(), new SpanPage(page.open())));
-    Optional<Rollup> extended = builder.build();
+    Optional<Rollup<ServiceHeader>> extended = builder.build();
     if (extended.isPresent()) {
       rollups.put(partition, extended.map(RollupUpdate::pruneIfLarge));
       changed.add(partition);
@@ -139,8 +139,10 @@ final class RollupUpdate implements CountedCalls {
     return extended.isPresent();
   }
 
-  private static Rollup pruneIfLarge(Rollup rollup) {
-    return rollup.sizeBytes() > GROWING_BYTES ? rollup.pruneOlder() : rollup;
+  private static Rollup<ServiceHeader> pruneIfLarge(Rollup<ServiceHeader> rollup) {
+    return rollup.sizeBytes() > Rollup.GROWING_BYTES
+        ? rollup.pruneOlder(ServiceSums.SUMMARIES)
+        : rollup;
   }
 
   /** Corrects the calls of the added pages, and the older calls that new spans change. */
@@ -209,17 +211,20 @@ final class RollupUpdate implements CountedCalls {
   }
 
   /** A partition's rollup after the update; empty if it has none whose calls are current. */
-  Optional<Rollup> result(PartitionReader partition) {
+  Optional<Rollup<ServiceHeader>> result(PartitionReader partition) {
     long generation = view.manifest().generation() + 1;
     return rollup(partition)
-        .map(rollup -> changed.contains(partition) ? rollup.withGeneration(generation) : rollup);
+        .map(rollup ->
+            changed.contains(partition)
+                ? rollup.withHeader(new ServiceHeader(generation, rollup.header().keys()))
+                : rollup);
   }
 
   /** The manifest that describes the rollups after the update. */
   RollupManifest manifest() {
     RollupManifest known = view.manifest();
     Set<Path> directories = new HashSet<>();
-    for (Map.Entry<PartitionReader, Optional<Rollup>> needed : rollups.entrySet()) {
+    for (Map.Entry<PartitionReader, Optional<Rollup<ServiceHeader>>> needed : rollups.entrySet()) {
       if (needed.getValue().isEmpty()) {
         // Its file may only have been unreadable, and then has missed this update.
         known = known.without(needed.getKey().directory());

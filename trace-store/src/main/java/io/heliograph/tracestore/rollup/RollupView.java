@@ -1,6 +1,7 @@
 package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.rollup.Rollup;
 import io.heliograph.tracestore.join.TraceHashes;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,18 +15,18 @@ import java.util.function.Function;
  */
 public final class RollupView {
 
-  private final Map<Path, Rollup> growing;
+  private final Map<Path, Rollup<ServiceHeader>> growing;
   private final RollupManifest manifest;
-  private final RollupDirectory files;
+  private final ServiceFiles files;
   private final TraceHashes hashes;
 
   /**
    * @param growing the rollups in memory, by partition directory
    */
   RollupView(
-      Map<Path, Rollup> growing,
+      Map<Path, Rollup<ServiceHeader>> growing,
       RollupManifest manifest,
-      RollupDirectory files,
+      ServiceFiles files,
       TraceHashes hashes) {
     this.growing = Map.copyOf(growing);
     this.manifest = manifest;
@@ -33,7 +34,7 @@ public final class RollupView {
     this.hashes = hashes;
   }
 
-  Map<Path, Rollup> growing() {
+  Map<Path, Rollup<ServiceHeader>> growing() {
     return growing;
   }
 
@@ -45,7 +46,7 @@ public final class RollupView {
     return hashes;
   }
 
-  RollupView with(Map<Path, Rollup> inMemory, RollupManifest next) {
+  RollupView with(Map<Path, Rollup<ServiceHeader>> inMemory, RollupManifest next) {
     return new RollupView(inMemory, next, files, hashes);
   }
 
@@ -59,13 +60,16 @@ public final class RollupView {
    *
    * @return empty if there is no rollup, or if the table is that of calls and they are stale
    */
-  <T> Optional<T> read(Path partition, RedTable table, Function<Rollup, Optional<T>> reader) {
-    Function<Rollup, Optional<T>> ifCurrent =
+  <T> Optional<T> read(
+      Path partition, RedTable table, Function<Rollup<ServiceHeader>, Optional<T>> reader) {
+    Function<Rollup<ServiceHeader>, Optional<T>> ifCurrent =
         rollup ->
             table == RedTable.SPANS || manifest.isCurrent(partition, rollup)
                 ? reader.apply(rollup)
                 : Optional.empty();
-    Rollup inMemory = growing.get(partition);
-    return inMemory != null ? ifCurrent.apply(inMemory) : files.read(partition, ifCurrent);
+    Rollup<ServiceHeader> inMemory = growing.get(partition);
+    return inMemory != null
+        ? ifCurrent.apply(inMemory)
+        : files.rollups().read(partition, ifCurrent);
   }
 }

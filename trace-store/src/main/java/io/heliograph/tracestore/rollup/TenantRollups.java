@@ -3,6 +3,10 @@ package io.heliograph.tracestore.rollup;
 import com.google.common.collect.Sets;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
+import io.heliograph.storage.rollup.Coverage;
+import io.heliograph.storage.rollup.PartitionPages;
+import io.heliograph.storage.rollup.Rollup;
+import io.heliograph.storage.rollup.RollupUpdater;
 import io.heliograph.tracestore.rollup.RollupUpdate.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,14 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TenantRollups {
 
-  /** An update returns after this many spans, so that it does not hold partitions for long. */
-  private static final int UPDATE_SPANS = 1 << 21;
-
   /** Everything that an update depends on. */
   private record Input(Map<Path, PartitionState> partitions, long endOffset) {}
 
   private final String tenant;
-  private final RollupDirectory files;
+  private final ServiceFiles files;
 
   /** The state of each partition when it last needed no more work, by directory. */
   private final Map<Path, PartitionState> current = new HashMap<>();
@@ -37,7 +38,7 @@ final class TenantRollups {
 
   private volatile RollupView view;
 
-  TenantRollups(String tenant, RollupDirectory files, RollupView view) {
+  TenantRollups(String tenant, ServiceFiles files, RollupView view) {
     this.tenant = tenant;
     this.files = files;
     this.view = view;
@@ -54,7 +55,7 @@ final class TenantRollups {
     }
   }
 
-  /** See {@link Rollups#update}. */
+  /** See {@link ServiceRollups#update}. */
   boolean update(CommittedPages pages) throws IOException {
     Map<Path, PartitionState> states = new HashMap<>();
     pages.partitions().forEach(each -> states.put(each.directory(), each.state()));
@@ -68,7 +69,7 @@ final class TenantRollups {
     RollupView valid = validate(pages.partitions(), behind);
     List<PartitionReader> evicted = behind.stream().filter(PartitionReader::isEvicted).toList();
     behind.removeAll(evicted);
-    boolean hasMore = advance(valid, pages, behind, UPDATE_SPANS);
+    boolean hasMore = advance(valid, pages, behind, RollupUpdater.UPDATE_ROWS);
     if (!hasMore && !evicted.isEmpty()) {
       // Separately, so that an unavailable object store does not hold up the local partitions.
       // An evicted partition can only have a whole rollup.
@@ -88,7 +89,7 @@ final class TenantRollups {
   private RollupView validate(List<PartitionReader> partitions, List<PartitionReader> behind)
       throws IOException {
     RollupManifest manifest = view.manifest().validate(partitions);
-    Map<Path, Rollup> growing = new HashMap<>(view.growing());
+    Map<Path, Rollup<ServiceHeader>> growing = new HashMap<>(view.growing());
     growing.keySet().retainAll(manifest.partitions().keySet());
     for (PartitionReader partition : partitions) {
       Path directory = partition.directory();
@@ -97,16 +98,18 @@ final class TenantRollups {
         continue;
       }
       current.remove(directory);
-      Optional<Rollup> rollup = view.read(directory, RedTable.SPANS, Optional::of);
+      Optional<Rollup<ServiceHeader>> rollup = view.read(directory, RedTable.SPANS, Optional::of);
       OptionalLong end =
-          rollup.map(found -> found.coverage().endIn(partition)).orElse(OptionalLong.empty());
+          rollup
+              .map(found -> found.coverage().endIn(PartitionPages.committed(partition)))
+              .orElse(OptionalLong.empty());
       boolean hasCalls = end.isPresent() && manifest.isCurrent(directory, rollup.orElseThrow());
       if (!hasCalls) {
         manifest = manifest.without(directory);
         growing.remove(directory);
       }
       if (end.isEmpty() || (!hasCalls && !partition.state().isClosed())) {
-        files.delete(directory);
+        files.rollups().delete(directory);
       }
       if (hasCalls ? end.getAsLong() == Coverage.WHOLE : partition.isEvicted() && end.isEmpty()) {
         current.put(directory, partition.state());
@@ -128,7 +131,7 @@ final class TenantRollups {
     }
     update.join();
     // Files are written before the manifest. After a failure they do not match it, and are rebuilt.
-    Map<Path, Rollup> growing = new HashMap<>(valid.growing());
+    Map<Path, Rollup<ServiceHeader>> growing = new HashMap<>(valid.growing());
     for (PartitionReader partition : Sets.union(update.changed(), progress.keySet())) {
       current.remove(partition.directory());
       Progress reached = progress.get(partition);
@@ -138,8 +141,8 @@ final class TenantRollups {
     }
     RollupManifest manifest = update.manifest();
     files.writeManifest(tenant, manifest);
-    if (growing.values().stream().mapToLong(Rollup::sizeBytes).sum() > RollupUpdate.GROWING_BYTES) {
-      growing.replaceAll((_, rollup) -> rollup.pruneOlder());
+    if (growing.values().stream().mapToLong(Rollup::sizeBytes).sum() > Rollup.GROWING_BYTES) {
+      growing.replaceAll((_, rollup) -> rollup.pruneOlder(ServiceSums.SUMMARIES));
     }
     view = valid.with(growing, manifest);
     progress.forEach((partition, reached) -> {
@@ -159,28 +162,34 @@ final class TenantRollups {
       PartitionReader partition,
       RollupUpdate update,
       @Nullable Progress progress,
-      Map<Path, Rollup> growing)
+      Map<Path, Rollup<ServiceHeader>> growing)
       throws IOException {
     Path directory = partition.directory();
-    Rollup rollup = update.result(partition).orElse(null);
+    Rollup<ServiceHeader> rollup = update.result(partition).orElse(null);
     growing.remove(directory);
     if (rollup == null) {
-      files.delete(directory);
+      files.rollups().delete(directory);
     } else if (partition.state().isClosed() && (progress == null || progress.isFinal())) {
       boolean isWhole = progress == Progress.WHOLE || rollup.coverage().revision() != 0;
-      files.write(directory, isWhole ? rollup.finish(partition.state()) : rollup.pruneOlder());
+      files
+          .rollups()
+          .write(
+              directory,
+              isWhole
+                  ? rollup.finish(partition.state(), ServiceSums.SUMMARIES)
+                  : rollup.pruneOlder(ServiceSums.SUMMARIES));
     } else {
       growing.put(directory, rollup);
       if (update.changed().contains(partition)) {
-        files.delete(directory);
+        files.rollups().delete(directory);
       }
     }
   }
 
   /** Writes the rollups that are in memory. */
   void save() throws IOException {
-    for (Map.Entry<Path, Rollup> open : view.growing().entrySet()) {
-      files.write(open.getKey(), open.getValue().pruneOlder());
+    for (Map.Entry<Path, Rollup<ServiceHeader>> open : view.growing().entrySet()) {
+      files.rollups().write(open.getKey(), open.getValue().pruneOlder(ServiceSums.SUMMARIES));
     }
   }
 }

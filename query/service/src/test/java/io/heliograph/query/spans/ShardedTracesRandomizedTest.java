@@ -134,7 +134,7 @@ class ShardedTracesRandomizedTest {
       shard.checkpoint();
       shard.tick();
       if (random.nextBoolean()) {
-        var _ = shard.shards().local().traces().rollups().update();
+        var _ = shard.shards().local().traces().rollups().update(List.of());
       }
       check(api -> api.getServiceGraph(request));
     }

@@ -135,6 +135,11 @@ public final class SearchSnapshot implements AutoCloseable {
     return partitions;
   }
 
+  /** The written pages that the commits of {@link #partitions} do not have yet. */
+  public List<UncommittedPages> uncommitted() {
+    return views.stream().flatMap(view -> view.uncommitted().stream()).toList();
+  }
+
   /** Starts a scan of the pages that can contain a match. */
   public PageScan scan(
       Candidates candidates, TimeRange range, ScanOrder order, SearchBudget budget) {

@@ -1,15 +1,18 @@
-package io.heliograph.tracestore.rollup;
+package io.heliograph.storage.rollup;
 
 import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.UncommittedPage;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.search.CandidatePages;
 import io.heliograph.storage.search.PageKey;
 import io.heliograph.storage.search.PageSelector;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.summary.TermProbe;
 import io.heliograph.storage.view.LiveSource;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -18,7 +21,7 @@ import java.util.List;
  * Selects the pages and rows that a query did not get from rollups. Thread-safe once the scan has
  * begun.
  */
-final class RestOfPages implements PageSelector {
+public final class RestOfPages implements PageSelector {
 
   private final PageSelector candidates;
 
@@ -28,12 +31,13 @@ final class RestOfPages implements PageSelector {
   /**
    * @param candidates the pages that the query would read without rollups
    */
-  RestOfPages(PageSelector candidates) {
-    this.candidates = candidates;
+  public RestOfPages(Candidates candidates, TimeRange range) {
+    this.candidates = new CandidatePages(new TermProbe(candidates), range);
   }
 
-  void limit(PartitionReader partition, RollupPlan.Rest rest) {
-    rests.put(partition.pageFile(), rest);
+  /** Leaves out the rows of the slices that the query has counted by a plan. */
+  public void limit(PartitionReader partition, RollupPlan<?, ?> plan) {
+    rests.put(partition.pageFile(), plan.rest());
   }
 
   private RollupPlan.Rest rest(ReadableFile pageFile) {
@@ -69,33 +73,33 @@ final class RestOfPages implements PageSelector {
   }
 
   /** Whether a rollup covers a page. */
-  boolean isCovered(ScannedPage page) {
+  public boolean isCovered(ScannedPage page) {
     return page.key() instanceof PageKey.Written(ReadableFile file, long offset)
         && offset < rest(file).endOffset();
   }
 
-  /** Whether a slice has counted a span of a page, provided that it is in the query's range. */
-  boolean isInSlice(ScannedPage page, long startUnixNanos) {
+  /** Whether a slice has counted a row of a page, provided that it is in the query's range. */
+  public boolean isInSlice(ScannedPage page, long unixNanos) {
     return page.key() instanceof PageKey.Written(ReadableFile file, long offset)
         && offset < rest(file).endOffset()
-        && !rest(file).isCut(startUnixNanos);
+        && !rest(file).isCut(unixNanos);
   }
 
   /** Whether the query got anything from a rollup. */
-  boolean hasRollups() {
+  public boolean hasRollups() {
     return !rests.isEmpty();
   }
 
   /** The rows of a selected page that no slice has counted. */
-  RowSet rows(ScannedPage page, LongColumn starts) {
-    RowSet all = RowSet.all(starts.count());
+  public RowSet rows(ScannedPage page, LongColumn times) {
+    RowSet all = RowSet.all(times.count());
     if (!(page.key() instanceof PageKey.Written(ReadableFile file, long offset))
         || offset >= rest(file).endOffset()) {
       return all;
     }
-    RowSet rows = RowSet.none(starts.count());
+    RowSet rows = RowSet.none(times.count());
     for (TimeRange cut : rest(file).cutsIn(page.summary())) {
-      rows.or(starts.between(cut.startUnixNanos(), cut.lastUnixNanos()));
+      rows.or(times.between(cut.startUnixNanos(), cut.lastUnixNanos()));
     }
     return rows;
   }

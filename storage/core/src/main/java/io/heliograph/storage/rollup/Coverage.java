@@ -1,11 +1,12 @@
-package io.heliograph.tracestore.rollup;
+package io.heliograph.storage.rollup;
 
 import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.ByteHash;
-import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -18,15 +19,15 @@ import java.util.OptionalLong;
  * @param revision identifies the rows of a closed partition that is covered whole; otherwise 0. It
  *     also matches the evicted copy, whose pages another server may have written
  */
-record Coverage(long endOffset, long fingerprint, long revision) {
+public record Coverage(long endOffset, long fingerprint, long revision) {
 
   static final Coverage NONE = new Coverage(0, 0, 0);
 
   /** The result of {@link #endIn} for a partition that is covered whole. */
-  static final long WHOLE = Long.MAX_VALUE;
+  public static final long WHOLE = Long.MAX_VALUE;
 
   /** Adds the next page of the file. */
-  Coverage with(PageAddress page) {
+  public Coverage with(PageAddress page) {
     return new Coverage(page.offset() + 1, fingerprint + hash(page), 0);
   }
 
@@ -36,29 +37,41 @@ record Coverage(long endOffset, long fingerprint, long revision) {
   }
 
   /** Whether the page at an offset is covered, provided that the partition still matches. */
-  boolean covers(long pageOffset) {
+  public boolean covers(long pageOffset) {
     return revision != 0 || pageOffset < endOffset;
   }
 
   /** The offset below which a partition's pages are covered; empty if those pages have changed. */
-  OptionalLong endIn(PartitionReader partition) {
-    if (partition.state().isClosed() && revision == revision(partition.state())) {
+  public OptionalLong endIn(PartitionPages partition) {
+    if (isWhole(partition.partition().state())) {
       return OptionalLong.of(WHOLE);
     }
-    if (partition.isEvicted() || revision != 0) {
+    if (partition.partition().isEvicted() || revision != 0) {
       return OptionalLong.empty();
     }
     try {
-      long found =
-          partition.pages().stream()
-              .filter(page -> page.offset() < endOffset)
-              .mapToLong(Coverage::hash)
-              .sum();
-      return found == fingerprint ? OptionalLong.of(endOffset) : OptionalLong.empty();
+      return isPrefixOf(partition.pages(Candidates.ALL))
+          ? OptionalLong.of(endOffset)
+          : OptionalLong.empty();
     } catch (CorruptFileException e) {
       // The scan that replaces the rollup reports the corrupt index.
       return OptionalLong.empty();
     }
+  }
+
+  /** Whether the partition is closed and all its pages are covered. */
+  boolean isWhole(PartitionState state) {
+    return state.isClosed() && revision == revision(state);
+  }
+
+  /** Whether the rollup is unfinished, and its pages are the first of the given ones. */
+  boolean isPrefixOf(List<PageAddress> pages) {
+    return revision == 0
+        && fingerprint
+            == pages.stream()
+                .filter(page -> page.offset() < endOffset)
+                .mapToLong(Coverage::hash)
+                .sum();
   }
 
   /** Only deletions change a closed partition, and each lowers its row count. */

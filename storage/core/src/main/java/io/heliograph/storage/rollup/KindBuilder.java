@@ -1,0 +1,157 @@
+package io.heliograph.storage.rollup;
+
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.partition.format.PartitionState;
+import io.heliograph.storage.remote.RemoteReadException;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Extends one partition's rollup of one kind by pages. Used once, by one thread. */
+final class KindBuilder<S> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(KindBuilder.class);
+
+  /** A rollup of this size stops growing, and queries scan the remaining pages. */
+  private static final long BYTES_MAX = 64L << 20;
+
+  /** The summaries of a batch are encoded when there are this many, which bounds their memory. */
+  private static final int BATCH_SLOTS = 64;
+
+  private final KindRollups<S> rollups;
+  private final KindFormat<S> format;
+  private final PartitionPages partition;
+
+  /** The offsets of the pages that can have something to summarize. */
+  private final Set<Long> candidates = new HashSet<>();
+
+  /** The rollup without the batch. */
+  private Rollup<Integer> rollup;
+
+  private SliceBuilder<S> batch;
+
+  /** The pages of the rollup and the batch. */
+  private Coverage coverage;
+
+  private boolean isFull;
+
+  /**
+   * Deletes the partition's rollup if it is stale.
+   *
+   * @param pages all pages of the partition
+   */
+  KindBuilder(KindRollups<S> rollups, PartitionPages partition, List<PageAddress> pages)
+      throws IOException {
+    this.rollups = rollups;
+    this.format = rollups.format();
+    this.partition = partition;
+    Optional<Rollup<Integer>> known =
+        rollups.read(
+            rollups.growing(),
+            partition.directory(),
+            found ->
+                found.coverage().isPrefixOf(pages) ? Optional.of(found.load()) : Optional.empty());
+    if (known.isEmpty()) {
+      rollups.delete(partition.directory());
+    }
+    this.rollup = known.orElse(Rollup.empty(format.kind().version()));
+    this.coverage = rollup.coverage();
+    this.batch = new SliceBuilder<>(format, format.kind().resolution());
+    this.isFull = isTooLarge(rollup);
+    partition.pages(format.kind().pages()).forEach(page -> candidates.add(page.offset()));
+  }
+
+  private static boolean isTooLarge(Rollup<?> rollup) {
+    return rollup.sizeBytes() > BYTES_MAX || rollup.hours().size() > Rollup.HOURS_MAX;
+  }
+
+  /**
+   * Adds the next page of the file, unless the rollup covers it or is full.
+   *
+   * @param page opens the page, once for all kinds
+   * @return whether the page was read
+   * @throws CorruptFileException if the object store is unavailable
+   */
+  boolean add(PageAddress address, Supplier<PageReader> page, RowTimes times) {
+    if (isFull || coverage.covers(address.offset())) {
+      return false;
+    }
+    boolean isRead = candidates.contains(address.offset());
+    try {
+      if (isRead) {
+        PageReader reader = page.get();
+        format
+            .kind()
+            .summarize(reader, adder -> addRows(address.summary(), times.of(reader), adder));
+      }
+    } catch (CorruptFileException e) {
+      if (RemoteReadException.isCauseOf(e)) {
+        throw e;
+      }
+      LOG.warn("rollup {} ends before a corrupt page: {}", format.kind().id(), e.toString());
+      // The batch may have a part of the page.
+      batch = new SliceBuilder<>(format, format.kind().resolution());
+      coverage = rollup.coverage();
+      isFull = true;
+      return true;
+    }
+    coverage = coverage.with(address);
+    if (batch.slots().size() >= BATCH_SLOTS) {
+      endBatch();
+    }
+    return isRead;
+  }
+
+  private void addRows(PageSummary page, LongColumn times, BiConsumer<RowSet, S> adder) {
+    TimeGroups.forEach(
+        RowSet.all(page.rowCount()),
+        times,
+        batch::slotOf,
+        (number, rows, first, last) -> {
+          SliceBuilder.Slot<S> slot = batch.slot(number);
+          slot.include(first);
+          slot.include(last);
+          slot.addRows(rows.count());
+          adder.accept(rows, slot.summary());
+        });
+  }
+
+  private void endBatch() {
+    rollup = new Rollup<>(coverage, rollup.header(), batch.addTo(rollup.hours(), coverage));
+    batch = new SliceBuilder<>(format, format.kind().resolution());
+    if (rollup.sizeBytes() > Rollup.GROWING_BYTES) {
+      rollup = rollup.pruneOlder(format);
+      isFull = isTooLarge(rollup);
+    }
+    isFull |= rollup.hours().size() > Rollup.HOURS_MAX;
+  }
+
+  /**
+   * Publishes the rollup.
+   *
+   * @param hasAllPages whether all pages of the partition were passed to {@link #add}
+   */
+  void publish(boolean hasAllPages) throws IOException {
+    boolean wasFull = isFull;
+    endBatch();
+    PartitionState state = partition.partition().state();
+    if (!state.isClosed() || !hasAllPages) {
+      rollups.putGrowing(partition.directory(), rollup);
+    } else if (wasFull) {
+      rollups.write(partition.directory(), rollup.pruneOlder(format));
+    } else {
+      rollups.write(partition.directory(), rollup.finish(state, format));
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package io.heliograph.storage.rollup;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.Maps;
+import io.heliograph.storage.partition.PartitionReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The rollups of one kind: in memory while they grow, and otherwise in files. {@link #growing} and
+ * {@link #read} are thread-safe; the other methods are confined to one thread at a time.
+ */
+final class KindRollups<S> {
+
+  private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]*");
+
+  private final KindFormat<S> format;
+  private final Path root;
+  private final RollupDirectory<Integer> files;
+
+  /** The rollups in memory, by partition directory. The map is replaced, never changed. */
+  private volatile Map<Path, Rollup<Integer>> growing = Map.of();
+
+  /**
+   * @param store the store's directory
+   * @param parent the directory of all kinds
+   */
+  KindRollups(RollupKind<S> kind, Path store, Path parent) {
+    checkArgument(ID.matcher(kind.id()).matches(), "invalid rollup ID: %s", kind.id());
+    this.format = new KindFormat<>(kind);
+    this.root = parent.resolve(directoryName(kind));
+    this.files = new RollupDirectory<>(store, root, format);
+  }
+
+  static String directoryName(RollupKind<?> kind) {
+    return kind.id() + "." + kind.version();
+  }
+
+  KindFormat<S> format() {
+    return format;
+  }
+
+  Path root() {
+    return root;
+  }
+
+  Map<Path, Rollup<Integer>> growing() {
+    return growing;
+  }
+
+  /**
+   * Applies a function to a partition's rollup; empty if it has none.
+   *
+   * @param inMemory a result of {@link #growing}
+   */
+  <T> Optional<T> read(
+      Map<Path, Rollup<Integer>> inMemory,
+      Path partition,
+      Function<Rollup<Integer>, Optional<T>> reader) {
+    Rollup<Integer> rollup = inMemory.get(partition);
+    return rollup != null ? reader.apply(rollup) : files.read(partition, reader);
+  }
+
+  /** Whether the rollup of a partition is final. */
+  boolean isWhole(PartitionReader partition) {
+    return partition.state().isClosed()
+        && read(growing, partition.directory(), rollup -> Optional.of(rollup.coverage()))
+            .filter(coverage -> coverage.isWhole(partition.state()))
+            .isPresent();
+  }
+
+  /** Stores a rollup that can still grow: in memory if it fits, and otherwise in its file. */
+  void putGrowing(Path partition, Rollup<Integer> rollup) throws IOException {
+    Map<Path, Rollup<Integer>> next = new HashMap<>(growing);
+    next.put(partition, rollup);
+    if (!fits(next)) {
+      next.replaceAll((_, each) -> each.pruneOlder(format));
+    }
+    if (fits(next)) {
+      growing = next;
+    } else {
+      write(partition, rollup.pruneOlder(format));
+    }
+  }
+
+  private static boolean fits(Map<Path, Rollup<Integer>> rollups) {
+    return rollups.values().stream().mapToLong(Rollup::sizeBytes).sum() <= Rollup.GROWING_BYTES;
+  }
+
+  void write(Path partition, Rollup<Integer> rollup) throws IOException {
+    files.write(partition, rollup);
+    retainGrowing(other -> !other.equals(partition));
+  }
+
+  void delete(Path partition) throws IOException {
+    retainGrowing(other -> !other.equals(partition));
+    files.delete(partition);
+  }
+
+  void deleteUnreadable(Consumer<Path> partitions) throws IOException {
+    files.deleteUnreadable(partitions);
+  }
+
+  void retain(Set<Path> partitions) throws IOException {
+    retainGrowing(partitions::contains);
+    files.retain(partitions, Set.of());
+  }
+
+  private void retainGrowing(Predicate<Path> isRetained) {
+    growing = Map.copyOf(Maps.filterKeys(growing, isRetained::test));
+  }
+
+  void save() throws IOException {
+    for (Map.Entry<Path, Rollup<Integer>> open : growing.entrySet()) {
+      files.write(open.getKey(), open.getValue().pruneOlder(format));
+    }
+  }
+}

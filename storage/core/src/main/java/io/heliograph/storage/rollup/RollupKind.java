@@ -1,0 +1,64 @@
+package io.heliograph.storage.rollup;
+
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.page.PageReader;
+import java.time.Duration;
+
+/**
+ * Defines a mergeable summary of rows. The result must not depend on how the rows are divided into
+ * pages and slices, or on the order of merges. Thread-safe.
+ *
+ * @param <S> a summary: a mutable accumulator that one thread uses at a time
+ */
+public interface RollupKind<S> {
+
+  /** Names the kind's directory: lower-case letters, digits and hyphens. Unique within a store. */
+  String id();
+
+  /** Raise it when the encoding or the definition changes; the rollups are then rebuilt. */
+  int version();
+
+  /** Returns an empty summary. */
+  S newSummary();
+
+  /** Adds the rows of a page to summaries, in the background or for a query. */
+  void summarize(PageReader page, PageSlices<S> slices);
+
+  /** Adds {@code other} to a summary, without changing it or sharing its mutable state. */
+  void merge(S summary, S other);
+
+  /** Writes a summary without changing it. */
+  void encode(S summary, ByteOutput out);
+
+  /** Adds an encoded summary to a summary. */
+  void decode(ByteInput in, S summary);
+
+  /** Writes the bulky part of a summary, which {@link RollupReader#select} can leave unread. */
+  default void encodeDetails(S summary, ByteOutput out) {}
+
+  /** Adds encoded details to a summary, after {@link #decode} has added the rest. */
+  default void decodeDetails(ByteInput in, S summary) {}
+
+  /**
+   * Shrinks the summary of a slice that is wider than the resolution. If that loses information,
+   * queries must use {@link RollupReader#select} and prefer the slice's parts where they need it.
+   */
+  default void reduceWide(S summary) {}
+
+  /** The pages that can have something to summarize. Others are not opened. */
+  default Candidates pages() {
+    return Candidates.ALL;
+  }
+
+  /** The width of the narrowest slices: 10 s, 1 min, 5 min or 1 h. */
+  default Duration resolution() {
+    return Duration.ofSeconds(10);
+  }
+
+  /** A slice keeps its narrower parts only if they take at most this many bytes per row. */
+  default double partBytesPerRow() {
+    return Summaries.PART_BYTES_PER_ROW;
+  }
+}

@@ -1,0 +1,151 @@
+package io.heliograph.storage.rollup;
+
+import com.google.common.base.Throwables;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.engine.PageStore;
+import io.heliograph.storage.search.SearchSnapshot;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The rollups of a page store. Reads are thread-safe; {@link #update} and {@link #save} are
+ * confined to one thread at a time.
+ */
+public final class Rollups {
+
+  private final PageStore<?> store;
+  private final Path directory;
+  private final Path kindsDirectory;
+  private final RowTimes times;
+  private final List<RollupUpdater> builtIn;
+  private final Map<String, KindRollups<?>> kinds = new ConcurrentHashMap<>();
+  private KindUpdater kindUpdater;
+
+  /** The partitions of the last update; empty if the files have to be compared with them again. */
+  private Optional<Set<Path>> lastPartitions = Optional.empty();
+
+  /**
+   * @param directory the store's directory
+   * @param builtIn the rollups that the store itself defines
+   */
+  public Rollups(PageStore<?> store, Path directory, RowTimes times, List<RollupUpdater> builtIn) {
+    this.store = store;
+    this.directory = directory;
+    this.kindsDirectory = RollupDirectory.beside(directory, "-summaries");
+    this.times = times;
+    this.builtIn = List.copyOf(builtIn);
+    this.kindUpdater = new KindUpdater(List.of(), kindsDirectory, times);
+  }
+
+  /** See {@link RollupReader#read}. */
+  public <S> RollupResult<S> read(
+      String tenant, RollupKind<S> kind, TimeSteps steps, SearchBudget budget) {
+    try (RollupReader reader = reader(tenant, budget)) {
+      return reader.read(kind, steps);
+    }
+  }
+
+  /** Opens a snapshot of a tenant's rollups and rows. The caller must close it. */
+  public RollupReader reader(String tenant, SearchBudget budget) {
+    // Taken before the snapshot, so that no rollup in memory has pages that the snapshot lacks.
+    Map<KindRollups<?>, Map<Path, Rollup<Integer>>> growing = new HashMap<>();
+    kinds.values().forEach(kind -> growing.put(kind, kind.growing()));
+    return new RollupReader(this::of, growing, store.snapshot(tenant), times, budget);
+  }
+
+  private KindRollups<?> of(RollupKind<?> kind) {
+    return kinds.computeIfAbsent(
+        KindRollups.directoryName(kind), _ -> new KindRollups<>(kind, directory, kindsDirectory));
+  }
+
+  /** Updates until nothing is left to do. */
+  public void updateAll(List<RollupKind<?>> wanted) throws IOException {
+    boolean hasMore = true;
+    while (hasMore) {
+      hasMore = update(wanted);
+    }
+  }
+
+  /**
+   * Drops the rollups whose rows were deleted, and adds written pages, newest partition first.
+   *
+   * @param wanted the kinds to build besides the store's own; the files of other kinds are deleted
+   * @return whether pages are left for another call
+   * @throws IOException if a file cannot be written or deleted; a later call retries
+   * @throws StorageException likewise, and if the object store is unavailable
+   */
+  public boolean update(List<RollupKind<?>> wanted) throws IOException {
+    List<KindRollups<?>> rollups = wanted.stream().<KindRollups<?>>map(this::of).toList();
+    if (!rollups.equals(kindUpdater.kinds())) {
+      kindUpdater = new KindUpdater(rollups, kindsDirectory, times);
+      lastPartitions = Optional.empty();
+    }
+    List<TenantPages> tenants = new ArrayList<>();
+    try {
+      for (String tenant : store.tenants()) {
+        try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+          tenants.add(TenantPages.retain(tenant, snapshot));
+        }
+      }
+      deleteAllBut(tenants);
+      return updateTenants(tenants);
+    } finally {
+      tenants.forEach(TenantPages::close);
+    }
+  }
+
+  private List<RollupUpdater> updaters() {
+    return Stream.concat(builtIn.stream(), Stream.of(kindUpdater)).toList();
+  }
+
+  private void deleteAllBut(List<TenantPages> tenants) throws IOException {
+    Set<Path> partitions =
+        tenants.stream()
+            .flatMap(tenant -> tenant.partitions().stream())
+            .map(PartitionPages::directory)
+            .collect(Collectors.toSet());
+    if (!lastPartitions.map(partitions::containsAll).orElse(false)) {
+      Set<String> names = tenants.stream().map(TenantPages::tenant).collect(Collectors.toSet());
+      for (RollupUpdater updater : updaters()) {
+        updater.retain(names, partitions);
+      }
+    }
+    lastPartitions = Optional.of(partitions);
+  }
+
+  /** Runs all updaters for all tenants, even if one fails. */
+  private boolean updateTenants(List<TenantPages> tenants) throws IOException {
+    boolean hasMore = false;
+    Exception failure = null;
+    for (TenantPages tenant : tenants) {
+      for (RollupUpdater updater : updaters()) {
+        try {
+          hasMore |= updater.update(tenant);
+        } catch (IOException | RuntimeException e) {
+          failure = e;
+        }
+      }
+    }
+    if (failure != null && !hasMore) {
+      Throwables.throwIfInstanceOf(failure, IOException.class);
+      Throwables.throwIfUnchecked(failure);
+    }
+    return hasMore;
+  }
+
+  /** Writes the rollups of open partitions, so that the next start need not rebuild them. */
+  public void save() throws IOException {
+    for (RollupUpdater updater : updaters()) {
+      updater.save();
+    }
+  }
+}

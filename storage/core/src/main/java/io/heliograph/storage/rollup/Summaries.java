@@ -1,0 +1,33 @@
+package io.heliograph.storage.rollup;
+
+import java.util.List;
+
+/**
+ * Merges and encodes the summaries of slices. An encoded summary consists of tables, which queries
+ * read separately. Thread-safe.
+ */
+public interface Summaries<S> {
+
+  /** The default of {@link #partBytesPerRow}. A stored row takes about 40 bytes. */
+  double PART_BYTES_PER_ROW = 0.5;
+
+  S create();
+
+  /** Adds {@code other} to a summary, without changing it. */
+  void merge(S summary, S other);
+
+  List<SliceTable> encode(S summary);
+
+  /** Encodes the sum of narrower slices, and may change it. */
+  default List<SliceTable> encodeWide(S summary) {
+    return encode(summary);
+  }
+
+  /** Adds an encoded summary to a summary. */
+  void decode(List<SliceTable> tables, S summary);
+
+  /** A slice keeps its parts only if they take at most this many bytes per row. */
+  default double partBytesPerRow() {
+    return PART_BYTES_PER_ROW;
+  }
+}

@@ -1,0 +1,95 @@
+package io.heliograph.storage.rollup;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The summary of the rows of one partition in an aligned interval. Immutable.
+ *
+ * @param firstUnixNanos the earliest time of a row
+ * @param lastUnixNanos the latest time of a row
+ * @param tables empty while the slice grows and only its parts have summaries
+ * @param parts the same rows in the non-empty slices of the next width, oldest first; empty at the
+ *     smallest width, or if they were pruned
+ * @param updatedAt the rollup's {@link Coverage#endOffset} when rows were last added
+ */
+public record TimeSlice(
+    long firstUnixNanos,
+    long lastUnixNanos,
+    long rowCount,
+    List<SliceTable> tables,
+    List<TimeSlice> parts,
+    long updatedAt) {
+
+  /** The widths of the levels, from the top. Each is a multiple of the next. */
+  static final List<Duration> WIDTHS =
+      List.of(
+          Duration.ofHours(1),
+          Duration.ofMinutes(5),
+          Duration.ofMinutes(1),
+          Duration.ofSeconds(10));
+
+  /** Charged per slice, because a scan of a few rows is as fast as a slice of them. */
+  private static final int OVERHEAD_BYTES = 256;
+
+  public TimeSlice {
+    tables = List.copyOf(tables);
+    parts = List.copyOf(parts);
+  }
+
+  boolean isSummed() {
+    return !tables.isEmpty();
+  }
+
+  private long ownBytes() {
+    return OVERHEAD_BYTES + tables.stream().mapToLong(SliceTable::sizeBytes).sum();
+  }
+
+  /** The approximate memory of this slice and its parts. */
+  long sizeBytes() {
+    return ownBytes() + parts.stream().mapToLong(TimeSlice::sizeBytes).sum();
+  }
+
+  /** Returns a slice that has a summary at every level. */
+  <S> TimeSlice summed(Summaries<S> summaries) {
+    if (isSummed()) {
+      return this;
+    }
+    List<TimeSlice> finer = parts.stream().map(part -> part.summed(summaries)).toList();
+    if (finer.size() == 1) {
+      return with(finer.getFirst().tables, finer);
+    }
+    S sum = summaries.create();
+    finer.forEach(part -> summaries.decode(part.tables, sum));
+    return with(summaries.encodeWide(sum), finer);
+  }
+
+  /**
+   * Drops the parts that are large compared with their rows, which queries then scan instead.
+   *
+   * @param keptSince the offset at or after which a slice must have been updated to keep its parts
+   */
+  TimeSlice prune(long keptSince, double bytesPerRow) {
+    long partBytes = parts.stream().mapToLong(TimeSlice::ownBytes).sum();
+    boolean isKept =
+        !isSummed()
+            || updatedAt >= keptSince
+            || (double) partBytes <= bytesPerRow * (double) rowCount;
+    return with(
+        tables,
+        isKept
+            ? parts.stream().map(part -> part.prune(keptSince, bytesPerRow)).toList()
+            : List.of());
+  }
+
+  /** Returns a copy whose tables are in memory. */
+  TimeSlice load() {
+    return with(
+        tables.stream().map(SliceTable::load).toList(),
+        parts.stream().map(TimeSlice::load).toList());
+  }
+
+  private TimeSlice with(List<SliceTable> newTables, List<TimeSlice> newParts) {
+    return new TimeSlice(firstUnixNanos, lastUnixNanos, rowCount, newTables, newParts, updatedAt);
+  }
+}

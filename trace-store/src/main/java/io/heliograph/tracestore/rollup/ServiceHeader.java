@@ -1,0 +1,18 @@
+package io.heliograph.tracestore.rollup;
+
+import io.heliograph.tracestore.red.RedKey;
+import java.util.List;
+
+/**
+ * What the slices of a service rollup share. Immutable.
+ *
+ * @param generation the generation of the {@link RollupManifest} in which the rollup last changed;
+ *     0 if its calls were found within each page only
+ * @param keys the keys, indexed by the numbers that cells use
+ */
+record ServiceHeader(long generation, List<RedKey> keys) {
+
+  ServiceHeader {
+    keys = List.copyOf(keys);
+  }
+}

@@ -1,0 +1,61 @@
+package io.heliograph.tracestore;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.rollup.PageSlices;
+import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.tracestore.page.SpanPage;
+
+/** A kind of rollup for tests: the number of spans of each duration. */
+enum SpansByDuration implements RollupKind<Multiset<Long>> {
+  INSTANCE;
+
+  @Override
+  public String id() {
+    return "durations";
+  }
+
+  @Override
+  public int version() {
+    return 1;
+  }
+
+  @Override
+  public Multiset<Long> newSummary() {
+    return HashMultiset.create();
+  }
+
+  @Override
+  public void summarize(PageReader page, PageSlices<Multiset<Long>> slices) {
+    LongColumn durations = new SpanPage(page).durations();
+    slices.forEach((rows, counts) -> {
+      for (int row : rows.toArray()) {
+        counts.add(durations.at(row));
+      }
+    });
+  }
+
+  @Override
+  public void merge(Multiset<Long> counts, Multiset<Long> other) {
+    counts.addAll(other);
+  }
+
+  @Override
+  public void encode(Multiset<Long> counts, ByteOutput out) {
+    counts.forEachEntry((duration, count) -> {
+      out.zigzag(duration);
+      out.varint(count);
+    });
+  }
+
+  @Override
+  public void decode(ByteInput in, Multiset<Long> counts) {
+    while (in.remaining() > 0) {
+      counts.add(in.zigzag(), in.size());
+    }
+  }
+}
