@@ -1,5 +1,6 @@
 package io.heliograph.analysis;
 
+import com.google.common.collect.ImmutableList;
 import io.heliograph.analysis.correlate.CorrelationApi;
 import io.heliograph.analysis.dependency.DependencyApi;
 import io.heliograph.analysis.errors.ErrorApi;
@@ -18,12 +19,12 @@ public final class Analyses {
 
   /** The summaries of spans that the features read, for the server to build. */
   public static List<RollupKind<?>> spanRollups() {
-    return List.of();
+    return ImmutableList.<RollupKind<?>>builder().addAll(ExceptionReads.spanRollups()).build();
   }
 
   /** The summaries of log records that the features read, for the server to build. */
   public static List<RollupKind<?>> logRollups() {
-    return List.of();
+    return ImmutableList.<RollupKind<?>>builder().addAll(ExceptionReads.logRollups()).build();
   }
 
   /** Returns the features of a server that reads exceptions only for the API. */

@@ -193,7 +193,7 @@ public class QueryFixture implements AutoCloseable {
 
   private static Path made(Path directory, String name) {
     try {
-      return Files.createDirectory(directory.resolve(name));
+      return Files.createDirectories(directory.resolve(name));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

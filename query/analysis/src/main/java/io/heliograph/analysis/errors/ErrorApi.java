@@ -55,7 +55,7 @@ public final class ErrorApi implements BindableService {
   }
 
   public static QueryFeature feature(ExceptionReads reads) {
-    return new QueryFeature(context -> new ErrorApi(context, reads), reads::shardMethods);
+    return new QueryFeature(context -> new ErrorApi(context, reads), ExceptionReads::shardMethods);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.heliograph.analysis.errors;
 
 import static io.heliograph.analysis.errors.scan.ExceptionReads.PROPAGATION_NANOS;
 
+import com.google.common.math.LongMath;
 import io.heliograph.analysis.errors.fingerprint.Fingerprint;
 import io.heliograph.analysis.errors.scan.GroupSample;
 import io.heliograph.analysis.errors.scan.Recording;
@@ -19,6 +20,9 @@ final class Occurrences {
 
   /** Estimated memory per recording. */
   private static final int RECORDING_BYTES = 250;
+
+  /** In a sample, a pair can be this many spans apart. Then about 3 % of the pairs are missed. */
+  private static final int SAMPLED_PAIR_GAPS = 16;
 
   private static final Comparator<Occurrence> MOST_FRAMES_FIRST =
       Comparator.<Occurrence, Boolean>comparing(one -> one.source().fingerprint().isThrowSite())
@@ -116,14 +120,15 @@ final class Occurrences {
       List<Occurrence> records, List<Occurrence> spans, List<Occurrence> result) {
     records.sort(Occurrence.BY_TIME);
     spans.sort(Occurrence.BY_TIME);
+    long window = window(spans);
     int next = 0;
     for (Occurrence record : records) {
       int unpaired = record.recording().count();
       while (unpaired > 0
           && next < spans.size()
-          && spans.get(next).unixNanos() - record.unixNanos() <= PROPAGATION_NANOS) {
+          && spans.get(next).unixNanos() - record.unixNanos() <= window) {
         Occurrence span = spans.get(next++);
-        boolean isNear = record.unixNanos() - span.unixNanos() <= PROPAGATION_NANOS;
+        boolean isNear = record.unixNanos() - span.unixNanos() <= window;
         result.add(isNear ? span.with(span.recording().logged()) : span);
         unpaired -= isNear ? 1 : 0;
       }
@@ -132,5 +137,17 @@ final class Occurrences {
       }
     }
     result.addAll(spans.subList(next, spans.size()));
+  }
+
+  /**
+   * The distance up to which a log record pairs with one of some spans, which are sorted by time. A
+   * sample rarely has both recordings of an exception, so there a record pairs with a similar one.
+   */
+  private static long window(List<Occurrence> spans) {
+    if (spans.isEmpty() || spans.getFirst().level() == 0) {
+      return PROPAGATION_NANOS;
+    }
+    long meanGap = (spans.getLast().unixNanos() - spans.getFirst().unixNanos()) / spans.size();
+    return Math.max(PROPAGATION_NANOS, LongMath.saturatedMultiply(SAMPLED_PAIR_GAPS, meanGap));
   }
 }

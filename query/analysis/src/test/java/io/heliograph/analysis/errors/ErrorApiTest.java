@@ -127,7 +127,7 @@ class ErrorApiTest {
   }
 
   @Test
-  void group_hasItsHistoryBeyondTheRange_fromMemoryPagesAndCache() {
+  void group_hasItsHistoryBeyondTheRange_fromMemoryPagesAndRollups() {
     DECLINED.record(server, -7_200, 1);
     DECLINED.in("orders 2 prod").record(server, 1, 2);
     DECLINED.in("billing 7 prod").log(server, 399, 3);
@@ -145,6 +145,7 @@ class ErrorApiTest {
         .containsExactly(
             tuple("billing", "7", 1L), tuple("orders", "1", 0L), tuple("orders", "2", 1L));
     assertThat(list(request())).isEqualTo(fromMemory);
+    AnalysisFixture.rollUp(server);
     assertThat(list(request())).isEqualTo(fromMemory);
     ListErrorGroupsRequest wholePages = request().setRange(range(-9_000, 9_000)).build();
     assertThat(errors.listErrorGroups(wholePages).getGroups(0).getCount()).isEqualTo(4);

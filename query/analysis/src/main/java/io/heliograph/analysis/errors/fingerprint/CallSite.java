@@ -16,8 +16,10 @@ import java.util.stream.IntStream;
  *     Fingerprint#isThrowSite}
  * @param isPanic whether the trace is that of a Go panic
  * @param headingLine the index of the line with the root cause's heading, or {@link #NO_LINE}
+ * @param stackHash see {@link GroupedException#stackHash}
  */
-record CallSite(List<String> frames, boolean isThrowSite, boolean isPanic, int headingLine) {
+record CallSite(
+    List<String> frames, boolean isThrowSite, boolean isPanic, int headingLine, long stackHash) {
 
   static final int NO_LINE = -1;
 
@@ -26,7 +28,8 @@ record CallSite(List<String> frames, boolean isThrowSite, boolean isPanic, int h
    */
   private static final int FRAMES_MAX = 3;
 
-  static final CallSite UNKNOWN = new CallSite(List.of(), false, false, NO_LINE);
+  static final CallSite UNKNOWN =
+      new CallSite(List.of(), false, false, NO_LINE, GroupedException.NO_STACK);
 
   /** Empty if the text has no frame in a known syntax. */
   static Optional<CallSite> parse(String text) {
@@ -44,7 +47,7 @@ record CallSite(List<String> frames, boolean isThrowSite, boolean isPanic, int h
             .orElse(List.of());
     Optional<Heading> root = Heading.find(trace.chain().getFirst().heading());
     int line = root.isEmpty() ? NO_LINE : lineOf(text, each -> Heading.parse(each).equals(root));
-    return new CallSite(frames, !frames.isEmpty(), false, line);
+    return new CallSite(frames, !frames.isEmpty(), false, line, hash(trace, false));
   }
 
   /* The frames inside the call of panic belong to the function that recovered it. */
@@ -57,7 +60,19 @@ record CallSite(List<String> frames, boolean isThrowSite, boolean isPanic, int h
             : NO_LINE;
     boolean isPanic = panic >= 0 || line != NO_LINE;
     List<String> names = names(frames.subList(panic + 1, frames.size()), Syntax.GO);
-    return new CallSite(names, isPanic && !names.isEmpty(), isPanic, line);
+    return new CallSite(names, isPanic && !names.isEmpty(), isPanic, line, hash(trace, isPanic));
+  }
+
+  private static long hash(StackTrace trace, boolean isPanic) {
+    StringBuilder text = new StringBuilder().append(trace.syntax()).append(isPanic);
+    for (StackTrace.Thrown thrown : trace.chain()) {
+      text.append("\n\n");
+      thrown
+          .frames()
+          .forEach(frame ->
+              text.append('\n').append(frame.function()).append('\t').append(frame.location()));
+    }
+    return Fingerprint.hash(text);
   }
 
   /* Distinct names make the result independent of the depth of a recursion. */

@@ -22,9 +22,13 @@ public record Fingerprint(String id, String type, List<String> frames, boolean i
    */
   static Fingerprint of(String type, CallSite site, String discriminator) {
     String text = type + "\n" + String.join("\n", site.frames()) + "\n\n" + discriminator;
-    long hash = Hashing.farmHashFingerprint64().hashString(text, UTF_8).asLong();
+
     return new Fingerprint(
-        HexFormat.of().toHexDigits(hash), type, site.frames(), site.isThrowSite());
+        HexFormat.of().toHexDigits(hash(text)), type, site.frames(), site.isThrowSite());
+  }
+
+  static long hash(CharSequence text) {
+    return Hashing.farmHashFingerprint64().hashString(text, UTF_8).asLong();
   }
 
   /** The type without its package, which some SDKs omit. */

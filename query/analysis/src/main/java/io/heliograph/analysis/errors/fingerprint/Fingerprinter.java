@@ -6,6 +6,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.page.Bytes;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -15,16 +16,48 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class Fingerprinter {
 
-  private static final int SHAPES_MAX = 10_000;
+  /** The instance of queries and rollups. */
+  public static final Fingerprinter SHARED = new Fingerprinter();
 
-  /** Random, because all tenants share the cache. */
+  private static final int SHAPES_MAX = 10_000;
+  private static final int EXCEPTIONS_MAX = 4_000;
+
+  /** Random, because all tenants share the caches. */
   private final long seed = ThreadLocalRandom.current().nextLong();
 
   private final Cache<Long, Optional<CallSite>> sites =
       CacheBuilder.newBuilder().maximumSize(SHAPES_MAX).build();
 
+  /** By a hash of the attributes, because a frequent exception is in every page. */
+  private final Cache<Long, GroupedException> exceptions =
+      CacheBuilder.newBuilder().maximumSize(EXCEPTIONS_MAX).build();
+
   /** Groups an exception from its attributes. Any of them may be empty. */
   public GroupedException ofAttributes(String type, String message, Bytes stackTrace) {
+    long hash = seed;
+    for (Bytes text : List.of(Bytes.utf8(type), Bytes.utf8(message), stackTrace)) {
+      hash =
+          ByteHash.hash(text.unsafeArray(), 0, text.length(), ByteHash.hash(text.length(), hash));
+    }
+    GroupedException known = exceptions.getIfPresent(hash);
+    if (known == null) {
+      known = parse(type, message, stackTrace);
+      exceptions.put(hash, known);
+    }
+    return known;
+  }
+
+  /**
+   * Groups the root cause of an exception that was parsed before.
+   *
+   * @param stackTrace that of any exception with the same {@link GroupedException#stackHash}
+   */
+  public Fingerprint ofRootCause(String type, String message, Bytes stackTrace) {
+    return grouped(site(stackTrace).orElse(CallSite.UNKNOWN), new Heading(type, message), "")
+        .fingerprint();
+  }
+
+  private GroupedException parse(String type, String message, Bytes stackTrace) {
     CallSite site = site(stackTrace).orElse(CallSite.UNKNOWN);
     Heading recorded = Heading.of(type, message);
     Heading root =
@@ -57,14 +90,14 @@ public final class Fingerprinter {
   }
 
   private static GroupedException grouped(CallSite site, Heading root, String wrapperType) {
-    String discriminator = "";
-    if (!site.isSpecific()) {
-      discriminator = MessageMask.constantWords(root.message());
-    } else if (site.isPanic()) {
-      discriminator = MessageMask.runtimeError(root.message());
-    }
+    String words = MessageMask.constantWords(root.message());
+    String runtimeError = site.isPanic() ? MessageMask.runtimeError(root.message()) : "";
     return new GroupedException(
-        Fingerprint.of(root.type(), site, discriminator), root.message(), wrapperType);
+        Fingerprint.of(root.type(), site, site.isSpecific() ? runtimeError : words),
+        root.message(),
+        wrapperType,
+        site.stackHash(),
+        Fingerprint.hash(root.type() + '\n' + words + '\n' + runtimeError));
   }
 
   /* The printed heading is preferred, because SDKs and loggers disagree on exception.type. */

@@ -19,14 +19,13 @@ final class ExceptionColumns {
   private final TextAttribute types;
   private final TextAttribute messages;
   private final TextAttribute stackTraces;
-  private final Fingerprinter fingerprinter;
+
   private final Map<Entries, GroupedException> grouped = new HashMap<>();
 
-  ExceptionColumns(AttributeColumns attributes, Fingerprinter fingerprinter) {
+  ExceptionColumns(AttributeColumns attributes) {
     this.types = new TextAttribute(attributes, ExceptionAttributes.TYPE);
     this.messages = new TextAttribute(attributes, ExceptionAttributes.MESSAGE);
     this.stackTraces = new TextAttribute(attributes, ExceptionAttributes.STACK_TRACE);
-    this.fingerprinter = fingerprinter;
   }
 
   boolean isEmpty() {
@@ -41,7 +40,7 @@ final class ExceptionColumns {
     return grouped.computeIfAbsent(
         new Entries(types.entry(row), messages.entry(row), stackTraces.entry(row)),
         _ ->
-            fingerprinter.ofAttributes(
+            Fingerprinter.SHARED.ofAttributes(
                 types.at(row).utf8(), messages.at(row).utf8(), stackTrace(row)));
   }
 

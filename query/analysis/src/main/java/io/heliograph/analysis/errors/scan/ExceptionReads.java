@@ -6,62 +6,71 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 
-/**
- * Reads the exceptions of all shards. A server needs only one, which caches the pages of its shard.
- * Thread-safe.
- */
+/** Reads the exceptions of all shards. Thread-safe. */
 public final class ExceptionReads {
 
   /** The recordings of one exception are assumed to be at most this far apart. */
   public static final long PROPAGATION_NANOS = Duration.ofSeconds(2).toNanos();
 
-  private static final List<ExceptionStore<?>> STORES =
-      List.of(SpanExceptions.INSTANCE, LogExceptions.INSTANCE);
+  /**
+   * Raise it when the sources of exceptions, the parsing of stack traces and root causes, or the
+   * constant words of messages change. Which frames and words make a group is not stored.
+   */
+  static final int ROLLUP_VERSION = 1;
 
-  private final Shards shards;
-  private final PageExceptionCache cache = new PageExceptionCache();
-
-  private final ShardCall<ExceptionScan.Request, FoundExceptions> scanCall =
+  private static final ShardCall<ExceptionScan.Request, FoundExceptions> SCAN =
       ShardCall.of(
-          "errors.scan",
-          ExceptionScan.Request.class,
-          FoundExceptions.class,
-          (shard, call, request) ->
-              ExceptionCollector.merge(
-                  STORES.stream().map(store -> scan(store, shard, call, request)).toList(),
-                  call.budget()));
+          "errors.scan", ExceptionScan.Request.class, FoundExceptions.class, ExceptionReads::scan);
 
-  private final ShardCall<StackTraceSearch.Request, Bytes> stackTraceCall =
+  private static final ShardCall<StackTraceSearch.Request, Bytes> STACK_TRACE =
       ShardCall.of(
           "errors.stack-trace",
           StackTraceSearch.Request.class,
           Bytes.class,
-          (shard, call, request) ->
-              longest(STORES.stream().map(store -> search(store, shard, call, request))));
+          ExceptionReads::search);
+
+  private final Shards shards;
 
   public ExceptionReads(Shards shards) {
     this.shards = shards;
   }
 
-  public List<ShardMethod> shardMethods() {
-    return List.of(scanCall, stackTraceCall);
+  public static List<ShardMethod> shardMethods() {
+    return List.of(SCAN, STACK_TRACE);
+  }
+
+  public static List<RollupKind<?>> spanRollups() {
+    return rollups(SpanExceptions.INSTANCE);
+  }
+
+  public static List<RollupKind<?>> logRollups() {
+    return rollups(LogExceptions.INSTANCE);
+  }
+
+  private static List<RollupKind<?>> rollups(ExceptionStore store) {
+    return List.of(new VariantRollup(store), new RecordingRollup(store));
   }
 
   /** Finds the sightings of all sources in a range, and samples the recordings of some. */
   public FoundExceptions sample(Call call, TimeRange range, SourceFilter sources) {
-    return scan(call, new ExceptionScan.Request(range, Optional.of(sources)));
+    return scanAll(call, new ExceptionScan.Request(range, Optional.of(sources)));
   }
 
-  /** Finds the sightings of all sources in a range. Reads uncached pages for a limited time. */
+  /** Finds the sightings of all sources in a range. Reads unsummarized pages for a limited time. */
   public FoundExceptions sightings(Call call, TimeRange range) {
-    return scan(call, new ExceptionScan.Request(range, Optional.empty()));
+    return scanAll(call, new ExceptionScan.Request(range, Optional.empty()));
   }
 
   /** The stack trace of a sighting's last exception; empty if it has none. */
@@ -69,38 +78,61 @@ public final class ExceptionReads {
     long last = sighting.lastUnixNanos();
     TimeRange range = TimeRange.closed(LongMath.saturatedSubtract(last, PROPAGATION_NANOS), last);
     StackTraceSearch.Request request = new StackTraceSearch.Request(sighting.source(), range);
-    return longest(shards.all(call, stackTraceCall, request).values().stream()).utf8();
+    return shards.all(call, STACK_TRACE, request).values().stream()
+        .max(StackTraceSearch.BY_LENGTH)
+        .orElse(Bytes.EMPTY)
+        .utf8();
   }
 
-  private FoundExceptions scan(Call call, ExceptionScan.Request request) {
+  private FoundExceptions scanAll(Call call, ExceptionScan.Request request) {
     return shards
-        .all(call, scanCall, request)
+        .all(call, SCAN, request)
         .merge(parts -> ExceptionCollector.merge(parts, call.budget()));
   }
 
-  private <T> FoundExceptions scan(
-      ExceptionStore<T> store, LocalShard shard, Call call, ExceptionScan.Request request) {
-
-    ExceptionStore.Scanned<ExceptionScan<T>> scanned =
-        store.scan(
+  private static FoundExceptions scan(LocalShard shard, Call call, ExceptionScan.Request request) {
+    ExceptionCollector collector = new ExceptionCollector(call.budget());
+    collector.warn(
+        readStores(
             shard,
             call,
-            request.range(),
-            () -> new ExceptionScan<>(store, cache, request, call.budget()));
-    return scanned.result().finish(scanned.warnings());
+            (store, reader) ->
+                new ExceptionScan(store, reader, call.budget(), collector).run(request)));
+    return collector.finish();
   }
 
-  private <T> Bytes search(
-      ExceptionStore<T> store, LocalShard shard, Call call, StackTraceSearch.Request request) {
-
-    ExceptionStore.Scanned<StackTraceSearch<T>> scanned =
-        store.scan(
-            shard, call, request.range(), () -> new StackTraceSearch<>(store, cache, request));
-    scanned.warnings().forEach(call.shards()::warn);
-    return scanned.result().longest();
+  private static Bytes search(LocalShard shard, Call call, StackTraceSearch.Request request) {
+    SearchBudget budget = call.budget();
+    ExceptionCollector collector = new ExceptionCollector(budget);
+    StackTraceSearch search = new StackTraceSearch(request);
+    collector.warn(
+        readStores(
+            shard,
+            call,
+            (store, reader) -> {
+              GroupedVariants variants =
+                  new ExceptionScan(store, reader, budget, collector)
+                      .variants(request.range(), budget.timeLeft());
+              search.search(store, reader.snapshot(), variants, budget);
+            }));
+    collector.finish().warnings().forEach(call.shards()::warn);
+    return search.longest();
   }
 
-  private static Bytes longest(Stream<Bytes> texts) {
-    return texts.max(StackTraceSearch.BY_LENGTH).orElse(Bytes.EMPTY);
+  /** Runs a read on each store, and returns one sentence for each reason that data is missing. */
+  private static List<String> readStores(
+      LocalShard shard, Call call, BiConsumer<ExceptionStore, RollupReader> read) {
+    List<String> warnings = new ArrayList<>();
+    for (ExceptionStore store : List.of(SpanExceptions.INSTANCE, LogExceptions.INSTANCE)) {
+      try (RollupReader reader = store.rollups(shard).reader(call.tenant(), call.budget())) {
+        try {
+          read.accept(store, reader);
+        } catch (SearchBudgetExceededException e) {
+          warnings.add(String.valueOf(e.getMessage()));
+        }
+        warnings.addAll(reader.snapshot().missing());
+      }
+    }
+    return warnings;
   }
 }

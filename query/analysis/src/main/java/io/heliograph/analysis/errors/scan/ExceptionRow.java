@@ -10,25 +10,48 @@ import java.util.function.Supplier;
 /**
  * A recording as it is read from a page.
  *
+ * @param row the row of its span or log record
+ * @param lagNanos the time from the start of its span; 0 in a log record
  * @param stackTrace may be called only on the thread of the page, while the page is open
  */
 record ExceptionRow(
-    GroupSource source,
+    int row,
+    Origins.Hashed origin,
     GroupedException exception,
     long unixNanos,
+    long lagNanos,
     Context context,
     Supplier<Bytes> stackTrace) {
 
   /** The span that recorded the exception, or a log record's trace context. Absent IDs are 0. */
   record Context(long traceIdHigh, long traceIdLow, long spanId, boolean isLog) {}
 
-  Sighting sighting() {
-    return new Sighting(source, unixNanos, unixNanos, exception.message(), exception.wrapperType());
+  GroupSource source() {
+    return origin.origin().source(exception.fingerprint());
+  }
+
+  /** The ID of its {@link Variant}. */
+  long variantId() {
+    return ByteHash.hash(
+        exception.headingHash(), ByteHash.hash(exception.stackHash(), origin.hash()));
+  }
+
+  Variant variant() {
+    return new Variant(
+        origin.origin(),
+        exception.stackHash(),
+        exception.fingerprint().type(),
+        exception.message(),
+        exception.wrapperType(),
+        unixNanos,
+        unixNanos,
+        lagNanos);
   }
 
   Recording recording() {
+    String service = origin.origin().service();
     byte[] text =
-        (source.service() + '\n' + source.fingerprint().simpleType() + '\n' + exception.message())
+        (service + '\n' + exception.fingerprint().simpleType() + '\n' + exception.message())
             .getBytes(UTF_8);
     boolean hasTrace = context.traceIdHigh != 0 || context.traceIdLow != 0;
     Recording.Key key =

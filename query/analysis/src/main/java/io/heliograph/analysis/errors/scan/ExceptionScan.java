@@ -1,101 +1,107 @@
 package io.heliograph.analysis.errors.scan;
 
-import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.search.PageKey;
-import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.rollup.RestOfPages;
+import io.heliograph.storage.rollup.RollupReader;
+import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.ParallelPageEvaluator;
+import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects the exceptions of one store's pages. Confined to one thread at a time. */
-final class ExceptionScan<T> implements Accumulator<T, ExceptionScan<T>> {
+/**
+ * Collects the exceptions of one store: from its rollups, and from the pages that they do not
+ * cover. Confined to the reading thread.
+ */
+final class ExceptionScan {
 
-  /** A scan that needs only {@link Sighting}s stops reading after this time; the next resumes. */
+  /** A query that needs only {@link Sighting}s stops reading pages after this time. */
   private static final Duration HISTORY_TIME = Duration.ofSeconds(5);
 
   private static final String HISTORY_WARNING =
-      "older exceptions are still being read, so a group may be older than shown; repeat the query";
+      "older exceptions are still being summarized, so a group may be older than shown; repeat the query later";
 
   /**
    * @param sampled the sources whose recordings are wanted; empty for sightings alone
    */
   record Request(TimeRange range, Optional<SourceFilter> sampled) {}
 
-  private final ExceptionStore<T> store;
-  private final PageExceptionCache cache;
-  private final Request request;
+  private final ExceptionStore store;
+  private final RollupReader reader;
   private final SearchBudget budget;
-  private final Duration timeLeftAtStart;
   private final ExceptionCollector collector;
 
   ExceptionScan(
-      ExceptionStore<T> store, PageExceptionCache cache, Request request, SearchBudget budget) {
+      ExceptionStore store,
+      RollupReader reader,
+      SearchBudget budget,
+      ExceptionCollector collector) {
     this.store = store;
-    this.cache = cache;
-    this.request = request;
+    this.reader = reader;
     this.budget = budget;
-    this.timeLeftAtStart = budget.timeLeft();
-    this.collector = new ExceptionCollector(budget);
+    this.collector = collector;
   }
 
-  @Override
-  public boolean addMetadata(ScannedPage page) {
-    if (!(page.key() instanceof PageKey.Written)) {
-      return false;
+  void run(Request request) {
+    GroupedVariants variants =
+        variants(request.range, request.sampled.isPresent() ? budget.timeLeft() : HISTORY_TIME);
+    request.sampled.ifPresent(sources -> sample(request.range, sources, variants));
+  }
+
+  /**
+   * Finds the variants of a range, and adds their sightings to the collector.
+   *
+   * @param timeLimit for reading pages
+   */
+  GroupedVariants variants(TimeRange range, Duration timeLimit) {
+    GroupedVariants variants = new GroupedVariants(store, budget, collector::add);
+    TimeRange rowRange = store.rowRange(range);
+    ParallelPageEvaluator<List<ExceptionRow>> pages =
+        scan(variants.addStored(reader, rowRange), rowRange);
+    Duration stopAt = budget.timeLeft().minus(timeLimit);
+    for (var rows = pages.next(); rows.isPresent(); rows = pages.next()) {
+      rows.get().forEach(variants::add);
+      if (stopAt.isPositive() && budget.timeLeft().compareTo(stopAt) < 0) {
+        collector.warn(List.of(HISTORY_WARNING));
+        break;
+      }
     }
-    Optional<PageExceptions> cached = cache.sightings(page).flatMap(known -> cached(page, known));
-    if (cached.isPresent()) {
-      collect(cached.get());
-    } else if (request.sampled.isPresent() || hasTimeForHistory()) {
-      collect(cache.load(store, page, request.sampled.isPresent()));
-    } else {
-      collector.warn(List.of(HISTORY_WARNING));
-    }
-    return true;
+    return variants;
   }
 
-  private Optional<PageExceptions> cached(ScannedPage page, List<Sighting> sightings) {
-    boolean needsRecordings =
-        sightings.stream()
-            .anyMatch(one ->
-                isSampled(one.source())
-                    && request.range.meets(one.firstUnixNanos(), one.lastUnixNanos()));
-    return needsRecordings
-        ? cache.recordings(page).map(recordings -> new PageExceptions(sightings, recordings))
-        : Optional.of(new PageExceptions(sightings, List.of()));
-  }
-
-  private boolean hasTimeForHistory() {
-    return timeLeftAtStart.minus(budget.timeLeft()).compareTo(HISTORY_TIME) < 0;
-  }
-
-  @Override
-  public void add(T rows) {
-    collect(cache.read(store, rows));
-  }
-
-  private void collect(PageExceptions page) {
-    page.sightings().forEach(collector::add);
-    for (Recordings recordings : page.recordings()) {
-      if (isSampled(recordings.source())) {
-        collector.add(recordings, request.range);
+  private void sample(TimeRange range, SourceFilter sources, GroupedVariants variants) {
+    RestOfPages rest =
+        new StoredRecordings(range, id -> variants.source(id).filter(sources::matches), collector)
+            .addAll(store, reader);
+    ParallelPageEvaluator<List<ExceptionRow>> pages = scan(rest, store.rowRange(range));
+    for (var rows = pages.next(); rows.isPresent(); rows = pages.next()) {
+      for (ExceptionRow row : rows.get()) {
+        GroupSource source = row.source();
+        if (range.contains(row.unixNanos()) && sources.matches(source)) {
+          collector.add(new Recordings(source, List.of(row.recording())), 0);
+        }
       }
     }
   }
 
-  private boolean isSampled(GroupSource source) {
-    return request.sampled.isPresent() && request.sampled.get().matches(source);
-  }
-
-  @Override
-  public void merge(ExceptionScan<T> other) {
-    collector.add(other.collector.finish());
-  }
-
-  FoundExceptions finish(List<String> warnings) {
-    collector.warn(warnings);
-    return collector.finish();
+  private ParallelPageEvaluator<List<ExceptionRow>> scan(RestOfPages rest, TimeRange rowRange) {
+    PageScan scan = reader.snapshot().scan(rest, rowRange, ScanOrder.NEWEST_FIRST, budget);
+    return reader
+        .snapshot()
+        .evaluate(
+            scan,
+            scanned -> {
+              PageReader page = scanned.open();
+              List<ExceptionRow> found = store.read(page);
+              if (found.isEmpty() || !rest.isCovered(scanned)) {
+                return Optional.of(found);
+              }
+              RowSet rows = rest.rows(scanned, store.rowTimes(page));
+              return Optional.of(found.stream().filter(each -> rows.contains(each.row())).toList());
+            });
   }
 }

@@ -1,31 +1,44 @@
 package io.heliograph.analysis.errors.scan;
 
-import io.heliograph.analysis.errors.fingerprint.Fingerprinter;
-import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.storage.aggregate.Accumulator;
-import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.rollup.PageSlices;
+import io.heliograph.storage.rollup.Rollups;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.BiConsumer;
 
-/**
- * A store that has exceptions.
- *
- * @param <T> a page as the store presents it to an aggregation
- */
-interface ExceptionStore<T> {
+/** A store that has exceptions. Immutable. */
+interface ExceptionStore {
 
-  /** The merged accumulator, and one sentence for each reason that data is missing. */
-  record Scanned<A>(A result, List<String> warnings) {}
+  Rollups rollups(LocalShard shard);
 
-  /** Adds at least the pages with an exception in the range to accumulators. */
-  <A extends Accumulator<T, A>> Scanned<A> scan(
-      LocalShard shard, Call call, TimeRange range, Supplier<A> accumulators);
+  /** The pages that can have exceptions. */
+  Candidates pages();
 
-  /** Opens a page and selects all its rows. */
-  T whole(ScannedPage page);
+  /** The times by which the store selects rows. */
+  LongColumn rowTimes(PageReader page);
 
-  /** Reads the exceptions of the selected rows. */
-  List<ExceptionRow> read(T page, Fingerprinter fingerprinter);
+  /** The range of row times in which to look for the exceptions of a range. */
+  TimeRange rowRange(TimeRange range);
+
+  /** Reads all exceptions of a page. */
+  List<ExceptionRow> read(PageReader page);
+
+  /** Adds each exception of a page to the summary of its row. */
+  default <S> void summarize(
+      PageReader page, PageSlices<S> slices, BiConsumer<S, ExceptionRow> adder) {
+    List<ExceptionRow> found = read(page);
+    if (!found.isEmpty()) {
+      slices.forEach((rows, summary) -> {
+        for (ExceptionRow exception : found) {
+          if (rows.contains(exception.row())) {
+            adder.accept(summary, exception);
+          }
+        }
+      });
+    }
+  }
 }

@@ -6,21 +6,20 @@ import io.heliograph.analysis.errors.fingerprint.GroupedException;
 import io.heliograph.exceptions.ExceptionAttributes;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.logindex.record.BodiesOfType;
+import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.record.RecordPage;
-import io.heliograph.logindex.result.Aggregated;
-import io.heliograph.logindex.result.ResultStatistics;
-import io.heliograph.logindex.search.MatchedPage;
-import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.rollup.Rollups;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  * Reads exceptions from the attributes of log records, and from the bodies of error records that
  * contain a stack trace. Immutable.
  */
-enum LogExceptions implements ExceptionStore<MatchedPage> {
+enum LogExceptions implements ExceptionStore {
   INSTANCE;
 
   private static final long SEVERITY_ERROR = 17;
@@ -51,38 +50,44 @@ enum LogExceptions implements ExceptionStore<MatchedPage> {
               .toList());
 
   @Override
-  public <A extends Accumulator<MatchedPage, A>> Scanned<A> scan(
-      LocalShard shard, Call call, TimeRange range, Supplier<A> accumulators) {
-    Aggregated<A> sum =
-        shard.logs().aggregate(call.tenant(), range, PAGES, call.budget(), accumulators);
-    ResultStatistics statistics = sum.statistics();
-    return new Scanned<>(sum.merged(), statistics.complete() ? List.of() : statistics.warnings());
+  public Rollups rollups(LocalShard shard) {
+    return shard.logs().rollups();
   }
 
   @Override
-  public MatchedPage whole(ScannedPage scanned) {
-    RecordPage page = new RecordPage(scanned.open());
-    return new MatchedPage(
-        page, scanned.summary(), scanned.logPartition(), RowSet.all(page.rowCount()));
+  public Candidates pages() {
+    return CandidateDerivation.derive(PAGES, RecordIndexedFields.INSTANCE);
   }
 
   @Override
-  public List<ExceptionRow> read(MatchedPage records, Fingerprinter fingerprinter) {
-    RecordPage page = records.page();
-    Rows rows = new Rows(page);
-    ExceptionColumns columns = new ExceptionColumns(page.attributes(Level.ITEM), fingerprinter);
-    for (int row : records.rows().where(columns::has).toArray()) {
+  public LongColumn rowTimes(PageReader page) {
+    return new RecordPage(page).orderTimes();
+  }
+
+  @Override
+  public TimeRange rowRange(TimeRange range) {
+    return range;
+  }
+
+  @Override
+  public List<ExceptionRow> read(PageReader reader) {
+    RecordPage page = new RecordPage(reader);
+    RowSet all = RowSet.all(page.rowCount());
+    Rows rows = new Rows(reader, page);
+    ExceptionColumns columns = new ExceptionColumns(page.attributes(Level.ITEM));
+    for (int row : all.where(columns::has).toArray()) {
       rows.add(row, columns.at(row), () -> columns.stackTrace(row));
     }
     LongColumn severities = page.severities();
-    RowSet errors =
-        records.rows().where(row -> severities.at(row) >= SEVERITY_ERROR && !columns.has(row));
+    RowSet errors = all.where(row -> severities.at(row) >= SEVERITY_ERROR && !columns.has(row));
     if (!errors.isEmpty()) {
       BodiesOfType bodies = page.stringBodies();
       int[] entries = bodies.entriesByRow();
       for (int row : errors.where(each -> entries[each] != BodiesOfType.NONE).toArray()) {
         Supplier<Bytes> body = () -> bodies.column().entry(entries[row]);
-        fingerprinter.ofBody(body.get()).ifPresent(exception -> rows.add(row, exception, body));
+        Fingerprinter.SHARED
+            .ofBody(body.get())
+            .ifPresent(exception -> rows.add(row, exception, body));
       }
     }
     return rows.found;
@@ -92,17 +97,18 @@ enum LogExceptions implements ExceptionStore<MatchedPage> {
   private static final class Rows {
     final List<ExceptionRow> found = new ArrayList<>();
     private final RecordPage page;
-    private final Supplier<ResourceColumns> resources;
+    private final Supplier<Origins> origins;
 
-    Rows(RecordPage page) {
+    Rows(PageReader reader, RecordPage page) {
       this.page = page;
-      resources = Suppliers.memoize(() -> new ResourceColumns(page.attributes(Level.RESOURCE)));
+      origins = Suppliers.memoize(() -> new Origins(reader, page.attributes(Level.RESOURCE)));
     }
 
     void add(int row, GroupedException exception, Supplier<Bytes> stackTrace) {
-      GroupSource source = resources.get().source(exception, page.resourceRow(row));
+      Origins.Hashed origin = origins.get().at(page.resourceRow(row), page.scopeRow(row));
       found.add(
-          new ExceptionRow(source, exception, page.orderTimes().at(row), context(row), stackTrace));
+          new ExceptionRow(
+              row, origin, exception, page.orderTimes().at(row), 0, context(row), stackTrace));
     }
 
     private ExceptionRow.Context context(int row) {

@@ -26,9 +26,14 @@ public record Recording(
 
     /** Whether the key is in the sample of one in 2^level keys. Deeper samples are subsets. */
     boolean isSampled(int level) {
+      return deepestLevel() >= level;
+    }
+
+    /** The highest level whose sample has the key. */
+    int deepestLevel() {
       long hash =
           ByteHash.hash(traceIdHigh ^ untracedUnixNanos, ByteHash.hash(traceIdLow, content));
-      return Long.numberOfLeadingZeros(hash) >= level;
+      return Long.numberOfLeadingZeros(hash);
     }
   }
 

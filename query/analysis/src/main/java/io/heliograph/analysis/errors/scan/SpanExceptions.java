@@ -2,28 +2,26 @@ package io.heliograph.analysis.errors.scan;
 
 import com.google.common.base.Suppliers;
 import com.google.common.math.LongMath;
-import io.heliograph.analysis.errors.fingerprint.Fingerprinter;
 import io.heliograph.analysis.errors.fingerprint.GroupedException;
 import io.heliograph.exceptions.ExceptionAttributes;
-import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.storage.aggregate.Accumulator;
-import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.rollup.Rollups;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanResolver;
-import io.heliograph.tracestore.read.ReadOutcome;
-import io.heliograph.tracestore.search.SpanRows;
-import io.heliograph.tracestore.search.SpanScan;
 import io.heliograph.tracestore.span.SpanField;
+import io.heliograph.tracestore.span.SpanFields;
+import io.heliograph.tracestore.span.SpanFilter;
 import io.heliograph.tracestore.span.TraceId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +30,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Reads exceptions from span events, and from the attributes of spans. Immutable. */
-enum SpanExceptions implements ExceptionStore<SpanRows> {
+enum SpanExceptions implements ExceptionStore {
   INSTANCE;
 
   /** Pages are selected by span start, so a scan begins this long before its range. */
@@ -45,43 +43,43 @@ enum SpanExceptions implements ExceptionStore<SpanRows> {
               .toList());
 
   @Override
-  public <A extends Accumulator<SpanRows, A>> Scanned<A> scan(
-      LocalShard shard, Call call, TimeRange range, Supplier<A> accumulators) {
-    TimeRange starts =
-        new TimeRange(
-            LongMath.saturatedSubtract(range.startUnixNanos(), SPAN_NANOS_MAX),
-            range.endUnixNanos());
-    Aggregation<SpanRows, A> aggregation = new Aggregation<>(accumulators);
-    SpanScan scan = new SpanScan(starts, PAGES, SpanScan.Extent.SPANS);
-    ReadOutcome outcome = shard.traces().aggregate(call.tenant(), scan, call.budget(), aggregation);
-    return new Scanned<>(aggregation.merged(), outcome.warnings());
+  public Rollups rollups(LocalShard shard) {
+    return shard.traces().rollups();
   }
 
   @Override
-  public SpanRows whole(ScannedPage scanned) {
-    SpanPage page = new SpanPage(scanned.open());
-    RowSet all = RowSet.all(page.rowCount());
-    return new SpanRows(page, all, all, false, TimeRange.of(scanned.summary()));
+  public Candidates pages() {
+    return CandidateDerivation.derive(SpanFilter.bind(PAGES), SpanFields.INSTANCE);
   }
 
   @Override
-  public List<ExceptionRow> read(SpanRows spans, Fingerprinter fingerprinter) {
-    SpanPage page = spans.page();
-    Rows rows = new Rows(page);
-    ExceptionColumns eventColumns =
-        new ExceptionColumns(page.attributes(Level.EVENT), fingerprinter);
+  public LongColumn rowTimes(PageReader page) {
+    return new SpanPage(page).starts();
+  }
+
+  @Override
+  public TimeRange rowRange(TimeRange range) {
+    return new TimeRange(
+        LongMath.saturatedSubtract(range.startUnixNanos(), SPAN_NANOS_MAX), range.endUnixNanos());
+  }
+
+  @Override
+  public List<ExceptionRow> read(PageReader reader) {
+    SpanPage page = new SpanPage(reader);
+    Rows rows = new Rows(reader, page);
+    ExceptionColumns eventColumns = new ExceptionColumns(page.attributes(Level.EVENT));
     if (!eventColumns.isEmpty()) {
       int[] spanOfEvent = ValueRows.parentsOf(page.eventCounts());
       LongColumn offsets = eventOffsets(page);
       for (int event = 0; event < spanOfEvent.length; event++) {
-        if (eventColumns.has(event) && spans.inRange().contains(spanOfEvent[event])) {
+        if (eventColumns.has(event)) {
           rows.add(eventColumns, event, spanOfEvent[event], offsets.at(event));
         }
       }
     }
-    ExceptionColumns spanColumns = new ExceptionColumns(page.attributes(Level.ITEM), fingerprinter);
+    ExceptionColumns spanColumns = new ExceptionColumns(page.attributes(Level.ITEM));
     if (!spanColumns.isEmpty()) {
-      for (int span : spans.inRange().where(spanColumns::has).toArray()) {
+      for (int span : RowSet.all(page.rowCount()).where(spanColumns::has).toArray()) {
         rows.add(spanColumns, span, span, Long.MAX_VALUE);
       }
     }
@@ -98,12 +96,12 @@ enum SpanExceptions implements ExceptionStore<SpanRows> {
   private static final class Rows {
     final List<ExceptionRow> found = new ArrayList<>();
     private final SpanPage page;
-    private final Supplier<ResourceColumns> resources;
+    private final Supplier<Origins> origins;
     private final Supplier<int[]> traceOfSpan;
 
-    Rows(SpanPage page) {
+    Rows(PageReader reader, SpanPage page) {
       this.page = page;
-      resources = Suppliers.memoize(() -> new ResourceColumns(page.attributes(Level.RESOURCE)));
+      origins = Suppliers.memoize(() -> new Origins(reader, page.attributes(Level.RESOURCE)));
       traceOfSpan = Suppliers.memoize(() -> page.traces().firstValues(page.traces().count()));
     }
 
@@ -117,9 +115,11 @@ enum SpanExceptions implements ExceptionStore<SpanRows> {
       TraceId trace = page.traces().id(traceOfSpan.get()[span]);
       found.add(
           new ExceptionRow(
-              resources.get().source(exception, (int) page.resources().at(span)),
+              span,
+              origins.get().at((int) page.resources().at(span), (int) page.scopes().at(span)),
               exception,
               LongMath.saturatedAdd(page.starts().at(span), offset),
+              offset,
               new ExceptionRow.Context(trace.high(), trace.low(), page.spanId(span), false),
               () -> columns.stackTrace(row)));
     }

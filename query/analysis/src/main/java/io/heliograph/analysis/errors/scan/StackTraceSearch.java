@@ -1,17 +1,23 @@
 package io.heliograph.analysis.errors.scan;
 
-import io.heliograph.storage.aggregate.Accumulator;
+import com.google.common.collect.Comparators;
+import com.google.common.math.LongMath;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
-import io.heliograph.storage.search.PageKey;
-import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.ParallelPageEvaluator;
+import io.heliograph.storage.search.ScanOrder;
+import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds the longest stack trace of a source in a short time range. The longest is that of the
- * outermost wrapper, which includes the others. Confined to one thread at a time.
+ * outermost wrapper, which includes the others. Confined to the reading thread.
  */
-final class StackTraceSearch<T> implements Accumulator<T, StackTraceSearch<T>> {
+final class StackTraceSearch {
 
   static final Comparator<Bytes> BY_LENGTH =
       Comparator.comparingInt(Bytes::length).thenComparing(Comparator.naturalOrder());
@@ -20,51 +26,43 @@ final class StackTraceSearch<T> implements Accumulator<T, StackTraceSearch<T>> {
 
   record Request(GroupSource source, TimeRange range) {}
 
-  private final ExceptionStore<T> store;
-  private final PageExceptionCache cache;
   private final Request request;
   private Bytes longest = Bytes.EMPTY;
 
-  StackTraceSearch(ExceptionStore<T> store, PageExceptionCache cache, Request request) {
-    this.store = store;
-    this.cache = cache;
+  StackTraceSearch(Request request) {
     this.request = request;
   }
 
-  /** Skips a page that is known to have no match. */
-  @Override
-  public boolean addMetadata(ScannedPage page) {
-    return page.key() instanceof PageKey.Written
-        && cache
-            .sightings(page)
-            .filter(sightings -> sightings.stream().noneMatch(this::matches))
-            .isPresent();
+  /** Reads the pages of a store, as far back as the source's spans can have started. */
+  void search(
+      ExceptionStore store,
+      SearchSnapshot snapshot,
+      GroupedVariants variants,
+      SearchBudget budget) {
+    variants
+        .lagNanos(request.source)
+        .ifPresent(lag -> {
+          TimeRange rowRange =
+              new TimeRange(
+                  LongMath.saturatedSubtract(request.range.startUnixNanos(), lag),
+                  request.range.endUnixNanos());
+          PageScan scan = snapshot.scan(store.pages(), rowRange, ScanOrder.NEWEST_FIRST, budget);
+          ParallelPageEvaluator<Bytes> pages =
+              snapshot.evaluate(scan, page -> longestOf(store.read(page.open())));
+          for (Optional<Bytes> text = pages.next(); text.isPresent(); text = pages.next()) {
+            longest = Comparators.max(longest, text.get(), BY_LENGTH);
+          }
+        });
   }
 
-  private boolean matches(Sighting sighting) {
-    return sighting.source().equals(request.source)
-        && request.range.meets(sighting.firstUnixNanos(), sighting.lastUnixNanos());
-  }
-
-  @Override
-  public void add(T rows) {
-    for (ExceptionRow row : store.read(rows, cache.fingerprinter())) {
-      if (matches(row.sighting())) {
-        Bytes text = row.stackTrace().get();
-        offer(text.length() > BYTES_MAX ? Bytes.copyOf(text.unsafeArray(), 0, BYTES_MAX) : text);
-      }
-    }
-  }
-
-  @Override
-  public void merge(StackTraceSearch<T> other) {
-    offer(other.longest);
-  }
-
-  private void offer(Bytes text) {
-    if (BY_LENGTH.compare(text, longest) > 0) {
-      longest = text;
-    }
+  private Optional<Bytes> longestOf(List<ExceptionRow> rows) {
+    return rows.stream()
+        .filter(
+            row -> request.range.contains(row.unixNanos()) && row.source().equals(request.source))
+        .map(row -> row.stackTrace().get())
+        .map(text ->
+            text.length() > BYTES_MAX ? Bytes.copyOf(text.unsafeArray(), 0, BYTES_MAX) : text)
+        .max(BY_LENGTH);
   }
 
   Bytes longest() {

@@ -1,0 +1,116 @@
+package io.heliograph.analysis.errors.scan;
+
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
+import io.heliograph.analysis.errors.fingerprint.Fingerprint;
+import io.heliograph.analysis.errors.fingerprint.Fingerprinter;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.rollup.RestOfPages;
+import io.heliograph.storage.rollup.RollupReader;
+import io.heliograph.storage.rollup.TimeSlice;
+import io.heliograph.storage.search.TimeRange;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Reads the variants of one store in a time range, and finds their groups. Confined to the reading
+ * thread.
+ */
+final class GroupedVariants {
+
+  /** Estimated memory per variant. */
+  private static final int VARIANT_BYTES = 100;
+
+  /** Variants with their texts are grouped when there are this many, which bounds their memory. */
+  private static final int PENDING_MAX = 20_000;
+
+  private final VariantRollup kind;
+  private final SearchBudget budget;
+  private final Consumer<Sighting> sightings;
+  private final VariantRollup.Variants pending;
+  private final Map<Long, GroupSource> sources = new HashMap<>();
+  private final Map<GroupSource, Long> lags = new HashMap<>();
+  private final Interner<GroupSource> distinctSources = Interners.newStrongInterner();
+
+  /**
+   * @param sightings receives several sightings of a source
+   */
+  GroupedVariants(ExceptionStore store, SearchBudget budget, Consumer<Sighting> sightings) {
+    this.kind = new VariantRollup(store);
+    this.budget = budget;
+    this.sightings = sightings;
+    this.pending = kind.newSummary();
+  }
+
+  /** Adds the stored hours that overlap a range of row times, and returns the rest to scan. */
+  RestOfPages addStored(RollupReader reader, TimeRange rowRange) {
+    try {
+      return reader.select(kind, rowRange, kind.pages(), this::read, _ -> {});
+    } finally {
+      groupPending();
+    }
+  }
+
+  /** May add at once, because a scan that adds the same exceptions again has no effect. */
+  private Optional<TimeSlice> read(TimeSlice slice) {
+    int knownCount = pending.byId().size();
+    kind.decode(slice.tables().getFirst().input(), pending);
+    if (pending.byId().size() > knownCount
+        && !pending.byId().values().stream().allMatch(this::hasStack)) {
+      kind.decodeDetails(slice.tables().getLast().input(), pending);
+    }
+    if (pending.byId().size() >= PENDING_MAX) {
+      groupPending();
+    }
+    return Optional.of(slice);
+  }
+
+  private boolean hasStack(Variant variant) {
+    return pending.stacks().containsKey(variant.stackHash());
+  }
+
+  private void groupPending() {
+    pending
+        .byId()
+        .forEach((id, variant) -> {
+          // Absent only if the details were corrupt, in which case the partition is scanned.
+          Bytes stack = pending.stacks().get(variant.stackHash());
+          if (stack != null) {
+            add(
+                id,
+                variant,
+                Fingerprinter.SHARED.ofRootCause(variant.type(), variant.message(), stack));
+          }
+        });
+    pending.byId().clear();
+    pending.stacks().clear();
+  }
+
+  void add(ExceptionRow row) {
+    add(row.variantId(), row.variant(), row.exception().fingerprint());
+  }
+
+  private void add(long id, Variant variant, Fingerprint fingerprint) {
+    GroupSource source = sources.get(id);
+    if (source == null) {
+      budget.reserve(VARIANT_BYTES);
+      source = distinctSources.intern(variant.origin().source(fingerprint));
+      sources.put(id, source);
+    }
+    lags.merge(source, variant.lagNanos(), Math::max);
+    sightings.accept(variant.sighting(source));
+  }
+
+  /** Empty if the variant has no recording in the range. */
+  Optional<GroupSource> source(long variantId) {
+    return Optional.ofNullable(sources.get(variantId));
+  }
+
+  /** The longest time from the start of a span to an exception of a source, if it has any. */
+  Optional<Long> lagNanos(GroupSource source) {
+    return Optional.ofNullable(lags.get(source));
+  }
+}

@@ -1,0 +1,60 @@
+package io.heliograph.analysis.errors.scan;
+
+import io.heliograph.storage.attribute.AttributeColumns;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.origin.OriginColumns;
+import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.usage.PageUsage;
+import io.heliograph.wire.trace.EnvironmentKeys;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The origins of a page's rows. Confined to the thread of the page. */
+final class Origins {
+
+  /** An origin and a hash of it that is the same in every process. */
+  record Hashed(Origin origin, long hash) {}
+
+  private record Rows(int resource, int scope) {}
+
+  private final PageReader page;
+  private final TextAttribute services;
+  private final TextAttribute versions;
+  private final List<TextAttribute> environments;
+  private final Map<Rows, Hashed> known = new HashMap<>();
+
+  Origins(PageReader page, AttributeColumns resources) {
+    this.page = page;
+    services = new TextAttribute(resources, "service.name");
+    versions = new TextAttribute(resources, "service.version");
+    environments =
+        EnvironmentKeys.ALL.stream().map(key -> new TextAttribute(resources, key)).toList();
+  }
+
+  Hashed at(int resource, int scope) {
+    return known.computeIfAbsent(new Rows(resource, scope), this::read);
+  }
+
+  private Hashed read(Rows rows) {
+    String environment =
+        environments.stream()
+            .map(attribute -> attribute.at(rows.resource).utf8())
+            .filter(name -> !name.isEmpty())
+            .findFirst()
+            .orElse("");
+    String service = services.at(rows.resource).utf8();
+    BytesColumn scopes = page.bytes(OriginColumns.SCOPE_NAME);
+    Origin origin =
+        new Origin(
+            service.isEmpty() ? PageUsage.UNKNOWN_SERVICE : service,
+            versions.at(rows.resource).utf8(),
+            environment,
+            rows.scope < scopes.count() ? scopes.entry(scopes.entryOf(rows.scope)).utf8() : "");
+    ByteOutput encoded = new ByteOutput(128);
+    origin.encode(encoded);
+    return new Hashed(origin, ByteHash.hash(encoded.array(), 0, encoded.length(), 0));
+  }
+}
