@@ -1,15 +1,17 @@
 package io.heliograph.bench;
 
 import io.heliograph.bench.data.DataSet;
+import io.heliograph.bench.race.ClickHouse;
 import io.heliograph.bench.race.QueryRace;
 import io.heliograph.bench.race.RaceOptions;
 import io.heliograph.bench.result.RunEnvironment;
-import io.heliograph.bench.result.Section;
 import io.heliograph.ingestlog.Signal;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,6 +61,12 @@ final class QueriesCommand implements Callable<Integer> {
       description = "of each query on each server (${DEFAULT-VALUE})")
   private int warmUpSeconds;
 
+  @Option(
+      names = "--clickhouse",
+      paramLabel = "PYTHON",
+      description = "a Python with the chdb package; adds ClickHouse for logs and traces")
+  private Optional<Path> python = Optional.empty();
+
   @Override
   public Integer call() throws Exception {
     RaceOptions race =
@@ -74,21 +82,29 @@ final class QueriesCommand implements Callable<Integer> {
     String scaleText = BigDecimal.valueOf(race.scale()).stripTrailingZeros().toPlainString();
     RunEnvironment runEnvironment =
         options.runEnvironment("otlpload, seed " + options.seed() + ", scale " + scaleText);
-    QueryRace queries = new QueryRace(BenchOptions.server(), options.otlpload(), race);
+    Path script = BenchOptions.root().resolve("bench/clickhouse/server.py");
+    QueryRace queries =
+        new QueryRace(
+            BenchOptions.server(),
+            options.otlpload(),
+            race,
+            python.map(path -> new ClickHouse(path, script)));
     if (!only.isEmpty()) {
       options.markPartial();
     }
     for (Signal signal : signals) {
       String name = "queries-" + DataSet.nameOf(signal);
       String data = name + "-x" + scaleText + "-seed" + options.seed();
-      List<Section> sections =
+      QueryRace.Results results =
           queries.run(
               signal, reusesData ? options.keptDirectory(data) : options.workDirectory(data));
+      String result = scale == 1 ? name : name + "-x" + scaleText;
       options.write(
-          scale == 1 ? name : name + "-x" + scaleText,
-          "Queries against the peers",
+          "first-" + result,
+          "Each query once after a start, against the peers",
           runEnvironment,
-          sections);
+          List.of(results.first()));
+      options.write(result, "Queries against the peers", runEnvironment, results.repeated());
     }
     return 0;
   }

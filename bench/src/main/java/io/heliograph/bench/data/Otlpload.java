@@ -1,11 +1,13 @@
 package io.heliograph.bench.data;
 
+import io.heliograph.bench.process.MeasuredProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs otlpload, the Go program that generates the data sets used to measure the peers. */
 public final class Otlpload {
@@ -56,9 +58,16 @@ public final class Otlpload {
 
   /** Runs an otlpload command and waits for it to finish. */
   public void run(List<String> arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(program.toString()));
-    command.addAll(arguments);
-    execute(program.resolveSibling("."), command);
+    execute(program.resolveSibling("."), command(arguments));
+  }
+
+  /** Starts an otlpload command. The caller closes the process. */
+  public MeasuredProcess start(List<String> arguments, Path output) throws IOException {
+    return MeasuredProcess.start(command(arguments), output);
+  }
+
+  private List<String> command(List<String> arguments) {
+    return Stream.concat(Stream.of(program.toString()), arguments.stream()).toList();
   }
 
   private static void execute(Path directory, List<String> command)

@@ -34,7 +34,7 @@ import java.util.HexFormat;
  * @param signal the item's signal
  * @param number the probe's sequence number, starting at 1
  */
-record Probe(Signal signal, long number) {
+public record Probe(Signal signal, long number) {
 
   /** The high half of the trace IDs, which no generator is likely to produce. */
   private static final long MARK = 0x70726f6265L;
@@ -42,7 +42,7 @@ record Probe(Signal signal, long number) {
   private static final String NAME = "bench.probe.";
 
   /** The export request. */
-  byte[] request() {
+  public byte[] request() {
     Instant now = Instant.now();
     long timeUnixNanos = UnixNanos.of(now);
     return switch (signal) {
@@ -110,7 +110,7 @@ record Probe(Signal signal, long number) {
   }
 
   /** Returns whether an eventually consistent read finds the item now. */
-  boolean isFound(HeliographClient client) {
+  public boolean isFound(HeliographClient client) {
     return switch (signal) {
       case TRACES -> isTraceFound(client);
       case LOGS -> isRecordFound(client);

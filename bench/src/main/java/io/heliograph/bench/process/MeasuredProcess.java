@@ -53,6 +53,24 @@ public final class MeasuredProcess implements AutoCloseable {
     }
   }
 
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /**
+   * Waits for the process to exit, and returns its output.
+   *
+   * @throws IOException if its exit status is not 0
+   */
+  public String awaitOutput() throws IOException, InterruptedException {
+    int status = process.waitFor();
+    String text = Files.readString(output);
+    if (status != 0) {
+      throw new IOException("the process exited with status " + status + ": " + text);
+    }
+    return text;
+  }
+
   /** CPU time since it started. */
   public CpuTime cpuTime() {
     return CpuTime.ofProcess(process.toHandle());

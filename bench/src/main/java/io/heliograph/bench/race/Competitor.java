@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param title the title of its column in the results
  * @param root the URL of its query port
- * @param destination the option that makes otlpload send the signal to it
+ * @param destination the option that makes otlpload send the signal to it; empty for ClickHouse
  * @param store the directory of the signal's data
  */
 record Competitor(
@@ -57,9 +57,12 @@ record Competitor(
   }
 
   HttpQuery request(Signal signal, RaceQuery query, SecondRange range) {
-    return title.equals(HELIOGRAPH)
-        ? HttpQuery.ofHeliograph(root, signal, query, range)
-        : HttpQuery.ofPeer(root, signal, query, range);
+    return switch (title) {
+      case HELIOGRAPH -> HttpQuery.ofHeliograph(root, signal, query, range);
+      case ClickHouse.PLAIN -> HttpQuery.ofClickHouse(root, query, false);
+      case ClickHouse.TUNED -> HttpQuery.ofClickHouse(root, query, true);
+      default -> HttpQuery.ofPeer(root, signal, query, range);
+    };
   }
 
   long cpuNanos() {

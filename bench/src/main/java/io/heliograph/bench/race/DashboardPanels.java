@@ -91,7 +91,7 @@ final class DashboardPanels {
   }
 
   private static HttpQuery request(String root, Panel panel, long now) {
-    RaceQuery query = new RaceQuery("", panel.text(), "", panel.stepSeconds());
+    RaceQuery query = new RaceQuery("", panel.text(), panel.stepSeconds());
     // Grafana aligns both ends of a Prometheus range to the step, and the start of a Loki range.
     long aligned = query.isInstant() ? now : now - now % STEP_SECONDS;
     SecondRange range =

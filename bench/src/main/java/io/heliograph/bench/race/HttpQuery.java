@@ -20,7 +20,7 @@ import java.time.Duration;
  * @param json the body of a POST; empty for a GET
  * @param bypassesCache whether the request tells the server not to use its result cache
  */
-record HttpQuery(String url, String json, boolean bypassesCache) {
+public record HttpQuery(String url, String json, boolean bypassesCache) {
 
   private static final int TIMEOUT_MILLIS = (int) Duration.ofMinutes(2).toMillis();
   private static final int ERROR_CHARACTERS = 200;
@@ -51,6 +51,10 @@ record HttpQuery(String url, String json, boolean bypassesCache) {
         ? ofPrometheus(root, query, range)
         : get(
             root + "/select/logsql/query?" + between(range) + "&query=" + encoded(query.logsql()));
+  }
+
+  static HttpQuery ofClickHouse(String root, RaceQuery query, boolean isTuned) {
+    return get(root + "/query?tuned=" + (isTuned ? 1 : 0) + "&sql=" + encoded(query.sql()));
   }
 
   private static HttpQuery ofPrometheus(String root, RaceQuery query, SecondRange range) {
@@ -84,7 +88,7 @@ record HttpQuery(String url, String json, boolean bypassesCache) {
    *
    * @throws IOException if the request fails or the status is not 200
    */
-  byte[] send() throws IOException {
+  public byte[] send() throws IOException {
     HttpURLConnection connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
     connection.setReadTimeout(TIMEOUT_MILLIS);
     connection.setRequestProperty("Accept", "application/json");

@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.Otlpload;
 import io.heliograph.bench.ingest.PeerProgram;
+import io.heliograph.bench.process.PageCache;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.result.Section;
 import io.heliograph.bench.server.ServerUnderTest;
@@ -19,10 +20,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Fills Heliograph and its peers with the same data, then runs the same queries on each in turn,
- * with default settings and result caches bypassed. Confined to one thread.
+ * Fills Heliograph and its peers with the same data, then runs the same queries on each in turn:
+ * once after a start, then repeatedly. All run with default settings and result caches bypassed.
+ * Confined to one thread.
  */
 public final class QueryRace {
 
@@ -39,52 +42,108 @@ public final class QueryRace {
   private final ServerCommandLine command;
   private final Otlpload otlpload;
   private final RaceOptions options;
+  private final Optional<ClickHouse> clickHouse;
 
-  public QueryRace(ServerCommandLine command, Otlpload otlpload, RaceOptions options) {
+  public QueryRace(
+      ServerCommandLine command,
+      Otlpload otlpload,
+      RaceOptions options,
+      Optional<ClickHouse> clickHouse) {
     this.command = command;
     this.otlpload = otlpload;
     this.options = options;
+    this.clickHouse = clickHouse;
   }
+
+  /**
+   * The results of one signal.
+   *
+   * @param first each query's first execution after a start
+   */
+  public record Results(Section first, List<Section> repeated) {}
 
   /**
    * Runs the race of one signal.
    *
    * @param directory for the servers' data; servers that an earlier run filled are not filled again
    */
-  public List<Section> run(Signal signal, Path directory) throws IOException, InterruptedException {
-    RaceTable table = new RaceTable();
-    List<String> settings = settings(signal);
-    settings.forEach(setting -> table.addNote("Heliograph ran with `" + setting + "`."));
-    try (Closer peers = Closer.create();
-        ServerUnderTest heliograph =
-            ServerUnderTest.start(command, directory.resolve("heliograph"), settings)) {
-      List<Competitor> servers = new ArrayList<>(List.of(Competitor.of(heliograph, signal)));
-      for (PeerProgram peer : PeerProgram.of(signal)) {
-        if (peer.isInstalled()) {
-          Competitor started = Competitor.start(peer, signal, directory.resolve(peer.program()));
-          peers.register(started.process()::close);
-          servers.add(started);
-        } else {
-          table.addNote(
-              "%s was skipped: `%s` is not on the PATH.".formatted(peer.title(), peer.program()));
-        }
+  public Results run(Signal signal, Path directory) throws IOException, InterruptedException {
+    SecondRange range;
+    try (Closer running = Closer.create()) {
+      List<Competitor> servers = start(signal, directory, running);
+      long end = end(directory);
+      range = queried(signal, end);
+      if (!fill(signal, servers, end, directory)) {
+        return measure(signal, range, servers);
       }
-      SecondRange range = queried(signal, fill(signal, servers, directory));
-      for (Competitor server : servers) {
-        server.awaitIdle();
-      }
-      for (RaceQuery query : RaceQueries.of(signal)) {
-        if (query.name().contains(options.only())) {
-          race(signal, query, range, servers, table);
-        }
-      }
-      List<Section> sections = new ArrayList<>();
-      sections.add(table.section(title(signal), signal == Signal.METRICS ? "≥ 1.5x" : "≥ 2x"));
-      if (signal == Signal.LOGS) {
-        sections.add(LogsPage.measure(servers.getFirst(), range, options));
-      }
-      return sections;
     }
+    try (Closer running = Closer.create()) {
+      return measure(signal, range, start(signal, directory, running));
+    }
+  }
+
+  /** Starts Heliograph and the installed peers, and registers them with {@code running}. */
+  private List<Competitor> start(Signal signal, Path directory, Closer running)
+      throws IOException, InterruptedException {
+    ServerUnderTest heliograph =
+        ServerUnderTest.start(command, directory.resolve("heliograph"), settings(signal));
+    running.register(heliograph::close);
+    heliograph.awaitCaughtUp();
+    List<Competitor> servers = new ArrayList<>(List.of(Competitor.of(heliograph, signal)));
+    for (PeerProgram peer : PeerProgram.of(signal)) {
+      if (peer.isInstalled()) {
+        Competitor started = Competitor.start(peer, signal, directory.resolve(peer.program()));
+        running.register(started.process()::close);
+        servers.add(started);
+      }
+    }
+    if (clickHouse.isPresent() && signal != Signal.METRICS) {
+      servers.addAll(clickHouse.get().start(signal, directory.resolve("clickhouse"), running));
+    }
+    return servers;
+  }
+
+  /** Measures servers that have not run a query yet. */
+  private Results measure(Signal signal, SecondRange range, List<Competitor> servers)
+      throws IOException, InterruptedException {
+    for (Competitor server : servers) {
+      server.awaitIdle();
+      PageCache.load(server.store());
+    }
+    // Loads the driver's HTTP classes, which would add to the first query's time.
+    var _ = new HttpQuery(servers.getFirst().root() + "/readyz", "", false).send();
+    List<RaceQuery> queries =
+        RaceQueries.of(signal).stream()
+            .filter(query -> query.name().contains(options.only()))
+            .toList();
+    RaceTable first = table(signal, "≥ 0.3x");
+    for (RaceQuery query : queries) {
+      race(signal, query, range, servers, first, false);
+    }
+    RaceTable repeated = table(signal, "≥ 0.8x");
+    for (RaceQuery query : queries) {
+      race(signal, query, range, servers, repeated, true);
+    }
+    List<Section> sections = new ArrayList<>(List.of(repeated.section(title(signal), "≥ 2x")));
+    if (signal == Signal.LOGS) {
+      sections.add(LogsPage.measure(servers.getFirst(), range, options));
+    }
+    return new Results(first.section(title(signal), "≥ 1x"), sections);
+  }
+
+  private RaceTable table(Signal signal, String queryTarget) {
+    RaceTable table = new RaceTable(queryTarget);
+    settings(signal).forEach(setting -> table.addNote("Heliograph ran with `" + setting + "`."));
+    for (PeerProgram peer : PeerProgram.of(signal)) {
+      if (!peer.isInstalled()) {
+        table.addNote(
+            "%s was skipped: `%s` is not on the PATH.".formatted(peer.title(), peer.program()));
+      }
+    }
+    if (clickHouse.isEmpty() && signal != Signal.METRICS) {
+      table.addNote("ClickHouse was skipped: `--clickhouse` was not given.");
+    }
+    return table;
   }
 
   /** Raises the series limit if the default would drop series and make the queries cheaper. */
@@ -95,19 +154,26 @@ public final class QueryRace {
         : List.of();
   }
 
-  /** Fills the servers that are still empty, and returns the time of the newest data. */
-  private long fill(Signal signal, List<Competitor> servers, Path directory)
-      throws IOException, InterruptedException {
+  /** The time of the newest data, which the first run in a directory chooses. */
+  private static long end(Path directory) throws IOException {
     Path endFile = directory.resolve("end");
     if (!Files.exists(endFile)) {
       Instant end = Instant.now().truncatedTo(ChronoUnit.MINUTES).minus(Duration.ofMinutes(10));
       Files.writeString(endFile, end.toString());
     }
-    long end = Instant.parse(Files.readString(endFile)).getEpochSecond();
+    return Instant.parse(Files.readString(endFile)).getEpochSecond();
+  }
+
+  /** Fills the servers that are still empty, and returns whether there were any. */
+  private boolean fill(Signal signal, List<Competitor> servers, long end, Path directory)
+      throws IOException, InterruptedException {
     List<Competitor> empty =
-        servers.stream().filter(server -> !Files.exists(filled(directory, server))).toList();
+        servers.stream()
+            .filter(server -> !server.title().equals(ClickHouse.TUNED))
+            .filter(server -> !Files.exists(filled(directory, server)))
+            .toList();
     if (empty.isEmpty()) {
-      return end;
+      return false;
     }
     System.err.println("queries: sending " + DataSet.nameOf(signal));
     Workload workload = new Workload(otlpload, directory.resolve("requests"), options.seed());
@@ -119,9 +185,10 @@ public final class QueryRace {
               size(signal), FILL_BATCH, new SecondRange(end - 4 * HOUR, end), empty);
     }
     for (Competitor server : empty) {
+      server.awaitIdle();
       Files.createFile(filled(directory, server));
     }
-    return end;
+    return true;
   }
 
   private static Path filled(Path directory, Competitor server) {
@@ -158,17 +225,24 @@ public final class QueryRace {
   }
 
   private void race(
-      Signal signal, RaceQuery query, SecondRange range, List<Competitor> servers, RaceTable table)
+      Signal signal,
+      RaceQuery query,
+      SecondRange range,
+      List<Competitor> servers,
+      RaceTable table,
+      boolean isRepeated)
       throws InterruptedException {
     System.err.println("queries: " + query.name());
     Map<Competitor, Latencies> running = new LinkedHashMap<>();
     servers.forEach(server -> running.put(server, new Latencies(server)));
-    for (int round = 0; round <= ROUNDS; round++) {
+    for (int round = 0; round <= (isRepeated ? ROUNDS : 0); round++) {
       for (Map.Entry<Competitor, Latencies> entry : new LinkedHashMap<>(running).entrySet()) {
         Competitor server = entry.getKey();
         List<HttpQuery> request = List.of(server.request(signal, query, range).withoutCache());
         try {
-          if (round == 0) {
+          if (!isRepeated) {
+            entry.getValue().record(request, Duration.ZERO);
+          } else if (round == 0) {
             new Latencies(server).record(request, options.warmUp());
           } else {
             entry.getValue().record(request, options.round());

@@ -6,11 +6,17 @@ package io.heliograph.bench.race;
  * @param name the name of its row in the results
  * @param text LogQL, TraceQL or PromQL; {@code $range} stands for the whole time range
  * @param logsql the same for VictoriaLogs or VictoriaTraces; empty for PromQL
+ * @param sql the same for ClickHouse; empty for PromQL
  * @param stepSeconds the step of a range query, or {@link #INSTANT}
  */
-record RaceQuery(String name, String text, String logsql, int stepSeconds) {
+record RaceQuery(String name, String text, String logsql, String sql, int stepSeconds) {
 
   static final int INSTANT = 0;
+
+  /** A query that needs no translation. */
+  RaceQuery(String name, String text, int stepSeconds) {
+    this(name, text, "", "", stepSeconds);
+  }
 
   boolean isInstant() {
     return stepSeconds == INSTANT;

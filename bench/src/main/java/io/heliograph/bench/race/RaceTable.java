@@ -18,7 +18,15 @@ final class RaceTable {
   private final List<Figure> figures = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<Double> speedups = new ArrayList<>();
+  private final String queryTarget;
   private boolean hasFailed;
+
+  /**
+   * @param queryTarget the target for the speedup of each query
+   */
+  RaceTable(String queryTarget) {
+    this.queryTarget = queryTarget;
+  }
 
   /**
    * Adds a row.
@@ -39,7 +47,7 @@ final class RaceTable {
     if (ours != null && fastestPeer.isPresent()) {
       double speedup = fastestPeer.getAsDouble() / ours.millis();
       speedups.add(speedup);
-      figures.add(Figure.of(SPEEDUP, query, speedup, Figure.RATIO).withTarget("≥ 0.8x"));
+      figures.add(Figure.of(SPEEDUP, query, speedup, Figure.RATIO).withTarget(queryTarget));
     }
   }
 

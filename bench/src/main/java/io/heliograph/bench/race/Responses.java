@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Set;
 
 /** Rejects empty and partial responses, whose latency would be misleadingly low. */
-final class Responses {
+public final class Responses {
 
   private static final JsonFactory JSON = new JsonFactory();
 
@@ -21,7 +21,7 @@ final class Responses {
    *
    * @throws IOException if it is empty or partial
    */
-  static void requireComplete(byte[] body) throws IOException {
+  public static void requireComplete(byte[] body) throws IOException {
     boolean hasValues = false;
     boolean isMarkedComplete = false;
     String warning = "";

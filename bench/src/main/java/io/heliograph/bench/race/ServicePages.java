@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The requests that the UI sends for its overview pages. Immutable. */
-record ServicePages(String api, SecondRange range) {
+public record ServicePages(String api, SecondRange range) {
 
   private static final long NANOS = 1_000_000_000;
   private static final int SPARKLINE_STEPS = 60;
@@ -15,7 +15,7 @@ record ServicePages(String api, SecondRange range) {
   /**
    * The most costly database in otlpload's spans to analyze: nearly every call has its own text.
    */
-  private static final String DATABASE = "redis-trading.data.svc.cluster.local";
+  public static final String DATABASE = "redis-trading.data.svc.cluster.local";
 
   private static final String QUEUE = "executions";
 

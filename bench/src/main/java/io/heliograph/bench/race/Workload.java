@@ -53,6 +53,10 @@ final class Workload {
             "-start=" + range.first(),
             "-out=" + directory));
     for (Competitor server : servers) {
+      if (server.title().equals(ClickHouse.PLAIN)) {
+        ClickHouse.load(server, otlpload, signal, directory);
+        continue;
+      }
       otlpload.run(
           List.of(
               "send",

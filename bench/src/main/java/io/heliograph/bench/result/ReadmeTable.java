@@ -10,10 +10,11 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Generates the README's performance table from the published results. The rows are fixed, so a
- * figure appears whether or not it favours Heliograph.
+ * figure appears whether or not it favours Heliograph. A benchmark without a result has no row.
  */
 public final class ReadmeTable {
 
@@ -51,7 +52,12 @@ public final class ReadmeTable {
           new Row("ingest-metrics", "Data points, cold", ReadmeTable::cold),
           new Row("queries-traces", "TraceQL metrics, 3.6 million spans", ReadmeTable::queries),
           new Row("queries-logs", "LogQL, 4 million records", ReadmeTable::queries),
-          new Row("queries-metrics", "PromQL, 50,000 series", ReadmeTable::queries));
+          new Row("queries-metrics", "PromQL, 50,000 series", ReadmeTable::queries),
+          new Row("first-queries-traces", "TraceQL metrics, first execution", ReadmeTable::queries),
+          new Row("first-queries-logs", "LogQL, first execution", ReadmeTable::queries),
+          new Row("first-queries-metrics", "PromQL, first execution", ReadmeTable::queries),
+          new Row("full-load", "The planned load", ReadmeTable::fullLoad),
+          new Row("spike", "A tenfold spike at a quarter of that load", ReadmeTable::spike));
 
   private ReadmeTable() {}
 
@@ -72,6 +78,9 @@ public final class ReadmeTable {
     StringBuilder text =
         new StringBuilder(readme.substring(0, begin)).append(BEGIN + "\n" + HEADER);
     for (Row row : ROWS) {
+      if (Files.notExists(root.resolve(RESULTS).resolve(row.result() + ".json"))) {
+        continue;
+      }
       Result result = ResultFiles.read(row.result(), root.resolve(RESULTS));
       text.append(
           "| [%s](%s/%s.md) | %s | %s |\n"
@@ -124,6 +133,32 @@ public final class ReadmeTable {
             speedups.stream().filter(speedup -> speedup < 1).count(),
             speedups.size(),
             peers(section, peer -> peer));
+  }
+
+  private static String fullLoad(Section section) {
+    return alone(
+        section,
+        "spans",
+        "duration",
+        "slowest median",
+        "slowest request",
+        "failed requests",
+        "incomplete results",
+        "freshness p95",
+        "peak RSS without mapped files",
+        "ingestion alone");
+  }
+
+  private static String spike(Section section) {
+    return alone(section, "lost", "failed requests", "incomplete results", "slowest request");
+  }
+
+  /** Lists figures of a benchmark that has no peers. */
+  private static String alone(Section section, String... measures) {
+    return Stream.of(measures)
+            .map(measure -> measure + ": " + figure(section, HELIOGRAPH, measure).strip())
+            .collect(joining("; "))
+        + " | not compared";
   }
 
   /** Formats each server but Heliograph. The other subjects are columns of CPU time and ratios. */

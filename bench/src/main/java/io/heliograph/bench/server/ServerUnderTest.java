@@ -20,6 +20,7 @@ import io.heliograph.client.HeliographClient;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.kafkabrokers.ReservedPorts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +35,9 @@ public final class ServerUnderTest implements AutoCloseable {
    */
   public static final List<String> LONG_TIMEOUTS =
       List.of("--set=query.strong-read-timeout=30m", "--set=query.timeout=30m");
+
+  /** Leaves the server's own telemetry on, which is otherwise off so that only the load counts. */
+  public static final String SELF_TELEMETRY = "--set=self-telemetry=true";
 
   /**
    * An empty range. Any other read would build pages from live spans and inflate the ingest cost.
@@ -87,8 +91,10 @@ public final class ServerUnderTest implements AutoCloseable {
                 "--data-dir=" + data,
                 "--otlp-grpc-address=" + address(grpcPort),
                 "--otlp-http-address=" + address(httpPort),
-                "--query-address=" + address(queryPort),
-                "--set=self-telemetry=false"));
+                "--query-address=" + address(queryPort)));
+    if (!settings.contains(SELF_TELEMETRY)) {
+      options.add("--set=self-telemetry=false");
+    }
     options.addAll(settings);
     MeasuredProcess process =
         MeasuredProcess.start(command.with(options), directory.resolve("server.out"));
@@ -163,6 +169,11 @@ public final class ServerUnderTest implements AutoCloseable {
   /** Creates a client for strong reads, which the caller must close. */
   HeliographClient strongClient() {
     return HeliographClient.on(channel(), new HeliographClient.Options(Optional.empty(), true));
+  }
+
+  /** Waits until a restarted server has replayed its log. */
+  public void awaitCaughtUp() throws IOException, InterruptedException {
+    Ports.awaitCaughtUp(process, URI.create(queryPort()).getPort());
   }
 
   /** Waits until all acknowledged data is searchable. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class RaceTableTest {
 
-  private final RaceTable table = new RaceTable();
+  private final RaceTable table = new RaceTable("");
 
   @Test
   void mean_isGeometric_againstTheFastestPeerOfEachQuery() {

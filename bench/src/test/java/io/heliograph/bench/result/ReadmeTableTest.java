@@ -77,6 +77,16 @@ class ReadmeTableTest {
     assertThat(ReadmeTable.updated(copy)).contains("queries-logs.md) | not compared | none ran |");
   }
 
+  @Test
+  void rowAppears_onlyWithItsResult() throws IOException {
+    Files.deleteIfExists(copy.resolve(ReadmeTable.RESULTS).resolve("spike.json"));
+    assertThat(ReadmeTable.updated(copy)).doesNotContain("spike.md) |");
+
+    publish("spike", "0.10", Figure.of("Heliograph", "lost", 512, "items"));
+    assertThat(ReadmeTable.updated(copy))
+        .contains("spike.md) | lost: 512 items; failed requests: n/a;");
+  }
+
   private void publish(String name, String load, Figure... figures) throws IOException {
     RunEnvironment run =
         new RunEnvironment(
