@@ -1,9 +1,20 @@
 // Generates src/api/generated from ../proto unless it is up to date. The npm scripts that need the
 // code run this first.
+import { createFileRegistry, fromBinary } from "@bufbuild/protobuf";
+import { FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { delimiter, join, resolve } from "node:path";
+import { readerFiles } from "./api-readers.mjs";
 
 // All paths are relative to the repository.
 process.chdir(resolve(import.meta.dirname, "../.."));
@@ -27,7 +38,12 @@ function hashInputs() {
     .sort()
     .map((name) => join(API, name));
   const hash = createHash("sha256").update(otlpVersion);
-  for (const file of [...protos, "ui/package.json", "ui/scripts/generate-api.mjs"]) {
+  for (const file of [
+    ...protos,
+    "ui/package.json",
+    "ui/scripts/generate-api.mjs",
+    "ui/scripts/api-readers.mjs",
+  ]) {
     hash.update(file).update(readFileSync(file));
   }
   return hash.digest("hex");
@@ -78,16 +94,22 @@ function generate(otlpProtos) {
       },
     ],
   };
-  run(
-    "buf",
-    [
-      "generate",
-      `--path=${API}`,
-      `--config=${JSON.stringify(config)}`,
-      `--template=${JSON.stringify(template)}`,
-    ],
-    "Check the .proto files, or run npm ci if buf is missing.",
+  const buf = (...args) =>
+    run(
+      "buf",
+      [...args, `--path=${API}`, `--config=${JSON.stringify(config)}`],
+      "Check the .proto files, or run npm ci if buf is missing.",
+    );
+  buf("generate", `--template=${JSON.stringify(template)}`);
+  const descriptors = join(OUTPUT, "descriptors.binpb");
+  buf("build", "--as-file-descriptor-set", "--exclude-source-info", `--output=${descriptors}`);
+  const registry = createFileRegistry(
+    fromBinary(FileDescriptorSetSchema, readFileSync(descriptors)),
   );
+  mkdirSync(join(OUTPUT, "readers"));
+  for (const [path, text] of readerFiles(registry)) {
+    writeFileSync(join(OUTPUT, path), text);
+  }
 }
 
 function run(program, args, advice) {

@@ -8,7 +8,7 @@ import {
   type Identity,
   type Right,
 } from "../api/identity";
-import { createToken, type MadeToken } from "../api/tokens";
+import { createToken, type CreatedToken } from "../api/tokens";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
@@ -33,7 +33,7 @@ const ENDS = [
 
 interface TokenFormProps {
   readonly identity: Identity;
-  readonly made: (token: MadeToken) => void;
+  readonly made: (token: CreatedToken) => void;
 }
 
 /** Creates a token. Does not use a mutation, whose cache would keep the secret. */

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useIdentity, type Identity } from "../api/identity";
-import { listTokens, revokeToken, type MadeToken, type Token } from "../api/tokens";
+import { listTokens, revokeToken, type CreatedToken, type Token } from "../api/tokens";
 import { Dialog } from "../app/Dialog";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
@@ -52,10 +52,10 @@ function Tokens({ identity }: { readonly identity: Identity }) {
     staleTime: 0,
     refetchInterval: 30_000,
   });
-  const [made, setMade] = useState<MadeToken>();
+  const [made, setMade] = useState<CreatedToken>();
   const [madeCount, setMadeCount] = useState(0);
   const [doomed, setDoomed] = useState<Token>();
-  const show = (token: MadeToken) => {
+  const show = (token: CreatedToken) => {
     setMade(token);
     setMadeCount(madeCount + 1);
     void found.refetch();
@@ -159,7 +159,7 @@ function Secret({
   made: { token, secret },
   close,
 }: {
-  readonly made: MadeToken;
+  readonly made: CreatedToken;
   readonly close: () => void;
 }) {
   const title = `Token ${plainText(token.name)}`;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readIdentity } from "../api/identity";
+import { readGetIdentityResponse } from "../api/generated/readers/access";
 import { providerLink } from "../api/login";
 import { loginErrorText } from "./accessText";
 import { administrationLinks } from "./administration";
@@ -53,8 +53,8 @@ test("the provider leads back to the whole address, without an earlier failure",
 });
 
 test("tokens are offered to administrators, the audit log to those of all tenants", () => {
-  const names = (json: Parameters<typeof readIdentity>[0]) =>
-    administrationLinks(readIdentity(json), {}).map((one) => one.name);
+  const names = (json: Parameters<typeof readGetIdentityResponse>[0]) =>
+    administrationLinks(readGetIdentityResponse(json), {}).map((one) => one.name);
   expect(
     names({
       requiresAuthentication: true,

@@ -97,7 +97,7 @@ function IncidentLine({
       ) : (
         <span className={isOpen ? "errorText" : "text2"}>
           <i className={`${controls.dot} ${isOpen ? controls.dotError : controls.dotHollow}`} />{" "}
-          {label && !label.isFromRule ? label.verdict : state}
+          {label && label.source !== "rule" ? label.verdict : state}
         </span>
       )}
       <span className="cut medium">{plainText(summary)}</span>

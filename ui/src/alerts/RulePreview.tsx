@@ -213,7 +213,7 @@ function Fired({
 }
 
 function FiredStrip({
-  preview: { series, seriesCount, alertCount },
+  preview: { series, seriesTotal, alertCount },
   range,
   length,
 }: {
@@ -243,9 +243,9 @@ function FiredStrip({
       </div>
       <p role="status">
         <b className={alertCount > 0 ? "errorText" : "okText"}>{text}</b>
-        {firing.length > 0 && seriesCount > 1 && (
+        {firing.length > 0 && seriesTotal > 1 && (
           <span className="text3">
-            , {firing.length} of {seriesCount} series:{" "}
+            , {firing.length} of {seriesTotal} series:{" "}
             {plainText(Object.values(firing[0].labels).join(" "))}
             {firing.length > 1 && " …"}
           </span>

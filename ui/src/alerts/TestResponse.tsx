@@ -27,8 +27,8 @@ export function TestResponse({
     );
   }
   return data ? (
-    <p role="status" className={data.isDelivered ? "okText" : "errorText"}>
-      {data.isDelivered ? "Delivered" : "Not delivered"} in {formatRough(data.elapsedNanos)}:{" "}
+    <p role="status" className={data.delivered ? "okText" : "errorText"}>
+      {data.delivered ? "Delivered" : "Not delivered"} in {formatRough(data.elapsedNanos)}:{" "}
       {plainText(data.answer)}
     </p>
   ) : null;

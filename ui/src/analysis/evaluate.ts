@@ -83,6 +83,7 @@ export function combined(all: readonly Statistics[]): Statistics {
     complete: all.every((one) => one.complete),
     warnings: [...new Set(all.flatMap((one) => one.warnings))],
     partitions: Math.max(0, ...all.map((one) => one.partitions)),
+    pagesCandidate: sum((one) => one.pagesCandidate),
     pagesDecoded: sum((one) => one.pagesDecoded),
     bytesDecoded: sum((one) => one.bytesDecoded),
     elapsedNanos: Math.max(0, ...all.map((one) => one.elapsedNanos)),

@@ -12,14 +12,18 @@ import type {
   AlertReceiverJson,
   AlertRuleJson,
   AlertSilenceJson,
-  PreviewRuleResponseJson,
-  TestReceiverResponseJson,
 } from "./generated/heliograph/v1/alert_pb";
-import type { ListSecretsResponseJson } from "./generated/heliograph/v1/secret_pb";
 import type { SloJson } from "./generated/heliograph/v1/slo_pb";
+import {
+  readPreviewRuleResponse,
+  readTestReceiverResponse,
+  type PreviewRuleResponse as RulePreview,
+  type TestReceiverResponse as ReceiverResponse,
+} from "./generated/readers/alert";
 import type { HttpClient } from "./http";
 import { timeRangeJson } from "./traces";
-import { readCount, readText, readTime } from "./wire";
+
+export type { ReceiverResponse, RulePreview };
 
 /* User-created rules, receivers, silences and SLOs are stored as documents in protobuf JSON. */
 
@@ -79,10 +83,7 @@ export async function keep<K extends AlertKind>(
 
 /** Stores a new secret named after a title, and returns the placeholder that references it. */
 export async function keepSecret(http: HttpClient, title: string, value: string): Promise<string> {
-  const { secrets = [] } = (await http.call(
-    "SecretService/ListSecrets",
-    {},
-  )) as ListSecretsResponseJson;
+  const { secrets = [] } = await http.call("SecretService/ListSecrets", {});
   const name = freeName(`receiver ${title}`, (one) =>
     secrets.some((secret) => secret.key?.name === one),
   );
@@ -94,61 +95,23 @@ export async function remove(http: HttpClient, info: DocumentVersion): Promise<v
   await deleteDocument(http, info.key, info.version);
 }
 
-/** A series and the time ranges in which its alert would have fired. */
-interface PreviewedSeries {
-  readonly labels: Readonly<Record<string, string>>;
-  readonly firing: readonly ResolvedRange[];
-}
-
-export interface RulePreview {
-  readonly series: readonly PreviewedSeries[];
-  readonly seriesCount: number;
-  readonly alertCount: number;
-}
-
 export async function previewRule(
   http: HttpClient,
   rule: AlertRuleJson,
   range: ResolvedRange,
   signal?: AbortSignal,
 ): Promise<RulePreview> {
-  const json = (await http.call(
-    "AlertService/PreviewRule",
-    { rule, range: timeRangeJson(range) },
-    signal,
-  )) as PreviewRuleResponseJson;
-  return {
-    series: (json.series ?? []).map((one) => ({
-      labels: one.labels ?? {},
-      firing: (one.firing ?? []).map((time) => ({
-        start: readTime(time.startUnixNano),
-        end: readTime(time.endUnixNano),
-      })),
-    })),
-    seriesCount: readCount(json.seriesTotal),
-    alertCount: readCount(json.alertCount),
-  };
-}
-
-/** A receiver's response to a test notification. */
-export interface ReceiverResponse {
-  readonly isDelivered: boolean;
-  readonly answer: string;
-  readonly elapsedNanos: number;
+  const request = { rule, range: timeRangeJson(range) };
+  return readPreviewRuleResponse(await http.call("AlertService/PreviewRule", request, signal));
 }
 
 export async function testReceiver(
   http: HttpClient,
   receiver: AlertReceiverJson,
 ): Promise<ReceiverResponse> {
-  const json = (await http.call("AlertService/TestReceiver", {
-    unsaved: receiver,
-  })) as TestReceiverResponseJson;
-  return {
-    isDelivered: json.delivered ?? false,
-    answer: readText(json.answer),
-    elapsedNanos: readCount(json.elapsedNanos),
-  };
+  return readTestReceiverResponse(
+    await http.call("AlertService/TestReceiver", { unsaved: receiver }),
+  );
 }
 
 /** A silence of alerts and incidents with these labels, from now on. */

@@ -1,33 +1,16 @@
-import type {
-  SetCalendarResponseJson,
-  TenantCalendarJson,
-  GetCalendarResponseJson,
-} from "./generated/heliograph/v1/calendar_pb";
+import type { TenantCalendarJson } from "./generated/heliograph/v1/calendar_pb";
 import type { HttpClient } from "./http";
-import { readText } from "./wire";
 
-/** A holiday, or with a time a short day. Dates are `2026-11-27`, and times `13:00` or empty. */
-export interface CalendarDay {
-  readonly date: string;
-  readonly name: string;
-  readonly closedFrom: string;
-  readonly closedUntil: string;
-}
+export type { CalendarDay } from "./generated/readers/calendar";
+import { readTenantCalendar, type TenantCalendar } from "./generated/readers/calendar";
 
 /** The time zone, holidays and short days of anomaly detection. */
-export interface Calendar {
-  readonly timeZone: string;
-  readonly days: readonly CalendarDay[];
-}
+export type Calendar = Omit<TenantCalendar, "start">;
 
 const FILE_BYTES_MAX = 2 << 20;
 
 export async function getCalendar(http: HttpClient, signal?: AbortSignal): Promise<Calendar> {
-  const json = (await http.call(
-    "DetectionService/GetCalendar",
-    {},
-    signal,
-  )) as GetCalendarResponseJson;
+  const json = await http.call("DetectionService/GetCalendar", {}, signal);
   return readCalendar(json.calendar);
 }
 
@@ -45,24 +28,17 @@ export async function withCalendarFile(
     throw new Error(`${file.name} is empty or larger than 2 MiB.`);
   }
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const json = (await http.call("DetectionService/SetCalendar", {
+  const json = await http.call("DetectionService/SetCalendar", {
     // Without a zone, the server takes the file's.
     timeZone: timeZone === "UTC" ? "" : timeZone,
     days,
     icalendar: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")),
     validateOnly: true,
-  })) as SetCalendarResponseJson;
+  });
   return { calendar: readCalendar(json.calendar), warnings: json.warnings ?? [] };
 }
 
 function readCalendar(json: TenantCalendarJson | undefined): Calendar {
-  return {
-    timeZone: readText(json?.timeZone) || "UTC",
-    days: (json?.days ?? []).map((day) => ({
-      date: readText(day.date),
-      name: readText(day.name),
-      closedFrom: readText(day.closedFrom),
-      closedUntil: readText(day.closedUntil),
-    })),
-  };
+  const { timeZone, days } = readTenantCalendar(json);
+  return { timeZone: timeZone || "UTC", days };
 }

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { backlogOf, readCluster } from "./cluster";
+import { backlogOf } from "./cluster";
+import { readClusterStatus } from "./generated/readers/admin";
 
 test("offsets stay exact beyond what a number holds", () => {
-  const cluster = readCluster({
+  const cluster = readClusterStatus({
     servers: [{ stores: [{ appliedOffset: "9007199254740993" }] }],
     kafka: { endOffset: "9007199254740995" },
   });
@@ -19,7 +20,7 @@ test("a distance across a jump of the offsets is no number of frames", () => {
   ]);
 });
 
-test("states are read by name, and one of a later version is unknown", () => {
+test("states are read by name, and one of a later version is unspecified", () => {
   const servers = [
     "STATE_READY",
     "STATE_BEHIND",
@@ -28,16 +29,12 @@ test("states are read by name, and one of a later version is unknown", () => {
     "STATE_NEW",
     9,
   ].map((state) => ({ state: state as never }));
-  expect(readCluster({ servers }).servers.map((one) => one.state)).toEqual([
+  expect(readClusterStatus({ servers }).servers.map((one) => one.state)).toEqual([
     "ready",
     "behind",
     "stopped",
     "silent",
-    "unknown",
-    "unknown",
+    "unspecified",
+    "unspecified",
   ]);
-});
-
-test("an epoch without a holder is no lease", () => {
-  expect(readCluster({ leaseEpoch: "4" }).lease).toBeUndefined();
 });

@@ -1,25 +1,15 @@
 import type {
-  CallTotalsJson,
   ComparedCallJson,
   CompareTracesRequestJson,
-  CompareTracesResponseJson,
 } from "./generated/heliograph/v1/trace_pb";
+import { readCallTotals, type CallTotals } from "./generated/readers/trace";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
 import { readCount, readEnum, readText } from "./wire";
 
-const KINDS = ["UNSPECIFIED", "INTERNAL", "SERVER", "CLIENT", "PRODUCER", "CONSUMER"] as const;
+export type { CallTotals };
 
-/**
- * Totals over the spans of a call. Times are in nanoseconds; the offset is from the trace's start.
- */
-export interface CallTotals {
-  readonly spanCount: number;
-  readonly errorCount: number;
-  readonly duration: number;
-  readonly self: number;
-  readonly offset: number;
-}
+const KINDS = ["UNSPECIFIED", "INTERNAL", "SERVER", "CLIENT", "PRODUCER", "CONSUMER"] as const;
 
 /** A call of a trace beside the same call of others. */
 export interface ComparedCall {
@@ -50,11 +40,7 @@ export async function compareWithTypical(
   signal?: AbortSignal,
 ): Promise<Comparison> {
   const request: CompareTracesRequestJson = { traceId, cohort: {} };
-  const json = (await http.call(
-    "TraceService/CompareTraces",
-    request,
-    signal,
-  )) as CompareTracesResponseJson;
+  const json = await http.call("TraceService/CompareTraces", request, signal);
   return {
     calls: (json.calls ?? []).map(readCall),
     traceCount: readCount(json.traceCount),
@@ -69,18 +55,8 @@ function readCall(json: ComparedCallJson): ComparedCall {
     service: readText(json.service),
     name: readText(json.name),
     kind: readEnum(json.kind, KINDS, "SPAN_KIND_"),
-    trace: json.trace && readTotals(json.trace),
-    others: othersCount > 0 && json.others ? readTotals(json.others) : undefined,
+    trace: json.trace && readCallTotals(json.trace),
+    others: othersCount > 0 && json.others ? readCallTotals(json.others) : undefined,
     othersCount,
-  };
-}
-
-function readTotals(json: CallTotalsJson): CallTotals {
-  return {
-    spanCount: Number(json.spanCount ?? 0),
-    errorCount: Number(json.errorCount ?? 0),
-    duration: Number(json.durationNanos ?? 0),
-    self: Number(json.selfTimeNanos ?? 0),
-    offset: Number(json.offsetNanos ?? 0),
   };
 }

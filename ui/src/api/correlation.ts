@@ -1,21 +1,14 @@
-import type { UnixNanos } from "../time/units";
-import { readAttributes, type Attribute } from "./attribute";
-import type { CorrelateResponseJson } from "./generated/heliograph/v1/correlation_pb";
 import type { SeriesExemplarJson } from "./generated/heliograph/v1/metric_pb";
+import { readSeriesExemplar, type SeriesExemplar } from "./generated/readers/metric";
 import type { HttpClient } from "./http";
 import { readLogBatch, type LogRecord } from "./logs";
 import { readSeries, type Series } from "./series";
 import { readStatistics, type Statistics } from "./statistics";
-import { readCount, readId, readText, readTime } from "./wire";
+import { readCount } from "./wire";
 
 /** A measured value that names the span it was measured in. */
-export interface Exemplar {
-  readonly metric: string;
-  readonly unit: string;
-  readonly time: UnixNanos;
+export interface Exemplar extends SeriesExemplar {
   readonly value: number;
-  readonly spanId: string;
-  readonly attributes: readonly Attribute[];
 }
 
 /** Data from other signals that is correlated with a trace. */
@@ -38,11 +31,11 @@ export async function correlate(
   const series: Series[] = [];
   let seriesLeftOut = 0;
   let statistics = readStatistics(undefined);
-  for await (const line of http.getStream(
-    `/traces/${traceId}/correlated?without_spans=true`,
+  for await (const part of http.getStream(
+    "/traces/{trace_id}/correlated",
+    { trace_id: traceId, without_spans: true },
     signal,
   )) {
-    const part = line as CorrelateResponseJson;
     logs.push(...readLogBatch(part.logs));
     exemplars.push(...(part.exemplars?.exemplars ?? []).map(readExemplar));
     series.push(...readSeries(part.metrics?.resourceMetrics));
@@ -56,12 +49,6 @@ export async function correlate(
 }
 
 function readExemplar(json: SeriesExemplarJson): Exemplar {
-  return {
-    metric: readText(json.metric),
-    unit: readText(json.unit),
-    time: readTime(json.timeUnixNano),
-    value: Number(json.asDouble ?? json.asInt ?? 0),
-    spanId: readId(json.spanId),
-    attributes: readAttributes(json.attributes),
-  };
+  const exemplar = readSeriesExemplar(json);
+  return { ...exemplar, value: exemplar.asDouble ?? exemplar.asInt ?? 0 };
 }

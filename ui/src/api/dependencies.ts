@@ -1,24 +1,19 @@
 import type { ResolvedRange } from "../time/range";
-import type {
-  DependencyJson,
-  ExampleSpanJson,
-  GetDependencyResponseJson,
-  GetQueueDelayResponseJson,
-  ListDependenciesResponseJson,
-  RankStatementsResponseJson,
-} from "./generated/heliograph/v1/dependency_pb";
-import type { HttpClient } from "./http";
+import type { DependencyJson } from "./generated/heliograph/v1/dependency_pb";
 import {
-  readFigures,
-  readNode,
-  readSteps,
-  type FiguresStep,
-  type GraphNode,
-  type SpanFigures,
-} from "./red";
+  readExampleSpan,
+  readNPlusOnePattern,
+  type ExampleSpan,
+  type NPlusOnePattern,
+} from "./generated/readers/dependency";
+import { readGraphNode } from "./generated/readers/trace";
+import type { HttpClient } from "./http";
+import { readFigures, readSteps, type FiguresStep, type GraphNode, type SpanFigures } from "./red";
 import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
-import { readCount, readId, readText } from "./wire";
+import { enumJson, readCount, readText } from "./wire";
+
+export type { ExampleSpan, NPlusOnePattern };
 
 /** The calls of one service to a dependency, or its messages from a queue. */
 export interface ServiceShare {
@@ -41,11 +36,6 @@ export interface DependencyRequest {
   readonly range: ResolvedRange;
 }
 
-export interface ExampleSpan {
-  readonly traceId: string;
-  readonly spanId: string;
-}
-
 export interface RankedStatement {
   readonly text: string;
   readonly figures: SpanFigures;
@@ -53,18 +43,6 @@ export interface RankedStatement {
   readonly share: number;
   readonly services: readonly string[];
   readonly slowest: ExampleSpan;
-}
-
-export interface NPlusOnePattern {
-  readonly service: string;
-  /** Empty if the request's span is not stored. */
-  readonly operation: string;
-  readonly statement: string;
-  readonly requests: number;
-  readonly calls: number;
-  readonly maxCalls: number;
-  readonly nanos: number;
-  readonly example: ExampleSpan;
 }
 
 export interface StatementRanking {
@@ -89,11 +67,11 @@ export async function listDependencies(
   range: ResolvedRange,
   signal?: AbortSignal,
 ) {
-  const json = (await http.call(
+  const json = await http.call(
     "DependencyService/ListDependencies",
     { range: timeRangeJson(range) },
     signal,
-  )) as ListDependenciesResponseJson;
+  );
   return {
     dependencies: (json.dependencies ?? []).map(readDependency),
     total: readCount(json.total),
@@ -107,11 +85,11 @@ export async function getDependency(
   stepNanos: number,
   signal?: AbortSignal,
 ) {
-  const json = (await http.call(
+  const json = await http.call(
     "DependencyService/GetDependency",
     { ...requestJson(request), stepNanos: String(stepNanos) },
     signal,
-  )) as GetDependencyResponseJson;
+  );
   return {
     dependency: readDependency(json.dependency),
     steps: readSteps(json.steps),
@@ -125,29 +103,20 @@ export async function rankStatements(
   exact: boolean,
   signal?: AbortSignal,
 ): Promise<StatementRanking> {
-  const json = (await http.call(
+  const json = await http.call(
     "DependencyService/RankStatements",
     { ...requestJson(request), exact },
     signal,
-  )) as RankStatementsResponseJson;
+  );
   return {
     statements: (json.statements ?? []).map((one) => ({
       text: readText(one.text),
       figures: readFigures(one.metrics),
       share: readCount(one.durationShare),
       services: one.services ?? [],
-      slowest: readExample(one.slowest),
+      slowest: readExampleSpan(one.slowest),
     })),
-    patterns: (json.patterns ?? []).map((one) => ({
-      service: readText(one.service),
-      operation: readText(one.operation),
-      statement: readText(one.statement),
-      requests: readCount(one.requestCount),
-      calls: readCount(one.callCount),
-      maxCalls: readCount(one.maxCalls),
-      nanos: 1e9 * readCount(one.durationSeconds),
-      example: readExample(one.example),
-    })),
+    patterns: (json.patterns ?? []).map(readNPlusOnePattern),
     total: readCount(json.total),
     isSampled: json.sampled ?? false,
     examinedCalls: readCount(json.examinedCalls),
@@ -161,11 +130,11 @@ export async function getQueueDelay(
   stepNanos: number,
   signal?: AbortSignal,
 ): Promise<QueueDelay> {
-  const json = (await http.call(
+  const json = await http.call(
     "DependencyService/GetQueueDelay",
     { name, range: timeRangeJson(range), stepNanos: String(stepNanos) },
     signal,
-  )) as GetQueueDelayResponseJson;
+  );
   return {
     consumers: (json.consumers ?? []).map((one) => ({
       service: readText(one.service),
@@ -178,7 +147,7 @@ export async function getQueueDelay(
 }
 
 function requestJson({ type, name, range }: DependencyRequest) {
-  return { type: `TYPE_${type.toUpperCase()}`, name, range: timeRangeJson(range) };
+  return { type: enumJson("TYPE_", type), name, range: timeRangeJson(range) };
 }
 
 function readDependency(json: DependencyJson | undefined): Dependency {
@@ -188,13 +157,9 @@ function readDependency(json: DependencyJson | undefined): Dependency {
       figures: readFigures(edge.metrics),
     }));
   return {
-    node: readNode(json?.node),
+    node: readGraphNode(json?.node),
     figures: readFigures(json?.metrics),
     callers: shares(json?.callers, "from"),
     consumers: shares(json?.consumers, "to"),
   };
-}
-
-function readExample(json: ExampleSpanJson | undefined): ExampleSpan {
-  return { traceId: readId(json?.traceId), spanId: readId(json?.spanId) };
 }

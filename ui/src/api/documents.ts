@@ -1,36 +1,13 @@
-import type { UnixNanos } from "../time/units";
-import type {
-  DeleteDocumentResponseJson,
-  DocumentInfoJson,
-  GetDocumentResponseJson,
-  ListDocumentsResponseJson,
-  ListDocumentVersionsResponseJson,
-  PutDocumentResponseJson,
-} from "./generated/heliograph/v1/document_pb";
-import { ApiError, type HttpClient } from "./http";
-import { readCount, readText, readTime } from "./wire";
+import {
+  readDocumentInfo,
+  readListDocumentsResponse,
+  type DocumentInfo as DocumentVersion,
+  type DocumentKey,
+  type ListDocumentsResponse as Documents,
+} from "./generated/readers/document";
+import { ApiError, type HttpClient, type RequestOf, type ResponseOf, type UnaryRpc } from "./http";
 
-/** Which document. */
-export interface DocumentKey {
-  readonly kind: string;
-  /** See `freeName` for the allowed form. */
-  readonly name: string;
-  /** The owner; empty if the whole tenant shares the document. */
-  readonly owner: string;
-}
-
-/** One version of a document, without its text. */
-export interface DocumentVersion {
-  readonly key: DocumentKey;
-  readonly version: number;
-  readonly changed: UnixNanos;
-  /** The author of the change; empty if unknown. */
-  readonly principal: string;
-  /** True if this version is a tombstone. */
-  readonly isDeleted: boolean;
-  readonly title: string;
-  readonly folder: string;
-}
+export type { DocumentKey, Documents, DocumentVersion };
 
 export interface Document {
   readonly info: DocumentVersion;
@@ -44,21 +21,15 @@ export async function getDocument(
   version = 0,
   signal?: AbortSignal,
 ): Promise<Document> {
-  const { info, json } = (await http.call(
+  const { info, json } = await http.call(
     "DocumentService/GetDocument",
     { key, version: String(version) },
     signal,
-  )) as GetDocumentResponseJson;
-  return { info: readInfo(info), json: JSON.parse(json || "null") };
+  );
+  return { info: readDocumentInfo(info), json: JSON.parse(json || "null") };
 }
 
 const LISTED_MAX = 10_000;
-
-export interface Documents {
-  readonly documents: readonly DocumentVersion[];
-  /** Warnings about missing documents: after startup the server may still be loading some. */
-  readonly warnings: readonly string[];
-}
 
 /** The documents of a kind: those of the whole tenant, and those of an owner if there is one. */
 export async function listDocuments(
@@ -67,27 +38,21 @@ export async function listDocuments(
   owner = "",
   signal?: AbortSignal,
 ): Promise<Documents> {
-  const { documents, warnings } = (await http.call(
-    "DocumentService/ListDocuments",
-    { kind, owner, limit: LISTED_MAX },
-    signal,
-  )) as ListDocumentsResponseJson;
-  return { documents: (documents ?? []).map(readInfo), warnings: warnings ?? [] };
+  const request = { kind, owner, limit: LISTED_MAX };
+  return readListDocumentsResponse(
+    await http.call("DocumentService/ListDocuments", request, signal),
+  );
 }
 
-/** The versions of a document that are kept, newest first; none where there never was one. */
+/** The versions of a document that are retained, newest first; none where there never was one. */
 export async function listVersions(
   http: HttpClient,
   key: DocumentKey,
   signal?: AbortSignal,
 ): Promise<DocumentVersion[]> {
   try {
-    const { versions } = (await http.call(
-      "DocumentService/ListDocumentVersions",
-      { key },
-      signal,
-    )) as ListDocumentVersionsResponseJson;
-    return (versions ?? []).map(readInfo);
+    const { versions } = await http.call("DocumentService/ListDocumentVersions", { key }, signal);
+    return (versions ?? []).map(readDocumentInfo);
   } catch (error) {
     if (error instanceof ApiError && error.isNotFound) {
       return [];
@@ -104,9 +69,7 @@ export async function putDocument(
   base: number,
 ): Promise<DocumentVersion> {
   const request = { key, json: JSON.stringify(json), baseVersion: String(base) };
-  return readInfo(
-    ((await change(http, "DocumentService/PutDocument", request)) as PutDocumentResponseJson).info,
-  );
+  return readDocumentInfo((await change(http, "DocumentService/PutDocument", request)).info);
 }
 
 /** @returns the tombstone version, from which the document can be restored */
@@ -115,20 +78,18 @@ export async function deleteDocument(
   key: DocumentKey,
   base: number,
 ): Promise<DocumentVersion> {
-  return readInfo(
-    (
-      (await change(http, "DocumentService/DeleteDocument", {
-        key,
-        baseVersion: String(base),
-      })) as DeleteDocumentResponseJson
-    ).info,
-  );
+  const request = { key, baseVersion: String(base) };
+  return readDocumentInfo((await change(http, "DocumentService/DeleteDocument", request)).info);
 }
 
 const TRIES = 3;
 
 /** Retries if the response was lost. The server deduplicates changes by ID. */
-export async function change(http: HttpClient, method: string, request: object): Promise<unknown> {
+export async function change<Rpc extends UnaryRpc>(
+  http: HttpClient,
+  method: Rpc,
+  request: RequestOf<Rpc>,
+): Promise<ResponseOf<Rpc>> {
   const requestId = Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) =>
     byte.toString(16).padStart(2, "0"),
   ).join("");
@@ -144,22 +105,6 @@ export async function change(http: HttpClient, method: string, request: object):
       await new Promise((resolve) => setTimeout(resolve, 300 * tries));
     }
   }
-}
-
-function readInfo(json: DocumentInfoJson | undefined): DocumentVersion {
-  return {
-    key: {
-      kind: readText(json?.key?.kind),
-      name: readText(json?.key?.name),
-      owner: readText(json?.key?.owner),
-    },
-    version: readCount(json?.version),
-    changed: readTime(json?.changedUnixNano),
-    principal: readText(json?.principal),
-    isDeleted: json?.deleted ?? false,
-    title: readText(json?.title),
-    folder: readText(json?.folder),
-  };
 }
 
 const NAME_MAX = 100;

@@ -7,7 +7,8 @@ afterEach(() => vi.unstubAllGlobals());
 const SPANS =
   'resource.deployment.environment.name = "prod" || resource.deployment.environment = "prod"';
 const LINES = ' | deployment_environment_name="prod" or deployment_environment="prod" ';
-const rewritten = (method: string, query: string) => restricted(method, { query }, "prod").query;
+const rewritten = (method: Parameters<typeof restricted>[0], query: string) =>
+  restricted(method, { query }, "prod").query;
 
 test.each([
   ["{} | rate()", "{ E } | rate()"],

@@ -1,6 +1,14 @@
 import { filtered } from "./filtered";
 import type { FilterJson } from "./generated/heliograph/v1/common_pb";
-import { ApiError, HttpClient } from "./http";
+import { WITH_ENVIRONMENT } from "./generated/rpcs";
+import {
+  ApiError,
+  HttpClient,
+  type RequestOf,
+  type ResponseOf,
+  type StreamingRpc,
+  type UnaryRpc,
+} from "./http";
 
 /** The resource attributes that name an environment: the current key and the deprecated one. */
 const KEYS = ["deployment.environment.name", "deployment.environment"];
@@ -18,28 +26,32 @@ export class EnvironmentClient extends HttpClient {
     super(tenant, principal, bypassCache);
   }
 
-  override async call(method: string, request: object, signal?: AbortSignal): Promise<unknown> {
-    const sent = restricted(method, request, this.environment);
+  override async call<Rpc extends UnaryRpc>(
+    method: Rpc,
+    request: RequestOf<Rpc>,
+    signal?: AbortSignal,
+  ): Promise<ResponseOf<Rpc>> {
+    const sent = restricted(method, request as Request, this.environment) as RequestOf<Rpc>;
     try {
       return await super.call(method, sent, signal);
     } catch (error) {
-      if (isShifted(error, request, sent)) {
+      if (isShifted(error, request as Request, sent as Request)) {
         await super.call(method, request, signal);
       }
       throw error;
     }
   }
 
-  override async *callStream(
-    method: string,
-    request: object,
+  override async *callStream<Rpc extends StreamingRpc>(
+    method: Rpc,
+    request: RequestOf<Rpc>,
     signal?: AbortSignal,
-  ): AsyncGenerator<unknown> {
-    const sent = restricted(method, request, this.environment);
+  ): AsyncGenerator<ResponseOf<Rpc>> {
+    const sent = restricted(method, request as Request, this.environment) as RequestOf<Rpc>;
     try {
       yield* super.callStream(method, sent, signal);
     } catch (error) {
-      if (isShifted(error, request, sent)) {
+      if (isShifted(error, request as Request, sent as Request)) {
         const original = super.callStream(method, request, signal);
         await original.next();
         await original.return(undefined);
@@ -77,9 +89,16 @@ interface Sets {
 }
 
 /** Returns a request that selects only one environment. Lookups by ID and all other calls stay unchanged. */
-export function restricted(method: string, request: Request, environment: string): Request {
+export function restricted(
+  method: UnaryRpc | StreamingRpc,
+  request: Request,
+  environment: string,
+): Request {
   if (environment === "") {
     return request;
+  }
+  if (WITH_ENVIRONMENT.includes(method)) {
+    return { ...request, environment };
   }
   const { query = "", selectors, spans, logRecords } = request;
   const withFilter = (one: Request) => ({ ...one, filter: filterIn(one.filter, environment) });
@@ -89,21 +108,6 @@ export function restricted(method: string, request: Request, environment: string
       baseline: sets.baseline && withFilter(sets.baseline),
     };
   switch (method) {
-    case "TraceService/ListServices":
-    case "HostService/ListHosts":
-    case "HostService/GetHost":
-    case "TraceService/GetOperationMetrics":
-    case "TraceService/GetServiceGraph":
-    case "DependencyService/ListDependencies":
-    case "DependencyService/GetDependency":
-    case "DependencyService/RankStatements":
-    case "DependencyService/GetQueueDelay":
-    case "CorrelationService/GetChanges":
-    case "CorrelationService/FindRootCause":
-    case "SloService/ListSlos":
-    case "ErrorService/ListErrorGroups":
-    case "ErrorService/GetErrorGroup":
-      return { ...request, environment };
     case "TraceService/SearchTraces":
       return query === ""
         ? withFilter(request)

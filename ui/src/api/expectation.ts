@@ -3,13 +3,12 @@ import { unixNanos } from "../time/units";
 import type {
   ExpectedSeriesJson,
   GetExpectationResponseJson,
-  GetSeriesExpectationResponseJson,
 } from "./generated/heliograph/v1/detection_pb";
 import { ApiError, type HttpClient } from "./http";
 import type { Labels, TimeGrid } from "./queried";
 import type { SpanKind } from "./red";
 import { timeRangeJson } from "./traces";
-import { readCount, readTime } from "./wire";
+import { enumJson, readCount, readTime } from "./wire";
 
 /** Observed and baseline values, one per step; NaN where unknown. */
 interface ExpectedSeries {
@@ -50,17 +49,11 @@ export async function getExpectation(
   const request = {
     service,
     operation,
-    ...(kind && { kind: `SPAN_KIND_${kind.toUpperCase()}` }),
+    ...(kind && { kind: enumJson("SPAN_KIND_", kind) }),
     range: timeRangeJson(range),
   };
   try {
-    return readExpectation(
-      (await http.call(
-        "DetectionService/GetExpectation",
-        request,
-        signal,
-      )) as GetExpectationResponseJson,
-    );
+    return readExpectation(await http.call("DetectionService/GetExpectation", request, signal));
   } catch (error) {
     if (error instanceof ApiError && error.isNotFound) {
       return null;
@@ -126,11 +119,7 @@ export async function getBaselineValues(
     end: unixNanos(grid.start + BigInt(grid.steps) * BigInt(grid.stepNanos) - 1n),
   };
   const request = { query, range: timeRangeJson(range), stepNanos: String(grid.stepNanos) };
-  const json = (await http.call(
-    "DetectionService/GetSeriesExpectation",
-    request,
-    signal,
-  )) as GetSeriesExpectationResponseJson;
+  const json = await http.call("DetectionService/GetSeriesExpectation", request, signal);
   const column = (values: readonly (number | string)[] | undefined) =>
     Float64Array.from({ length: grid.steps }, (_, step) => Number(values?.[step] ?? NaN));
   return {

@@ -2,7 +2,6 @@ import { typeOf, valueText, type AttributeType } from "./attribute";
 import type { AttributeLevelJson } from "./generated/heliograph/v1/common_pb";
 import type {
   ExplainRequestJson,
-  ExplainResponseJson,
   ValueDifferenceJson,
 } from "./generated/heliograph/v1/correlation_pb";
 import type { HttpClient } from "./http";
@@ -53,11 +52,7 @@ export async function explain(
   limits: { limit: number; valueLimit: number },
   signal?: AbortSignal,
 ): Promise<Explanation> {
-  const json = (await http.call(
-    "CorrelationService/Explain",
-    { ...sets, ...limits },
-    signal,
-  )) as ExplainResponseJson;
+  const json = await http.call("CorrelationService/Explain", { ...sets, ...limits }, signal);
   return {
     attributes: (json.attributes ?? []).map((one) => ({
       key: one.intrinsic ?? readText(one.attribute),

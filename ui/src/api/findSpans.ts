@@ -1,11 +1,8 @@
 import type { ResolvedRange } from "../time/range";
-import type {
-  SearchTracesRequestJson,
-  SearchTracesResponseJson,
-} from "./generated/heliograph/v1/trace_pb";
+import type { SearchTracesRequestJson } from "./generated/heliograph/v1/trace_pb";
+import { readSearchTracesResponse } from "./generated/readers/trace";
 import type { HttpClient } from "./http";
 import { timeRangeJson } from "./traces";
-import { readId } from "./wire";
 
 /** The maximum number of spans that a search returns. */
 const FOUND_SPANS_MAX = 1_000;
@@ -30,13 +27,9 @@ export async function findSpans(
     spansPerSpanset: FOUND_SPANS_MAX,
     limit: 1,
   };
-  const json = (await http.call(
-    "TraceService/SearchTraces",
-    request,
-    signal,
-  )) as SearchTracesResponseJson;
-  return (json.traces ?? []).flatMap((trace) =>
-    (trace.spansets ?? []).flatMap((set) => (set.spans ?? []).map((span) => readId(span.spanId))),
+  const json = await http.call("TraceService/SearchTraces", request, signal);
+  return readSearchTracesResponse(json).traces.flatMap((trace) =>
+    trace.spansets.flatMap((set) => set.spans.map((span) => span.spanId)),
   );
 }
 

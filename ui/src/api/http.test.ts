@@ -53,7 +53,7 @@ test("an error carries what the server said about the field", async () => {
   };
   answer(JSON.stringify({ error }), { status: 400, headers: { "x-request-id": "r1" } });
   const thrown = await new HttpClient("")
-    .call("LogService/SearchLogs", {})
+    .call("LogService/GetLogFacets", {})
     .catch((one: unknown) => one);
   expect(thrown).toBeInstanceOf(ApiError);
   expect(thrown).toMatchObject({

@@ -1,4 +1,5 @@
 import { BASE_PATH } from "./base";
+import type { ShortForms, StreamingRpcs, UnaryRpcs } from "./generated/rpcs";
 import { tellOfSession } from "./sessionNews";
 
 /** Selects the tenant of a request; without it the default tenant is used. */
@@ -10,6 +11,18 @@ const CONSISTENCY_HEADER = "x-heliograph-consistency";
 const ROOT = "/api/heliograph/v1";
 /** Paths that read or change the session, so their rejections do not signal a session change. */
 const OF_SESSION = /^\/(auth\/|api\/heliograph\/v1\/identity$)/;
+
+type Rpcs = UnaryRpcs & StreamingRpcs;
+export type UnaryRpc = keyof UnaryRpcs;
+export type StreamingRpc = keyof StreamingRpcs;
+export type RequestOf<Rpc extends keyof Rpcs> = Immutable<Rpcs[Rpc]["request"]>;
+export type ResponseOf<Rpc extends keyof Rpcs> = Rpcs[Rpc]["response"];
+type Immutable<T> = { readonly [Key in keyof T]: Immutable<T[Key]> };
+
+type ShortForm = keyof ShortForms;
+type ParametersOf<Path extends ShortForm> = Partial<
+  Record<ShortForms[Path]["parameter"], string | number | boolean>
+>;
 
 /** A failed request, with a user-facing message. */
 export class ApiError extends Error {
@@ -51,15 +64,27 @@ export class HttpClient {
     private readonly bypassCache = false,
   ) {}
 
-  async getJson(path: string, signal?: AbortSignal): Promise<unknown> {
-    return (await this.send(`${ROOT}${path}`, { signal })).json();
+  /** Calls the short form of an RPC. */
+  async getJson<Path extends ShortForm>(
+    path: Path,
+    signal?: AbortSignal,
+  ): Promise<ShortForms[Path]["response"]> {
+    return (await this.send(urlOf(path, {}), { signal })).json();
   }
 
-  async getBytes(path: string, signal?: AbortSignal): Promise<ArrayBuffer> {
-    return (await this.send(`${ROOT}${path}`, { signal })).arrayBuffer();
+  async getBytes<Path extends ShortForm>(
+    path: Path,
+    parameters: ParametersOf<Path>,
+    signal?: AbortSignal,
+  ): Promise<ArrayBuffer> {
+    return (await this.send(urlOf(path, parameters), { signal })).arrayBuffer();
   }
 
-  async call(method: string, request: object, signal?: AbortSignal): Promise<unknown> {
+  async call<Rpc extends UnaryRpc>(
+    method: Rpc,
+    request: RequestOf<Rpc>,
+    signal?: AbortSignal,
+  ): Promise<ResponseOf<Rpc>> {
     return (await this.post(`${ROOT}/${method}`, request, signal)).json();
   }
 
@@ -67,30 +92,43 @@ export class HttpClient {
    * A strong read: the server responds once every store has applied all previously acknowledged
    * data.
    */
-  async callStrongly(method: string, request: object): Promise<unknown> {
+  async callStrongly<Rpc extends UnaryRpc>(
+    method: Rpc,
+    request: RequestOf<Rpc>,
+  ): Promise<ResponseOf<Rpc>> {
     return (
       await this.post(`${ROOT}/${method}`, request, undefined, { [CONSISTENCY_HEADER]: "strong" })
     ).json();
   }
 
   /** A call whose response is newline-delimited JSON, one message per line. */
-  async *callStream(
-    method: string,
-    request: object,
+  async *callStream<Rpc extends StreamingRpc>(
+    method: Rpc,
+    request: RequestOf<Rpc>,
     signal?: AbortSignal,
-  ): AsyncGenerator<unknown> {
+  ): AsyncGenerator<ResponseOf<Rpc>> {
     const response = await this.post(`${ROOT}/${method}`, request, signal);
-    yield* jsonLines(response);
+    yield* jsonLines<ResponseOf<Rpc>>(response);
   }
 
-  async *getStream(path: string, signal?: AbortSignal): AsyncGenerator<unknown> {
-    yield* jsonLines(await this.send(`${ROOT}${path}`, { signal }));
+  async *getStream<Path extends ShortForm>(
+    path: Path,
+    parameters: ParametersOf<Path>,
+    signal?: AbortSignal,
+  ): AsyncGenerator<ShortForms[Path]["response"]> {
+    yield* jsonLines<ShortForms[Path]["response"]>(
+      await this.send(urlOf(path, parameters), { signal }),
+    );
   }
 
   /** Server-sent events, each one a JSON message. Ends when the server closes the connection. */
-  async *getEvents(path: string, signal?: AbortSignal): AsyncGenerator<unknown> {
+  async *getEvents<Path extends ShortForm>(
+    path: Path,
+    parameters: ParametersOf<Path>,
+    signal?: AbortSignal,
+  ): AsyncGenerator<ShortForms[Path]["response"]> {
     const headers = { accept: "text/event-stream" };
-    for await (const line of lines(await this.send(`${ROOT}${path}`, { signal, headers }))) {
+    for await (const line of lines(await this.send(urlOf(path, parameters), { signal, headers }))) {
       if (line.startsWith("data:")) {
         yield JSON.parse(line.slice(5));
       }
@@ -151,6 +189,17 @@ export class HttpClient {
   }
 }
 
+/** A parameter is a variable of the path if the path names it, and else in the query string. */
+function urlOf(path: string, parameters: object): string {
+  const query = new URLSearchParams(Object.entries(parameters));
+  const filled = path.replace(/\{(\w+)\}/g, (_, name: string) => {
+    const value = query.get(name) ?? "";
+    query.delete(name);
+    return encodeURIComponent(value);
+  });
+  return `${ROOT}${filled}?${query}`.replace(/\?$/, "");
+}
+
 /** Headers take ASCII alone: the rest is percent-encoded, and so is the percent sign. */
 function headerText(text: string): string {
   return text.replace(/\p{Surrogate}/gu, "").replace(/[^ -~]|%/gu, encodeURIComponent);
@@ -186,14 +235,14 @@ async function errorOf(response: Response): Promise<ApiError> {
 
 /** Builds the user-facing message from the HTTP status and the server's message. */
 function sentenceOf(httpStatus: number, message: string, retryAfter: string | null): string {
-  const said = message.replace(/\.$/, "");
+  const reason = message.replace(/\.$/, "");
   switch (httpStatus) {
     case 401:
       return "You are not logged in, or your session has ended.";
     case 403:
-      return `Permission denied: ${said}.`;
+      return `Permission denied: ${reason}.`;
     case 429:
-      return `Limit exceeded: ${said}.${/^\d+$/.test(retryAfter ?? "") ? ` Try again in ${retryAfter} s.` : ""}`;
+      return `Limit exceeded: ${reason}.${/^\d+$/.test(retryAfter ?? "") ? ` Try again in ${retryAfter} s.` : ""}`;
     default:
       return message;
   }
@@ -209,7 +258,7 @@ function violationsOf(list: unknown): FieldViolation[] {
 }
 
 /** A stream that fails half-way ends with a line that has the error. */
-async function* jsonLines(response: Response): AsyncGenerator<unknown> {
+async function* jsonLines<Message>(response: Response): AsyncGenerator<Message> {
   for await (const line of lines(response)) {
     if (line.trim() !== "") {
       const message = JSON.parse(line) as { error?: ErrorJson };
@@ -225,7 +274,7 @@ async function* jsonLines(response: Response): AsyncGenerator<unknown> {
           violationsOf(message.error.fieldViolations),
         );
       }
-      yield message;
+      yield message as Awaited<Message>;
     }
   }
 }

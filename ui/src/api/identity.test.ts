@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { readGetIdentityResponse } from "./generated/readers/access";
 import type { GrantJson } from "./generated/heliograph/v1/access_pb";
 import {
   administersAll,
@@ -6,7 +7,6 @@ import {
   hasRight,
   knownIdentity,
   readableTenants,
-  readIdentity,
   refreshIdentity,
   RIGHTS,
 } from "./identity";
@@ -17,7 +17,7 @@ afterEach(() => {
 });
 
 const granted = (...grants: GrantJson[]) =>
-  readIdentity({ requiresAuthentication: true, principal: "token:a", grants });
+  readGetIdentityResponse({ requiresAuthentication: true, principal: "token:a", grants });
 const rightsIn = (tenant: string, ...grants: GrantJson[]) =>
   RIGHTS.filter((right) => hasRight(granted(...grants), right, tenant));
 
@@ -44,7 +44,9 @@ test("the audit log is read by who administers all or has it by name, and change
 });
 
 test("without authentication all is offered, and there is nobody to administer", () => {
-  const anybody = readIdentity({ grants: [{ rights: ["RIGHT_ADMINISTER"], allTenants: true }] });
+  const anybody = readGetIdentityResponse({
+    grants: [{ rights: ["RIGHT_ADMINISTER"], allTenants: true }],
+  });
   expect([
     hasRight(anybody, "administer", "x"),
     hasRight(undefined, "write", ""),

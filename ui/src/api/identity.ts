@@ -1,66 +1,19 @@
 import { useSyncExternalStore } from "react";
-import type { UnixNanos } from "../time/units";
-import type { GetIdentityResponseJson, GrantJson } from "./generated/heliograph/v1/access_pb";
+import {
+  readGetIdentityResponse,
+  type GetIdentityResponse as Identity,
+  type Grant,
+} from "./generated/readers/access";
 import { HttpClient } from "./http";
-import { readEnum, readText, readTime } from "./wire";
 
-/** In the order of their numbers, which begin with 1. */
+export type { Grant, Identity };
+
 export const RIGHTS = ["ingest", "read", "write", "administer"] as const;
 export type Right = (typeof RIGHTS)[number];
 
 export const DEFAULT_TENANT = "default";
 /** Has the audit log, as log records. */
 export const AUDIT_TENANT = "_audit";
-
-/** Permissions in a set of tenants. */
-export interface Grant {
-  readonly rights: readonly Right[];
-  readonly tenants: readonly string[];
-  readonly allTenants: boolean;
-}
-
-/** This browser's identity and the server's authentication settings. */
-export interface Identity {
-  /** False where everybody may do everything. */
-  readonly requiresAuthentication: boolean;
-  /** The authenticated principal; empty if not logged in. */
-  readonly principal: string;
-  readonly grants: readonly Grant[];
-  /** When the session ends; 0 if never. */
-  readonly end: UnixNanos;
-  readonly hasProvider: boolean;
-  /** A warning for each port that is exposed or accepts unencrypted credentials. */
-  readonly warnings: readonly string[];
-  /** Of otlp-grpc, otlp-http and query, those that speak TLS. */
-  readonly tlsPorts: readonly string[];
-  readonly clientCertificatePorts: readonly string[];
-}
-
-export function readIdentity(json: GetIdentityResponseJson): Identity {
-  return {
-    requiresAuthentication: json.requiresAuthentication ?? false,
-    principal: readText(json.principal),
-    grants: (json.grants ?? []).map(readGrant),
-    end: readTime(json.endUnixNano),
-    hasProvider: json.hasProvider ?? false,
-    warnings: json.warnings ?? [],
-    tlsPorts: json.tlsPorts ?? [],
-    clientCertificatePorts: json.clientCertificatePorts ?? [],
-  };
-}
-
-export function readGrant(json: GrantJson | undefined): Grant {
-  const numbers = new Set(
-    (json?.rights ?? []).map((one) =>
-      readEnum(one, ["", ...RIGHTS.map((right) => right.toUpperCase())], "RIGHT_"),
-    ),
-  );
-  return {
-    rights: RIGHTS.filter((_, index) => numbers.has(index + 1)),
-    tenants: json?.tenants ?? [],
-    allTenants: json?.allTenants ?? false,
-  };
-}
 
 /** Whether a grant has a permission, directly or through a broader one. */
 function includes({ rights }: Grant, right: Right): boolean {
@@ -129,16 +82,14 @@ const RETRY_MILLIS = 2_000;
 export async function refreshIdentity(): Promise<void> {
   const request = ++lastRequest;
   try {
-    const answer = readIdentity(
-      (await new HttpClient("").getJson("/identity")) as GetIdentityResponseJson,
-    );
+    const response = readGetIdentityResponse(await new HttpClient("").getJson("/identity"));
     if (request > lastResponse) {
       lastResponse = request;
-      known = answer;
+      known = response;
       shown =
-        answer.requiresAuthentication && answer.principal === "" && shown?.principal
+        response.requiresAuthentication && response.principal === "" && shown?.principal
           ? shown
-          : answer;
+          : response;
       listeners.forEach((listener) => listener());
     }
   } catch {

@@ -2,16 +2,12 @@ import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { typeOf, valueText, type AttributeType } from "./attribute";
 import type { AttributeLevelJson } from "./generated/heliograph/v1/common_pb";
-import type {
-  GetLogFacetsResponseJson,
-  GetLogPatternsResponseJson,
-  ListLogFieldsResponseJson,
-  LogFacetJson,
-} from "./generated/heliograph/v1/log_pb";
+import type { LogFacetJson } from "./generated/heliograph/v1/log_pb";
+import { readAttributeKey } from "./generated/readers/common";
 import type { HttpClient } from "./http";
 import { readLogBatch, type LogRecord } from "./logs";
 import { readStatistics, type Statistics } from "./statistics";
-import { readKnownKey, timeRangeJson, type KnownKey } from "./traces";
+import { timeRangeJson, type KnownKey } from "./traces";
 import { readCount, readText, readTime } from "./wire";
 
 interface FacetValue {
@@ -55,11 +51,7 @@ export async function getLogFacets(
   signal?: AbortSignal,
 ): Promise<LogFacets> {
   const request = { range: timeRangeJson(selection.range), query: selection.query, fields, limit };
-  const json = (await http.call(
-    "LogService/GetLogFacets",
-    request,
-    signal,
-  )) as GetLogFacetsResponseJson;
+  const json = await http.call("LogService/GetLogFacets", request, signal);
   return {
     facets: (json.facets ?? []).map(readFacet),
     total: readCount(json.total),
@@ -89,12 +81,8 @@ export async function listLogFields(
   range: ResolvedRange,
   signal?: AbortSignal,
 ): Promise<KnownKey[]> {
-  const json = (await http.call(
-    "LogService/ListLogFields",
-    { range: timeRangeJson(range) },
-    signal,
-  )) as ListLogFieldsResponseJson;
-  return (json.fields ?? []).map(readKnownKey);
+  const json = await http.call("LogService/ListLogFields", { range: timeRangeJson(range) }, signal);
+  return (json.fields ?? []).map(readAttributeKey);
 }
 
 /** Log records whose messages share a template. */
@@ -129,11 +117,7 @@ export async function getLogPatterns(
 ): Promise<LogPatterns> {
   const query = selection.isLogql ? { logql: selection.query } : { query: selection.query };
   const request = { range: timeRangeJson(selection.range), ...query, limit, buckets };
-  const json = (await http.call(
-    "LogService/GetLogPatterns",
-    request,
-    signal,
-  )) as GetLogPatternsResponseJson;
+  const json = await http.call("LogService/GetLogPatterns", request, signal);
   const examples = new Map(readLogBatch(json.examples).map((one) => [one.id, one]));
   return {
     patterns: (json.patterns ?? []).map((one) => ({

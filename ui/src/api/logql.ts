@@ -2,17 +2,18 @@ import type { ResolvedRange } from "../time/range";
 import type { Attribute } from "./attribute";
 import type { QueryResponseJson } from "./generated/heliograph/v1/metric_pb";
 import type {
-  ListLogStreamsResponseJson,
   LogLabelsJson,
   QueriedLineJson,
   QueryLogsResponseJson,
-  TailLogLinesResponseJson,
 } from "./generated/heliograph/v1/log_pb";
+import { readLogStream, type LogStream } from "./generated/readers/log";
 import type { HttpClient } from "./http";
 import type { LogRecord, TailPart } from "./logs";
 import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
 import { readCount, readId, readText, readTime } from "./wire";
+
+export type { LogStream };
 
 /** The result of a LogQL query: lines, newest first, or series. */
 export interface LogqlResult {
@@ -35,7 +36,7 @@ export async function queryLogs(
   const lines: LogRecord[] = [];
   let last: QueryLogsResponseJson = {};
   for await (const part of http.callStream("LogService/QueryLogs", request, signal)) {
-    last = part as QueryLogsResponseJson;
+    last = part;
     lines.push(...readLines(last.lines, last.streams));
   }
   return { lines, series: last.metrics, statistics: readStatistics(last.statistics) };
@@ -52,8 +53,7 @@ export async function* tailLogLines(
   signal: AbortSignal,
 ): AsyncGenerator<TailPart> {
   const request = { query, cursor, heartbeats: true, gatherNanos: String(GATHER_NANOS) };
-  for await (const part of http.callStream("LogService/TailLogLines", request, signal)) {
-    const json = part as TailLogLinesResponseJson;
+  for await (const json of http.callStream("LogService/TailLogLines", request, signal)) {
     yield {
       records: readLines(json.lines, json.streams),
       dropped: readCount(json.dropped),
@@ -123,12 +123,6 @@ function attributesOf(labels: Readonly<Record<string, string>> | undefined): Att
   return Object.entries(labels ?? {}).map(([key, text]) => ({ key, type: "str", text }));
 }
 
-/** The log stream of one resource. */
-export interface LogStream {
-  readonly labels: Readonly<Record<string, string>>;
-  readonly lineCount: number;
-}
-
 /** @param selector in LogQL, perhaps with line filters behind it; empty for all */
 export async function listLogStreams(
   http: HttpClient,
@@ -137,13 +131,6 @@ export async function listLogStreams(
   signal?: AbortSignal,
 ): Promise<LogStream[]> {
   const request = { query: selector, range: timeRangeJson(range) };
-  const json = (await http.call(
-    "LogService/ListLogStreams",
-    request,
-    signal,
-  )) as ListLogStreamsResponseJson;
-  return (json.streams ?? []).map((one) => ({
-    labels: one.labels ?? {},
-    lineCount: readCount(one.lineCount),
-  }));
+  const json = await http.call("LogService/ListLogStreams", request, signal);
+  return (json.streams ?? []).map(readLogStream);
 }

@@ -3,19 +3,18 @@ import type { UnixNanos } from "../time/units";
 import { attributeText, readAttributes, typeOf, valueText, type Attribute } from "./attribute";
 import type { FilterJson } from "./generated/heliograph/v1/common_pb";
 import type {
-  GetLogContextResponseJson,
-  GetLogHistogramResponseJson,
   LogBatchJson,
   LogEntryJson,
-  QueryReadingJson,
   SearchLogsRequestJson,
   SearchLogsResponseJson,
-  TailLogsResponseJson,
 } from "./generated/heliograph/v1/log_pb";
+import { readQueryReading, type QueryReading } from "./generated/readers/log";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
 import { readCount, readId, readText, readTime } from "./wire";
+
+export type { QueryReading };
 
 export interface LogRecord {
   /** The record's permanent ID; empty for a LogQL line, which may differ from the stored record. */
@@ -84,15 +83,6 @@ export interface LogSearch {
   readonly oldestFirst?: boolean;
 }
 
-/** How an ambiguous term, such as `order:17`, was parsed: as an attribute condition or as text. */
-export interface QueryReading {
-  readonly part: string;
-  readonly name: string;
-  readonly isText: boolean;
-  /** The query with this part read the other way. */
-  readonly otherQuery: string;
-}
-
 export interface LogPageOfResults {
   readonly records: readonly LogRecord[];
   readonly nextCursor: string;
@@ -118,26 +108,15 @@ export async function searchLogs(
   const records: LogRecord[] = [];
   let last: SearchLogsResponseJson = {};
   for await (const part of http.callStream("LogService/SearchLogs", request, signal)) {
-    last = part as SearchLogsResponseJson;
+    last = part;
     records.push(...readLogBatch(last.batch));
   }
   return {
     records,
     nextCursor: readText(last.nextCursor),
-    reading: readReading(last.reading),
+    reading: last.reading && readQueryReading(last.reading),
     statistics: readStatistics(last.statistics),
   };
-}
-
-function readReading(json: QueryReadingJson | undefined): QueryReading | undefined {
-  return (
-    json && {
-      part: readText(json.part),
-      name: readText(json.name),
-      isText: json.isText ?? false,
-      otherQuery: readText(json.otherQuery),
-    }
-  );
 }
 
 /** Records as they arrived since the last part, oldest first. */
@@ -162,12 +141,11 @@ export async function* tailLogs(
   cursor: string,
   signal: AbortSignal,
 ): AsyncGenerator<TailPart> {
-  for await (const part of http.callStream(
+  for await (const json of http.callStream(
     "LogService/TailLogs",
     { query, cursor, heartbeats: true },
     signal,
   )) {
-    const json = part as TailLogsResponseJson;
     yield {
       records: readLogBatch(json.batch),
       dropped: readCount(json.dropped),
@@ -191,11 +169,11 @@ export async function getLogContext(
   around: number,
   signal?: AbortSignal,
 ): Promise<LogContext> {
-  const json = (await http.call(
+  const json = await http.call(
     "LogService/GetLogContext",
     { id, before: around, after: around },
     signal,
-  )) as GetLogContextResponseJson;
+  );
   return { records: readLogBatch(json.batch), position: json.position ?? 0 };
 }
 
@@ -242,11 +220,7 @@ export async function getLogHistogram(
     filter: search.filter,
     buckets,
   };
-  const json = (await http.call(
-    "LogService/GetLogHistogram",
-    request,
-    signal,
-  )) as GetLogHistogramResponseJson;
+  const json = await http.call("LogService/GetLogHistogram", request, signal);
   return {
     buckets: (json.buckets ?? []).map((one) => ({
       start: readTime(one.startUnixNano),

@@ -2,21 +2,15 @@ import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { valueText } from "./attribute";
 import type { AttributeLevelJson } from "./generated/heliograph/v1/common_pb";
-import type {
-  GetCardinalityResponseJson,
-  ListLabelNamesResponseJson,
-  ListLabelValuesResponseJson,
-  ListMetricsResponseJson,
-  ListSeriesResponseJson,
-  MetricJson,
-  QueryExemplarsResponseJson,
-  QueryResponseJson,
-} from "./generated/heliograph/v1/metric_pb";
+import type { MetricJson } from "./generated/heliograph/v1/metric_pb";
+import { readLimitedMetric, type LimitedMetric } from "./generated/readers/metric";
 import type { HttpClient } from "./http";
 import { gridEnd, readFrame, type Labels, type SeriesFrame, type TimeGrid } from "./queried";
 import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
 import { readCount, readId, readText, readTime } from "./wire";
+
+export type { LimitedMetric };
 
 export type MetricType = "gauge" | "counter" | "sum" | "histogram" | "summary";
 
@@ -42,11 +36,11 @@ export async function listMetrics(
   range: ResolvedRange,
   signal?: AbortSignal,
 ): Promise<Metrics> {
-  const json = (await http.call(
+  const json = await http.call(
     "MetricService/ListMetrics",
     { range: timeRangeJson(range), limit: METRICS_MAX },
     signal,
-  )) as ListMetricsResponseJson;
+  );
   return {
     metrics: (json.metrics ?? []).map(readMetric),
     statistics: readStatistics(json.statistics),
@@ -91,10 +85,7 @@ export async function queryMetrics(
     endUnixNano: String(gridEnd(grid)),
     stepNanos: String(grid.stepNanos),
   };
-  return readFrame(
-    (await http.call("MetricService/Query", request, signal)) as QueryResponseJson,
-    grid,
-  );
+  return readFrame(await http.call("MetricService/Query", request, signal), grid);
 }
 
 /** A measured value that names a trace. */
@@ -116,11 +107,7 @@ export async function queryExemplars(
   signal?: AbortSignal,
 ): Promise<MetricExemplar[]> {
   const request = { query, range: timeRangeJson(range), limit: EXEMPLARS_MAX, spread: true };
-  const json = (await http.call(
-    "MetricService/QueryExemplars",
-    request,
-    signal,
-  )) as QueryExemplarsResponseJson;
+  const json = await http.call("MetricService/QueryExemplars", request, signal);
   const found = new Map<string, MetricExemplar>();
   for (const series of json.series ?? []) {
     for (const one of series.exemplars ?? []) {
@@ -151,11 +138,11 @@ export async function listSeries(
   limit: number,
   signal?: AbortSignal,
 ): Promise<Labels[]> {
-  const json = (await http.call(
+  const json = await http.call(
     "MetricService/ListSeries",
     { selectors, range: timeRangeJson(range), limit },
     signal,
-  )) as ListSeriesResponseJson;
+  );
   return (json.series ?? []).map((one) => one.labels ?? {});
 }
 
@@ -165,11 +152,11 @@ export async function listLabelNames(
   range: ResolvedRange,
   signal?: AbortSignal,
 ): Promise<readonly string[]> {
-  const json = (await http.call(
+  const json = await http.call(
     "MetricService/ListLabelNames",
     { selectors, range: timeRangeJson(range), limit: LABELS_MAX },
     signal,
-  )) as ListLabelNamesResponseJson;
+  );
   return json.names ?? [];
 }
 
@@ -180,11 +167,11 @@ export async function listLabelValues(
   range: ResolvedRange,
   signal?: AbortSignal,
 ): Promise<readonly string[]> {
-  const json = (await http.call(
+  const json = await http.call(
     "MetricService/ListLabelValues",
     { label, selectors, range: timeRangeJson(range), limit: LABELS_MAX },
     signal,
-  )) as ListLabelValuesResponseJson;
+  );
   return json.values ?? [];
 }
 
@@ -208,25 +195,17 @@ export interface Cardinality {
   readonly statistics: Statistics;
 }
 
-/** A metric that exceeded the series limits. */
-export interface LimitedMetric {
-  /** Empty for the total of all metrics that are not tracked individually. */
-  readonly name: string;
-  readonly overflowPointCount: number;
-  readonly refusedPointCount: number;
-}
-
 export async function getCardinality(
   http: HttpClient,
   range: ResolvedRange,
   limit: number,
   signal?: AbortSignal,
 ): Promise<Cardinality> {
-  const json = (await http.call(
+  const json = await http.call(
     "MetricService/GetCardinality",
     { range: timeRangeJson(range), limit },
     signal,
-  )) as GetCardinalityResponseJson;
+  );
   return {
     seriesCount: readCount(json.seriesCount),
     attributeCount: readCount(json.attributeCount),
@@ -250,15 +229,7 @@ export async function getCardinality(
       level: one.level,
       count: readCount(one.seriesCount),
     })),
-    limited: readLimited(json.limitedMetrics),
+    limited: (json.limitedMetrics ?? []).map(readLimitedMetric),
     statistics: readStatistics(json.statistics),
   };
-}
-
-export function readLimited(list: GetCardinalityResponseJson["limitedMetrics"]): LimitedMetric[] {
-  return (list ?? []).map((one) => ({
-    name: readText(one.name),
-    overflowPointCount: readCount(one.overflowPointCount),
-    refusedPointCount: readCount(one.refusedPointCount),
-  }));
 }

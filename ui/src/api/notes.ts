@@ -1,10 +1,9 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { change } from "./documents";
-import type { ListNotesResponseJson, NoteJson } from "./generated/heliograph/v1/note_pb";
+import { readListNotesResponse } from "./generated/readers/note";
 import type { HttpClient } from "./http";
 import { timeRangeJson } from "./traces";
-import { readCount, readText, readTime } from "./wire";
 
 /** The content of a chart annotation. */
 export interface NoteContent {
@@ -38,16 +37,9 @@ export async function listNotes(
   services: readonly string[],
   signal?: AbortSignal,
 ): Promise<Notes> {
-  const json = (await http.call(
-    "NoteService/ListNotes",
-    { range: timeRangeJson(range), services },
-    signal,
-  )) as ListNotesResponseJson;
-  return {
-    notes: (json.notes ?? []).map(readNote),
-    total: readCount(json.total),
-    warnings: json.warnings ?? [],
-  };
+  const request = { range: timeRangeJson(range), services };
+  const list = readListNotesResponse(await http.call("NoteService/ListNotes", request, signal));
+  return { ...list, notes: list.notes.map(withOptionalEnd) };
 }
 
 /** @param before the note that is changed, if it is no new one: if there is a later version, the call fails as a conflict */
@@ -70,14 +62,6 @@ export async function deleteNote(http: HttpClient, { id, version }: Note): Promi
   await http.call("NoteService/DeleteNote", { id, baseVersion: String(version) });
 }
 
-function readNote(json: NoteJson): Note {
-  return {
-    id: readText(json.id),
-    version: readCount(json.version),
-    text: readText(json.text),
-    service: readText(json.service),
-    start: readTime(json.startUnixNano),
-    end: readTime(json.endUnixNano) || undefined,
-    principal: readText(json.principal),
-  };
+function withOptionalEnd(note: Note): Note {
+  return { ...note, end: note.end || undefined };
 }

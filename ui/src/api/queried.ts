@@ -1,7 +1,7 @@
 import type { QueryResponseJson } from "./generated/heliograph/v1/metric_pb";
+import { readEvaluationStatistics, type EvaluationStatistics } from "./generated/readers/metric";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos, type UnixNanos } from "../time/units";
-import { readCount, readText } from "./wire";
 
 /** The evaluation timestamps of a query. */
 export interface TimeGrid {
@@ -21,22 +21,6 @@ export interface HistogramCells {
   readonly count: Float64Array;
 }
 
-/** A part of an expression that was evaluated. */
-interface EvaluatedPart {
-  readonly depth: number;
-  readonly expression: string;
-  readonly seriesCount: number;
-  readonly nanos: number;
-}
-
-interface Evaluation {
-  readonly sampleCount: number;
-  readonly peakSampleCount: number;
-  readonly seriesCount: number;
-  readonly nanos: number;
-  readonly parts: readonly EvaluatedPart[];
-}
-
 /** The series that a query gives, as columns over its times. Immutable. */
 export interface SeriesFrame {
   readonly grid: TimeGrid;
@@ -48,7 +32,7 @@ export interface SeriesFrame {
   readonly warnings: readonly string[];
   /** The result is correct but may be surprising. */
   readonly infos: readonly string[];
-  readonly evaluation: Evaluation;
+  readonly evaluation: EvaluationStatistics;
 }
 
 /** Times that are multiples of the step, so that a chart keeps its shape while its range moves on. */
@@ -88,7 +72,7 @@ export function readFrame(json: QueryResponseJson | undefined, grid: TimeGrid): 
     histograms: readHistograms(series, grid),
     warnings: json?.warnings ?? [],
     infos: json?.infos ?? [],
-    evaluation: readEvaluation(json?.statistics),
+    evaluation: readEvaluationStatistics(json?.statistics),
   };
 }
 
@@ -118,20 +102,5 @@ function readHistograms(
     lower: Float64Array.from(cells, (one) => Number(one.bucket.lower ?? 0)),
     upper: Float64Array.from(cells, (one) => Number(one.bucket.upper ?? 0)),
     count: Float64Array.from(cells, (one) => Number(one.bucket.count ?? 0)),
-  };
-}
-
-function readEvaluation(json: QueryResponseJson["statistics"]): Evaluation {
-  return {
-    sampleCount: readCount(json?.sampleCount),
-    peakSampleCount: readCount(json?.peakSampleCount),
-    seriesCount: readCount(json?.seriesCount),
-    nanos: readCount(json?.evaluationNanos),
-    parts: (json?.parts ?? []).map((one) => ({
-      depth: one.depth ?? 0,
-      expression: readText(one.expression),
-      seriesCount: readCount(one.seriesCount),
-      nanos: readCount(one.nanos),
-    })),
   };
 }

@@ -1,24 +1,21 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import type {
-  GetOperationMetricsResponseJson,
-  GetServiceGraphResponseJson,
-  GraphNodeJson,
-  ListServicesResponseJson,
   OperationMetrics_StepJson,
   SpanMetricsJson,
 } from "./generated/heliograph/v1/trace_pb";
+import {
+  readDurationHistogram,
+  readGraphNode,
+  type DurationHistogram,
+  type GraphNode,
+} from "./generated/readers/trace";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
-import { readCount, readEnum, readText, readTime } from "./wire";
+import { readEnumName, readCount, readText, readTime } from "./wire";
 
-/** Durations by size: `counts[i]` of them are in (2^((offset+i)/8), 2^((offset+i+1)/8)] nanoseconds. */
-export interface DurationHistogram {
-  readonly zeroCount: number;
-  readonly offset: number;
-  readonly counts: readonly number[];
-}
+export type { DurationHistogram, GraphNode };
 
 /** Span count, error count and durations. */
 export interface SpanFigures {
@@ -44,11 +41,7 @@ export function readFigures(json: SpanMetricsJson | undefined): SpanFigures {
     p50: readCount(json?.p50Nanos),
     p90: readCount(json?.p90Nanos),
     p99: readCount(json?.p99Nanos),
-    histogram: histogram && {
-      zeroCount: readCount(histogram.zeroCount),
-      offset: histogram.offset ?? 0,
-      counts: (histogram.counts ?? []).map(readCount),
-    },
+    histogram: histogram && readDurationHistogram(histogram),
   };
 }
 
@@ -56,15 +49,7 @@ const KINDS = ["unspecified", "internal", "server", "client", "producer", "consu
 export type SpanKind = (typeof KINDS)[number];
 
 export function readKind(kind: string | number | undefined): SpanKind {
-  return (
-    KINDS[
-      readEnum(
-        kind,
-        KINDS.map((one) => one.toUpperCase()),
-        "SPAN_KIND_",
-      )
-    ] ?? "unspecified"
-  );
+  return readEnumName(kind, "SPAN_KIND_", KINDS);
 }
 
 export interface FiguresStep {
@@ -108,7 +93,7 @@ export async function listServiceFigures(
   { range, stepNanos = 0, withHistograms = false }: ServicesRequest,
   signal?: AbortSignal,
 ): Promise<AllServiceFigures> {
-  const json = (await http.call(
+  const json = await http.call(
     "TraceService/ListServices",
     {
       range: timeRangeJson(range),
@@ -117,7 +102,7 @@ export async function listServiceFigures(
       withHistograms,
     },
     signal,
-  )) as ListServicesResponseJson;
+  );
   const services = json.services ?? [];
   return {
     services: services.map((one) => ({
@@ -167,11 +152,7 @@ export async function getOperationFigures(
     limit: request.limit,
     withHistograms: true,
   };
-  const json = (await http.call(
-    "TraceService/GetOperationMetrics",
-    body,
-    signal,
-  )) as GetOperationMetricsResponseJson;
+  const json = await http.call("TraceService/GetOperationMetrics", body, signal);
   return {
     operations: (json.operations ?? []).map((one) => ({
       service: readText(one.service),
@@ -181,15 +162,6 @@ export async function getOperationFigures(
     })),
     statistics: readStatistics(json.statistics),
   };
-}
-
-const NODE_TYPES = ["unspecified", "service", "database", "messaging", "external"] as const;
-
-export interface GraphNode {
-  readonly type: (typeof NODE_TYPES)[number];
-  readonly name: string;
-  /** The TraceQL condition for the spans that name this node; empty for a service. */
-  readonly spanCondition: string;
 }
 
 /** The calls from one node to another, as the caller saw them. */
@@ -215,37 +187,22 @@ export async function getServiceGraph(
   range: ResolvedRange,
   signal?: AbortSignal,
 ): Promise<ServiceGraph> {
-  const json = (await http.call(
+  const json = await http.call(
     "TraceService/GetServiceGraph",
     { range: timeRangeJson(range), withNodes: true, limit: EDGES_MAX },
     signal,
-  )) as GetServiceGraphResponseJson;
+  );
   return {
     calls: (json.calls ?? []).map((one) => ({
-      from: readNode(one.from),
-      to: readNode(one.to),
+      from: readGraphNode(one.from),
+      to: readGraphNode(one.to),
       figures: readFigures(one.metrics),
     })),
     dependencies: (json.nodes ?? []).map((one) => ({
-      node: readNode(one.node),
+      node: readGraphNode(one.node),
       figures: readFigures(one.metrics),
     })),
     omitted: readCount(json.omittedCalls),
     statistics: readStatistics(json.statistics),
-  };
-}
-
-export function readNode(json: GraphNodeJson | undefined): GraphNode {
-  return {
-    type:
-      NODE_TYPES[
-        readEnum(
-          json?.type,
-          NODE_TYPES.map((one) => one.toUpperCase()),
-          "TYPE_",
-        )
-      ] ?? "unspecified",
-    name: readText(json?.name),
-    spanCondition: readText(json?.spanCondition),
   };
 }

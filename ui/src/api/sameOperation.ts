@@ -1,11 +1,8 @@
 import { MINUTE, unixNanos, type UnixNanos } from "../time/units";
-import type {
-  SearchTracesRequestJson,
-  SearchTracesResponseJson,
-} from "./generated/heliograph/v1/trace_pb";
+import type { SearchTracesRequestJson } from "./generated/heliograph/v1/trace_pb";
+import { readSearchTracesResponse } from "./generated/readers/trace";
 import type { HttpClient } from "./http";
 import { timeRangeJson } from "./traces";
-import { readCount, readId, readTime } from "./wire";
 
 const LOOK_BACK_NANOS = BigInt(10 * MINUTE);
 const TRACES = 6;
@@ -31,20 +28,11 @@ export async function lastOfOperation(
     spansPerSpanset: 1,
     limit: TRACES,
   };
-  const json = (await http.call(
-    "TraceService/SearchTraces",
-    request,
-    signal,
-  )) as SearchTracesResponseJson;
-  return (json.traces ?? []).flatMap((trace) =>
-    (trace.spansets ?? [])
-      .flatMap((set) => (set.spans ?? []).slice(0, 1))
+  const json = await http.call("TraceService/SearchTraces", request, signal);
+  return readSearchTracesResponse(json).traces.flatMap(({ traceId, spansets }) =>
+    spansets
+      .flatMap((set) => set.spans)
       .slice(0, 1)
-      .map((span) => ({
-        traceId: readId(trace.traceId),
-        spanId: readId(span.spanId),
-        start: readTime(span.startUnixNano),
-        durationNanos: readCount(span.durationNanos),
-      })),
+      .map(({ spanId, start, durationNanos }) => ({ traceId, spanId, start, durationNanos })),
   );
 }

@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { readShard } from "./shards";
+import type { ShardStatusJson } from "./generated/heliograph/v1/admin_pb";
+import { readShardStatus } from "./generated/readers/admin";
+import { shardOf } from "./shards";
+
+const readShard = (json: ShardStatusJson) => shardOf(readShardStatus(json));
 
 test("a shard has its item counts, the sum of its stores' sizes and its largest target", () => {
   const shard = readShard({

@@ -1,14 +1,20 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
-import type { TimeRangeJson } from "./generated/heliograph/v1/common_pb";
 import type {
   GetSloResponseJson,
-  ImportSlosResponseJson,
-  ListSlosResponseJson,
   SloAlertJson,
   SloJson,
   SloStatusJson,
 } from "./generated/heliograph/v1/slo_pb";
+import {
+  readSloBurn,
+  readSloFiring,
+  readSloSpans,
+  type SloBurn,
+  type SloFiring,
+  type SloSpans,
+} from "./generated/readers/slo";
+import { readTimeRange } from "./generated/readers/common";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
 import { readText, readTime } from "./wire";
@@ -59,27 +65,12 @@ export interface SloPoint {
   readonly burnRate: number;
 }
 
-interface Burn {
-  readonly range: ResolvedRange;
-  readonly badCount: number;
-  readonly burnRate: number;
-  readonly budgetSpent: number;
-}
-
-/** TraceQL for the requests behind an SLO's events. */
-interface SloSpans {
-  readonly badQuery: string;
-  readonly allQuery: string;
-  readonly isApproximate: boolean;
-  readonly retainedSince: UnixNanos;
-}
-
 export interface SloReport {
   readonly status: SloStatus;
   readonly range: ResolvedRange;
   readonly history: readonly SloPoint[];
-  readonly burns: readonly Burn[];
-  readonly firings: readonly { readonly severity: string; readonly range: ResolvedRange }[];
+  readonly burns: readonly SloBurn[];
+  readonly firings: readonly SloFiring[];
   readonly spans: SloSpans | undefined;
   readonly burnRateQuery: string;
   readonly statistics: Statistics;
@@ -91,17 +82,13 @@ export interface HistoryRange {
   readonly end: UnixNanos;
 }
 
-function readRange(json: TimeRangeJson | undefined): ResolvedRange {
-  return { start: readTime(json?.startUnixNano), end: readTime(json?.endUnixNano) };
-}
-
 function readStatus(json: SloStatusJson = {}): SloStatus {
   return {
     name: readText(json.name),
     slo: json.slo ?? {},
     state: STATES[json.state ?? "STATE_UNSPECIFIED"] ?? "failed",
     problem: readText(json.problem),
-    window: readRange(json.window),
+    window: readTimeRange(json.window),
     timeZone: readText(json.timeZone),
     totalCount: Number(json.totalCount ?? 0),
     badCount: Number(json.badCount ?? 0),
@@ -124,29 +111,16 @@ function readReport({ report = {}, statistics }: GetSloResponseJson): SloReport 
   const { spans } = report;
   return {
     status: readStatus(report.status),
-    range: readRange(report.range),
+    range: readTimeRange(report.range),
     history: (report.history ?? []).map((one) => ({
       time: readTime(one.timeUnixNano),
       budgetRemaining: Number(one.budgetRemaining),
       badCount: Number(one.badCount ?? 0),
       burnRate: Number(one.burnRate),
     })),
-    burns: (report.burns ?? []).map((one) => ({
-      range: readRange(one.range),
-      badCount: Number(one.badCount ?? 0),
-      burnRate: Number(one.burnRate ?? 0),
-      budgetSpent: Number(one.budgetSpent ?? 0),
-    })),
-    firings: (report.firings ?? []).map((one) => ({
-      severity: readText(one.severity),
-      range: readRange(one.range),
-    })),
-    spans: spans && {
-      badQuery: readText(spans.badQuery),
-      allQuery: readText(spans.allQuery),
-      isApproximate: spans.approximate ?? false,
-      retainedSince: readTime(spans.retainedSinceUnixNano),
-    },
+    burns: (report.burns ?? []).map(readSloBurn),
+    firings: (report.firings ?? []).map(readSloFiring),
+    spans: spans && readSloSpans(spans),
     burnRateQuery: readText(report.burnRateQuery),
     statistics: readStatistics(statistics),
   };
@@ -158,7 +132,7 @@ export async function listSlos(
   signal?: AbortSignal,
 ): Promise<{ readonly slos: readonly SloStatus[]; readonly statistics: Statistics }> {
   const request = { endUnixNano: String(end) };
-  const json = (await http.call("SloService/ListSlos", request, signal)) as ListSlosResponseJson;
+  const json = await http.call("SloService/ListSlos", request, signal);
   return {
     slos: (json.slos ?? []).map((one) => readStatus(one)),
     statistics: readStatistics(json.statistics),
@@ -172,9 +146,7 @@ export async function getSlo(
   signal?: AbortSignal,
 ): Promise<SloReport> {
   const range = { startUnixNano: String(start ?? 0), endUnixNano: String(end) };
-  return readReport(
-    (await http.call("SloService/GetSlo", { name, range }, signal)) as GetSloResponseJson,
-  );
+  return readReport(await http.call("SloService/GetSlo", { name, range }, signal));
 }
 
 /** Evaluates an unsaved SLO over its current window. */
@@ -183,9 +155,7 @@ export async function previewSlo(
   slo: SloJson,
   signal?: AbortSignal,
 ): Promise<SloReport> {
-  return readReport(
-    (await http.call("SloService/PreviewSlo", { slo }, signal)) as GetSloResponseJson,
-  );
+  return readReport(await http.call("SloService/PreviewSlo", { slo }, signal));
 }
 
 const CHANGES = {
@@ -218,10 +188,7 @@ export async function importSlos(
       return { name: file.name, content };
     }),
   );
-  const json = (await http.call("SloService/ImportSlos", {
-    files,
-    validateOnly,
-  })) as ImportSlosResponseJson;
+  const json = await http.call("SloService/ImportSlos", { files, validateOnly });
   return {
     slos: (json.slos ?? []).map((one) => ({
       name: readText(one.name),

@@ -1,7 +1,6 @@
 import { unixNanos } from "../time/units";
 import { valueText } from "./attribute";
 import type { QueryResponseJson } from "./generated/heliograph/v1/metric_pb";
-import type { QueryTraceMetricsResponseJson } from "./generated/heliograph/v1/trace_pb";
 import type { HttpClient } from "./http";
 import { gridEnd, readFrame, type SeriesFrame, type TimeGrid } from "./queried";
 
@@ -16,11 +15,11 @@ export async function querySpanMetrics(
     startUnixNano: String(unixNanos(grid.start - BigInt(grid.stepNanos))),
     endUnixNano: String(gridEnd(grid)),
   };
-  const json = (await http.call(
+  const json = await http.call(
     "TraceService/QueryTraceMetrics",
     { query, range, stepNanos: String(grid.stepNanos) },
     signal,
-  )) as QueryTraceMetricsResponseJson;
+  );
   const series: QueryResponseJson["series"] = (json.series ?? []).map((one) => ({
     labels: Object.fromEntries(
       (one.labels ?? []).map((label) => [label.key ?? "", valueText(label.value)]),

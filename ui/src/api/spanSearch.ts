@@ -1,14 +1,11 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
-import { readAttributes, type Attribute } from "./attribute";
-import type {
-  SearchTracesRequestJson,
-  SearchTracesResponseJson,
-} from "./generated/heliograph/v1/trace_pb";
+import type { Attribute } from "./attribute";
+import type { SearchTracesRequestJson } from "./generated/heliograph/v1/trace_pb";
+import { readSearchTracesResponse } from "./generated/readers/trace";
 import type { HttpClient } from "./http";
-import { readStatistics, type Statistics } from "./statistics";
+import type { Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
-import { readCount, readId, readText, readTime } from "./wire";
 
 /** The server's limit on the traces of a page, and on the spans of a spanset. */
 export const SEARCH_LIMIT_MAX = 1_000;
@@ -51,26 +48,18 @@ export async function searchSpans(
     spansPerSpanset: search.spansPerTrace,
     cursor: search.cursor || undefined,
   };
-  const json = (await http.call(
-    "TraceService/SearchTraces",
-    request,
-    signal,
-  )) as SearchTracesResponseJson;
-  const sets = (json.traces ?? []).flatMap((trace) =>
-    (trace.spansets ?? []).map((set) => ({ traceId: readId(trace.traceId), set })),
+  const { traces, nextCursor, statistics } = readSearchTracesResponse(
+    await http.call("TraceService/SearchTraces", request, signal),
   );
+  const sets = traces.flatMap(({ traceId, spansets }) => spansets.map((set) => ({ traceId, set })));
   const spans = sets.flatMap(({ traceId, set }) =>
-    (set.spans ?? []).map((span) => ({
+    set.spans.map(({ spanId, start, attributes }) => ({
       traceId,
-      spanId: readId(span.spanId),
-      start: readTime(span.startUnixNano),
-      fields: readAttributes(span.attributes),
+      spanId,
+      start,
+      fields: attributes,
     })),
   );
-  return {
-    spans,
-    omitted: sets.reduce((sum, { set }) => sum + readCount(set.matchedCount), -spans.length),
-    nextCursor: readText(json.nextCursor),
-    statistics: readStatistics(json.statistics),
-  };
+  const omitted = sets.reduce((sum, { set }) => sum + set.matchedCount, -spans.length);
+  return { spans, omitted, nextCursor, statistics };
 }

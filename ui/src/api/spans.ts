@@ -1,11 +1,7 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { readAttributes, type Attribute } from "./attribute";
-import type {
-  GetSpansResponseJson,
-  SearchTracesRequestJson,
-  SearchTracesResponseJson,
-} from "./generated/heliograph/v1/trace_pb";
+import type { SearchTracesRequestJson } from "./generated/heliograph/v1/trace_pb";
 import type {
   ResourceSpansJson,
   ScopeSpansJson,
@@ -60,11 +56,7 @@ export async function getSpans(
   spanIds: readonly string[],
   signal?: AbortSignal,
 ): Promise<SpanDetails[]> {
-  const json = (await http.call(
-    "TraceService/GetSpans",
-    { traceId, spanIds },
-    signal,
-  )) as GetSpansResponseJson;
+  const json = await http.call("TraceService/GetSpans", { traceId, spanIds }, signal);
   return readResourceSpans(json.resourceSpans);
 }
 
@@ -94,11 +86,7 @@ export async function countSpans(
     },
     limit: 1,
   };
-  const json = (await http.call(
-    "TraceService/SearchTraces",
-    request,
-    signal,
-  )) as SearchTracesResponseJson;
+  const json = await http.call("TraceService/SearchTraces", request, signal);
   return readCount(json.traces?.[0]?.spanCount);
 }
 

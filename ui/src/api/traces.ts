@@ -1,44 +1,29 @@
 import type { ResolvedRange } from "../time/range";
-import type { UnixNanos } from "../time/units";
 import { typeOf, valueText, type AttributeType } from "./attribute";
 import type {
   AttributeLevelJson,
-  AttributeKeyJson,
-  AttributeValueJson,
   FilterJson,
   TimeRangeJson,
 } from "./generated/heliograph/v1/common_pb";
-import type {
-  ListAttributeKeysResponseJson,
-  ListAttributeValuesResponseJson,
-  ListServicesResponseJson,
-  SearchTracesRequestJson,
-  SearchTracesResponseJson,
-  TraceSummaryJson,
-} from "./generated/heliograph/v1/trace_pb";
+import type { SearchTracesRequestJson, TraceSummaryJson } from "./generated/heliograph/v1/trace_pb";
+import {
+  readListServicesResponse,
+  readTraceSummary,
+  type ListServicesResponse as Services,
+  type TraceSummary as TraceSummaryMessage,
+} from "./generated/readers/trace";
+import { readAttributeKey, type AttributeKey as KnownKey } from "./generated/readers/common";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
-import { readCount, readId, readText, readTime } from "./wire";
+import { readCount, readText } from "./wire";
 
-interface ServiceShare {
-  readonly service: string;
-  readonly spanCount: number;
-  readonly errorCount: number;
-  readonly durationNanos: number;
-}
+export type { KnownKey, Services };
 
-export interface TraceSummary {
-  readonly traceId: string;
-  readonly rootService: string;
-  readonly rootOperation: string;
-  readonly hasRoot: boolean;
-  readonly start: UnixNanos;
+export interface TraceSummary extends Omit<
+  TraceSummaryMessage,
+  "end" | "matchedCount" | "spansets"
+> {
   readonly durationNanos: number;
-  readonly spanCount: number;
-  readonly errorCount: number;
-  readonly orphanCount: number;
-  readonly services: readonly ServiceShare[];
-  readonly matchedSpanIds: readonly string[];
 }
 
 export interface TracePageOfResults {
@@ -76,11 +61,7 @@ export async function searchTraces(
     limit: search.limit,
     cursor: cursor === "" ? undefined : cursor,
   };
-  const json = (await http.call(
-    "TraceService/SearchTraces",
-    request,
-    signal,
-  )) as SearchTracesResponseJson;
+  const json = await http.call("TraceService/SearchTraces", request, signal);
   return {
     traces: (json.traces ?? []).map(readSummary),
     nextCursor: readText(json.nextCursor),
@@ -89,39 +70,13 @@ export async function searchTraces(
 }
 
 export function readSummary(json: TraceSummaryJson): TraceSummary {
-  const start = readTime(json.startUnixNano);
-  const found = (json.spansets ?? []).flatMap((one) =>
-    (one.spans ?? []).map((span) => readId(span.spanId)),
-  );
+  const { end, spansets, ...trace } = readTraceSummary(json);
+  const found = spansets.flatMap((one) => one.spans.map((span) => span.spanId));
   return {
-    traceId: readId(json.traceId),
-    rootService: readText(json.rootService),
-    rootOperation: readText(json.rootOperation),
-    hasRoot: json.hasRoot ?? false,
-    start,
-    durationNanos: Number(readTime(json.endUnixNano) - start),
-    spanCount: readCount(json.spanCount),
-    errorCount: readCount(json.errorCount),
-    orphanCount: readCount(json.orphanCount),
-    services: (json.services ?? []).map((one) => ({
-      service: readText(one.service),
-      spanCount: readCount(one.spanCount),
-      errorCount: readCount(one.errorCount),
-      durationNanos: readCount(one.durationNanos),
-    })),
-    matchedSpanIds: found.length > 0 ? found : (json.matchedSpanIds ?? []).map(readId),
+    ...trace,
+    durationNanos: Number(end - trace.start),
+    matchedSpanIds: found.length > 0 ? found : trace.matchedSpanIds,
   };
-}
-
-interface ServiceCount {
-  readonly name: string;
-  readonly spanCount: number;
-  readonly errorCount: number;
-}
-
-export interface Services {
-  readonly services: readonly ServiceCount[];
-  readonly statistics: Statistics;
 }
 
 export async function listServices(
@@ -129,25 +84,8 @@ export async function listServices(
   range: ResolvedRange,
   signal?: AbortSignal,
 ): Promise<Services> {
-  const json = (await http.call(
-    "TraceService/ListServices",
-    { range: timeRangeJson(range) },
-    signal,
-  )) as ListServicesResponseJson;
-  return {
-    services: (json.services ?? []).map((one) => ({
-      name: readText(one.name),
-      spanCount: readCount(one.spanCount),
-      errorCount: readCount(one.errorCount),
-    })),
-    statistics: readStatistics(json.statistics),
-  };
-}
-
-export interface KnownKey {
-  readonly key: string;
-  readonly level: AttributeLevelJson;
-  readonly types: readonly string[];
+  const request = { range: timeRangeJson(range) };
+  return readListServicesResponse(await http.call("TraceService/ListServices", request, signal));
 }
 
 export async function listAttributeKeys(
@@ -155,20 +93,12 @@ export async function listAttributeKeys(
   range: ResolvedRange,
   signal?: AbortSignal,
 ): Promise<KnownKey[]> {
-  const json = (await http.call(
+  const json = await http.call(
     "TraceService/ListAttributeKeys",
     { range: timeRangeJson(range) },
     signal,
-  )) as ListAttributeKeysResponseJson;
-  return (json.keys ?? []).map(readKnownKey);
-}
-
-export function readKnownKey(json: AttributeKeyJson): KnownKey {
-  return {
-    key: readText(json.key),
-    level: json.level ?? "ATTRIBUTE_LEVEL_UNSPECIFIED",
-    types: json.types ?? [],
-  };
+  );
+  return (json.keys ?? []).map(readAttributeKey);
 }
 
 export interface KnownValue {
@@ -198,12 +128,8 @@ export async function listAttributeValues(
 ): Promise<KnownValue[]> {
   const { source, range, ...rest } = request;
   const body = { ...rest, ...source, range: timeRangeJson(range), limit: 50 };
-  const json = (await http.call(
-    "TraceService/ListAttributeValues",
-    body,
-    signal,
-  )) as ListAttributeValuesResponseJson;
-  return (json.values ?? []).map((one: AttributeValueJson) => ({
+  const json = await http.call("TraceService/ListAttributeValues", body, signal);
+  return (json.values ?? []).map((one) => ({
     text: valueText(one.value),
     type: typeOf(one.value),
     count: readCount(one.count),

@@ -32,6 +32,31 @@ export function readEnum(
   return value === undefined ? 0 : Math.max(0, names.indexOf(value.slice(prefix.length)));
 }
 
+/** The same as a lower-case name without the prefix. An unknown value is read as the first. */
+export function readEnumName<const Name extends string>(
+  value: string | number | undefined,
+  prefix: string,
+  names: readonly [Name, ...(Name | undefined)[]],
+): Name {
+  const name =
+    typeof value === "number"
+      ? names[value]
+      : names.find((one) => prefix + one?.toUpperCase() === value);
+  return name ?? names[0];
+}
+
+/** The JSON name of an enum value that `readEnumName` returns. */
+export function enumJson<Prefix extends string, Name extends string>(prefix: Prefix, name: Name) {
+  return (prefix + name.toUpperCase()) as `${Prefix}${Uppercase<Name>}`;
+}
+
+export function readMap<Json, Value>(
+  json: Readonly<Record<string, Json>> | undefined,
+  read: (value: Json) => Value,
+): Record<string, Value> {
+  return Object.fromEntries(Object.entries(json ?? {}).map(([key, value]) => [key, read(value)]));
+}
+
 /** Lower-case hexadecimal, whatever the case sent. */
 export function readId(value: string | undefined): string {
   return (value ?? "").toLowerCase();

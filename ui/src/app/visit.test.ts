@@ -1,12 +1,13 @@
 // @vitest-environment jsdom
 import { beforeEach, expect, test } from "vitest";
-import { readIdentity, type Identity } from "../api/identity";
+import { readGetIdentityResponse } from "../api/generated/readers/access";
+import type { Identity } from "../api/identity";
 import { Visit, type Phase } from "./visit";
 
-const OPEN = readIdentity({});
-const NOBODY = readIdentity({ requiresAuthentication: true });
+const OPEN = readGetIdentityResponse({});
+const NOBODY = readGetIdentityResponse({ requiresAuthentication: true });
 const reader = (principal: string, tenant = "default") =>
-  readIdentity({
+  readGetIdentityResponse({
     requiresAuthentication: true,
     principal,
     grants: [{ rights: ["RIGHT_READ"], tenants: [tenant] }],

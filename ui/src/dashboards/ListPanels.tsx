@@ -95,8 +95,8 @@ export function TracesPanel({ query: { text }, shared }: ListPanelProps) {
           <span>
             <ErrorCount count={trace.errorCount} />
           </span>
-          <span className="text2 cut">{plainText(trace.service)}</span>
-          <span className="cut">{plainText(trace.operation)}</span>
+          <span className="text2 cut">{plainText(trace.rootService)}</span>
+          <span className="cut">{plainText(trace.rootOperation)}</span>
           <b className="number medium">{formatDuration(trace.durationNanos)}</b>
         </Link>
       ))}

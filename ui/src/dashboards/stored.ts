@@ -54,7 +54,7 @@ export async function loadDashboard(
     const { info, json } = await getDocument(http, keyOf(name), version, signal);
     return {
       info,
-      ...(info.isDeleted ? { dashboard: undefined, leftOut: [] } : await dashboardOf(json)),
+      ...(info.deleted ? { dashboard: undefined, leftOut: [] } : await dashboardOf(json)),
     };
   } catch (error) {
     if (!(error instanceof ApiError && error.isNotFound)) {

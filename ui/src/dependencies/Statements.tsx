@@ -80,7 +80,7 @@ function PatternRow({
   readonly pattern: NPlusOnePattern;
   readonly shared: SharedSearch;
 }) {
-  const { service, operation, requests, calls, maxCalls } = pattern;
+  const { service, operation, requestCount: requests, callCount: calls, maxCalls } = pattern;
   return (
     <tr>
       <td>
@@ -94,7 +94,7 @@ function PatternRow({
         {formatCount(calls / Math.max(1, requests))}
         <span className="text3">, up to {formatCount(maxCalls)}</span>
       </td>
-      <td>{formatRough(pattern.nanos)}</td>
+      <td>{formatRough(1e9 * pattern.durationSeconds)}</td>
       <TraceCell label="Example" span={pattern.example} shared={shared} />
     </tr>
   );

@@ -108,11 +108,11 @@ export function DetectionPage() {
       )}
       <StatusBar keys={KEYS}>
         {health.scored > 0n && <span>Scored up to {formatWall(health.scored)}</span>}
-        {health.causes.labelled > 0 && (
+        {health.rootCauseAccuracy && health.rootCauseAccuracy.labelledCount > 0 && (
           <span>
-            Root cause: first suspect right in {formatCount(health.causes.first)} of{" "}
-            {formatCount(health.causes.labelled)} labelled incidents, any suspect in{" "}
-            {formatCount(health.causes.listed)}
+            Root cause: first suspect right in {formatCount(health.rootCauseAccuracy.firstCount)} of{" "}
+            {formatCount(health.rootCauseAccuracy.labelledCount)} labelled incidents, any suspect in{" "}
+            {formatCount(health.rootCauseAccuracy.listedCount)}
           </span>
         )}
         {health.operationsLeftOut > 0 && (
@@ -162,7 +162,8 @@ function ServiceRow({
 
 /** Compares the candidate model with the active model. */
 function Trial({ trial }: { readonly trial: NonNullable<DetectionHealth["trial"]> }) {
-  const { name, isSplit, start, present, candidate, serviceWeeksNeeded } = trial;
+  const { name, start, present, candidate, serviceWeeksNeeded } = trial;
+  const isSplit = trial.stage === "split";
   const line = (title: string, score: ModelScore) => (
     <tr>
       <th>{title}</th>

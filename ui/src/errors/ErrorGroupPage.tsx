@@ -73,7 +73,7 @@ function Details({ details, shared }: DetailsProps) {
         {group.wrapperType !== "" && (
           <Fact name="Wrapped in" value={plainText(group.wrapperType)} />
         )}
-        {group.changed !== undefined && (
+        {group.changed > 0n && (
           <Fact
             name="Status set"
             value={formatWall(group.changed)}

@@ -71,7 +71,7 @@ export function ExampleTable({ examples, shared }: ExampleTableProps) {
             <td>
               {plainText(one.service)} {plainText(one.version)}
             </td>
-            <td>{!one.isInSpan ? "log" : one.isInLog ? "span and log" : "span"}</td>
+            <td>{!one.inSpan ? "log" : one.inLog ? "span and log" : "span"}</td>
             <td>
               <ExampleLink example={one} shared={shared} />
             </td>

@@ -49,7 +49,7 @@ export function NewSince({ deploys, search, go }: NewSinceProps) {
         >
           {plainText(one.service)} {plainText(one.version)}{" "}
           <span className="text2">
-            {one.isRollback && "rollback, "}
+            {one.rollback && "rollback, "}
             <Age time={one.time} />
           </span>
         </Button>

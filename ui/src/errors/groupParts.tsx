@@ -8,7 +8,7 @@ import { nanosBetween, unixNanosOfMillis, type UnixNanos } from "../time/units";
 export const typeText = (group: ErrorGroup) => plainText(group.type) || "Exception";
 
 export const countText = (group: ErrorGroup, count: number) =>
-  (group.isEstimated ? "≈ " : "") + formatCount(count);
+  (group.estimated ? "≈ " : "") + formatCount(count);
 
 /** A group's status, unless it is merely open, and the deploy that introduced it. */
 export function StatusChips({ group }: { readonly group: ErrorGroup }) {

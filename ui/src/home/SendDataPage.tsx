@@ -71,11 +71,11 @@ export function SendDataPage() {
       <StatusBar keys={[{ keys: ["?"], does: "help" }]}>
         <span>
           <i
-            className={`${controls.dot} ${status?.accepting ? controls.dotOk : controls.dotWarn}`}
+            className={`${controls.dot} ${status?.ingestLog.accepting ? controls.dotOk : controls.dotWarn}`}
           />{" "}
           {status === undefined
             ? "Checking the receiver"
-            : status.accepting
+            : status.ingestLog.accepting
               ? "Receiver ready"
               : "Receiver is rejecting new data"}
         </span>
@@ -91,10 +91,10 @@ export function SendDataPage() {
             retention <b>{formatDuration(status.stores.traces.retentionNanos)}</b>
           </span>
         )}
-        {status && status.syncP99Nanos > 0 && (
+        {status && status.ingestLog.syncP99Nanos > 0 && (
           <span>
             acknowledged {status.cluster ? "by Kafka" : "after fsync"}, p99{" "}
-            <b>{formatDuration(status.syncP99Nanos)}</b>
+            <b>{formatDuration(status.ingestLog.syncP99Nanos)}</b>
           </span>
         )}
       </StatusBar>

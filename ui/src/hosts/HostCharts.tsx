@@ -31,6 +31,7 @@ export function HostCharts({ details, shared, isTimeMarked }: HostChartsProps) {
           .filter((one) => one.measure in lines)
           .map((one, index) => ({
             ...one,
+            values: Float64Array.from(one.values),
             name: lines[one.measure],
             colour: palette.services[index],
           })),

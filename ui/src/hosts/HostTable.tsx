@@ -61,7 +61,7 @@ export function HostTable({ hosts, arePods, shared, at, sorting }: HostTableProp
                 to="/hosts"
                 search={{
                   ...shared,
-                  view: host.isPod ? "pods" : undefined,
+                  view: host.pod ? "pods" : undefined,
                   namespace: host.namespace,
                   name: host.name,
                   at,

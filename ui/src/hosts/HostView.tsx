@@ -23,7 +23,7 @@ export function HostView({
   readonly search: HostsSearch;
 }) {
   const { http, range, key } = useSession();
-  const wanted = { name, isPod: search.view === "pods", namespace: search.namespace ?? "" };
+  const wanted = { name, pod: search.view === "pods", namespace: search.namespace ?? "" };
   const result = useQuery({
     queryKey: [...key, "host", wanted, search.at],
     queryFn: ({ signal }) => getHost(http, range, wanted, search.at, signal),
@@ -39,10 +39,10 @@ export function HostView({
       <header className={css.head}>
         <Link
           to="/hosts"
-          search={{ ...shared, view: host.isPod ? "pods" : undefined }}
+          search={{ ...shared, view: host.pod ? "pods" : undefined }}
           className="accentText"
         >
-          {host.isPod ? "Pods" : "Hosts"}
+          {host.pod ? "Pods" : "Hosts"}
         </Link>
         <span className="text3">/ {host.namespace && `${plainText(host.namespace)} /`}</span>
         <h1 className="cut">{plainText(host.name)}</h1>
@@ -117,7 +117,7 @@ function Details({ details, shared, at }: DetailsProps) {
       {series.length > 0 ? (
         <HostCharts details={details} shared={shared} isTimeMarked={at !== undefined} />
       ) : (
-        <Message title={`No metrics from this ${host.isPod ? "pod" : "host"} in the time range`}>
+        <Message title={`No metrics from this ${host.pod ? "pod" : "host"} in the time range`}>
           <p>
             <Link to="/send" search={shared} className={css.link}>
               Send data

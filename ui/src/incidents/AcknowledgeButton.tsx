@@ -7,7 +7,7 @@ import { GuardedButton } from "../controls/GuardedButton";
 export function AcknowledgeButton({ incident }: { readonly incident: Incident }) {
   const { http } = useSession();
   const queries = useQueryClient();
-  const isAcknowledged = incident.acknowledgedBy !== undefined;
+  const isAcknowledged = incident.acknowledgement?.principal !== undefined;
   const change = useMutation({
     mutationFn: () => acknowledgeIncident(http, incident.id, isAcknowledged),
     onSuccess: () =>

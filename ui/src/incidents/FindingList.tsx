@@ -44,7 +44,7 @@ export function FindingList({ findings, chosen, choose }: FindingListProps) {
             {one.end > 0n && (
               <small className="okText">recovered {formatWall(one.end).slice(11)}</small>
             )}
-            {one.isWithinBaseline && <small className="text2">now within the baseline</small>}
+            {one.withinBaseline && <small className="text2">now within the baseline</small>}
             {index === 0 && findings.some(({ service }) => service !== one.service) && (
               <small className="errorText">started here</small>
             )}

@@ -1,7 +1,7 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { Incident } from "../api/incidents";
-import { labelRootCause, readRootCause } from "../api/rootCause";
+import { labelRootCause, NO_ROOT_CAUSE } from "../api/rootCause";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import controls from "../controls/controls.module.css";
@@ -24,11 +24,12 @@ export default function IncidentCause({ incident, shared }: IncidentCauseProps) 
     mutationFn: (service: string) => labelRootCause(http, incident.id, service),
     onSuccess: () => queries.invalidateQueries({ queryKey: ["incident", http.tenant] }),
   });
-  const isOpen = incident.trueCause === "";
+  const trueCause = incident.rootCauseLabel?.service ?? "";
+  const isOpen = trueCause === "";
   return (
     <section className={css.cause} aria-label="Root cause">
       <Suspects
-        cause={readRootCause(incident.rootCause ?? {})}
+        cause={incident.rootCause ?? NO_ROOT_CAUSE}
         shared={shared}
         onConfirm={isOpen ? label.mutate : undefined}
       />
@@ -55,7 +56,7 @@ export default function IncidentCause({ incident, shared }: IncidentCauseProps) 
       ) : (
         <div role="status">
           <span>
-            A user identified <b>{plainText(incident.trueCause)}</b> as the root cause.
+            A user identified <b>{plainText(trueCause)}</b> as the root cause.
           </span>
           <GuardedButton needs="write" look="ghost" onClick={() => label.mutate("")}>
             Remove label

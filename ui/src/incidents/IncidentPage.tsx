@@ -85,7 +85,7 @@ interface ShownProps {
 function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps) {
   const search = useSearch({ from: "/incidents/$id" });
   const navigate = useNavigate({ from: "/incidents/$id" });
-  const { start, end, closed, findings, worst, rule } = incident;
+  const { start, end, closed, findings, worstFinding: worst, rule } = incident;
   const minute = Math.ceil(nowMillis / 60e3) * 60e3;
   const { during, around } = useMemo(() => timesOf({ start, end }, minute), [start, end, minute]);
   const place = Math.min(Number(search.finding ?? worst), findings.length - 1);
@@ -126,8 +126,8 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
           </Link>{" "}
           / <State incident={incident} nowMillis={nowMillis} />
           {incident.silence !== "" && ", silenced"}
-          {incident.acknowledgedBy !== undefined &&
-            `, ${acknowledgedText(incident.acknowledgedBy)}`}
+          {incident.acknowledgement?.principal !== undefined &&
+            `, ${acknowledgedText(incident.acknowledgement?.principal)}`}
         </p>
         <div>
           <h1>{plainText(incident.summary)}</h1>

@@ -94,7 +94,8 @@ function OpenIncident({
   readonly incident: Incident;
   readonly shared: SharedSearch;
 }) {
-  const { id, summary, start, end, rule, silence, acknowledgedBy } = incident;
+  const { id, summary, start, end, rule, silence } = incident;
+  const acknowledgedBy = incident.acknowledgement?.principal;
   const symptoms = symptomsOf(incident);
   const worst = symptoms.at(0);
   const isNormal = end > 0n || isCalm(incident);

@@ -25,28 +25,28 @@ export function Suspects({ cause, shared, onConfirm }: SuspectsProps) {
   const list = (
     <ol>
       {cause.suspects.map((suspect, index) => (
-        <li key={index} data-weak={suspect.isWeak || undefined}>
+        <li key={index} data-weak={suspect.weak || undefined}>
           <div>
-            {suspect.isService ? (
-              <Link to="/services/$service" params={{ service: suspect.name }} search={during}>
-                <b>{plainText(suspect.name)}</b>
+            {suspect.type === "service" ? (
+              <Link to="/services/$service" params={{ service: suspect.service }} search={during}>
+                <b>{plainText(suspect.service)}</b>
               </Link>
             ) : (
-              <b>{plainText(suspect.name)}</b>
+              <b>{plainText(suspect.service)}</b>
             )}
-            {suspect.isWeak && <span className="text3">weak evidence</span>}
+            {suspect.weak && <span className="text3">weak evidence</span>}
             {onConfirm && (
               <GuardedButton
                 needs="write"
                 look="ghost"
-                aria-label={`Confirm ${plainText(suspect.name)} as the root cause`}
-                onClick={() => onConfirm(suspect.name)}
+                aria-label={`Confirm ${plainText(suspect.service)} as the root cause`}
+                onClick={() => onConfirm(suspect.service)}
               >
                 Confirm
               </GuardedButton>
             )}
           </div>
-          {suspect.evidence.slice(0, suspect.isWeak ? 1 : undefined).map((one, at) => (
+          {suspect.details.slice(0, suspect.weak ? 1 : undefined).map((one, at) => (
             <p key={at}>
               {plainText(withoutColours(one.text))}.{" "}
               <EvidenceLinks evidence={one} shared={shared} during={during} />
@@ -56,7 +56,7 @@ export function Suspects({ cause, shared, onConfirm }: SuspectsProps) {
       ))}
     </ol>
   );
-  return cause.isWeak ? (
+  return cause.weak ? (
     <details>
       <summary>No clear root cause: the evidence is weak</summary>
       {list}

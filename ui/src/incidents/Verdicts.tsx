@@ -96,7 +96,7 @@ export function Verdicts({ incident, service, proposed, onClose }: VerdictsProps
       {refusal && <p className="text2">{refusal}</p>}
       {current && (
         <p role="status">
-          {current.isFromRule
+          {current.source === "rule"
             ? "A rule that fired for the same service"
             : plainText(current.principal) || "A user"}{" "}
           marked this as {current.verdict}

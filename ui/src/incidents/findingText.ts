@@ -64,8 +64,8 @@ export function baselineText({
 }
 
 /** Whether the signal is outside its baseline now. */
-export function isAnomalous({ end, isWithinBaseline }: IncidentFinding): boolean {
-  return end === 0n && !isWithinBaseline;
+export function isAnomalous({ end, withinBaseline }: IncidentFinding): boolean {
+  return end === 0n && !withinBaseline;
 }
 
 /** Whether all signals are within their baselines, although some have not yet recovered. */
@@ -76,9 +76,9 @@ export function isCalm({ end, findings }: Pick<Incident, "end" | "findings">): b
 /** The worst finding, and the worst of each other anomalous signal of its service. */
 export function symptomsOf({
   findings,
-  worst,
-}: Pick<Incident, "findings" | "worst">): readonly IncidentFinding[] {
-  const first = findings.at(worst);
+  worstFinding,
+}: Pick<Incident, "findings" | "worstFinding">): readonly IncidentFinding[] {
+  const first = findings.at(worstFinding);
   if (first === undefined) {
     return [];
   }

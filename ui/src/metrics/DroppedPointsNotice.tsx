@@ -21,7 +21,9 @@ export function DroppedPointsNotice({ shared }: { readonly shared: SharedSearch 
   if (!result.data || !isDroppingPoints(result.data, unixNanosOfMillis(result.dataUpdatedAt))) {
     return null;
   }
-  const dropping = result.data.limitedMetrics.filter((one) => one.refusedPointCount > 0);
+  const dropping = result.data.stores.metrics.limitedMetrics.filter(
+    (one) => one.refusedPointCount > 0,
+  );
   const names = dropping
     .slice(0, 3)
     .map((one) => plainText(one.name) || "other metrics")

@@ -14,7 +14,7 @@ export function ExplainQuery({ answers }: { readonly answers: readonly QueryResu
           <section key={letter}>
             <h2>
               {answers.length > 1 && `${letter} `}
-              {formatDuration(evaluation.nanos)}
+              {formatDuration(evaluation.evaluationNanos)}
               <small>
                 {formatCount(evaluation.seriesCount)} series selected,{" "}
                 {formatCount(evaluation.sampleCount)} samples read,{" "}
@@ -39,7 +39,11 @@ export function ExplainQuery({ answers }: { readonly answers: readonly QueryResu
                 <span className="number">{formatCount(part.seriesCount)}</span>
                 <span className="number">{formatDuration(part.nanos)}</span>
                 <span>
-                  <i style={{ width: `${(100 * part.nanos) / Math.max(1, evaluation.nanos)}%` }} />
+                  <i
+                    style={{
+                      width: `${(100 * part.nanos) / Math.max(1, evaluation.evaluationNanos)}%`,
+                    }}
+                  />
                 </span>
               </div>
             ))}

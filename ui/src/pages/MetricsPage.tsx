@@ -287,7 +287,7 @@ function QueryCost({ answers }: { readonly answers: readonly QueryResult[] }) {
         <b>{formatCount(sum((one) => one.set.frame.evaluation.seriesCount))}</b> series selected,{" "}
         <b>{formatCount(sum((one) => one.set.frame.evaluation.sampleCount))}</b> samples
       </span>
-      <b>{formatDuration(sum((one) => one.set.frame.evaluation.nanos))}</b>
+      <b>{formatDuration(sum((one) => one.set.frame.evaluation.evaluationNanos))}</b>
     </>
   );
 }

@@ -42,7 +42,7 @@ export function PlanSteps({ steps }: { readonly steps: readonly PlanStep[] }) {
           <span className="number">
             {step.units > 0 && (
               <>
-                {formatCount(step.candidates)}{" "}
+                {formatCount(step.unitsCandidate)}{" "}
                 <span className="text3">of {formatCount(step.units)}</span>
               </>
             )}

@@ -72,7 +72,7 @@ export function ServersSection() {
         </p>
         <h2>Backups</h2>
         <BackupTable cluster={cluster} shards={shards} />
-        <Lease lease={cluster.lease} now={now} />
+        <Lease cluster={cluster} now={now} />
         <h2>Kafka{isSharded && " topic of shard 0"}</h2>
         <KafkaLog cluster={cluster} />
         <h2>Store offsets{isSharded && " of shard 0"}</h2>
@@ -94,7 +94,8 @@ export function ServersSection() {
   );
 }
 
-function Lease({ lease, now }: { readonly lease: Cluster["lease"]; readonly now: UnixNanos }) {
+function Lease({ cluster, now }: { readonly cluster: Cluster; readonly now: UnixNanos }) {
+  const { leaseHolder, leaseEpoch, lease: since } = cluster;
   return (
     <>
       <h2>Lease</h2>
@@ -103,14 +104,10 @@ function Lease({ lease, now }: { readonly lease: Cluster["lease"]; readonly now:
         leader writes rule results and incidents and sends notifications.
       </p>
       <dl className={settings.facts}>
-        <Fact name="Leader" value={lease ? plainText(lease.holder) : "none"} />
-        {lease && <Fact name="Epoch" value={formatCount(lease.epoch)} />}
-        {lease && (
-          <Fact
-            name="Since"
-            value={formatWall(lease.since)}
-            note={formatAge(nanosBetween(lease.since, now))}
-          />
+        <Fact name="Leader" value={leaseHolder ? plainText(leaseHolder) : "none"} />
+        {leaseHolder && <Fact name="Epoch" value={formatCount(leaseEpoch)} />}
+        {leaseHolder && (
+          <Fact name="Since" value={formatWall(since)} note={formatAge(nanosBetween(since, now))} />
         )}
       </dl>
     </>
@@ -134,9 +131,11 @@ function KafkaLog({ cluster: { kafka } }: { readonly cluster: Cluster }) {
         <Fact
           name="Replicas in sync"
           value={answers ? `${inSync} of ${kafka.replicas.length}` : "unknown"}
-          note={kafka.minInSync > 0 ? `${kafka.minInSync} needed` : ""}
+          note={kafka.minInSyncReplicas > 0 ? `${kafka.minInSyncReplicas} needed` : ""}
           tone={
-            answers && inSync === kafka.replicas.length && inSync >= kafka.minInSync ? "ok" : "warn"
+            answers && inSync === kafka.replicas.length && inSync >= kafka.minInSyncReplicas
+              ? "ok"
+              : "warn"
           }
         />
       </dl>

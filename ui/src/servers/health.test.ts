@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { readCluster } from "../api/cluster";
+import { readClusterStatus, readShardStatus } from "../api/generated/readers/admin";
 import type {
   ClusterServerJson,
   ClusterStatusJson,
   ShardStatusJson,
 } from "../api/generated/heliograph/v1/admin_pb";
-import { readShard } from "../api/shards";
+import { shardOf } from "../api/shards";
 import { backlogText, problemsOf, summaryOf } from "./health";
 
 /** @param replicas a letter each: the Leader, one In sync, one Out of sync */
@@ -28,7 +28,7 @@ function withB(b: ClusterServerJson): ClusterStatusJson {
 }
 
 const cluster = (changed: ClusterStatusJson) =>
-  readCluster({ leaseHolder: "a", ...withB({}), ...kafka("LII"), ...changed });
+  readClusterStatus({ leaseHolder: "a", ...withB({}), ...kafka("LII"), ...changed });
 
 test.each<[string, ClusterStatusJson, string, string, RegExp[]]>([
   ["all is well", {}, "ok", "2 servers", []],
@@ -127,7 +127,9 @@ test.each<[string, ShardStatusJson, string, string, RegExp[]]>([
     [/^Shard 1: The Kafka partition has no leader/],
   ],
 ])("shard 1 %s", (_, shard, tone, text, problems) => {
-  const shards = [{ cluster: withB({}) }, { number: 1, ...shard }].map(readShard);
+  const shards = [{ cluster: withB({}) }, { number: 1, ...shard }]
+    .map(readShardStatus)
+    .map(shardOf);
   expect(summaryOf(cluster({}), shards)).toEqual({ tone, text });
   expect(problemsOf(cluster({}), shards).map((one) => one.text)).toEqual(
     problems.map((one) => expect.stringMatching(one)),
@@ -144,7 +146,9 @@ test("a backlog in words", () => {
 });
 
 test("a topic that rejects writes is an error, although its shard responds", () => {
-  const shard = readShard({ number: 1, writeError: "no such topic", cluster: kafka("LII") });
+  const shard = shardOf(
+    readShardStatus({ number: 1, writeError: "no such topic", cluster: kafka("LII") }),
+  );
   expect(problemsOf(cluster({}), [shard]).map((one) => one.text)).toEqual([
     "Shard 1 cannot be written, so exports are rejected: no such topic",
   ]);

@@ -106,11 +106,11 @@ function kafkaProblems(kafka: Kafka, observer: string): Problem[] {
     return [
       { tone: "error", text: "The Kafka partition has no leader: writes are not acknowledged." },
     ];
-  } else if (inSync < kafka.minInSync) {
+  } else if (inSync < kafka.minInSyncReplicas) {
     return [
       {
         tone: "error",
-        text: `Only ${share}, and Kafka needs ${kafka.minInSync}: writes are not acknowledged.`,
+        text: `Only ${share}, and Kafka needs ${kafka.minInSyncReplicas}: writes are not acknowledged.`,
       },
     ];
   } else if (inSync < kafka.replicas.length) {
@@ -118,16 +118,18 @@ function kafkaProblems(kafka: Kafka, observer: string): Problem[] {
       {
         tone: "warn",
         text:
-          inSync === kafka.minInSync ? `${share}: with one fewer, writes will fail.` : `${share}.`,
+          inSync === kafka.minInSyncReplicas
+            ? `${share}: with one fewer, writes will fail.`
+            : `${share}.`,
       },
     ];
   }
   return [];
 }
 
-function leaseProblems({ lease, servers }: Cluster): Problem[] {
-  const state = servers.find((one) => one.name === lease?.holder)?.state;
-  if (lease === undefined) {
+function leaseProblems({ leaseHolder, servers }: Cluster): Problem[] {
+  const state = servers.find((one) => one.name === leaseHolder)?.state;
+  if (leaseHolder === "") {
     return [
       {
         tone: "warn",

@@ -1,4 +1,10 @@
-import type { Cluster, ClusterServer, KafkaReplica, ServerState } from "../api/cluster";
+import {
+  backlogOf,
+  type Cluster,
+  type ClusterServer,
+  type KafkaReplica,
+  type ServerState,
+} from "../api/cluster";
 import type { Shard } from "../api/shards";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
@@ -14,7 +20,7 @@ const TONES: Readonly<Record<ServerState, Tone | undefined>> = {
   behind: "warn",
   silent: "error",
   stopped: undefined,
-  unknown: undefined,
+  unspecified: undefined,
 };
 
 /** Scrolls horizontally, also by keyboard, in a narrow window. */
@@ -66,7 +72,7 @@ export function ServerTable({
             <th scope="row">
               <span className={css.beside}>
                 {plainText(server.name)}
-                {shard === 0 && server.name === cluster.lease?.holder && (
+                {shard === 0 && server.name === cluster.leaseHolder && (
                   <span className={controls.chip}>leader</span>
                 )}
                 {shard === 0 && server.isSelf && <span className={controls.chip}>this server</span>}
@@ -76,14 +82,14 @@ export function ServerTable({
             <td className={css.words}>
               <span className={css.beside}>
                 <Dot tone={TONES[server.state]} />
-                {server.state}
+                {server.state === "unspecified" ? "unknown" : server.state}
               </span>
             </td>
             <td className={server.lagNanos > 0 ? "" : "text3"}>
               {isHeard(server) && (server.lagNanos > 0 ? formatRough(server.lagNanos) : "none")}
             </td>
             <Age time={server.heard} now={now} />
-            <Age time={server.started} now={now} />
+            <Age time={server.start} now={now} />
             <td className={css.words}>{plainText(server.version)}</td>
             <td className={css.words}>
               <code>{plainText(server.address)}</code>
@@ -128,8 +134,8 @@ export function StoreTable({ servers }: { readonly servers: readonly ClusterServ
               <td className={css.words}>{plainText(store.name)}</td>
               <td>{formatCount(store.appliedOffset)}</td>
               <td>{formatCount(store.checkpointedOffset)}</td>
-              <td className={store.backlog === 0 ? "text3" : ""}>
-                {isHeard(server) && backlogText(store.backlog, "frame")}
+              <td className={store.lagFrames === 0 ? "text3" : ""}>
+                {isHeard(server) && backlogText(backlogOf(store.lagFrames), "frame")}
               </td>
               <td>{formatBytes(store.sizeBytes)}</td>
             </tr>
@@ -153,10 +159,10 @@ export function ReplicaTable({ replicas }: { readonly replicas: readonly KafkaRe
       </thead>
       <tbody>
         {replicas.map((replica) => (
-          <tr key={replica.broker}>
+          <tr key={replica.brokerId}>
             <th scope="row">
               <span className={css.beside}>
-                {replica.broker}
+                {replica.brokerId}
                 {replica.isLeader && <span className={controls.chip}>leader</span>}
               </span>
             </th>

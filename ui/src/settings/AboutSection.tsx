@@ -34,7 +34,7 @@ export function AboutSection() {
       <LoadingBar on />
     );
   }
-  const upNanos = nanosBetween(status.started, unixNanosOfMillis(result.dataUpdatedAt));
+  const upNanos = nanosBetween(status.start, unixNanosOfMillis(result.dataUpdatedAt));
   return (
     <>
       <div className={css.text} tabIndex={0} role="region" aria-label="About">
@@ -42,8 +42,8 @@ export function AboutSection() {
         <dl className={css.facts}>
           <Fact
             name="Uptime"
-            value={status.started > 0n ? formatDuration(upNanos) : undefined}
-            note={status.started > 0n ? `since ${formatWall(status.started)}` : ""}
+            value={status.start > 0n ? formatDuration(upNanos) : undefined}
+            note={status.start > 0n ? `since ${formatWall(status.start)}` : ""}
           />
           <Fact name="Data directory" value={status.dataDirectory} />
           <Fact

@@ -31,7 +31,7 @@ export function IngestSection() {
   return (
     <>
       <h1 className="hidden">Ingest</h1>
-      {status?.accepting === false && (
+      {status?.ingestLog.accepting === false && (
         <Strip>
           Backpressure: the receiver rejects new data until{" "}
           {cluster ? "Kafka accepts writes again" : "the stores catch up with the ingest log"}.
@@ -47,15 +47,21 @@ export function IngestSection() {
             <Fact
               name="Receiver"
               value={
-                status === undefined ? undefined : status.accepting ? "accepting" : "rejecting"
+                status === undefined
+                  ? undefined
+                  : status.ingestLog.accepting
+                    ? "accepting"
+                    : "rejecting"
               }
-              tone={status?.accepting === false ? "warn" : "ok"}
+              tone={status?.ingestLog.accepting === false ? "warn" : "ok"}
             />
             <Fact
               name={`Acknowledged ${cluster ? "by Kafka" : "after fsync"}, p99`}
               value={
                 status &&
-                (status.syncP99Nanos > 0 ? formatDuration(status.syncP99Nanos) : "no request yet")
+                (status.ingestLog.syncP99Nanos > 0
+                  ? formatDuration(status.ingestLog.syncP99Nanos)
+                  : "no request yet")
               }
             />
             {cluster && (
@@ -64,10 +70,10 @@ export function IngestSection() {
             {!cluster && (
               <Fact
                 name="Ingest log"
-                value={status && formatBytes(status.ingestLogBytes)}
+                value={status && formatBytes(status.ingestLog.sizeBytes)}
                 note={
-                  status && status.ingestLogBytesMax > 0
-                    ? `${formatPercent(status.ingestLogBytes, status.ingestLogBytesMax)} of ${formatBytes(status.ingestLogBytesMax)}`
+                  status && status.ingestLog.budgetBytes > 0
+                    ? `${formatPercent(status.ingestLog.sizeBytes, status.ingestLog.budgetBytes)} of ${formatBytes(status.ingestLog.budgetBytes)}`
                     : ""
                 }
               />

@@ -1,5 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
-import { getArchive, type Amount, type Archive, type ArchivedSignal } from "../api/archive";
+import { getArchive, type Archive, type ArchivedSignal } from "../api/archive";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { Strip } from "../controls/states";
@@ -90,7 +90,7 @@ function Uploads({ archive, now }: Shown) {
             }
           />
         )}
-        <Fact name="Local cache" value={formatBytes(archive.cacheBytes)} />
+        <Fact name="Local cache" value={formatBytes(archive.cacheSizeBytes)} />
       </dl>
       <p>
         This tenant’s sealed partitions in <code>{plainText(archive.url)}</code>.
@@ -122,9 +122,9 @@ function SignalRow({ one, now }: { readonly one: ArchivedSignal; readonly now: U
   return (
     <tr>
       <th>{plainText(one.signal)}</th>
-      <AmountCell amount={one.uploaded} />
-      <AmountCell amount={one.evicted} />
-      <AmountCell amount={one.waiting} />
+      <AmountCell count={one.uploadedCount} bytes={one.uploadedBytes} />
+      <AmountCell count={one.evictedCount} bytes={one.evictedBytes} />
+      <AmountCell count={one.waitingCount} bytes={one.waitingBytes} />
       <td title={waits ? formatIso(one.oldestWaiting) : undefined}>
         {waits && formatAge(nanosBetween(one.oldestWaiting, now))}
       </td>
@@ -132,17 +132,17 @@ function SignalRow({ one, now }: { readonly one: ArchivedSignal; readonly now: U
   );
 }
 
-function AmountCell({ amount }: { readonly amount: Amount }) {
-  return amount.count === 0 ? (
+function AmountCell({ count, bytes }: { readonly count: number; readonly bytes: number }) {
+  return count === 0 ? (
     <td className="text3">none</td>
   ) : (
     <td>
-      {formatCount(amount.count)} · {formatBytes(amount.sizeBytes)}
+      {formatCount(count)} · {formatBytes(bytes)}
     </td>
   );
 }
 
-function Costs({ archive: { stored, month } }: { readonly archive: Archive }) {
+function Costs({ archive: { objectCount, sizeBytes, month } }: { readonly archive: Archive }) {
   return (
     <>
       <p>
@@ -152,18 +152,18 @@ function Costs({ archive: { stored, month } }: { readonly archive: Archive }) {
       <dl className={css.facts}>
         <Fact
           name="Stored"
-          value={formatBytes(stored.sizeBytes)}
-          note={`${formatCount(stored.count)} objects`}
+          value={formatBytes(sizeBytes)}
+          note={`${formatCount(objectCount)} objects`}
         />
         <Fact
           name="Writes and lists per month"
-          value={formatShort(month.writes.count)}
-          note={formatBytes(month.writes.sizeBytes)}
+          value={formatShort(month.writeCount)}
+          note={formatBytes(month.writtenBytes)}
         />
         <Fact
           name="Reads per month"
-          value={formatShort(month.reads.count)}
-          note={formatBytes(month.reads.sizeBytes)}
+          value={formatShort(month.readCount)}
+          note={formatBytes(month.readBytes)}
         />
       </dl>
     </>

@@ -67,10 +67,12 @@ export function StorageSection() {
           . Data is deleted after its retention period. When a store exceeds its size limit, the
           oldest data is deleted first.
         </p>
-        {SIGNALS.some((signal) => status.stores[signal].setAside.length > 0) && (
+        {SIGNALS.some((signal) => status.stores[signal].setAsideFrames.length > 0) && (
           <SetAside stores={status.stores} />
         )}
-        {status.limitedMetrics.length > 0 && <Limited list={status.limitedMetrics} />}
+        {status.stores.metrics.limitedMetrics.length > 0 && (
+          <Limited list={status.stores.metrics.limitedMetrics} />
+        )}
         <ObjectStore />
         <h2>To change retention</h2>
         <p>
@@ -131,7 +133,7 @@ function SetAside({ stores }: { readonly stores: Readonly<Record<SignalName, Sto
       </p>
       <ul className={css.aside}>
         {SIGNALS.flatMap((signal) =>
-          stores[signal].setAside.map((line) => (
+          stores[signal].setAsideFrames.map((line) => (
             <li key={`${signal} ${line}`}>
               <b>{signal}</b> <code>{plainText(line)}</code>
             </li>

@@ -37,7 +37,7 @@ export function TenantPicker() {
   const isForbidden = status.error instanceof ApiError && status.error.httpStatus === 403;
   const dot = status.isError
     ? controls.dotError
-    : status.data?.accepting === false
+    : status.data?.ingestLog.accepting === false
       ? controls.dotWarn
       : status.data
         ? controls.dotOk
@@ -46,7 +46,7 @@ export function TenantPicker() {
     ? "no read permission"
     : status.isError
       ? "server unavailable"
-      : status.data?.accepting === false
+      : status.data?.ingestLog.accepting === false
         ? "rejecting new data"
         : "this server";
   return (

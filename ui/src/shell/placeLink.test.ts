@@ -10,7 +10,7 @@ const range = {
 const place = (one: Partial<TextPlace>): TextPlace => ({
   signal: "traces",
   attribute: "order.id",
-  isPartial: false,
+  partial: false,
   text: "ORD 17",
   count: 3,
   hasMore: false,
@@ -75,7 +75,7 @@ test.each(["traces", "logs"] as const)(
       signal,
       attribute: "exception.type",
       text: "IOException",
-      isPartial: true,
+      partial: true,
     });
     expect(placeLink(found, {}, range).search).toEqual({ q: '"IOException"' });
   },

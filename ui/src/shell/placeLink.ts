@@ -24,7 +24,7 @@ type PlaceLink =
 
 /** A single trace is opened at its span; several are listed, over a range in which all of them are. */
 export function placeLink(place: TextPlace, shared: SharedSearch, range: ResolvedRange): PlaceLink {
-  const { signal, attribute, text, isPartial } = place;
+  const { signal, attribute, text, partial } = place;
   const times =
     place.first === 0n ? shared : { ...shared, ...rangeAround(place.first, place.last, range) };
   switch (signal) {
@@ -39,7 +39,7 @@ export function placeLink(place: TextPlace, shared: SharedSearch, range: Resolve
             to: "/traces",
             search: {
               ...times,
-              q: isPartial
+              q: partial
                 ? quoteIfNeeded(text, true)
                 : `${quoteIfNeeded(attribute ?? "")}=${quoteIfNeeded(text)}`,
             },
@@ -50,7 +50,7 @@ export function placeLink(place: TextPlace, shared: SharedSearch, range: Resolve
         search: {
           ...times,
           q:
-            attribute === undefined || isPartial
+            attribute === undefined || partial
               ? phrase(text)
               : `${quoteIfNeeded(attribute)}:${quoteIfNeeded(text)}`,
         },

@@ -111,7 +111,7 @@ export function SloPage() {
           <Suspense>
             <ExplainPanel
               selections={[selection]}
-              title={`${report.spans?.isApproximate ? "the service's failed" : "bad"} requests from ${formatWall(selection.part.range.start).slice(0, 16)}`}
+              title={`${report.spans?.approximate ? "the service's failed" : "bad"} requests from ${formatWall(selection.part.range.start).slice(0, 16)}`}
               close={() => explain()}
               choose={(choice) => toTraces([traceCondition(choice)])}
               chooseConditions={toTraces}

@@ -10,7 +10,7 @@ export async function downloadTrace({ http }: TraceSource, traceId: string): Pro
     return;
   }
   const bytes = http
-    ? await http.getBytes(`/traces/${traceId}`)
+    ? await http.getBytes("/traces/{trace_id}", { trace_id: traceId })
     : JSON.stringify(await callWorker("spansFromFile", { traceId, spanIds: [] }));
   download(`${traceId}.json`, "application/json", bytes);
 }

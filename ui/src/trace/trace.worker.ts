@@ -29,7 +29,9 @@ async function run({ task, input }: TaskRequest): Promise<Tasks[TaskName]["outpu
     case "load":
       return prepareTrace(
         readSkeleton(
-          await new HttpClient(input.tenant).getBytes(`/traces/${input.traceId}/skeleton`),
+          await new HttpClient(input.tenant).getBytes("/traces/{trace_id}/skeleton", {
+            trace_id: input.traceId,
+          }),
         ),
       );
     case "calls":

@@ -15,14 +15,14 @@ const rate = (value: number) => `${value < 10 ? Number(value.toFixed(2)) : forma
 const LIMITS: Readonly<
   Record<LimitKind, readonly [name: string, format: (value: number) => string]>
 > = {
-  UNSPECIFIED: ["Other limit", formatCount],
-  BYTES_PER_SECOND: ["Bytes sent", (value) => `${bytes(value)}/s`],
-  ITEMS_PER_SECOND: ["Items sent", rate],
-  QUERIES_PER_SECOND: ["Queries", rate],
-  SERIES: ["Series", formatCount],
-  TRACES_BYTES: ["Trace storage", bytes],
-  LOGS_BYTES: ["Log storage", bytes],
-  METRICS_BYTES: ["Metric storage", bytes],
+  unspecified: ["Other limit", formatCount],
+  bytes_per_second: ["Bytes sent", (value) => `${bytes(value)}/s`],
+  items_per_second: ["Items sent", rate],
+  queries_per_second: ["Queries", rate],
+  series: ["Series", formatCount],
+  traces_bytes: ["Trace storage", bytes],
+  logs_bytes: ["Log storage", bytes],
+  metrics_bytes: ["Metric storage", bytes],
 };
 
 export function Limits({ usage }: { readonly usage: Usage }) {
@@ -63,27 +63,27 @@ export function Limits({ usage }: { readonly usage: Usage }) {
   );
 }
 
-export function Activity({ usage: { started, activity, redactions } }: { readonly usage: Usage }) {
+export function Activity({ usage: { start, activity, redactions } }: { readonly usage: Usage }) {
   return (
     <section>
       <h2>Since the server started</h2>
-      <p>{formatWall(started)}</p>
+      <p>{formatWall(start)}</p>
       <dl className={settings.facts}>
         <Fact
           name="Received"
           value={formatBytes(activity.receivedBytes)}
-          note={`${formatCount(activity.receivedItems)} items`}
+          note={`${formatCount(activity.receivedItemCount)} items`}
         />
         <Fact
           name="Requests rate-limited"
-          value={formatCount(activity.limitedRequests)}
-          tone={activity.limitedRequests > 0 ? "warn" : "ok"}
+          value={formatCount(activity.limitedRequestCount)}
+          tone={activity.limitedRequestCount > 0 ? "warn" : "ok"}
         />
-        <Fact name="Queries" value={formatCount(activity.queries)} />
+        <Fact name="Queries" value={formatCount(activity.queryCount)} />
         <Fact
           name="Queries rejected"
-          value={formatCount(activity.refusedQueries)}
-          tone={activity.refusedQueries > 0 ? "warn" : "ok"}
+          value={formatCount(activity.refusedQueryCount)}
+          tone={activity.refusedQueryCount > 0 ? "warn" : "ok"}
         />
       </dl>
       {redactions.length > 0 && (

@@ -4,19 +4,24 @@ import { formatBytes, formatCount, formatPercent, formatShort, formatWall } from
 import { Share, Table } from "./parts";
 import css from "./usage.module.css";
 
-export function UnreadMetrics({ usage: { all, unread, started } }: { readonly usage: Usage }) {
-  const stored = all.signals.metrics.bytes;
+export function UnreadMetrics({
+  usage: { all, unreadMetrics: unread, start },
+}: {
+  readonly usage: Usage;
+}) {
+  const stored = all.signals.metrics.sizeBytes;
   return (
     <section>
       <h2>Unused metrics</h2>
-      {unread.count === 0 ? (
+      {unread.metricCount === 0 ? (
         <p>None found in this time range.</p>
       ) : (
         <>
           <p>
             No query, rule or anomaly detection has read these metrics on this server since{" "}
-            {formatWall(started)}. Dropping them would save {formatCount(unread.series)} series and{" "}
-            {formatBytes(unread.bytes)}, {formatPercent(unread.bytes, stored)} of metric storage.
+            {formatWall(start)}. Dropping them would save {formatCount(unread.seriesCount)} series
+            and {formatBytes(unread.sizeBytes)}, {formatPercent(unread.sizeBytes, stored)} of metric
+            storage.
           </p>
           <Table
             name="Unused metrics"
@@ -30,18 +35,18 @@ export function UnreadMetrics({ usage: { all, unread, started } }: { readonly us
               </>
             }
             rows={unread.metrics}
-            count={unread.count}
+            count={unread.metricCount}
           >
             {(metric) => (
               <tr key={metric.name}>
                 <th scope="row" title={plainText(metric.name)}>
                   <code>{plainText(metric.name)}</code>
                 </th>
-                <td className="text2">{formatShort(metric.series)}</td>
-                <td className="text2">{formatShort(metric.items)}</td>
-                <td>{formatBytes(metric.bytes)}</td>
+                <td className="text2">{formatShort(metric.seriesCount)}</td>
+                <td className="text2">{formatShort(metric.pointCount)}</td>
+                <td>{formatBytes(metric.sizeBytes)}</td>
                 <td>
-                  <Share part={metric.bytes} whole={stored} />
+                  <Share part={metric.sizeBytes} whole={stored} />
                 </td>
               </tr>
             )}
@@ -54,7 +59,9 @@ export function UnreadMetrics({ usage: { all, unread, started } }: { readonly us
 
 function owner({ signal, level }: Usage["attributes"][number]): string {
   const item = signal === "traces" ? "span" : "log";
-  return level === "ITEM" ? item : `${item} ${level.toLowerCase()}`;
+  return level === "ATTRIBUTE_LEVEL_ITEM"
+    ? item
+    : `${item} ${level.replace("ATTRIBUTE_LEVEL_", "").toLowerCase()}`;
 }
 
 export function LargestAttributes({ usage: { all, attributes } }: { readonly usage: Usage }) {
@@ -89,11 +96,11 @@ export function LargestAttributes({ usage: { all, attributes } }: { readonly usa
                 </th>
                 <td className={`${css.words} text2`}>{owner(one)}</td>
                 <td className="text2">{formatBytes(one.rawBytes)}</td>
-                <td>{formatBytes(one.bytes)}</td>
+                <td>{formatBytes(one.sizeBytes)}</td>
                 <td>
                   <Share
-                    part={one.bytes}
-                    whole={all.signals[one.signal === "traces" ? "traces" : "logs"].bytes}
+                    part={one.sizeBytes}
+                    whole={all.signals[one.signal === "traces" ? "traces" : "logs"].sizeBytes}
                   />
                 </td>
               </tr>

@@ -25,13 +25,15 @@ function StoredCells({ stored: { signals, bytes } }: { readonly stored: Stored }
     <>
       {SIGNALS.flatMap((signal) => [
         <td key={signal} className="text2">
-          {signals[signal].items > 0 && formatShort(signals[signal].items)}
+          {signals[signal].itemCount > 0 && formatShort(signals[signal].itemCount)}
         </td>,
         <td key={`${signal} bytes`}>
-          {signals[signal].items > 0 && formatBytes(signals[signal].bytes)}
+          {signals[signal].itemCount > 0 && formatBytes(signals[signal].sizeBytes)}
         </td>,
       ])}
-      <td className="text2">{signals.metrics.series > 0 && formatShort(signals.metrics.series)}</td>
+      <td className="text2">
+        {signals.metrics.seriesCount > 0 && formatShort(signals.metrics.seriesCount)}
+      </td>
       <td className="medium">{formatBytes(bytes)}</td>
     </>
   );
@@ -50,18 +52,18 @@ export function Services({ usage: { all, services, serviceCount } }: { readonly 
             <Fact name="All" value={formatBytes(all.bytes)} />
             <Fact
               name="Traces"
-              value={formatBytes(traces.bytes)}
-              note={`${formatCount(traces.items)} spans`}
+              value={formatBytes(traces.sizeBytes)}
+              note={`${formatCount(traces.itemCount)} spans`}
             />
             <Fact
               name="Logs"
-              value={formatBytes(logs.bytes)}
-              note={`${formatCount(logs.items)} records`}
+              value={formatBytes(logs.sizeBytes)}
+              note={`${formatCount(logs.itemCount)} records`}
             />
             <Fact
               name="Metrics"
-              value={formatBytes(metrics.bytes)}
-              note={`${formatCount(metrics.items)} points of ${formatCount(metrics.series)} series`}
+              value={formatBytes(metrics.sizeBytes)}
+              note={`${formatCount(metrics.itemCount)} points of ${formatCount(metrics.seriesCount)} series`}
             />
           </dl>
           <p>
@@ -140,11 +142,11 @@ export function Tenants({
             </th>
             <StoredCells stored={tenant} />
             <td>{formatBytes(tenant.receivedBytes)}</td>
-            <td className={tenant.limitedRequests > 0 ? "warnText" : "text3"}>
-              {formatCount(tenant.limitedRequests)}
+            <td className={tenant.limitedRequestCount > 0 ? "warnText" : "text3"}>
+              {formatCount(tenant.limitedRequestCount)}
             </td>
-            <td className={tenant.refusedQueries > 0 ? "warnText" : "text3"}>
-              {formatCount(tenant.refusedQueries)}
+            <td className={tenant.refusedQueryCount > 0 ? "warnText" : "text3"}>
+              {formatCount(tenant.refusedQueryCount)}
             </td>
           </tr>
         )}

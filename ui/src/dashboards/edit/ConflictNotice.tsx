@@ -22,7 +22,7 @@ export function ConflictNotice({ copy, mine, newer }: ConflictNoticeProps) {
     <>
       <div className={dashboards.notice} data-warn role="alert">
         <span>
-          <b className="medium">{whoMade(newer)}</b> {newer.isDeleted ? "deleted" : "saved"} this
+          <b className="medium">{whoMade(newer)}</b> {newer.deleted ? "deleted" : "saved"} this
           dashboard <Age of={newer} />, while you were editing it.
         </span>
         {theirs && (

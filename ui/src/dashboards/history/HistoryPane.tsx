@@ -50,7 +50,7 @@ export default function HistoryPane({ name, shown, children }: HistoryPaneProps)
             <button
               type="button"
               aria-current={one.version === shown || undefined}
-              disabled={one.isDeleted}
+              disabled={one.deleted}
               onClick={() =>
                 change({ version: one.version === newest ? undefined : String(one.version) })
               }
@@ -58,7 +58,7 @@ export default function HistoryPane({ name, shown, children }: HistoryPaneProps)
               <b>{one.version}</b>
               <span className="cut">
                 {whoMade(one)}
-                {one.isDeleted && " deleted it"}
+                {one.deleted && " deleted it"}
               </span>
               <Age of={one} />
             </button>

@@ -24,7 +24,7 @@ import css from "./list.module.css";
 
 const ReadyLinks = lazy(() => import("../ready/ReadyLinks"));
 
-const NOTHING: Documents = { documents: [], warnings: [] };
+const NOTHING: Documents = { documents: [], total: 0, warnings: [] };
 
 /** The dashboards of the tenant, in their folders. */
 export function DashboardsPage() {

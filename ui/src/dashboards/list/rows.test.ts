@@ -8,7 +8,7 @@ const one = (name: string, title: string, folder: string, changed: bigint): Docu
   version: 1,
   changed: unixNanos(changed),
   principal: "",
-  isDeleted: false,
+  deleted: false,
   title,
   folder,
 });

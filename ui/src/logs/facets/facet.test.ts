@@ -41,6 +41,7 @@ test("labels of streams are counted among the streams that the other labels sele
   const stream = (service_name: string, host: string, lineCount: number) => ({
     labels: { service_name, host },
     lineCount,
+    byteCount: 0,
   });
   const facets = streamFacets(
     [stream("ledger", "a", 5), stream("ledger", "b", 3), stream("kafka", "b", 9)],

@@ -286,8 +286,8 @@ function CallRow({ compared, call, place, top, indent, greatest, shared }: CallR
       </span>
       <span role="cell">{spanCountText(trace)}</span>
       <span role="cell">{spanCountText(others)}</span>
-      <span role="cell">{trace ? formatDuration(trace.duration) : "–"}</span>
-      <span role="cell">{others ? formatDuration(others.duration) : "–"}</span>
+      <span role="cell">{trace ? formatDuration(trace.durationNanos) : "–"}</span>
+      <span role="cell">{others ? formatDuration(others.durationNanos) : "–"}</span>
       <span role="cell" className={css.difference} data-more={difference > 0 || undefined}>
         {difference === 0 ? "0" : `${difference > 0 ? "+" : ""}${formatDuration(difference)}`}
       </span>

@@ -25,7 +25,7 @@ test("calls of both traces stand side by side, the others where they belong", ()
   expect(
     compared.map(
       (one) =>
-        `${one.depth} ${one.name} ${one.trace?.duration ?? "-"} ${one.others?.duration ?? "-"}`,
+        `${one.depth} ${one.name} ${one.trace?.durationNanos ?? "-"} ${one.others?.durationNanos ?? "-"}`,
     ),
   ).toEqual(["0 v 100 80", "1 w 20 30", "2 z 5 -", "1 y - 10", "2 z - 1", "1 x 10 -"]);
   expect(compared[1].others).toEqual({

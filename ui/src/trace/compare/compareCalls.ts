@@ -83,8 +83,8 @@ function totalsOf(calls: CallTree, call: number): CallTotals | undefined {
     : {
         spanCount: calls.spanCount[call],
         errorCount: calls.errorCount[call],
-        duration: calls.duration[call],
-        self: calls.self[call],
-        offset: calls.offset[call],
+        durationNanos: calls.duration[call],
+        selfTimeNanos: calls.self[call],
+        offsetNanos: calls.offset[call],
       };
 }

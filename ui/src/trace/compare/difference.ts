@@ -2,11 +2,11 @@ import type { CallTotals, ComparedCall } from "../../api/comparison";
 
 /** The trace's self time in a call minus that of the others, in nanoseconds; negative if the trace was faster. */
 export function selfDifference({ trace, others }: ComparedCall): number {
-  return (trace?.self ?? 0) - (others?.self ?? 0);
+  return (trace?.selfTimeNanos ?? 0) - (others?.selfTimeNanos ?? 0);
 }
 
 export function totalDifference({ trace, others }: ComparedCall): number {
-  return (trace?.duration ?? 0) - (others?.duration ?? 0);
+  return (trace?.durationNanos ?? 0) - (others?.durationNanos ?? 0);
 }
 
 /** The calls by self time difference, largest first. Calls without a difference are omitted. */

@@ -34,7 +34,7 @@ function Distribution({
 }: {
   readonly ranked: RankedSpan;
 }) {
-  const { spanCount, p50Nanos, p99Nanos, durations } = operation;
+  const { spanCount, p50Nanos, p99Nanos, histogram: durations } = operation;
   return (
     <section className={css.section}>
       <h3>
@@ -49,7 +49,7 @@ function Distribution({
 }
 
 interface BarsProps {
-  readonly durations: NonNullable<RankedSpan["operation"]["durations"]>;
+  readonly durations: NonNullable<RankedSpan["operation"]["histogram"]>;
   readonly own: number;
   readonly p50: number;
   readonly p99: number;
