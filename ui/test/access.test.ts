@@ -6,7 +6,7 @@ import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
 import { goByKeys } from "./support/keys";
-import { violations } from "./support/look";
+import { violations } from "./support/pageCheck";
 import { hasPrograms, NO_HOOK_TIMEOUT, startServer, type Program } from "./support/programs";
 import { isSoak } from "./support/tier";
 
@@ -27,7 +27,7 @@ const stored = (page: Page) =>
  * Checks a page with axe in both themes: the login in every run, others in the soak run. The theme
  * is set directly, because the login has no top bar and a dialog covers it.
  */
-async function look(page: Page, name: string): Promise<void> {
+async function checkPage(page: Page, name: string): Promise<void> {
   if (!isSoak && name !== "access-login") {
     return;
   }
@@ -77,7 +77,7 @@ describe.skipIf(!hasChromium)("access", () => {
     await page.getByRole("tab", { name: "Silences" }).waitFor();
     await notice.getByText("The port otlp-http is open").waitFor();
     expect(await button(page, "Log out").count()).toBe(0);
-    await look(page, "access-warning");
+    await checkPage(page, "access-warning");
     await page.goto("about:blank");
     await server.close();
   });
@@ -124,7 +124,7 @@ describe.skipIf(!hasChromium)("access", () => {
     test("the login keeps the URL, shows errors, and stores no token", async () => {
       await page.goto(`${url}/tokens?from=now-6h&login-error=no-role`);
       await page.getByRole("alert").getByText("none of your groups has a role").waitFor();
-      await look(page, "access-login");
+      await checkPage(page, "access-login");
       await logIn("hg_0123456789abcdef_wrong");
       await page.getByRole("alert").getByText("rejected this token").waitFor();
       await logIn(` ${adminToken} `);
@@ -154,7 +154,7 @@ describe.skipIf(!hasChromium)("access", () => {
       expect((await page.content()) + (await stored(page))).not.toContain(secret);
       await page.getByTitle("Your permissions").click();
       await page.getByText("May administer in all tenants").waitFor();
-      await look(page, "access-tokens");
+      await checkPage(page, "access-tokens");
     });
 
     test("the audit log records the new token", async () => {
@@ -222,7 +222,7 @@ describe.skipIf(!hasChromium)("access", () => {
       expect(
         await page.getByRole("dialog", { name: "Tenant" }).getByRole("button").allInnerTexts(),
       ).toEqual(["lab", "shop"]);
-      await look(page, "access-reader");
+      await checkPage(page, "access-reader");
       await button(page, "shop").click();
       await page.waitForURL(/tenant=shop/);
       await page.goto(`${url}/dashboards?tenant=default`);

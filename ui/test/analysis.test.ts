@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
-import { testLooks } from "./support/look";
+import { testPage } from "./support/pageCheck";
 
 const url = process.env.HELIOGRAPH_URL;
 if (url === undefined) {
@@ -165,13 +165,13 @@ describe.skipIf(!hasChromium || url === undefined)("analysis on a running server
     await rowsOf(page, 2).toEqual([[`${STAGING_ORDERS}`, `${STAGING_ORDERS - 1}`]]);
   });
 
-  testLooks(() => browser, {
+  testPage(() => browser, {
     name: "analyze",
     url: () =>
       address({ by: 'service,"customer (name)"', calc: "count,p95(duration)", view: "chart" }),
     ready: ".uplot canvas",
   });
-  testLooks(() => browser, {
+  testPage(() => browser, {
     name: "analyze-spans",
     url: () => address({ view: "spans" }),
     ready: "tbody",

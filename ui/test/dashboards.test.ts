@@ -11,7 +11,7 @@ import {
   type OpenBrowser,
 } from "./support/browser";
 import { goByKeys } from "./support/keys";
-import { testLooks } from "./support/look";
+import { testPage } from "./support/pageCheck";
 import { outOfReach } from "./support/reach";
 import { sampleOf } from "./support/tier";
 
@@ -406,7 +406,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await button(/^Remove zone/).click();
     await button(/^Remove zone/).waitFor({ state: "detached" });
   });
-  testLooks(() => anna, {
+  testPage(() => anna, {
     name: "dashboard-kinds",
     url: () => `${server.url}/dashboards/estate?var.only=zone%253Deu`,
     ready: "[aria-label=States] rect",
@@ -492,7 +492,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     { name: "you", path: "/settings/you", ready: "text=Your name" },
   ];
   for (const { name, path, ready } of looks) {
-    testLooks(() => anna, { name, url: () => server.url + path, ready });
+    testPage(() => anna, { name, url: () => server.url + path, ready });
   }
 
   test("the rail highlights Dashboards on a built-in dashboard", async () => {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { FixtureStore, tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
-import { testLooks } from "./support/look";
+import { testPage } from "./support/pageCheck";
 import { sampleOf } from "./support/tier";
 
 /** Logs, metrics, alerts, dashboards and settings in both themes, full and empty, and at 200 % zoom. */
@@ -78,7 +78,7 @@ describe.skipIf(!hasChromium)("pages of data", () => {
   ];
   for (const { name, path, ready } of pages) {
     const url = () => (name.startsWith("empty") ? empty : server).url + path;
-    testLooks(() => browser, {
+    testPage(() => browser, {
       name,
       url,
       ready,

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
 import { hasCheckout, runCheckout } from "./support/checkout";
-import { testLooks } from "./support/look";
+import { testPage } from "./support/pageCheck";
 
 const url = process.env.HELIOGRAPH_URL;
 if (url === undefined) {
@@ -129,12 +129,12 @@ describe.skipIf(!hasChromium || url === undefined)("hosts and pods of a running 
     await page.getByRole("link", { name: "postgres" }).waitFor();
   });
 
-  testLooks(() => browser, {
+  testPage(() => browser, {
     name: "hosts",
     url: () => `${url}/hosts?tenant=${TENANT}`,
     ready: "tbody",
   });
-  testLooks(() => browser, {
+  testPage(() => browser, {
     name: "host",
     url: () => `${url}/hosts?tenant=${TENANT}&name=node-a&at=${END_SECONDS}000000000`,
     ready: ".uplot canvas",

@@ -7,7 +7,7 @@ import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./
 import { pageWithClock } from "./support/clock";
 import { frameTimes } from "./support/frames";
 import { holdBack } from "./support/holdBack";
-import { testLooks } from "./support/look";
+import { testPage } from "./support/pageCheck";
 
 const MILLION = 1_000_000;
 const NEWEST_MILLIS = Date.parse("2026-11-24T09:31:02Z");
@@ -182,7 +182,7 @@ describe.skipIf(!hasChromium)("logs", () => {
     await page.getByText(/records\/s, lag/).waitFor({ state: "detached" });
   });
 
-  testLooks(() => browser, {
+  testPage(() => browser, {
     name: "logs-other-reading",
     url: () => `${server.url}/logs?q=localhost:8080`,
     ready: "text=was interpreted as text",

@@ -2,9 +2,9 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { FixtureStore, tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
-import { testLooks } from "./support/look";
+import { testPage } from "./support/pageCheck";
 
-/** Every page shows its data and logs no error. testLooks says which ones axe checks. */
+/** Every page shows its data and logs no error. testPage says which ones axe checks. */
 describe.skipIf(!hasChromium)("pages", () => {
   let server: FixtureServer;
   let empty: FixtureServer;
@@ -126,7 +126,7 @@ describe.skipIf(!hasChromium)("pages", () => {
   };
 
   for (const { name, path, ready } of pages) {
-    testLooks(() => browser, {
+    testPage(() => browser, {
       name,
       url: () => (name === "start" ? empty : server).url + path(),
       ready,

@@ -8,7 +8,7 @@ import { interpolateQuery } from "../src/dashboards/variables/interpolateQuery";
 import { legendOf } from "../src/series/seriesSet";
 import { conventionMetrics } from "./fixture/conventions";
 import { hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
-import { violations } from "./support/look";
+import { violations } from "./support/pageCheck";
 
 const url = process.env.HELIOGRAPH_URL;
 if (url === undefined) {

@@ -5,7 +5,7 @@ import { cluster, shards } from "./fixture/cluster";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
-import { testLooks } from "./support/look";
+import { testPage } from "./support/pageCheck";
 
 /** The Servers page, and how other pages differ in a cluster. */
 describe.skipIf(!hasChromium)("servers", () => {
@@ -142,20 +142,20 @@ describe.skipIf(!hasChromium)("servers", () => {
     server.store.archive = archive(Date.now());
     return `${server.url}/settings/storage`;
   };
-  testLooks(() => browser, { name: "object-store", url: stored, ready: "text=Reads per month" });
+  testPage(() => browser, { name: "object-store", url: stored, ready: "text=Reads per month" });
 
   const url = () => {
     server.store.cluster = cluster(true);
     return `${server.url}/settings/servers`;
   };
-  testLooks(() => browser, { name: "servers", url, ready: "text=Store offsets" });
+  testPage(() => browser, { name: "servers", url, ready: "text=Store offsets" });
 
   const sharded = () => {
     server.store.cluster = cluster(false);
     server.store.shards = shards(true);
     return `${server.url}/settings/servers`;
   };
-  testLooks(() => browser, { name: "shards", url: sharded, ready: "text=Largest target" });
+  testPage(() => browser, { name: "shards", url: sharded, ready: "text=Largest target" });
 
   test("a live tail that loses its server resumes from its cursor", async () => {
     const page = await open("/logs", cluster(false));

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
-import { testLooks } from "./support/look";
+import { testPage } from "./support/pageCheck";
 
 const signals = [
   { signal: "traces", itemCount: "4000", sizeBytes: "600000" },
@@ -93,7 +93,7 @@ describe.skipIf(!hasChromium)("usage", () => {
     );
   });
 
-  testLooks(() => browser, {
+  testPage(() => browser, {
     name: "usage",
     url: () => `${server.url}/usage`,
     ready: "text=All tenants",

@@ -4,7 +4,7 @@ import { useEffect, useState } from "react";
 import { BASE_PATH } from "../api/base";
 import type { Identity } from "../api/identity";
 import { endSession } from "../api/login";
-import { tellOfSession } from "../api/sessionNews";
+import { notifySessionChange } from "../api/sessionChanges";
 import { keepShared, type SharedSearch } from "../app/search";
 import shell from "../app/shell.module.css";
 import { visit } from "../app/visit";
@@ -23,7 +23,7 @@ export default function Account({ identity }: { readonly identity: Identity }) {
   const name = plainText(identity.principal);
   const [isOpen, setOpen] = useState(false);
   // Other tabs may be waiting for this login.
-  useEffect(tellOfSession, []);
+  useEffect(notifySessionChange, []);
   return (
     <>
       <Popover
@@ -33,7 +33,7 @@ export default function Account({ identity }: { readonly identity: Identity }) {
         open={isOpen}
         setOpen={setOpen}
         renderTrigger={(button) => (
-          <Button {...button} look="ghost" title="Your permissions" aria-label={name}>
+          <Button {...button} variant="ghost" title="Your permissions" aria-label={name}>
             <User size={14} aria-hidden="true" />
             <span className={`cut ${css.name} ${shell.optional}`}>{name}</span>
           </Button>
@@ -80,7 +80,7 @@ function hasUnsavedWork(): boolean {
 async function logOut(): Promise<void> {
   await endSession();
   visit.leave();
-  tellOfSession();
+  notifySessionChange();
   // Clear the URL too, because it can contain a query.
   location.replace(`${BASE_PATH}/`);
 }
@@ -98,7 +98,7 @@ function LogOutButton() {
   };
   return (
     <>
-      <Button look="ghost" icon onClick={begin} aria-label="Log out" title="Log out">
+      <Button variant="ghost" icon onClick={begin} aria-label="Log out" title="Log out">
         <LogOut size={16} aria-hidden="true" />
       </Button>
       {question && (

@@ -38,7 +38,7 @@ export function Confirmation({ title, action, act, close, children }: Confirmati
         )}
         <div className={css.row}>
           <Button type="submit">Cancel</Button>
-          <Button look="primary" onClick={confirm} disabled={isActing}>
+          <Button variant="primary" onClick={confirm} disabled={isActing}>
             {action}
           </Button>
         </div>

@@ -95,7 +95,7 @@ function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
           autoFocus={!hasProvider}
         />
       </label>
-      <Button look={hasProvider ? "plain" : "primary"} type="submit" disabled={isSubmitting}>
+      <Button variant={hasProvider ? "plain" : "primary"} type="submit" disabled={isSubmitting}>
         Log in
       </Button>
       <p className="text3">

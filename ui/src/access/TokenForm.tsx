@@ -141,7 +141,7 @@ export function TokenForm({ identity, made }: TokenFormProps) {
         </p>
       )}
       <div>
-        <Button look="primary" type="submit" disabled={isSubmitting}>
+        <Button variant="primary" type="submit" disabled={isSubmitting}>
           Create token
         </Button>
       </div>

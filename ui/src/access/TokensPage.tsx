@@ -171,7 +171,7 @@ function Secret({
         <code className={`mono ${css.secret}`}>{secret}</code>
         <div className={css.row}>
           <CopyButton text={secret} what="the token" label="Copy" />
-          <Button look="primary" type="submit">
+          <Button variant="primary" type="submit">
             Done
           </Button>
         </div>

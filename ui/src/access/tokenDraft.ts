@@ -1,5 +1,5 @@
 import { RIGHTS, type Right } from "../api/identity";
-import type { WantedToken } from "../api/tokens";
+import type { TokenRequest } from "../api/tokens";
 import { DAY, unixNanos, unixNanosOfMillis } from "../time/units";
 
 /** The form state of a new token. */
@@ -14,7 +14,7 @@ export interface TokenDraft {
 }
 
 /** The request to create the token, or a validation message. */
-export function tokenOf(draft: TokenDraft, nowMillis: number): WantedToken | string {
+export function tokenOf(draft: TokenDraft, nowMillis: number): TokenRequest | string {
   const name = draft.name.trim();
   const tenants = draft.allTenants
     ? []

@@ -19,7 +19,7 @@ export function CreateAlert({ queries, isIcon = false }: CreateAlertProps) {
     <>
       <GuardedButton
         needs="write"
-        look="ghost"
+        variant="ghost"
         icon={isIcon}
         onClick={() => setOpen(true)}
         aria-label="Create alert"

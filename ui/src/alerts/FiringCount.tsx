@@ -18,9 +18,9 @@ export default function FiringCount() {
     queryFn: ({ signal }) => listAlerts(http, signal),
     refetchInterval: REFRESH_MILLIS,
     retry: false,
-    enabled: open?.areKept === false,
+    enabled: open?.isSupported === false,
   });
-  const count = open?.areKept
+  const count = open?.isSupported
     ? open.incidents.filter((one) => one.silence === "").length
     : (alerts.data?.filter((one) => one.state === "firing").length ?? 0);
   return count === 0 ? null : (

@@ -1,6 +1,6 @@
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { keep, keepSecret, testReceiver, type Kept } from "../api/alerting";
+import { saveAlertDocument, storeSecret, testReceiver, type AlertDocument } from "../api/alerting";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
@@ -23,7 +23,7 @@ import css from "./receivers.module.css";
 
 interface ReceiverFormProps {
   /** The receiver being edited; undefined for a new one. */
-  readonly stored?: Kept<"alert-receiver">;
+  readonly stored?: AlertDocument<"alert-receiver">;
   readonly done: () => void;
 }
 
@@ -42,11 +42,14 @@ export function ReceiverForm({ stored, done }: ReceiverFormProps) {
   const secret = unnamedSecret(draft);
   const save = useChange(async () => {
     const named = secret
-      ? { ...draft, [secret]: await keepSecret(http, receiverOf(draft).title ?? "", draft[secret]) }
+      ? {
+          ...draft,
+          [secret]: await storeSecret(http, receiverOf(draft).title ?? "", draft[secret]),
+        }
       : draft;
     // If the server rejects the receiver, a retry must not create a second secret.
     setDraft(named);
-    await keep(http, "alert-receiver", receiverOf(named), stored?.info);
+    await saveAlertDocument(http, "alert-receiver", receiverOf(named), stored?.info);
     done();
   });
   return (
@@ -121,13 +124,13 @@ export function ReceiverForm({ stored, done }: ReceiverFormProps) {
           Test
         </Button>
         <Button
-          look="primary"
+          variant="primary"
           disabled={!isWhole(draft) || save.isPending}
           onClick={() => save.mutate(undefined)}
         >
           Save receiver
         </Button>
-        <Button look="ghost" onClick={done}>
+        <Button variant="ghost" onClick={done}>
           Cancel
         </Button>
       </div>

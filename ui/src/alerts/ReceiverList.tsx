@@ -1,7 +1,12 @@
 import { useMutation } from "@tanstack/react-query";
 import { Plus } from "lucide-react";
 import { useState } from "react";
-import { keep, remove, testReceiver, type Kept } from "../api/alerting";
+import {
+  saveAlertDocument,
+  deleteAlertDocument,
+  testReceiver,
+  type AlertDocument,
+} from "../api/alerting";
 import { useSession } from "../app/session";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
@@ -52,7 +57,7 @@ export function ReceiverList() {
   );
 }
 
-function ReceiverLine({ stored }: { readonly stored: Kept<"alert-receiver"> }) {
+function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiver"> }) {
   const { http } = useSession();
   const { info, json } = stored;
   const where = [json.email?.to?.join(", ") ?? json.routingKey ?? json.url, routesText(json)]
@@ -62,8 +67,8 @@ function ReceiverLine({ stored }: { readonly stored: Kept<"alert-receiver"> }) {
   const trial = useMutation({ mutationFn: () => testReceiver(http, json) });
   const change = useChange((isRemoved: boolean) =>
     isRemoved
-      ? remove(http, info)
-      : keep(http, "alert-receiver", { ...json, paused: !json.paused }, info),
+      ? deleteAlertDocument(http, info)
+      : saveAlertDocument(http, "alert-receiver", { ...json, paused: !json.paused }, info),
   );
   return (
     <div className={css.line}>
@@ -79,7 +84,7 @@ function ReceiverLine({ stored }: { readonly stored: Kept<"alert-receiver"> }) {
         </GuardedButton>
         <GuardedButton
           needs="administer"
-          look="ghost"
+          variant="ghost"
           onClick={() => setEdited(!isEdited)}
           aria-expanded={isEdited}
         >
@@ -87,7 +92,7 @@ function ReceiverLine({ stored }: { readonly stored: Kept<"alert-receiver"> }) {
         </GuardedButton>
         <GuardedButton
           needs="administer"
-          look="ghost"
+          variant="ghost"
           disabled={change.isPending}
           onClick={() => change.mutate(false)}
         >
@@ -95,7 +100,7 @@ function ReceiverLine({ stored }: { readonly stored: Kept<"alert-receiver"> }) {
         </GuardedButton>
         <GuardedButton
           needs="administer"
-          look="ghost"
+          variant="ghost"
           disabled={change.isPending}
           onClick={() => change.mutate(true)}
         >

@@ -37,7 +37,7 @@ export function ReceiverSummary() {
           )
         )}
         {!isAdding && (
-          <GuardedButton needs="administer" look="ghost" onClick={() => setAdding(true)}>
+          <GuardedButton needs="administer" variant="ghost" onClick={() => setAdding(true)}>
             Add a receiver
           </GuardedButton>
         )}

@@ -108,10 +108,10 @@ export function RouteFields({ route, number, isGrouped, change }: RouteFieldsPro
         />
       ))}
       <div className={css.fields}>
-        <Button look="ghost" onClick={addQuietHours}>
+        <Button variant="ghost" onClick={addQuietHours}>
           Add quiet hours
         </Button>
-        <Button look="ghost" onClick={() => change(undefined)}>
+        <Button variant="ghost" onClick={() => change(undefined)}>
           Remove route
         </Button>
         {route.quietHours.length > 0 && (
@@ -210,7 +210,7 @@ function QuietHoursFields({
           </button>
         ))}
       </span>
-      <Button look="ghost" onClick={() => change(undefined)}>
+      <Button variant="ghost" onClick={() => change(undefined)}>
         Remove
       </Button>
     </div>

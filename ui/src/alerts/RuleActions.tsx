@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { keep, remove, type Kept } from "../api/alerting";
+import { saveAlertDocument, deleteAlertDocument, type AlertDocument } from "../api/alerting";
 import { useSession } from "../app/session";
 import { GuardedButton } from "../controls/GuardedButton";
 import RuleDialog from "./RuleDialog";
@@ -9,7 +9,7 @@ import { useChange } from "./useAlertDocuments";
 const NO_QUERIES: readonly RuleQuery[] = [];
 
 interface RuleActionsProps {
-  readonly stored: Kept<"alert-rule">;
+  readonly stored: AlertDocument<"alert-rule">;
   /** A newer version may be loading; the server would reject an update based on this one. */
   readonly isStale: boolean;
 }
@@ -21,8 +21,8 @@ export function RuleActions({ stored, isStale }: RuleActionsProps) {
   const [isEdited, setEdited] = useState(false);
   const change = useChange((isRemoved: boolean) =>
     isRemoved
-      ? remove(http, info)
-      : keep(http, "alert-rule", { ...json, paused: !json.paused }, info),
+      ? deleteAlertDocument(http, info)
+      : saveAlertDocument(http, "alert-rule", { ...json, paused: !json.paused }, info),
   );
   return (
     <p>
@@ -31,7 +31,7 @@ export function RuleActions({ stored, isStale }: RuleActionsProps) {
       </GuardedButton>{" "}
       <GuardedButton
         needs="write"
-        look="ghost"
+        variant="ghost"
         disabled={change.isPending || isStale}
         onClick={() => change.mutate(false)}
       >
@@ -39,7 +39,7 @@ export function RuleActions({ stored, isStale }: RuleActionsProps) {
       </GuardedButton>{" "}
       <GuardedButton
         needs="write"
-        look="ghost"
+        variant="ghost"
         disabled={change.isPending || isStale}
         onClick={() => change.mutate(true)}
       >

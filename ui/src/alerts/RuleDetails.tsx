@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { ChartLine, X } from "lucide-react";
 import { useMemo } from "react";
-import type { Kept } from "../api/alerting";
+import type { AlertDocument } from "../api/alerting";
 import type { Rule } from "../api/prometheus";
 import { valuesOf, type TimeGrid } from "../api/queried";
 import type { SharedSearch } from "../app/search";
@@ -96,7 +96,7 @@ export function RuleDetails({
               Open in Traces
             </Link>
           )}
-          <Button look="ghost" icon onClick={close} aria-label="Close">
+          <Button variant="ghost" icon onClick={close} aria-label="Close">
             <X size={14} aria-hidden="true" />
           </Button>
         </h2>
@@ -169,7 +169,10 @@ interface MeasuredQuery {
 }
 
 /** Splits a rule into its query and its threshold or baseline condition. */
-function measuredOf({ query }: Rule, stored: Kept<"alert-rule"> | undefined): MeasuredQuery {
+function measuredOf(
+  { query }: Rule,
+  stored: AlertDocument<"alert-rule"> | undefined,
+): MeasuredQuery {
   if (stored) {
     const draft = draftOfRule(stored.json);
     return {

@@ -1,6 +1,6 @@
 import { Link, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { keep, type Kept } from "../api/alerting";
+import { saveAlertDocument, type AlertDocument } from "../api/alerting";
 import { Dialog } from "../app/Dialog";
 import { keepShared, type SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
@@ -29,7 +29,7 @@ import css from "./ruleDialog.module.css";
 interface RuleDialogProps {
   readonly queries: readonly RuleQuery[];
   /** The rule being edited; undefined for a new one. */
-  readonly stored?: Kept<"alert-rule">;
+  readonly stored?: AlertDocument<"alert-rule">;
   readonly close: () => void;
 }
 
@@ -50,7 +50,7 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
   /** Choosing another query resets the threshold. */
   const [chosen, setChosen] = useState(0);
   const save = useChange(async (rule: RuleDraft) => {
-    await keep(http, "alert-rule", ruleOf(rule, stored?.json), stored?.info);
+    await saveAlertDocument(http, "alert-rule", ruleOf(rule, stored?.json), stored?.info);
     if (stored) {
       close();
     }
@@ -233,7 +233,7 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
           </p>
         )}
         <footer>
-          <Button type="submit" look="primary" disabled={!isWhole || save.isPending}>
+          <Button type="submit" variant="primary" disabled={!isWhole || save.isPending}>
             Save
           </Button>
           <Button onClick={close}>Cancel</Button>

@@ -1,5 +1,10 @@
 import { useState } from "react";
-import { keep, remove, silenceOf, type Kept } from "../api/alerting";
+import {
+  saveAlertDocument,
+  deleteAlertDocument,
+  silenceOf,
+  type AlertDocument,
+} from "../api/alerting";
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
@@ -53,9 +58,13 @@ export function SilenceList() {
   );
 }
 
-function SilenceLine({ stored: { info, json } }: { readonly stored: Kept<"alert-silence"> }) {
+function SilenceLine({
+  stored: { info, json },
+}: {
+  readonly stored: AlertDocument<"alert-silence">;
+}) {
   const { http } = useSession();
-  const end = useChange(() => remove(http, info));
+  const end = useChange(() => deleteAlertDocument(http, info));
   return (
     <div className={css.line}>
       <b className="medium cut">{plainText(info.title)}</b>
@@ -67,7 +76,7 @@ function SilenceLine({ stored: { info, json } }: { readonly stored: Kept<"alert-
         </span>
         <GuardedButton
           needs="write"
-          look="ghost"
+          variant="ghost"
           disabled={end.isPending}
           onClick={() => end.mutate(undefined)}
         >
@@ -98,7 +107,7 @@ function SilenceForm() {
   const [nanos, setNanos] = useState<number>(HOUR);
   const wrong = badLabel(text);
   const save = useChange(async () => {
-    await keep(
+    await saveAlertDocument(
       http,
       "alert-silence",
       silenceOf(why.trim() || text.trim(), labelsOf(text), unixNanosOfMillis(Date.now()), nanos),
@@ -145,7 +154,7 @@ function SilenceForm() {
       <span>
         <Button
           type="submit"
-          look="primary"
+          variant="primary"
           disabled={text.trim() === "" || wrong !== undefined || save.isPending}
         >
           Silence

@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { getKept, listKept, type AlertKind } from "../api/alerting";
+import { getAlertDocument, listAlertDocuments, type AlertKind } from "../api/alerting";
 import { useSession } from "../app/session";
 
 /** The rules, receivers or silences that users have created. */
@@ -7,7 +7,7 @@ export function useAlertDocuments<K extends AlertKind>(kind: K) {
   const { http } = useSession();
   return useQuery({
     queryKey: [kind, http.tenant],
-    queryFn: ({ signal }) => listKept(http, kind, signal),
+    queryFn: ({ signal }) => listAlertDocuments(http, kind, signal),
     staleTime: 0,
   });
 }
@@ -21,7 +21,7 @@ export function useRuleDocument(file: string) {
   const name = file.startsWith(DOCUMENT) ? file.slice(DOCUMENT.length) : "";
   return useQuery({
     queryKey: ["alert-rule", http.tenant, name],
-    queryFn: ({ signal }) => getKept(http, "alert-rule", name, signal),
+    queryFn: ({ signal }) => getAlertDocument(http, "alert-rule", name, signal),
     enabled: name !== "",
     staleTime: 0,
   });

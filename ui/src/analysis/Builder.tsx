@@ -183,7 +183,7 @@ function Remove({ name, remove }: { readonly name: string; readonly remove: () =
     remove();
   };
   return (
-    <Button look="ghost" icon aria-label={`Remove ${name}`} title="Remove" onClick={onClick}>
+    <Button variant="ghost" icon aria-label={`Remove ${name}`} title="Remove" onClick={onClick}>
       <X size={13} aria-hidden="true" />
     </Button>
   );

@@ -37,33 +37,35 @@ interface JsonOf {
 }
 
 /** A document as it was read, to be changed or deleted. */
-export interface Kept<K extends AlertKind> {
+export interface AlertDocument<K extends AlertKind> {
   readonly info: DocumentVersion;
   readonly json: JsonOf[K];
 }
 
 /** All documents of a kind with their contents, sorted by title. */
-export async function listKept<K extends AlertKind>(
+export async function listAlertDocuments<K extends AlertKind>(
   http: HttpClient,
   kind: K,
   signal?: AbortSignal,
-): Promise<Kept<K>[]> {
+): Promise<AlertDocument<K>[]> {
   const { documents } = await listDocuments(http, kind, "", signal);
-  const all = await Promise.all(documents.map((one) => getKept(http, kind, one.key.name, signal)));
+  const all = await Promise.all(
+    documents.map((one) => getAlertDocument(http, kind, one.key.name, signal)),
+  );
   return all.sort((a, b) => a.info.title.localeCompare(b.info.title));
 }
 
-export async function getKept<K extends AlertKind>(
+export async function getAlertDocument<K extends AlertKind>(
   http: HttpClient,
   kind: K,
   name: string,
   signal?: AbortSignal,
-): Promise<Kept<K>> {
-  return (await getDocument(http, { kind, name, owner: "" }, 0, signal)) as Kept<K>;
+): Promise<AlertDocument<K>> {
+  return (await getDocument(http, { kind, name, owner: "" }, 0, signal)) as AlertDocument<K>;
 }
 
 /** @param before the document to update; undefined creates one with a unique name */
-export async function keep<K extends AlertKind>(
+export async function saveAlertDocument<K extends AlertKind>(
   http: HttpClient,
   kind: K,
   json: JsonOf[K],
@@ -82,7 +84,7 @@ export async function keep<K extends AlertKind>(
 }
 
 /** Stores a new secret named after a title, and returns the placeholder that references it. */
-export async function keepSecret(http: HttpClient, title: string, value: string): Promise<string> {
+export async function storeSecret(http: HttpClient, title: string, value: string): Promise<string> {
   const { secrets = [] } = await http.call("SecretService/ListSecrets", {});
   const name = freeName(`receiver ${title}`, (one) =>
     secrets.some((secret) => secret.key?.name === one),
@@ -91,7 +93,7 @@ export async function keepSecret(http: HttpClient, title: string, value: string)
   return `\${secret:${name}}`;
 }
 
-export async function remove(http: HttpClient, info: DocumentVersion): Promise<void> {
+export async function deleteAlertDocument(http: HttpClient, info: DocumentVersion): Promise<void> {
   await deleteDocument(http, info.key, info.version);
 }
 

@@ -7,7 +7,7 @@ import { timeRangeJson } from "./traces";
 /** The maximum number of spans that a search returns. */
 const FOUND_SPANS_MAX = 1_000;
 
-export interface WantedAttribute {
+export interface AttributeMatch {
   readonly key: string;
   /** As text; numbers and booleans are found by it too. */
   readonly value: string;
@@ -17,7 +17,7 @@ export interface WantedAttribute {
 export async function findSpans(
   http: HttpClient,
   traceId: string,
-  wanted: WantedAttribute,
+  wanted: AttributeMatch,
   range: ResolvedRange,
   signal?: AbortSignal,
 ): Promise<string[]> {
@@ -34,7 +34,7 @@ export async function findSpans(
 }
 
 /** TraceQL is typed, so a numeric-looking value is searched both as a string and as a number. */
-function conditionsOf({ key, value }: WantedAttribute): string[] {
+function conditionsOf({ key, value }: AttributeMatch): string[] {
   const field = /^[\w./-]+$/.test(key) ? `.${key}` : `.${JSON.stringify(key)}`;
   const literals = [
     JSON.stringify(value),

@@ -3,7 +3,7 @@ import { ApiError, HttpClient } from "./http";
 
 afterEach(() => vi.unstubAllGlobals());
 
-function answer(body: string | ReadableStream, init: ResponseInit = {}) {
+function respondWith(body: string | ReadableStream, init: ResponseInit = {}) {
   const fetched = vi.fn(async (_path: string, _init: RequestInit) => new Response(body, init));
   vi.stubGlobal("fetch", fetched);
   return fetched;
@@ -13,7 +13,7 @@ test("a stream of lines is cut right wherever the chunks end", async () => {
   const chunks = ['{"a":', '1}\n{"a":2}', "\n\n", '{"a":3}'].map((text) =>
     new TextEncoder().encode(text),
   );
-  answer(
+  respondWith(
     new ReadableStream({
       start: (controller) => {
         chunks.forEach((chunk) => controller.enqueue(chunk));
@@ -29,7 +29,7 @@ test("a stream of lines is cut right wherever the chunks end", async () => {
 });
 
 test("the tenant goes with every request, the default one is not named", async () => {
-  const fetched = answer("{}");
+  const fetched = respondWith("{}");
   await new HttpClient("desk").getJson("/status");
   expect(new Headers(fetched.mock.calls[0][1].headers).get("x-scope-orgid")).toBe("desk");
   await new HttpClient("").getJson("/status");
@@ -37,7 +37,7 @@ test("the tenant goes with every request, the default one is not named", async (
 });
 
 test("the principal header is encoded as ASCII", async () => {
-  const fetched = answer("{}");
+  const fetched = respondWith("{}");
   await new HttpClient("", "Zoë O'Neil 100 %").getJson("/status");
   expect(new Headers(fetched.mock.calls[0][1].headers).get("x-heliograph-principal")).toBe(
     "Zo%C3%AB O'Neil 100 %25",
@@ -51,7 +51,7 @@ test("an error carries what the server said about the field", async () => {
     message: "bad query",
     fieldViolations: [{ field: "query:7", description: "expected a value" }],
   };
-  answer(JSON.stringify({ error }), { status: 400, headers: { "x-request-id": "r1" } });
+  respondWith(JSON.stringify({ error }), { status: 400, headers: { "x-request-id": "r1" } });
   const thrown = await new HttpClient("")
     .call("LogService/GetLogFacets", {})
     .catch((one: unknown) => one);
@@ -65,12 +65,12 @@ test("an error carries what the server said about the field", async () => {
 });
 
 test("a non-JSON response still gives an error message", async () => {
-  answer("<html>", { status: 502, statusText: "Bad Gateway" });
+  respondWith("<html>", { status: 502, statusText: "Bad Gateway" });
   await expect(new HttpClient("").getJson("/status")).rejects.toThrow("<html>");
 });
 
 test("a stream that breaks off says why", async () => {
-  answer('{"a":1}\n{"error":{"message":"the time is used up"}}\n');
+  respondWith('{"a":1}\n{"error":{"message":"the time is used up"}}\n');
   const seen: unknown[] = [];
   const read = async () => {
     for await (const message of new HttpClient("").callStream("LogService/SearchLogs", {})) {
@@ -97,7 +97,7 @@ test.each([
   ],
   [429, '{"status":"error","error":"queries: 9"}', {}, "Limit exceeded: queries: 9."],
 ])("a refusal with %i is a sentence: %s", async (status, body, headers, sentence) => {
-  answer(body, { status, headers });
+  respondWith(body, { status, headers });
   await expect(new HttpClient("").getJson("/status")).rejects.toThrow(
     new ApiError(status, sentence, undefined, []),
   );
@@ -113,13 +113,13 @@ test("a call or stream rejected for a missing session signals a session change; 
     },
   );
   const http = new HttpClient("");
-  answer("{}", { status: 401 });
+  respondWith("{}", { status: 401 });
   await expect(http.postEmpty("/auth/token")).rejects.toThrow("not logged in");
   await expect(http.getJson("/identity")).rejects.toThrow("not logged in");
   expect(postMessage).toHaveBeenCalledTimes(0);
   await expect(http.getJson("/status")).rejects.toThrow("not logged in");
   expect(postMessage).toHaveBeenCalledTimes(1);
-  answer('{"error":{"code":401,"message":"ended"}}\n');
+  respondWith('{"error":{"code":401,"message":"ended"}}\n');
   await expect(http.callStream("LogService/TailLogs", {}).next()).rejects.toThrow("not logged in");
   expect(postMessage).toHaveBeenCalledTimes(2);
 });

@@ -1,6 +1,6 @@
 import { BASE_PATH } from "./base";
 import type { ShortForms, StreamingRpcs, UnaryRpcs } from "./generated/rpcs";
-import { tellOfSession } from "./sessionNews";
+import { notifySessionChange } from "./sessionChanges";
 
 /** Selects the tenant of a request; without it the default tenant is used. */
 const TENANT_HEADER = "x-scope-orgid";
@@ -137,10 +137,10 @@ export class HttpClient {
 
   /** Returns the `data` field of a Prometheus API response. */
   async getPrometheus(path: string, signal?: AbortSignal): Promise<unknown> {
-    const answer = (await (await this.send(`/prometheus/api/v1${path}`, { signal })).json()) as {
+    const body = (await (await this.send(`/prometheus/api/v1${path}`, { signal })).json()) as {
       readonly data?: unknown;
     };
-    return answer.data;
+    return body.data;
   }
 
   /** A request to an OTLP endpoint of the same origin. */
@@ -180,7 +180,7 @@ export class HttpClient {
       throw new ApiError(0, "Cannot reach the server. Check that it is running.", undefined, []);
     });
     if (response.status === 401 && !OF_SESSION.test(path)) {
-      tellOfSession();
+      notifySessionChange();
     }
     if (!response.ok) {
       throw await errorOf(response);
@@ -265,7 +265,7 @@ async function* jsonLines<Message>(response: Response): AsyncGenerator<Message> 
       if (message.error !== undefined) {
         const code = Number(message.error.code);
         if (code === 401) {
-          tellOfSession();
+          notifySessionChange();
         }
         throw new ApiError(
           response.status,

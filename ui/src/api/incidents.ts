@@ -32,10 +32,10 @@ export interface Incidents {
   readonly total: number;
   readonly warnings: readonly string[];
   /** False if the server version does not support incidents. */
-  readonly areKept: boolean;
+  readonly isSupported: boolean;
 }
 
-const NONE: Incidents = { incidents: [], total: 0, warnings: [], areKept: false };
+const NONE: Incidents = { incidents: [], total: 0, warnings: [], isSupported: false };
 
 /** @param range undefined: those that are open now */
 export async function listIncidents(
@@ -49,7 +49,7 @@ export async function listIncidents(
     const list = readListIncidentsResponse(
       await http.call("DetectionService/ListIncidents", request, signal),
     );
-    return { ...list, incidents: list.incidents.map(withDefaults), areKept: true };
+    return { ...list, incidents: list.incidents.map(withDefaults), isSupported: true };
   } catch (error) {
     if (error instanceof ApiError && error.isNotFound) {
       return NONE;

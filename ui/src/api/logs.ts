@@ -120,7 +120,7 @@ export async function searchLogs(
 }
 
 /** Records as they arrived since the last part, oldest first. */
-export interface Arrived {
+export interface TailRecords {
   readonly records: readonly LogRecord[];
   /** The number of records that the server dropped because this client read too slowly. */
   readonly dropped: number;
@@ -129,7 +129,7 @@ export interface Arrived {
 }
 
 /** A message of a tail. The first has no records, and neither has a heartbeat. */
-export interface TailPart extends Arrived {
+export interface TailPart extends TailRecords {
   /** The position from which any server on the same ingest log can resume. */
   readonly cursor: string;
 }

@@ -60,7 +60,7 @@ export function isDroppingPoints(status: ServerStatus, now: UnixNanos): boolean 
 /** The number of acknowledged requests that a store has not applied yet. */
 export interface StoreLag {
   readonly signal: string;
-  readonly toFind: Backlog;
+  readonly backlog: Backlog;
 }
 
 export async function getStoreLags(http: HttpClient, signal?: AbortSignal): Promise<StoreLag[]> {
@@ -71,7 +71,7 @@ export async function getStoreLags(http: HttpClient, signal?: AbortSignal): Prom
     positions.reduce((all, one) => all + one.offset, 0n);
   return stores.map((one) => ({
     signal: one.signal,
-    toFind: backlogOf(sum(acknowledged) - sum(one.applied)),
+    backlog: backlogOf(sum(acknowledged) - sum(one.applied)),
   }));
 }
 

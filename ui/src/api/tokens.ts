@@ -9,7 +9,7 @@ import { enumJson } from "./wire";
 
 export type { CreatedToken, Token };
 
-export type WantedToken = Pick<Token, "name" | "grant" | "end">;
+export type TokenRequest = Pick<Token, "name" | "grant" | "end">;
 
 /** Those whose tenants the caller administers, by name. */
 export async function listTokens(http: HttpClient, signal?: AbortSignal): Promise<Token[]> {
@@ -19,7 +19,7 @@ export async function listTokens(http: HttpClient, signal?: AbortSignal): Promis
 
 export async function createToken(
   http: HttpClient,
-  { name, grant, end }: WantedToken,
+  { name, grant, end }: TokenRequest,
 ): Promise<CreatedToken> {
   const request = {
     name,

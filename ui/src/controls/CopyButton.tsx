@@ -23,7 +23,7 @@ export function CopyButton({ text, what, label }: CopyButtonProps) {
   const Icon = copied ? Check : Copy;
   return (
     <Button
-      look={label ? "plain" : "ghost"}
+      variant={label ? "plain" : "ghost"}
       icon={!label}
       onClick={copy}
       title={`Copy ${what}`}

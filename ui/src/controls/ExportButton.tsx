@@ -38,7 +38,7 @@ export function ExportButton({
         </span>
       )}
       <Button
-        look="ghost"
+        variant="ghost"
         onClick={() => saving.isPending || saving.mutate()}
         aria-busy={saving.isPending}
         title={title}

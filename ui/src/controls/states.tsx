@@ -41,7 +41,7 @@ export function Failure({ what, error, retry }: FailureProps) {
   ].join("\n");
   const actions = (
     <>
-      <Button look="primary" onClick={retry}>
+      <Button variant="primary" onClick={retry}>
         Retry
       </Button>
       <CopyButton text={details} what="details" label="Copy details" />
@@ -89,7 +89,7 @@ export function StaleStrip({
   return (
     <Strip>
       Refresh failed, showing earlier results: {error.message}{" "}
-      <Button look="ghost" onClick={retry}>
+      <Button variant="ghost" onClick={retry}>
         Retry
       </Button>
     </Strip>

@@ -68,14 +68,14 @@ export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashb
   const saving = (copy.isChanged || copy.name === NEW) && (
     <>
       {copy.undo && (
-        <Button look="ghost" icon onClick={copy.undo} aria-label="Undo" title="Undo">
+        <Button variant="ghost" icon onClick={copy.undo} aria-label="Undo" title="Undo">
           <Undo2 size={14} aria-hidden="true" />
         </Button>
       )}
       {copy.isChanged && <Button onClick={copy.discard}>Discard</Button>}
       <GuardedButton
         needs="write"
-        look="primary"
+        variant="primary"
         onClick={save}
         disabled={copy.isSaving}
         title="Ctrl S"

@@ -190,13 +190,13 @@ function Stat({
   set,
   names,
   lines,
-  ...look
+  ...format
 }: Omit<ShownProps, "title" | "show"> & { readonly lines: readonly Line[] }) {
   return (
     <div className={css.stats}>
       {[...orderedBy(set, "last", false)].slice(0, STATS).map((series) => (
         <div key={series}>
-          <Value value={set.last[series]} {...look} />
+          <Value value={set.last[series]} {...format} />
           {names.length > 1 && <small className="cut">{plainText(names[series])}</small>}
         </div>
       ))}
@@ -241,7 +241,7 @@ function Sparkline({ values }: { readonly values: Float64Array }) {
   );
 }
 
-function Table({ set, names, ...look }: Omit<ShownProps, "title" | "show">) {
+function Table({ set, names, ...format }: Omit<ShownProps, "title" | "show">) {
   return (
     <div className={css.tableBox} tabIndex={0} role="region" aria-label="Values">
       {[...orderedBy(set, "last", false)].slice(0, 500).map((series) => (
@@ -249,7 +249,7 @@ function Table({ set, names, ...look }: Omit<ShownProps, "title" | "show">) {
           <span className="cut" title={names[series]}>
             {plainText(names[series])}
           </span>
-          <Value value={set.last[series]} className="number medium" {...look} />
+          <Value value={set.last[series]} className="number medium" {...format} />
         </div>
       ))}
     </div>

@@ -52,7 +52,7 @@ export function UnsavedDashboard({ name, dashboard, from, isOther }: UnsavedDash
           </span>
           <GuardedButton
             needs="write"
-            look="primary"
+            variant="primary"
             onClick={() => saving.mutate()}
             disabled={saving.isPending}
           >

@@ -24,7 +24,7 @@ export function useZoomBox() {
     buttons: box && (
       <>
         <Button onClick={() => zoom(box)}>Zoom</Button>
-        <Button look="ghost" onClick={clear}>
+        <Button variant="ghost" onClick={clear}>
           Clear
         </Button>
       </>

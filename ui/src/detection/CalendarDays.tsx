@@ -54,7 +54,7 @@ export function CalendarDays({ days, change }: CalendarDaysProps) {
             ))}
             <td>
               <Button
-                look="ghost"
+                variant="ghost"
                 icon
                 aria-label={`Remove day ${index + 1}`}
                 onClick={() => change(days.filter((_, at) => at !== index))}

@@ -100,10 +100,10 @@ function CalendarForm({ first, close }: { readonly first: Calendar; readonly clo
         }}
       />
       <footer>
-        <GuardedButton needs="write" type="submit" look="primary" disabled={request.isPending}>
+        <GuardedButton needs="write" type="submit" variant="primary" disabled={request.isPending}>
           Save
         </GuardedButton>
-        <Button look="ghost" onClick={close}>
+        <Button variant="ghost" onClick={close}>
           Cancel
         </Button>
         <span className="grow" />

@@ -23,7 +23,7 @@ export function StatusActions({ group }: { readonly group: ErrorGroup }) {
       )}
       <GuardedButton
         needs="write"
-        look={isClosed ? "plain" : "primary"}
+        variant={isClosed ? "plain" : "primary"}
         title={isClosed ? undefined : "A later exception reopens the group"}
         onClick={() => change.mutate({ status: isClosed ? "open" : "resolved" })}
       >

@@ -40,7 +40,7 @@ export default function ExplainPanel({
           Explain
           <span className="text3 cut">{title}</span>
           <span className="grow" />
-          <Button look="ghost" icon onClick={close} aria-label="Close the explanation">
+          <Button variant="ghost" icon onClick={close} aria-label="Close the explanation">
             <X size={14} aria-hidden="true" />
           </Button>
         </h2>
@@ -153,7 +153,7 @@ function Together({ selections, differences, chooseConditions }: TogetherProps) 
           {one}
         </code>
       ))}
-      <Button look="primary" onClick={() => chooseConditions(conditions)}>
+      <Button variant="primary" onClick={() => chooseConditions(conditions)}>
         Filter to {data.conditions.length === 1 ? "this" : "these"}
       </Button>
     </section>

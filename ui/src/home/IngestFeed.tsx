@@ -29,7 +29,7 @@ export function IngestFeed({ feed, paused, setPaused }: IngestFeedProps) {
             <span className="errorText">, {formatCount(feed.rejected)} rejected</span>
           )}
         </span>
-        <Button look="ghost" onClick={() => setPaused(!paused)}>
+        <Button variant="ghost" onClick={() => setPaused(!paused)}>
           {paused ? <Play size={13} aria-hidden="true" /> : <Pause size={13} aria-hidden="true" />}
           {paused ? "Resume" : "Pause"}
         </Button>

@@ -24,7 +24,11 @@ export function TestTraceButton() {
   });
   return (
     <div className={css.test}>
-      <Button look="primary" onClick={() => send.mutate()} disabled={send.isPending || !mayIngest}>
+      <Button
+        variant="primary"
+        onClick={() => send.mutate()}
+        disabled={send.isPending || !mayIngest}
+      >
         <Send size={14} aria-hidden="true" />
         {send.isPending ? "Sending" : "Send test trace"}
       </Button>

@@ -98,7 +98,7 @@ export function HostList({ search }: { readonly search: HostsSearch }) {
           )
         )}
         {data && data.hosts.length < Math.min(data.totalCount, ROWS_MAX) && (
-          <Button look="ghost" onClick={() => setLimit(Math.min(2 * limit, ROWS_MAX))}>
+          <Button variant="ghost" onClick={() => setLimit(Math.min(2 * limit, ROWS_MAX))}>
             Show more ({formatCount(data.totalCount - data.hosts.length)} left)
           </Button>
         )}

@@ -58,7 +58,7 @@ export default function IncidentCause({ incident, shared }: IncidentCauseProps) 
           <span>
             A user identified <b>{plainText(trueCause)}</b> as the root cause.
           </span>
-          <GuardedButton needs="write" look="ghost" onClick={() => label.mutate("")}>
+          <GuardedButton needs="write" variant="ghost" onClick={() => label.mutate("")}>
             Remove label
           </GuardedButton>
         </div>

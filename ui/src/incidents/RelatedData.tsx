@@ -31,7 +31,7 @@ export function RelatedData({ service, findings, events, shared, explain }: Rela
         <section>
           <h2>
             Changes{" "}
-            <Button look="ghost" onClick={explain}>
+            <Button variant="ghost" onClick={explain}>
               <ChartNoAxesCombined size={13} aria-hidden="true" />
               Explain
             </Button>

@@ -1,6 +1,11 @@
 import { BellOff } from "lucide-react";
 import { useState } from "react";
-import { getKept, keep, remove, silenceOf } from "../api/alerting";
+import {
+  getAlertDocument,
+  saveAlertDocument,
+  deleteAlertDocument,
+  silenceOf,
+} from "../api/alerting";
 import type { Incident } from "../api/incidents";
 import { useChange } from "../alerts/useAlertDocuments";
 import { usePermissionError } from "../app/rights";
@@ -34,13 +39,16 @@ export function SilenceMenu({
   const [isOpen, setOpen] = useState(false);
   const change = useChange(async (nanos: number) => {
     if (nanos === 0) {
-      await remove(http, (await getKept(http, "alert-silence", incident.silence)).info);
+      await deleteAlertDocument(
+        http,
+        (await getAlertDocument(http, "alert-silence", incident.silence)).info,
+      );
     } else {
       const { rule } = incident;
       const labels: Readonly<Record<string, string>> = rule
         ? { ...rule.labels, alertname: rule.name }
         : { alertname: LEARNED_NAME, service };
-      await keep(
+      await saveAlertDocument(
         http,
         "alert-silence",
         silenceOf(

@@ -38,7 +38,7 @@ export function Suspects({ cause, shared, onConfirm }: SuspectsProps) {
             {onConfirm && (
               <GuardedButton
                 needs="write"
-                look="ghost"
+                variant="ghost"
                 aria-label={`Confirm ${plainText(suspect.service)} as the root cause`}
                 onClick={() => onConfirm(suspect.service)}
               >

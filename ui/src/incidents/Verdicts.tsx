@@ -102,7 +102,7 @@ export function Verdicts({ incident, service, proposed, onClose }: VerdictsProps
           marked this as {current.verdict}
           {current.reason !== "" && ` (${plainText(current.reason)})`} at{" "}
           {formatClock(current.time)}.
-          <GuardedButton needs="write" look="ghost" onClick={() => submit(undefined)}>
+          <GuardedButton needs="write" variant="ghost" onClick={() => submit(undefined)}>
             Undo
           </GuardedButton>
         </p>
@@ -169,7 +169,7 @@ function ConfirmVerdict({ verdict, effect, submit, close }: ConfirmVerdictProps)
           </div>
         )}
         <div>
-          <Button type="submit" look="primary" autoFocus>
+          <Button type="submit" variant="primary" autoFocus>
             Yes, {verdict}
           </Button>
           <Button onClick={close}>Cancel</Button>

@@ -76,7 +76,7 @@ function GoToNewest({
 }) {
   return (
     <Button
-      look="primary"
+      variant="primary"
       onClick={() =>
         zoomTo({ start: unixNanos(newest - BigInt(15 * MINUTE)), end: unixNanos(newest + 1n) })
       }

@@ -78,7 +78,7 @@ export function LogQueryBar({
             LogQL
           </button>
         </div>
-        <Button look="primary" onClick={() => run(edited.current.trim())}>
+        <Button variant="primary" onClick={() => run(edited.current.trim())}>
           Run
         </Button>
         {children}

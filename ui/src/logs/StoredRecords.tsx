@@ -29,7 +29,7 @@ export function StoredRecords({ loader, url, target, moved, setInView }: StoredR
   const unknown = useRef<readonly [first: number, end: number]>(undefined);
   const onView = useCallback(
     (first: number, end: number) => {
-      loader.look(first, end);
+      loader.setVisibleRows(first, end);
       clearTimeout(timer.current);
       unknown.current = undefined;
       timer.current = setTimeout(() => {

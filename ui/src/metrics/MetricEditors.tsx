@@ -50,12 +50,12 @@ export function MetricEditors({ url, errors }: MetricEditorsProps) {
           {index === 0 && (
             <>
               {shown.length < LETTERS.length && expressions.length > 0 && !isAdding && (
-                <Button look="ghost" onClick={() => setExtendedFrom(expressions.length)}>
+                <Button variant="ghost" onClick={() => setExtendedFrom(expressions.length)}>
                   <Plus size={13} aria-hidden="true" />
                   Query
                 </Button>
               )}
-              <Button look="primary" onClick={run}>
+              <Button variant="primary" onClick={run}>
                 Run
               </Button>
               <SavedSearches page="metrics" />
@@ -106,7 +106,7 @@ function MetricEditor({
             problem={problem}
           />
           {remove && (
-            <Button look="ghost" icon onClick={remove} aria-label={`Remove query ${letter}`}>
+            <Button variant="ghost" icon onClick={remove} aria-label={`Remove query ${letter}`}>
               <X size={13} aria-hidden="true" />
             </Button>
           )}

@@ -97,10 +97,14 @@ export function NoteForm({ note, newest, done }: NoteFormProps) {
       )}
       {refusal && <p className="text3">{refusal}</p>}
       <footer>
-        <Button type="submit" look="primary" disabled={refusal !== undefined || changing.isPending}>
+        <Button
+          type="submit"
+          variant="primary"
+          disabled={refusal !== undefined || changing.isPending}
+        >
           Save
         </Button>
-        <Button look="ghost" onClick={done}>
+        <Button variant="ghost" onClick={done}>
           Cancel
         </Button>
         <span className="grow" />

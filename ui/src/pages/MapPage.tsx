@@ -16,7 +16,7 @@ import { CallTable } from "../services/CallTable";
 import type { Verdict } from "../services/comparison";
 import type { MapEdge, ServiceGraph } from "../services/graph";
 import { MapLegend } from "../services/MapLegend";
-import { GRID, WHOLE } from "../services/mapLook";
+import { GRID, WHOLE } from "../services/mapVariant";
 import { ServiceMap } from "../services/ServiceMap";
 import { useServiceGraph, useServiceRows } from "../services/useServices";
 import css from "../services/services.module.css";
@@ -114,7 +114,7 @@ export function MapPage() {
           <>
             <ServiceMap
               graph={graph}
-              look={isGrid ? GRID : WHOLE}
+              variant={isGrid ? GRID : WHOLE}
               seconds={seconds}
               verdicts={verdicts}
               focus={undefined}

@@ -188,7 +188,7 @@ function Results({ url, answers, joined }: ResultsProps) {
             <span className="grow" />
             {supportsBaseline && (
               <Button
-                look="ghost"
+                variant="ghost"
                 aria-pressed={url.showsBaseline}
                 onClick={() => url.setBaseline(!url.showsBaseline)}
               >
@@ -199,7 +199,7 @@ function Results({ url, answers, joined }: ResultsProps) {
               histogramQueries(histograms[0].text).map((one) => (
                 <Button
                   key={one.name}
-                  look="ghost"
+                  variant="ghost"
                   onClick={() =>
                     url.setExpression(LETTERS.indexOf(histograms[0].letter), one.query)
                   }

@@ -175,7 +175,7 @@ export function ServicePage() {
                   Zoom
                 </Button>
                 <Button onClick={() => toTraces([])}>Traces</Button>
-                <Button look="ghost" onClick={() => go({ box: undefined })}>
+                <Button variant="ghost" onClick={() => go({ box: undefined })}>
                   Clear
                 </Button>
               </>

@@ -116,7 +116,7 @@ export function TracesPage() {
   const boxActions = view.box && (
     <>
       {!view.explaining && (
-        <Button look="primary" onClick={() => go({ explain: "on" })}>
+        <Button variant="primary" onClick={() => go({ explain: "on" })}>
           Explain
         </Button>
       )}
@@ -143,7 +143,7 @@ export function TracesPage() {
           Filter
         </Button>
       )}
-      <Button look="ghost" onClick={() => go({ box: undefined, explain: undefined })}>
+      <Button variant="ghost" onClick={() => go({ box: undefined, explain: undefined })}>
         Clear
       </Button>
     </>

@@ -154,7 +154,7 @@ export function FilterBar({ query, run, failure, children }: FilterBarProps) {
             TraceQL
           </button>
         </div>
-        <Button look="primary" onClick={submit}>
+        <Button variant="primary" onClick={submit}>
           Run
         </Button>
         {children}

@@ -18,7 +18,7 @@ export function SavedSearches({ page }: { readonly page: SearchedPage }) {
       open={isOpen}
       setOpen={setOpen}
       renderTrigger={(button) => (
-        <Button {...button} look="ghost" icon aria-label="Saved searches" title="Saved searches">
+        <Button {...button} variant="ghost" icon aria-label="Saved searches" title="Saved searches">
           <Bookmark size={15} aria-hidden="true" />
         </Button>
       )}

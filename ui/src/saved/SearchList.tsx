@@ -75,7 +75,7 @@ export default function SearchList({ page, close }: SearchListProps) {
                     </button>
                     <GuardedButton
                       needs="write"
-                      look="ghost"
+                      variant="ghost"
                       icon
                       aria-label={`Delete ${plainText(one.title)}`}
                       onClick={() =>
@@ -125,7 +125,7 @@ function SaveForm({ page, save }: SaveFormProps) {
         placeholder="Name of this search"
         aria-label="Name of this search"
       />
-      <Button look="primary" type="submit">
+      <Button variant="primary" type="submit">
         Save
       </Button>
       {http.principal === "" ? (

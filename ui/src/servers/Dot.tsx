@@ -1,7 +1,7 @@
 import controls from "../controls/controls.module.css";
 import type { Tone } from "./health";
 
-const LOOKS: Readonly<Record<Tone, string>> = {
+const VARIANTS: Readonly<Record<Tone, string>> = {
   ok: controls.dotOk,
   warn: controls.dotWarn,
   error: controls.dotError,
@@ -9,5 +9,5 @@ const LOOKS: Readonly<Record<Tone, string>> = {
 
 /** A status dot in front of a status word; grey without a tone. */
 export function Dot({ tone }: { readonly tone: Tone | undefined }) {
-  return <i className={`${controls.dot} ${tone ? LOOKS[tone] : ""}`} />;
+  return <i className={`${controls.dot} ${tone ? VARIANTS[tone] : ""}`} />;
 }

@@ -5,12 +5,12 @@ import type { Verdict } from "./comparison";
 import { dependencyType } from "./dependencyTypes";
 import { formatRate, isFailing } from "./durations";
 import type { MapNode } from "./graph";
-import { figuresText, type MapLook } from "./mapLook";
+import { figuresText, type MapVariant } from "./mapVariant";
 import css from "./map.module.css";
 
 interface NodeCardProps {
   readonly node: MapNode;
-  readonly look: MapLook;
+  readonly variant: MapVariant;
   readonly at: { readonly x: number; readonly y: number };
   readonly seconds: number;
   readonly state: {
@@ -25,7 +25,16 @@ interface NodeCardProps {
 }
 
 /** A node of the service map. It is red by the same rule as an edge. */
-export function NodeCard({ node, look, at, seconds, state, reached, point, open }: NodeCardProps) {
+export function NodeCard({
+  node,
+  variant,
+  at,
+  seconds,
+  state,
+  reached,
+  point,
+  open,
+}: NodeCardProps) {
   const { verdict, isFocus, isFaded, isTabStop } = state;
   const Icon = dependencyType(node.type)?.icon;
   const name = plainText(node.name);
@@ -39,10 +48,10 @@ export function NodeCard({ node, look, at, seconds, state, reached, point, open 
       className={css.node}
       tabIndex={isTabStop ? 0 : -1}
       style={{
-        left: at.x - look.node.width / 2,
-        top: at.y - look.node.height / 2,
-        width: look.node.width,
-        height: look.node.height,
+        left: at.x - variant.node.width / 2,
+        top: at.y - variant.node.height / 2,
+        width: variant.node.width,
+        height: variant.node.height,
       }}
       onClick={() => open(node)}
       onFocus={() => reached(node.id)}
@@ -53,11 +62,11 @@ export function NodeCard({ node, look, at, seconds, state, reached, point, open 
       <b>
         {Icon && <Icon size={12} aria-hidden="true" />}
         <span className="cut">{name}</span>
-        {(verdict === "failing" || (!look.hasFigures && isFailing(node))) && (
+        {(verdict === "failing" || (!variant.hasFigures && isFailing(node))) && (
           <CircleAlert size={12} className="errorText" aria-hidden="true" />
         )}
       </b>
-      {look.hasFigures && (
+      {variant.hasFigures && (
         <span>
           <span>{formatRate(node.count, seconds)}</span>
           <span className={isFailing(node) ? "errorText" : undefined}>

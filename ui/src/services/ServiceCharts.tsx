@@ -58,7 +58,7 @@ export function ServiceCharts({
     return (
       <Strip>
         Could not load the charts: {now.error.message}{" "}
-        <Button look="ghost" onClick={() => void now.refetch()}>
+        <Button variant="ghost" onClick={() => void now.refetch()}>
           Retry
         </Button>
       </Strip>

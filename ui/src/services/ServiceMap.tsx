@@ -15,15 +15,15 @@ import {
   labelPlace,
   neighbour,
   type Direction,
-  type MapLook,
-} from "./mapLook";
+  type MapVariant,
+} from "./mapVariant";
 import { NodeCard } from "./NodeCard";
 import { useMapLayout } from "./useMapLayout";
 import css from "./map.module.css";
 
 interface ServiceMapProps {
   readonly graph: ServiceGraph;
-  readonly look: MapLook;
+  readonly variant: MapVariant;
   readonly seconds: number;
   readonly verdicts: ReadonlyMap<string, Verdict>;
   /** The node in focus, and the edge that is chosen at it. */
@@ -43,7 +43,7 @@ const ZOOM_MAX = 2;
  */
 export function ServiceMap({
   graph,
-  look,
+  variant,
   seconds,
   verdicts,
   focus,
@@ -56,7 +56,7 @@ export function ServiceMap({
   const [active, setActive] = useState<string>();
   const [pointed, setPointed] = useState<string>();
   const [zoom, setZoom] = useState<number>();
-  const { layout, scale: fitting } = useMapLayout(graph, look, size);
+  const { layout, scale: fitting } = useMapLayout(graph, variant, size);
   const scale = zoom ?? fitting;
   const most = graph.edges.reduce((max, edge) => Math.max(max, edge.count), 1);
   const near = pointed ?? active;
@@ -101,7 +101,11 @@ export function ServiceMap({
     }
   };
   return (
-    <div className={css.map} data-dense={isCrowded(look) || undefined} data-grid={look.isGrid}>
+    <div
+      className={css.map}
+      data-dense={isCrowded(variant) || undefined}
+      data-grid={variant.isGrid}
+    >
       <div
         ref={frame}
         className={css.frame}
@@ -132,8 +136,8 @@ export function ServiceMap({
                   layout,
                   edge,
                   joints,
-                  look,
-                  look.hasFigures ? focus : undefined,
+                  variant,
+                  variant.hasFigures ? focus : undefined,
                 );
                 return (
                   <g
@@ -149,18 +153,18 @@ export function ServiceMap({
                       <title>{`${plainText(edge.from)} → ${plainText(edge.to)}: ${figuresText(edge, seconds)}`}</title>
                     )}
                     <path d={path} className={css.reach} />
-                    <path d={path} strokeWidth={edgeWidth(edge.count, most, look)} />
+                    <path d={path} strokeWidth={edgeWidth(edge.count, most, variant)} />
                     {isFailing(edge) && <path d={path} className={css.failing} strokeWidth={1.5} />}
                   </g>
                 );
               })}
             </svg>
-            {!isCrowded(look) &&
+            {!isCrowded(variant) &&
               labels.map(({ edge, joints }) => (
                 <EdgeLabel
                   key={`${edge.from} ${edge.to}`}
                   edge={edge}
-                  at={labelPlace(layout, { edge, joints }, labelled, look)}
+                  at={labelPlace(layout, { edge, joints }, labelled, variant)}
                   seconds={seconds}
                   isBrief={labelled === undefined}
                   isChosen={edge === chosen}
@@ -180,7 +184,7 @@ export function ServiceMap({
                   <NodeCard
                     key={id}
                     node={node}
-                    look={look}
+                    variant={variant}
                     at={at}
                     seconds={seconds}
                     state={state}

@@ -17,7 +17,7 @@ import { ComparisonPicker } from "./ComparisonPicker";
 import { DeployLane } from "./DeployLane";
 import { errorShare } from "./durations";
 import { around } from "./graph";
-import { ROOMY } from "./mapLook";
+import { ROOMY } from "./mapVariant";
 import { ServiceMap } from "./ServiceMap";
 import { ServiceTable } from "./ServiceTable";
 import type { ServiceRow } from "./serviceRows";
@@ -236,7 +236,7 @@ function MapPane({ focus, search, rows, go }: MapPaneProps) {
           <ServiceMap
             key={focus}
             graph={graph}
-            look={ROOMY}
+            variant={ROOMY}
             seconds={seconds}
             verdicts={verdicts}
             focus={focus}

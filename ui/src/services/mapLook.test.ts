@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { MapEdge } from "./graph";
 import { layoutOf } from "./layout";
-import { DENSE, edgePath, edgeWidth, neighbour, ROOMY } from "./mapLook";
+import { DENSE, edgePath, edgeWidth, neighbour, ROOMY } from "./mapVariant";
 
 const edge = (from: string, to: string, count = 1): MapEdge => ({
   from,

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import type { ServiceGraph } from "./graph";
 import { gridOf, layoutOf, stretched } from "./layout";
-import type { MapLook } from "./mapLook";
+import type { MapVariant } from "./mapVariant";
 
 /** The minimum scale for fitting. Below it names are unreadable, so the map scrolls instead. */
 const FIT_MIN = 0.85;
@@ -10,7 +10,7 @@ const MARGIN_PIXELS = 24;
 /** Lays out a graph so that it fills a frame at the returned scale. */
 export function useMapLayout(
   { nodes, edges }: ServiceGraph,
-  { spacing, isGrid, scaleMax = 1 }: MapLook,
+  { spacing, isGrid, scaleMax = 1 }: MapVariant,
   frame: { readonly width: number; readonly height: number },
 ) {
   const [width, height] = [frame.width - MARGIN_PIXELS, frame.height - MARGIN_PIXELS];

@@ -132,8 +132,8 @@ function SignalRow({ signal, feed, lag, unit }: SignalRowProps) {
       <td>{formatCount(pace.itemsPerSecond)}</td>
       <td>{pace.requestsPerSecond.toFixed(1)}</td>
       <td className={pace.rejected > 0 ? "errorText" : "text3"}>{formatCount(pace.rejected)}</td>
-      <td className={lag && lag.toFind !== 0 ? "" : "text3"}>
-        {lag && backlogText(lag.toFind, unit)}
+      <td className={lag && lag.backlog !== 0 ? "" : "text3"}>
+        {lag && backlogText(lag.backlog, unit)}
       </td>
     </tr>
   );

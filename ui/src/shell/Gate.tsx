@@ -1,7 +1,7 @@
 import type { QueryClient } from "@tanstack/react-query";
 import { Activity, lazy, Suspense, useSyncExternalStore } from "react";
 import { followIdentity, knownIdentity, refreshIdentity } from "../api/identity";
-import { hearOfSession } from "../api/sessionNews";
+import { onSessionChange } from "../api/sessionChanges";
 import { visit } from "../app/visit";
 
 /** Never loaded if the server requires no login. */
@@ -56,7 +56,7 @@ export function followSession(queries: QueryClient): void {
       }
     }
   });
-  hearOfSession(() => void refreshIdentity());
+  onSessionChange(() => void refreshIdentity());
   // Back navigation can restore the page from the browser's back/forward cache.
   addEventListener(
     "pageshow",

@@ -54,7 +54,7 @@ export function Help({ close }: { readonly close: () => void }) {
       <div className={css.help}>
         <h2>
           Keyboard shortcuts and query syntax
-          <Button look="ghost" icon onClick={close} aria-label="Close">
+          <Button variant="ghost" icon onClick={close} aria-label="Close">
             <X size={16} aria-hidden="true" />
           </Button>
         </h2>

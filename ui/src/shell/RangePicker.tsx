@@ -151,7 +151,7 @@ function RangeForm({
       ) : (
         <p role="alert">{error}</p>
       )}
-      <Button look="primary" type="submit">
+      <Button variant="primary" type="submit">
         Apply
       </Button>
     </form>

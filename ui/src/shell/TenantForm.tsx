@@ -60,7 +60,7 @@ export function TenantForm({ choose, children }: TenantFormProps) {
       </p>
       {children}
       {isFree && (
-        <Button look="primary" type="submit">
+        <Button variant="primary" type="submit">
           Switch
         </Button>
       )}

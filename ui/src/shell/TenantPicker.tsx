@@ -58,7 +58,7 @@ export function TenantPicker() {
         open={open}
         setOpen={setOpen}
         renderTrigger={(button) => (
-          <Button {...button} look="ghost" title="Tenant">
+          <Button {...button} variant="ghost" title="Tenant">
             <i className={`${controls.dot} ${dot}`} />
             <b className="medium">{http.tenant || DEFAULT_TENANT}</b>
             <span className={status.isError ? "errorText" : "text3"}>{health}</span>

@@ -53,7 +53,7 @@ export function TopBar({ openPalette, openHelp, rangeOpen, setRangeOpen }: TopBa
       </div>
       <ShareButton />
       <Button
-        look="ghost"
+        variant="ghost"
         icon
         onClick={toggleTheme}
         aria-label={`Theme: ${theme}`}
@@ -61,7 +61,7 @@ export function TopBar({ openPalette, openHelp, rangeOpen, setRangeOpen }: TopBa
       >
         <ThemeIcon size={16} aria-hidden="true" />
       </Button>
-      <Button look="ghost" icon onClick={openHelp} aria-label="Help" title="Help (?)">
+      <Button variant="ghost" icon onClick={openHelp} aria-label="Help" title="Help (?)">
         <CircleQuestionMark size={16} aria-hidden="true" />
       </Button>
       {identity?.requiresAuthentication && identity.principal !== "" && (
@@ -84,7 +84,7 @@ function ShareButton() {
   };
   return (
     <Button
-      look="ghost"
+      variant="ghost"
       onClick={share}
       title="Copy a link to this view with an absolute time range (y)"
     >

@@ -42,7 +42,7 @@ export default function ImportDialog({ close }: { readonly close: () => void }) 
         )}
         <footer>
           <Button
-            look="primary"
+            variant="primary"
             disabled={!check.data || save.isPending}
             onClick={() => save.mutate(undefined)}
           >

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense, useState } from "react";
-import { getKept, remove } from "../api/alerting";
+import { getAlertDocument, deleteAlertDocument } from "../api/alerting";
 import form from "../alerts/ruleDialog.module.css";
 import { useChange } from "../alerts/useAlertDocuments";
 import { Dialog } from "../app/Dialog";
@@ -24,13 +24,13 @@ export function SloActions({ name, deleted }: SloActionsProps) {
   // Each dialog starts from the latest version.
   const { data: stored, error } = useQuery({
     queryKey: ["slo document", http.tenant, name, dialog],
-    queryFn: ({ signal }) => getKept(http, "slo", name, signal),
+    queryFn: ({ signal }) => getAlertDocument(http, "slo", name, signal),
     enabled: dialog !== undefined,
     gcTime: 0,
   });
   const deletion = useChange(async () => {
     if (stored) {
-      await remove(http, stored.info);
+      await deleteAlertDocument(http, stored.info);
       deleted();
     }
   });
@@ -63,7 +63,7 @@ export function SloActions({ name, deleted }: SloActionsProps) {
               </p>
             )}
             <footer>
-              <Button look="primary" onClick={() => deletion.mutate(undefined)}>
+              <Button variant="primary" onClick={() => deletion.mutate(undefined)}>
                 Delete
               </Button>
               <Button onClick={close}>Cancel</Button>

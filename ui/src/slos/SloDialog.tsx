@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { keep } from "../api/alerting";
+import { saveAlertDocument } from "../api/alerting";
 import type { DocumentVersion } from "../api/documents";
 import type { SloJson } from "../api/slos";
 import { badLabel } from "../alerts/ruleDraft";
@@ -55,7 +55,9 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
   );
   const missing = missingOf(draft);
   const wrongLabel = draft.labels === base.draft.labels ? undefined : badLabel(draft.labels);
-  const save = useChange(async () => saved((await keep(http, "slo", slo, base.version)).key.name));
+  const save = useChange(async () =>
+    saved((await saveAlertDocument(http, "slo", slo, base.version)).key.name),
+  );
   const heading = version ? "Edit SLO" : "Create an SLO";
   const input = (field: "target" | "timeZone" | "environment" | "title" | "labels", hint = "") => (
     <input
@@ -145,7 +147,7 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
         <footer>
           <Button
             type="submit"
-            look="primary"
+            variant="primary"
             disabled={missing !== undefined || wrongLabel !== undefined || save.isPending}
           >
             Save

@@ -72,7 +72,7 @@ export function SloPage() {
         <span className="grow" />
         {all && (
           <>
-            <Button look="primary" onClick={() => explain(all.part.range)}>
+            <Button variant="primary" onClick={() => explain(all.part.range)}>
               Explain bad requests
             </Button>
             <Link to="/traces" search={tracesOf(selection || all, [])} className={controls.button}>

@@ -44,7 +44,7 @@ export function SlosPage() {
         <GuardedButton needs="write" onClick={() => open("import")}>
           Import OpenSLO
         </GuardedButton>
-        <GuardedButton needs="write" look="primary" onClick={() => open("create")}>
+        <GuardedButton needs="write" variant="primary" onClick={() => open("create")}>
           Create SLO
         </GuardedButton>
       </header>

@@ -27,7 +27,7 @@ export function CompareMenu({ traceId, search }: CompareMenuProps) {
       className={css.menu}
       align="end"
       renderTrigger={(button) => (
-        <Button {...button} look="ghost" title="Compare with another trace">
+        <Button {...button} variant="ghost" title="Compare with another trace">
           <GitCompareArrows size={14} aria-hidden="true" />
           <span className={css.label}>Compare</span>
         </Button>

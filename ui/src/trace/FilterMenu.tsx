@@ -28,7 +28,7 @@ export function FilterMenu({ view }: { readonly view: WaterfallView }) {
       className={css.menu}
       align="end"
       renderTrigger={(button) => (
-        <Button {...button} look="ghost" aria-pressed={count > 0} title="Filter spans">
+        <Button {...button} variant="ghost" aria-pressed={count > 0} title="Filter spans">
           <ListFilter size={14} aria-hidden="true" />
           <span className={css.label}>Filter</span>
           {count > 0 && <b>{count}</b>}

@@ -52,7 +52,7 @@ export function TraceHeader({ trace, search, reload }: TraceHeaderProps) {
         <DownloadButton traceId={skeleton.traceId} />
         {reload && (
           <Button
-            look="ghost"
+            variant="ghost"
             icon
             onClick={reload}
             aria-label="Reload"
@@ -132,7 +132,7 @@ function DownloadButton({ traceId }: { readonly traceId: string }) {
           Download failed: {failure}
         </span>
       )}
-      <Button look="ghost" onClick={() => void download()} title="Download as OTLP JSON">
+      <Button variant="ghost" onClick={() => void download()} title="Download as OTLP JSON">
         <Download size={14} aria-hidden="true" />
         <span className={menus.label}>OTLP</span>
       </Button>

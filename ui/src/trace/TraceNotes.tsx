@@ -30,7 +30,7 @@ export function TraceNotes({ skeleton }: { readonly skeleton: Skeleton }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button look="ghost" icon aria-label="Notes" title="Notes" onClick={() => setOpen(true)}>
+      <Button variant="ghost" icon aria-label="Notes" title="Notes" onClick={() => setOpen(true)}>
         <Flag size={14} aria-hidden="true" />
       </Button>
       {isOpen && (

@@ -74,7 +74,7 @@ export function TraceToolbar({ view, find, logCount, tab, showTab, panel }: Trac
       <span className="grow" />
       {tab === undefined && <WaterfallTools view={view} find={find} />}
       <Button
-        look="ghost"
+        variant="ghost"
         icon
         onClick={panel.toggle}
         aria-pressed={panel.open}
@@ -113,14 +113,14 @@ function WaterfallTools({ view, find }: WaterfallToolsProps) {
   return (
     <>
       {zoomed && (
-        <Button look="ghost" onClick={() => view.fitAll()} title="Reset zoom (0)">
+        <Button variant="ghost" onClick={() => view.fitAll()} title="Reset zoom (0)">
           <Maximize2 size={13} aria-hidden="true" />
           <span className={menus.label}>Fit</span>
         </Button>
       )}
       {root >= 0 && (
         <Button
-          look="ghost"
+          variant="ghost"
           onClick={() => view.openAsRoot(-1)}
           title="Show the whole trace again (o)"
         >
@@ -129,7 +129,7 @@ function WaterfallTools({ view, find }: WaterfallToolsProps) {
         </Button>
       )}
       <Button
-        look="ghost"
+        variant="ghost"
         onClick={() => view.togglePath()}
         aria-pressed={showPath}
         title="Highlight the spans that determined the trace's duration (p)"
@@ -138,7 +138,7 @@ function WaterfallTools({ view, find }: WaterfallToolsProps) {
         <span className={menus.label}>Critical path</span>
       </Button>
       <Button
-        look="ghost"
+        variant="ghost"
         onClick={() => view.showOnly({ ...filter, errors: !filter.errors })}
         aria-pressed={filter.errors}
         disabled={view.trace.skeleton.errorCount === 0}
@@ -150,7 +150,7 @@ function WaterfallTools({ view, find }: WaterfallToolsProps) {
       <FilterMenu view={view} />
       {isOpen ? (
         <Button
-          look="ghost"
+          variant="ghost"
           icon
           onClick={() => foldAll("collapse")}
           aria-label="Collapse all"
@@ -160,7 +160,7 @@ function WaterfallTools({ view, find }: WaterfallToolsProps) {
         </Button>
       ) : (
         <Button
-          look="ghost"
+          variant="ghost"
           icon
           onClick={() => foldAll("open")}
           aria-label="Expand all"

@@ -133,7 +133,7 @@ function Waterfall({ view, marks, hits, find, children }: WaterfallProps) {
       <Message
         title="No span matches the filter"
         actions={
-          <Button look="primary" onClick={() => view.showOnly(NO_FILTER)}>
+          <Button variant="primary" onClick={() => view.showOnly(NO_FILTER)}>
             Show all {formatCount(view.trace.skeleton.spanCount)} spans
           </Button>
         }

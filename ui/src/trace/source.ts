@@ -1,6 +1,6 @@
 import { createContext, useContext } from "react";
 import type { ResourceSpansJson } from "../api/generated/opentelemetry/proto/trace/v1/trace_pb";
-import { findSpans, type WantedAttribute } from "../api/findSpans";
+import { findSpans, type AttributeMatch } from "../api/findSpans";
 import type { HttpClient } from "../api/http";
 import { getSpans, readResourceSpans, type SpanDetails } from "../api/spans";
 import { unixNanos } from "../time/units";
@@ -16,7 +16,7 @@ export interface TraceSource {
   /** IDs of spans with an attribute. */
   readonly find: (
     trace: Skeleton,
-    wanted: WantedAttribute,
+    wanted: AttributeMatch,
     signal?: AbortSignal,
   ) => Promise<string[]>;
   readonly spans: (

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useNavigate, useRouter } from "@tanstack/react-router";
 import { startTransition, useEffect, useMemo, useRef, useState } from "react";
-import type { WantedAttribute } from "../api/findSpans";
+import type { AttributeMatch } from "../api/findSpans";
 import { isLeaving } from "../app/isLeaving";
 import type { TraceSearch } from "../app/search";
 import { findRows } from "./find";
@@ -79,7 +79,7 @@ function useAttributeHits(trace: LoadedTrace, text: string): Uint32Array {
   );
 }
 
-function attributeOf(text: string): WantedAttribute | undefined {
+function attributeOf(text: string): AttributeMatch | undefined {
   const [, key, value] = /^([^=]+?)\s*=\s*(.+)$/.exec(text) ?? [];
   return key === undefined ? undefined : { key, value };
 }

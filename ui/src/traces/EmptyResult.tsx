@@ -91,7 +91,7 @@ function FilteredAway({
           <span className="text3">{formatShort(hint.count)} spans</span>
         </Button>
       ))}
-      <Button look="ghost" onClick={() => change({ ...query, text: "" })}>
+      <Button variant="ghost" onClick={() => change({ ...query, text: "" })}>
         Clear the query
       </Button>
       {store && store.newest > 0n && hints.data?.length === 0 && <JumpButton to={store.newest} />}
@@ -122,7 +122,7 @@ function JumpButton({ to }: { readonly to: UnixNanos }) {
     void navigate({ to: ".", search: (before: object) => ({ ...before, ...range }) });
   };
   return (
-    <Button look="primary" onClick={jump}>
+    <Button variant="primary" onClick={jump}>
       Go to latest data
     </Button>
   );

@@ -90,7 +90,7 @@ export function PlotSection({ view, result, change, select, children }: PlotSect
       {result.error && !heat ? (
         <Strip>
           The plot could not be loaded: {result.error.message}{" "}
-          <Button look="ghost" onClick={() => void result.refetch()}>
+          <Button variant="ghost" onClick={() => void result.refetch()}>
             Retry
           </Button>
         </Strip>

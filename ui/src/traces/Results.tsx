@@ -195,7 +195,7 @@ export function Results({
         <Message
           title="Cancelled"
           actions={
-            <Button look="primary" onClick={() => void result.refetch()}>
+            <Button variant="primary" onClick={() => void result.refetch()}>
               Search again
             </Button>
           }

@@ -102,10 +102,10 @@ export function TraceList({
           {marked.length === 2
             ? "Two traces selected"
             : "One trace selected; select another to compare them"}
-          <Button look="primary" disabled={marked.length < 2} onClick={compare}>
+          <Button variant="primary" disabled={marked.length < 2} onClick={compare}>
             Compare
           </Button>
-          <Button look="ghost" onClick={() => setMarked([])}>
+          <Button variant="ghost" onClick={() => setMarked([])}>
             Clear
           </Button>
         </div>

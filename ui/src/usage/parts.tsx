@@ -37,7 +37,7 @@ export function Table<T>({ name, head, rows, count = rows.length, children }: Ta
           <span>
             {formatCount(shown.length)} of {formatCount(count)}
           </span>
-          <Button look="ghost" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
+          <Button variant="ghost" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
             {isWhole ? "Show fewer" : "Show more"}
           </Button>
         </div>

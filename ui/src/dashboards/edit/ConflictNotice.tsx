@@ -33,7 +33,7 @@ export function ConflictNotice({ copy, mine, newer }: ConflictNoticeProps) {
         {theirs && <Button onClick={copy.discard}>Discard my changes</Button>}
         <Button onClick={() => void copy.save("copy")}>Save mine as a copy</Button>
         <Button
-          look="ghost"
+          variant="ghost"
           onClick={() => void copy.save("over")}
           title="The other version stays in the history"
         >

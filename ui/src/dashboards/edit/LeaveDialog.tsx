@@ -39,7 +39,7 @@ export function LeaveDialog({ copy, leavingRef }: LeaveDialogProps) {
       <div className={css.leave}>
         <h2>{copy.dashboard?.title} has unsaved changes</h2>
         <div>
-          <Button look="primary" onClick={() => void save()} autoFocus>
+          <Button variant="primary" onClick={() => void save()} autoFocus>
             Save
           </Button>
           <Button onClick={proceed}>Keep as draft</Button>
@@ -51,7 +51,7 @@ export function LeaveDialog({ copy, leavingRef }: LeaveDialogProps) {
           >
             Discard
           </Button>
-          <Button look="ghost" onClick={reset}>
+          <Button variant="ghost" onClick={reset}>
             Stay here
           </Button>
         </div>

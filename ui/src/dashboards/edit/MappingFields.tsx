@@ -44,7 +44,7 @@ export function MappingFields({ list, change }: MappingFieldsProps) {
           {bound(index, "from")}
           {bound(index, "to")}
           <Button
-            look="ghost"
+            variant="ghost"
             icon
             onClick={() => change(list.filter((_, at) => at !== index))}
             aria-label="Remove mapping"
@@ -79,7 +79,7 @@ export function MappingFields({ list, change }: MappingFieldsProps) {
         </div>,
       ])}
       <Button
-        look="ghost"
+        variant="ghost"
         onClick={() => change([...list, { from: list.length, to: list.length, text: "" }])}
       >
         <Plus size={13} aria-hidden="true" />

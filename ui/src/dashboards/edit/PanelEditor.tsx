@@ -75,7 +75,7 @@ export default function PanelEditor({
   return (
     <>
       <div className={dashboards.toolbar}>
-        <Button look="ghost" onClick={close}>
+        <Button variant="ghost" onClick={close}>
           <ArrowLeft size={13} aria-hidden="true" />
           All panels
         </Button>
@@ -120,7 +120,7 @@ export default function PanelEditor({
           ))}
           {hasSeries && panel.queries.length < QUERIES_MAX && (
             <Button
-              look="ghost"
+              variant="ghost"
               onClick={() =>
                 change({
                   ...panel,
@@ -138,7 +138,7 @@ export default function PanelEditor({
         </section>
         <aside className={css.form} aria-label="Panel options">
           <PanelForm panel={panel} change={change} />
-          <Button look="ghost" onClick={remove}>
+          <Button variant="ghost" onClick={remove}>
             <Trash2 size={13} aria-hidden="true" />
             Remove panel
           </Button>

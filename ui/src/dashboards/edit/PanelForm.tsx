@@ -198,7 +198,7 @@ function Thresholds({ list, change }: ThresholdsProps) {
             ))}
           </select>
           <Button
-            look="ghost"
+            variant="ghost"
             icon
             onClick={() => change(list.filter((_, at) => at !== index))}
             aria-label="Remove threshold"
@@ -207,7 +207,7 @@ function Thresholds({ list, change }: ThresholdsProps) {
           </Button>
         </div>
       ))}
-      <Button look="ghost" onClick={() => change([...list, { from: 0, level: "error" }])}>
+      <Button variant="ghost" onClick={() => change([...list, { from: 0, level: "error" }])}>
         <Plus size={13} aria-hidden="true" />
         Threshold
       </Button>

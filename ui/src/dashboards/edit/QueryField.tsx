@@ -92,7 +92,7 @@ export function QueryField({
           />
         </div>
         {remove && (
-          <Button look="ghost" icon onClick={remove} aria-label={`Remove ${label}`}>
+          <Button variant="ghost" icon onClick={remove} aria-label={`Remove ${label}`}>
             <X size={13} aria-hidden="true" />
           </Button>
         )}

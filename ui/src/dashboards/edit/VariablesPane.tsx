@@ -26,7 +26,7 @@ export default function VariablesPane({ dashboard, change, close }: VariablesPan
     <aside className={css.variables} aria-label="Variables">
       <header>
         <h2>Variables</h2>
-        <Button look="ghost" icon onClick={close} aria-label="Close the variables">
+        <Button variant="ghost" icon onClick={close} aria-label="Close the variables">
           <X size={14} aria-hidden="true" />
         </Button>
       </header>
@@ -239,7 +239,7 @@ function VariableForm({ variable, change, remove }: VariableFormProps) {
             Multi-value
           </label>
         )}
-        <Button look="ghost" onClick={remove}>
+        <Button variant="ghost" onClick={remove}>
           <Trash2 size={13} aria-hidden="true" />
           Remove
         </Button>

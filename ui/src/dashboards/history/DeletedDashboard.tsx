@@ -23,7 +23,7 @@ export function DeletedDashboard({ last }: { readonly last: DocumentVersion }) {
       actions={
         <GuardedButton
           needs="write"
-          look="primary"
+          variant="primary"
           onClick={() => restoring.mutate()}
           disabled={restoring.isPending}
         >

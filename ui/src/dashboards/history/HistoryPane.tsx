@@ -31,7 +31,7 @@ export default function HistoryPane({ name, shown, children }: HistoryPaneProps)
       <header>
         <h2>History</h2>
         <Button
-          look="ghost"
+          variant="ghost"
           icon
           onClick={() => change({ pane: undefined, version: undefined })}
           aria-label="Close the history"

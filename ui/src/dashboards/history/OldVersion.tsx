@@ -57,7 +57,7 @@ export default function OldVersion({ copy, version }: OldVersionProps) {
           </span>
           <GuardedButton
             needs="write"
-            look="primary"
+            variant="primary"
             onClick={() => restoring.mutate()}
             disabled={copy.isChanged || restoring.isPending}
           >

@@ -63,7 +63,7 @@ export function DashboardRow({
       <span className={css.tools}>
         <GuardedButton
           needs="write"
-          look="ghost"
+          variant="ghost"
           icon
           onClick={duplicate}
           aria-label={`Duplicate ${title}`}
@@ -72,7 +72,7 @@ export function DashboardRow({
           <CopyPlus size={13} aria-hidden="true" />
         </GuardedButton>
         <Button
-          look="ghost"
+          variant="ghost"
           icon
           onClick={() => void withLoaded((dashboard) => download(`${name}.json`, dashboard))}
           aria-label={`Download ${title}`}
@@ -82,7 +82,7 @@ export function DashboardRow({
         </Button>
         <GuardedButton
           needs="write"
-          look="ghost"
+          variant="ghost"
           icon
           onClick={remove}
           aria-label={`Delete ${title}`}

@@ -68,7 +68,7 @@ export function DashboardsPage() {
   const begin = (
     <GuardedButton
       needs="write"
-      look="primary"
+      variant="primary"
       onClick={() =>
         void navigate({ to: "/dashboards/$id", params: { id: NEW }, search: { ...shared } })
       }

@@ -35,7 +35,7 @@ export function MoveNotice({ moved }: { readonly moved: () => void }) {
       </span>
       <GuardedButton
         needs="write"
-        look="primary"
+        variant="primary"
         onClick={() => moving.mutate()}
         disabled={moving.isPending}
       >

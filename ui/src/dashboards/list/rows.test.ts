@@ -8,6 +8,7 @@ const one = (name: string, title: string, folder: string, changed: bigint): Docu
   version: 1,
   changed: unixNanos(changed),
   principal: "",
+  sizeBytes: 0,
   deleted: false,
   title,
   folder,

@@ -31,7 +31,7 @@ export default function NodeGraph({
     <>
       <ServiceMap
         graph={graph}
-        look={NARROW}
+        variant={NARROW}
         seconds={1}
         verdicts={NO_VERDICTS}
         focus={focus}

@@ -2,7 +2,7 @@ import { useNavigate } from "@tanstack/react-router";
 import type { SharedSearch } from "../../app/search";
 import { useSession } from "../../app/session";
 import { nodeLink } from "../../services/callQuery";
-import { ROOMY } from "../../services/mapLook";
+import { ROOMY } from "../../services/mapVariant";
 import { ServiceMap } from "../../services/ServiceMap";
 import { useServiceGraph } from "../../services/useServices";
 import { NARROW } from "./edges";
@@ -30,7 +30,7 @@ export default function ServicesGraph({ shared }: { readonly shared: SharedSearc
   return (
     <ServiceMap
       graph={data.graph}
-      look={data.graph.nodes.size > ROOMY_MAX ? NARROW : ROOMY}
+      variant={data.graph.nodes.size > ROOMY_MAX ? NARROW : ROOMY}
       seconds={Number(range.end - range.start) / 1e9}
       verdicts={NO_VERDICTS}
       focus={undefined}

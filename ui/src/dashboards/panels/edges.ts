@@ -1,9 +1,9 @@
 import type { Labels } from "../../api/queried";
 import type { MapEdge, MapNode, ServiceGraph } from "../../services/graph";
-import { DENSE, type MapLook } from "../../services/mapLook";
+import { DENSE, type MapVariant } from "../../services/mapVariant";
 
 /** A panel has less room between columns than the page of the map. */
-export const NARROW: MapLook = { ...DENSE, spacing: { ...DENSE.spacing, column: 164 } };
+export const NARROW: MapVariant = { ...DENSE, spacing: { ...DENSE.spacing, column: 164 } };
 
 /** The labels that name the two ends of an edge: Grafana's, those of the service graph's metrics, and Istio's. */
 const ENDS = [

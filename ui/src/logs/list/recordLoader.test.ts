@@ -92,7 +92,7 @@ function begin(): [FakeSource, RecordLoader] {
 
 test("any row is reached by dividing what is around it, not by loading what is before it", async () => {
   const [source, loader] = begin();
-  loader.look(60_000, 60_040);
+  loader.setVisibleRows(60_000, 60_040);
   expect(source.requests.map((one) => one.what)).toEqual(["count 667"]);
   await source.settle();
   const { timeline } = loader.snapshot();
@@ -106,11 +106,11 @@ test("any row is reached by dividing what is around it, not by loading what is b
 
 test("requests for rows that are no longer visible are cancelled", async () => {
   const [source, loader] = begin();
-  loader.look(0, 40);
+  loader.setVisibleRows(0, 40);
   await source.settle();
-  loader.look(50_000, 50_040);
+  loader.setVisibleRows(50_000, 50_040);
   const [left] = source.requests;
-  loader.look(90_000, 90_040);
+  loader.setVisibleRows(90_000, 90_040);
   expect(left.signal.aborted).toBe(true);
   await source.settle();
   expect(loader.snapshot().timeline.at(90_000)?.id).toBe("9999");
@@ -118,11 +118,11 @@ test("requests for rows that are no longer visible are cancelled", async () => {
 
 test("a failure is reported and retried only on request", async () => {
   const [source, loader] = begin();
-  loader.look(0, 40);
+  loader.setVisibleRows(0, 40);
   source.requests.splice(0)[0].fail();
   await new Promise((resolve) => setTimeout(resolve));
   expect(loader.snapshot().error).toEqual(new Error("busy"));
-  loader.look(1, 41);
+  loader.setVisibleRows(1, 41);
   expect(source.requests).toEqual([]);
   loader.retry();
   expect(loader.snapshot().error).toBeUndefined();

@@ -52,7 +52,7 @@ export class RecordLoader {
   }
 
   /** Says which rows are in view, from `first` to before `end`. */
-  readonly look = (first: number, end: number): void => {
+  readonly setVisibleRows = (first: number, end: number): void => {
     this.view = [first, end];
     const wanted = this.state.timeline.missing(first - AHEAD_ROWS, end + AHEAD_ROWS);
     for (const [stretch, request] of this.running) {
@@ -75,7 +75,7 @@ export class RecordLoader {
   readonly retry = (): void => {
     this.failed.clear();
     this.change({ ...this.state, error: undefined });
-    this.look(...this.view);
+    this.setVisibleRows(...this.view);
   };
 
   /** Continues a list that could not be counted. */
@@ -114,7 +114,7 @@ export class RecordLoader {
           timeline: this.state.timeline.with(stretch, known).trimmed(...this.view, KEPT_ROWS),
           error: this.state.error,
         });
-        this.look(...this.view);
+        this.setVisibleRows(...this.view);
       }
     } catch (error) {
       if (!request.signal.aborted) {

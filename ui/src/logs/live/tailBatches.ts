@@ -1,4 +1,4 @@
-import type { Arrived, LogRecord } from "../../api/logs";
+import type { TailRecords, LogRecord } from "../../api/logs";
 
 /** The maximum batch size; the page can process this many records within one frame. */
 export const BATCH_RECORDS_MAX = 1_000;
@@ -12,7 +12,7 @@ export class TailBatches {
   private dropped = 0;
   private warning: string | undefined;
 
-  add(arrived: Arrived): void {
+  add(arrived: TailRecords): void {
     this.records = this.records.concat(arrived.records);
     this.dropped += arrived.dropped;
     this.warning = arrived.warning ?? this.warning;
@@ -27,7 +27,7 @@ export class TailBatches {
     return this.records.length === 0 && this.dropped === 0 && this.warning === undefined;
   }
 
-  take(): Arrived {
+  take(): TailRecords {
     const batch = { records: this.records, dropped: this.dropped, warning: this.warning };
     this.records = [];
     this.dropped = 0;

@@ -1,4 +1,4 @@
-import type { Arrived, LogRecord } from "../../api/logs";
+import type { TailRecords, LogRecord } from "../../api/logs";
 import { nanosBetween, unixNanosOfMillis } from "../../time/units";
 
 /** Records that the page keeps of a tail. */
@@ -50,7 +50,7 @@ export class TailBuffer {
     return () => this.listeners.delete(listener);
   };
 
-  add({ records, dropped, warning }: Arrived, nowMillis: number): void {
+  add({ records, dropped, warning }: TailRecords, nowMillis: number): void {
     const arrived = records
       .filter((one) => !this.known.has(keyOf(one)))
       .sort((a, b) => (a.time < b.time ? 1 : a.time > b.time ? -1 : 0));

@@ -1,4 +1,4 @@
-import type { Arrived } from "../../api/logs";
+import type { TailRecords } from "../../api/logs";
 import type { LogLanguage } from "../source";
 import type { TailEvent } from "./resumingTail";
 
@@ -14,4 +14,4 @@ export type TailRequest =
   | { readonly kind: "taken" };
 
 export type TailReply =
-  { readonly kind: "arrived"; readonly batch: Arrived } | Exclude<TailEvent, { kind: "part" }>;
+  { readonly kind: "arrived"; readonly batch: TailRecords } | Exclude<TailEvent, { kind: "part" }>;

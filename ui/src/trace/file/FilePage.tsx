@@ -105,7 +105,7 @@ function Chooser({ search }: { readonly search: FileSearch }) {
           search.trace === undefined ? "View a trace file" : "This link refers to a local file"
         }
         actions={
-          <Button look="primary" onClick={() => input.current?.click()}>
+          <Button variant="primary" onClick={() => input.current?.click()}>
             <FileUp size={14} aria-hidden="true" />
             Choose files
           </Button>

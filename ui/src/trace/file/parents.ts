@@ -23,9 +23,9 @@ export function parentsOf<T extends Relative>(
   const first = new Map<string, T>();
   const clients = new Map<string, T>();
   for (const span of byStart) {
-    keepFirst(first, span.id, span);
+    putIfAbsent(first, span.id, span);
     if (span.kind === CLIENT) {
-      keepFirst(clients, span.id, span);
+      putIfAbsent(clients, span.id, span);
     }
   }
   const callerOf = (span: T) => (span.kind === SERVER ? clients.get(span.id) : undefined);
@@ -36,7 +36,7 @@ export function parentsOf<T extends Relative>(
     if (caller !== undefined) {
       const ofCaller = answers.get(caller) ?? new Map<string, T>();
       answers.set(caller, ofCaller);
-      keepFirst(ofCaller, span.service, span);
+      putIfAbsent(ofCaller, span.service, span);
     }
   }
   const named = (span: T) => {
@@ -47,7 +47,7 @@ export function parentsOf<T extends Relative>(
   return new Map(byStart.map((span) => [span, callerOf(span) ?? named(span)]));
 }
 
-function keepFirst<K, V>(map: Map<K, V>, key: K, value: V): void {
+function putIfAbsent<K, V>(map: Map<K, V>, key: K, value: V): void {
   if (!map.has(key)) {
     map.set(key, value);
   }

@@ -153,7 +153,7 @@ function Graph({ view, flame, search, change }: FlameViewProps & { readonly flam
         <CallFacts flame={flame} skeleton={skeleton} call={pointed >= 0 ? pointed : current} />
         <span className="grow" />
         {focus >= 0 && (
-          <Button look="ghost" onClick={() => zoom(-1)} title="Show all calls (0)">
+          <Button variant="ghost" onClick={() => zoom(-1)} title="Show all calls (0)">
             <Maximize2 size={13} aria-hidden="true" />
             All calls
           </Button>

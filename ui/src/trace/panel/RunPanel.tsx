@@ -38,7 +38,7 @@ export function RunPanel({ view, row, run, close }: RunPanelProps) {
             </Chip>
           )}
           <span className="grow" />
-          <Button look="ghost" icon onClick={close} aria-label="Close" title="Close (i)">
+          <Button variant="ghost" icon onClick={close} aria-label="Close" title="Close (i)">
             <X size={14} aria-hidden="true" />
           </Button>
         </div>
@@ -73,7 +73,7 @@ export function RunPanel({ view, row, run, close }: RunPanelProps) {
         <h3>
           Longest calls{" "}
           <Button
-            look="ghost"
+            variant="ghost"
             onClick={() => view.toggle(row)}
             title="Show each call in its own row (→)"
           >

@@ -138,7 +138,7 @@ function Head({ view, row, spanId, span, close }: HeadProps) {
           </Chip>
         )}
         <span className="grow" />
-        <Button look="ghost" icon onClick={close} aria-label="Close" title="Close (i)">
+        <Button variant="ghost" icon onClick={close} aria-label="Close" title="Close (i)">
           <X size={14} aria-hidden="true" />
         </Button>
       </div>
@@ -182,7 +182,7 @@ function GapHead({ spanId, close }: { readonly spanId: string; readonly close: (
       <div>
         <h2>Parent not received</h2>
         <span className="grow" />
-        <Button look="ghost" icon onClick={close} aria-label="Close">
+        <Button variant="ghost" icon onClick={close} aria-label="Close">
           <X size={14} aria-hidden="true" />
         </Button>
       </div>

@@ -32,7 +32,7 @@ export function StackTraceView({ text, otherwise, children }: StackTraceViewProp
       <div className={css.actions}>
         {children}
         {trace && (
-          <Button look="ghost" aria-pressed={isRaw} onClick={() => setRaw(!isRaw)}>
+          <Button variant="ghost" aria-pressed={isRaw} onClick={() => setRaw(!isRaw)}>
             Raw
           </Button>
         )}

@@ -218,7 +218,7 @@ class NamePen {
     }
   }
 
-  private pill(look: "filled" | "outlined", width: number): void {
+  private pill(variant: "filled" | "outlined", width: number): void {
     const {
       context,
       input: { palette },
@@ -229,11 +229,11 @@ class NamePen {
     context.fillStyle = palette.bgActive;
     context.strokeStyle = palette.lineStrong;
     context.lineWidth = 1;
-    if (look === "filled" || isHovered) {
+    if (variant === "filled" || isHovered) {
       box(context, x, y + 4, width, 15, 3);
       context.fill();
     }
-    if (look === "outlined") {
+    if (variant === "outlined") {
       box(context, x + 0.5, y + 4.5, width - 1, 14, 3);
       context.stroke();
     }

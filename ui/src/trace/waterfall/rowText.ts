@@ -170,8 +170,8 @@ export function spoken(
   row: number,
   { pieces, self }: RowText,
 ): string {
-  const said = pieces.map(({ kind, text }) =>
+  const words = pieces.map(({ kind, text }) =>
     kind === "error" ? "error" : kind === "errorsBelow" ? `${text} errors below` : text,
   );
-  return `${said.join(" ")}, starts at ${formatOffset(start[row])}, takes ${formatDuration(duration[row])}${self && `, of which ${self} itself`}`;
+  return `${words.join(" ")}, starts at ${formatOffset(start[row])}, takes ${formatDuration(duration[row])}${self && `, of which ${self} itself`}`;
 }

@@ -4,7 +4,7 @@ import type { Layout } from "./layout";
 import type { MapEdge, MapNode } from "./graph";
 
 /** Map dimensions: a few nodes with statistics, many in a grid, or many with names only. */
-export interface MapLook {
+export interface MapVariant {
   readonly node: { readonly width: number; readonly height: number };
   readonly spacing: { readonly column: number; readonly row: number; readonly joint: number };
   readonly hasFigures: boolean;
@@ -14,25 +14,25 @@ export interface MapLook {
   readonly isGrid?: boolean;
 }
 
-export const ROOMY: MapLook = {
+export const ROOMY: MapVariant = {
   node: { width: 158, height: 44 },
   spacing: { column: 262, row: 62, joint: 26 },
   hasFigures: true,
 };
 /** For a whole graph, where only a few edges have labels. */
-export const WHOLE: MapLook = {
+export const WHOLE: MapVariant = {
   ...ROOMY,
   spacing: { column: 202, row: 58, joint: 14 },
   scaleMax: 1.35,
 };
 /** For a whole graph whose layers would not fit the page. */
-export const GRID: MapLook = {
+export const GRID: MapVariant = {
   node: { width: 148, height: 30 },
   spacing: { column: 166, row: 33, joint: 0 },
   hasFigures: true,
   isGrid: true,
 };
-export const DENSE: MapLook = {
+export const DENSE: MapVariant = {
   node: { width: 132, height: 20 },
   spacing: { column: 232, row: 25, joint: 5 },
   hasFigures: false,
@@ -54,7 +54,7 @@ export function edgePath(
   { nodes }: Layout<MapEdge>,
   edge: MapEdge,
   joints: readonly { readonly x: number; readonly y: number }[],
-  { node }: MapLook,
+  { node }: MapVariant,
   focus?: string,
 ): string {
   const from = nodes.get(edge.from) ?? { x: 0, y: 0 };
@@ -93,7 +93,7 @@ export function labelPlace(
   { nodes, width, columns }: Layout<MapEdge>,
   { edge, joints }: Layout<MapEdge>["edges"][number],
   near: string | undefined,
-  { node }: MapLook,
+  { node }: MapVariant,
 ): { readonly x: number; readonly y: number } {
   const [from, to] = [edge.from, edge.to].map((id) => nodes.get(id) ?? { x: 0, y: 0 });
   if (near === undefined) {
@@ -114,14 +114,14 @@ export function figuresText({ count, errors, p99 }: MapNode | MapEdge, seconds: 
 }
 
 /** Whether edges are too many for labels and wide strokes. */
-export function isCrowded({ hasFigures, isGrid = false }: MapLook): boolean {
+export function isCrowded({ hasFigures, isGrid = false }: MapVariant): boolean {
   return isGrid || !hasFigures;
 }
 
 /** Stroke width, logarithmic in the call count: 1 to 5 pixels, or 1 to 2 on a dense map. */
-export function edgeWidth(count: number, most: number, look: MapLook): number {
+export function edgeWidth(count: number, most: number, variant: MapVariant): number {
   return (
-    1 + ((isCrowded(look) ? 1 : 4) * Math.log(Math.max(1, count))) / Math.log(Math.max(2, most))
+    1 + ((isCrowded(variant) ? 1 : 4) * Math.log(Math.max(1, count))) / Math.log(Math.max(2, most))
   );
 }
 

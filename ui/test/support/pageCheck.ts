@@ -8,7 +8,7 @@ import { isSoak } from "./tier";
 const ALWAYS_AUDITED = new Set(["traces", "trace", "alert-new", "dashboard-edited"]);
 
 /** A page to check, with its readiness selector and setup steps. */
-interface Look {
+interface CheckedPage {
   /** Of its pictures. */
   readonly name: string;
   readonly url: () => string;
@@ -21,7 +21,10 @@ interface Look {
  * Tests that a page opens and shows its data. In the soak run, and for a few pages in every run,
  * axe then checks it in the dark theme, and checks its colours in the light one.
  */
-export function testLooks(browser: () => OpenBrowser, { name, url, ready, prepare }: Look): void {
+export function testPage(
+  browser: () => OpenBrowser,
+  { name, url, ready, prepare }: CheckedPage,
+): void {
   const isAudited = isSoak || ALWAYS_AUDITED.has(name);
 
   test(isAudited ? `${name} is accessible in both themes` : `${name} opens`, async () => {
