@@ -109,18 +109,17 @@ function readField(field, json, imports) {
     };
   }
   const { type, read, empty } = element(field, imports);
-  const each = read && `(one) => ${read("one")}`;
   switch (field.fieldKind) {
     case "list":
       return {
         type: `readonly (${type})[]`,
-        value: read ? `(${json} ?? []).map(${each})` : `${json} ?? []`,
+        value: read ? `(${json} ?? []).map((one) => ${read("one")})` : `${json} ?? []`,
       };
     case "map":
       return read
         ? {
             type: `Readonly<Partial<Record<string, ${type}>>>`,
-            value: `${imports.from("../wire", "readMap")}(${json}, ${each})`,
+            value: `Object.fromEntries(Object.entries(${json} ?? {}).map(([key, one]) => [key, ${read("one")}]))`,
           }
         : { type: `Readonly<Record<string, ${type}>>`, value: `${json} ?? {}` };
     default: {
@@ -167,7 +166,9 @@ function element(field, imports) {
   switch (field.scalar) {
     case ScalarType.STRING:
     case ScalarType.BYTES:
-      return { type: "string", empty: '""' };
+      return /(trace|span)_ids?$/.test(field.name)
+        ? { type: "string", read: call("readId") }
+        : { type: "string", empty: '""' };
     case ScalarType.BOOL:
       return { type: "boolean", empty: "false" };
     default:

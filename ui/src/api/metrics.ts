@@ -10,8 +10,6 @@ import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
 import { readCount, readId, readText, readTime } from "./wire";
 
-export type { LimitedMetric };
-
 export type MetricType = "gauge" | "counter" | "sum" | "histogram" | "summary";
 
 /** A metric as its exporters describe it. */

@@ -50,13 +50,6 @@ export function enumJson<Prefix extends string, Name extends string>(prefix: Pre
   return (prefix + name.toUpperCase()) as `${Prefix}${Uppercase<Name>}`;
 }
 
-export function readMap<Json, Value>(
-  json: Readonly<Record<string, Json>> | undefined,
-  read: (value: Json) => Value,
-): Record<string, Value> {
-  return Object.fromEntries(Object.entries(json ?? {}).map(([key, value]) => [key, read(value)]));
-}
-
 /** Lower-case hexadecimal, whatever the case sent. */
 export function readId(value: string | undefined): string {
   return (value ?? "").toLowerCase();

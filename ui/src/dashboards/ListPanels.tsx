@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { findTraces } from "../api/foundTraces";
+import { searchTraces } from "../api/traces";
 import { useSession } from "../app/session";
 import type { SharedSearch } from "../app/search";
 import { plainText } from "../controls/plainText";
@@ -69,7 +69,16 @@ export function TracesPanel({ query: { text }, shared }: ListPanelProps) {
   const { http, range, key } = useSession();
   const traces = useQuery({
     queryKey: ["panel traces", text, ...key],
-    queryFn: ({ signal }) => findTraces(http, text, range, TRACES, signal),
+    queryFn: async ({ signal }) => {
+      const search = {
+        range,
+        query: text,
+        filter: undefined,
+        order: "newest",
+        limit: TRACES,
+      } as const;
+      return (await searchTraces(http, search, "", signal)).traces;
+    },
     placeholderData: keepPreviousData,
     structuralSharing: false,
   });

@@ -31,9 +31,9 @@ test("calls of both traces stand side by side, the others where they belong", ()
   expect(compared[1].others).toEqual({
     spanCount: 1,
     errorCount: 1,
-    duration: 30,
-    self: 30,
-    offset: 5,
+    durationNanos: 30,
+    selfTimeNanos: 30,
+    offsetNanos: 5,
   });
   expect(compared.map((one) => one.othersCount)).toEqual([1, 1, 0, 1, 1, 0]);
 });
