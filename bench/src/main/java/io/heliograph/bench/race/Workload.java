@@ -47,6 +47,8 @@ final class Workload {
             "-seed=" + seed,
             "-traces=" + traces,
             "-logs=" + records,
+            // One query searches for the third needle.
+            "-needle-every=" + Math.clamp(records / 4, 1, 1_000_000),
             "-series=0",
             "-samples-per-series=1",
             "-span=" + range.length() + "s",
