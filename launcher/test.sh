@@ -121,8 +121,7 @@ run_test() {
   [ "$failed" -eq 0 ]
 }
 
-# The stages between the Java tests and the browser tests mostly use one core, so the clients run
-# in parallel with the others.
+# The clients' tests mostly wait or use one core, so they run in parallel with the other stages.
 test_everything() {
   start_background_builds
   timed "the Java modules" test_java
@@ -134,9 +133,9 @@ test_everything() {
   timed "the commands in the docs" test_docs
   ui_status=0
   timed "the UI's unit tests" run_ui_tests --only=unit
-  timed "the rest of the clients' tests" finish_clients
   timed "the rest of the lint" finish_lint
   timed "the UI's browser tests" run_ui_tests --only=browser
+  timed "the rest of the clients' tests" finish_clients
   count_ui_reports
   stop_test_server
 }
@@ -191,10 +190,10 @@ test_launcher() {
   grep -q '^done$' "$results" || failed=$((failed + 1))
 }
 
-# The checked classes are those that the rest is tested with.
+# The checked classes are those that the rest is tested with. lint_java checks their format.
 test_java() {
   begin_stamp "$stamps/java" java_sources
-  verify_java
+  verify_java -Dspotless.check.skip=true
   if maven_has_passed "$java_output"; then
     collect_jars target
     end_stamp "$stamps/java"
@@ -288,7 +287,7 @@ stop_test_server() {
 start_background_builds() {
   (lower_priority && build_clients) >"$stamps/client-builds.txt" 2>&1 &
   client_builds=$!
-  (lower_priority && lint_ui_and_tools) >"$stamps/lint.txt" 2>"$stamps/lint-output.txt" &
+  (lower_priority && lint_ui_and_tools && lint_java) >"$stamps/lint.txt" 2>"$stamps/lint-output.txt" &
   lint=$!
 }
 
@@ -312,6 +311,15 @@ lint_ui_and_tools() {
     fi
   fi
   sh "$root/testing/lint/lint.sh"
+}
+
+# In the reactor, each module would wait for this check of the modules that it depends on.
+lint_java() {
+  if "$root/mvnw" -f "$root/pom.xml" --batch-mode --quiet --fail-at-end spotless:check >&2; then
+    echo "ok lint: format of Java"
+  else
+    echo "not ok lint: format of Java"
+  fi
 }
 
 finish_lint() {

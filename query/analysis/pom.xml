@@ -5,6 +5,10 @@
   <artifactId>heliograph-query-analysis</artifactId>
   <description>Analyses on the query service's reads: correlation, changes, root causes, explanations, errors, dependencies, hosts and SLOs</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-proto</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-storage-core</artifactId><version>${project.version}</version></dependency>

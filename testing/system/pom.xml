@@ -6,7 +6,8 @@
   <description>Tests of whole servers and clusters: crashes, upgrades, architecture; not shipped</description>
 
   <properties>
-    <test.forks>2</test.forks>
+    <!-- Cluster tests mostly wait for heartbeats, leases and brokers. -->
+    <test.forks>4</test.forks>
   </properties>
 
   <dependencies>

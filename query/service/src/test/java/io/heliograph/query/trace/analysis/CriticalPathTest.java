@@ -7,7 +7,9 @@ import io.heliograph.testkit.Seeds;
 import io.heliograph.tracestore.tree.SpanFlags;
 import io.heliograph.tracestore.tree.SpanTable;
 import io.heliograph.tracestore.tree.TraceTree;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -39,14 +41,14 @@ class CriticalPathTest {
   }
 
   private static List<Part> parts(TraceTree tree) {
-    List<Part> parts = new ArrayList<>();
+    Deque<Part> parts = new ArrayDeque<>();
     CriticalPath.walk(
         tree,
         (row, from, to) -> {
           boolean goesOn = !parts.isEmpty() && parts.getFirst().row() == row;
           parts.addFirst(new Part(row, from, goesOn ? parts.removeFirst().to() : to));
         });
-    return parts;
+    return List.copyOf(parts);
   }
 
   @Test
