@@ -2,6 +2,7 @@ package io.heliograph.logindex.record;
 
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowRanks;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.page.codec.StoredIntegers;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,8 @@ final class BodyTypes {
   private final int[] counts = new int[TYPES];
   private final @Nullable ValueType common;
 
-  /** For each row, how many rows before it have a body of its type. */
-  private int @Nullable [] ranks;
+  /** By type: the ranks among the rows with such a body. Built on first use. */
+  private final @Nullable RowRanks[] ranks = new RowRanks[TYPES];
 
   BodyTypes(LongColumn codes) {
     this.codes = codes;
@@ -59,14 +60,13 @@ final class BodyTypes {
     if (common != null) {
       return row;
     }
-    if (ranks == null) {
-      ranks = codes.toInts();
-      int[] before = new int[TYPES];
-      for (int i = 0; i < ranks.length; i++) {
-        ranks[i] = before[ranks[i]]++;
-      }
+    ValueType type = of(row);
+    RowRanks ofType = ranks[type.code()];
+    if (ofType == null) {
+      ofType = new RowRanks(rows(type));
+      ranks[type.code()] = ofType;
     }
-    return ranks[row];
+    return ofType.of(row);
   }
 
   /** The rows whose body has a type. */

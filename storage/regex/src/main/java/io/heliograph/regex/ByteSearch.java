@@ -96,7 +96,8 @@ public final class ByteSearch {
     long secondBytes = LOW_BITS * (wanted[second] & 0xff);
     long firstIgnored = LOW_BITS * ignored[first];
     long secondIgnored = LOW_BITS * ignored[second];
-    int end = to - Long.BYTES - Math.max(first, second);
+    // Words may reach past the range, which is cheaper than testing its last bytes one by one.
+    int end = Math.min(last, data.length - Long.BYTES - Math.max(first, second));
     while (at <= end) {
       long other =
           (((long) LONGS.get(data, at + first) | firstIgnored) ^ firstBytes)

@@ -3,7 +3,6 @@ package io.heliograph.tracestore.search;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.aggregate.PageInput;
 import io.heliograph.storage.index.PageSummary;
-import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
@@ -108,8 +107,8 @@ public final class SpanScanner implements PageInput<SpanRows> {
     RowSet inRange = visible;
     PageSummary summary = scanned.summary();
     if (!scan.range().covers(summary)) {
-      LongColumn starts = page.starts();
-      inRange = visible.where(row -> scan.range().contains(starts.at(row)));
+      inRange = visible.copy();
+      scan.range().retain(inRange, page.starts());
     }
     if (!inRange.isEmpty()) {
       sink.accept(new SpanRows(page, visible, inRange, false, TimeRange.of(summary)));

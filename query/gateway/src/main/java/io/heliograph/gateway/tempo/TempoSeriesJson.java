@@ -1,6 +1,7 @@
 package io.heliograph.gateway.tempo;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.SerializedString;
 import io.heliograph.gateway.bridge.JsonResponseWriter;
 import io.heliograph.gateway.tempo.tempopb.Exemplar;
 import io.heliograph.gateway.tempo.tempopb.InstantSeries;
@@ -12,7 +13,9 @@ import io.heliograph.gateway.tempo.tempopb.SearchMetrics;
 import io.heliograph.gateway.tempo.tempopb.TimeSeries;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +24,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class TempoSeriesJson {
 
+  private static final SerializedString VALUE = new SerializedString("value");
+  private static final SerializedString TIMESTAMP = new SerializedString("timestampMs");
+
   private TempoSeriesJson() {}
 
   static byte[] write(QueryRangeResponse response) {
     return JsonResponseWriter.object(out -> {
       out.writeArrayFieldStart("series");
+      // All series have the same few timestamps.
+      Map<Long, SerializedString> times = new HashMap<>();
       for (TimeSeries series : response.getSeriesList()) {
-        writeSeries(out, series);
+        writeSeries(out, series, times);
       }
       out.writeEndArray();
       writeOutcome(
@@ -56,14 +64,16 @@ final class TempoSeriesJson {
     });
   }
 
-  private static void writeSeries(JsonGenerator out, TimeSeries series) throws IOException {
+  private static void writeSeries(
+      JsonGenerator out, TimeSeries series, Map<Long, SerializedString> times) throws IOException {
     out.writeStartObject();
     writeLabels(out, series.getLabelsList());
     out.writeArrayFieldStart("samples");
     for (Sample sample : series.getSamplesList()) {
       out.writeStartObject();
-      out.writeNumberField("value", sample.getValue());
-      writeTime(out, sample.getTimestampMs());
+      out.writeFieldName(VALUE);
+      out.writeNumber(sample.getValue());
+      writeTime(out, sample.getTimestampMs(), times);
       out.writeEndObject();
     }
     out.writeEndArray();
@@ -74,16 +84,19 @@ final class TempoSeriesJson {
       if (Double.doubleToRawLongBits(exemplar.getValue()) != 0) {
         out.writeNumberField("value", exemplar.getValue());
       }
-      writeTime(out, exemplar.getTimestampMs());
+      writeTime(out, exemplar.getTimestampMs(), times);
       out.writeEndObject();
     }
     out.writeEndArray();
     out.writeEndObject();
   }
 
-  private static void writeTime(JsonGenerator out, long unixMillis) throws IOException {
+  private static void writeTime(
+      JsonGenerator out, long unixMillis, Map<Long, SerializedString> times) throws IOException {
     if (unixMillis != 0) {
-      out.writeStringField("timestampMs", Long.toString(unixMillis));
+      out.writeFieldName(TIMESTAMP);
+      out.writeString(
+          times.computeIfAbsent(unixMillis, time -> new SerializedString(time.toString())));
     }
   }
 

@@ -11,6 +11,7 @@ import io.heliograph.logql.syntax.RangeAggregation;
 import io.heliograph.logql.syntax.RangeOperation;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
+import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.encoding.ByteInput;
@@ -98,22 +99,19 @@ final class RangePartial {
    * @param index the index of this aggregation's series in the outcomes
    */
   void addGroups(LinePage page, PagePipeline.GroupedLines lines, int index) {
-    int[] rows = lines.rows();
+    GroupNumbers groups = lines.groups();
     GroupedPage grouped = new GroupedPage(page, lines, index);
     TimeRange bounds = page.timeBounds();
-    if (isOneSlice(bounds.startUnixNanos(), bounds.lastUnixNanos())) {
-      grouped.addRun(0, rows.length, cursor.moveTo(bounds.startUnixNanos()));
+    if (isCount() && isOneSlice(bounds.startUnixNanos(), bounds.lastUnixNanos())) {
+      grouped.countAll(cursor.moveTo(bounds.startUnixNanos()));
       return;
     }
-    long[] times = page.times();
+    long[] times = page.times(groups.selected());
     int from = 0;
-    while (from < rows.length) {
-      long slice = cursor.moveTo(times[rows[from]]);
-      int to = from + 1;
-      while (to < rows.length && cursor.contains(times[rows[to]])) {
-        to++;
-      }
-      grouped.addRun(from, to, slice);
+    while (from < groups.size()) {
+      long slice = cursor.moveTo(times[from]);
+      int to = cursor.endOfRun(times, from + 1, groups.size());
+      grouped.addRun(times, from, to, slice);
       from = to;
     }
   }
@@ -132,11 +130,27 @@ final class RangePartial {
       this.page = page;
       this.lines = lines;
       this.index = index;
-      this.seriesOfGroup = new SeriesSlices[lines.groupCount()];
-      this.counts = new int[lines.groupCount()];
+      this.seriesOfGroup = new SeriesSlices[lines.groups().limit()];
+      this.counts = new int[lines.groups().limit()];
     }
 
-    void addRun(int from, int to, long slice) {
+    void countAll(long slice) {
+      if (slice != SliceCursor.OUTSIDE) {
+        int[] sizes = lines.groups().sizes();
+        for (int group : lines.groups().used()) {
+          count(group, slice, sizes[group]);
+        }
+      }
+    }
+
+    private void count(int group, long slice, int lineCount) {
+      SeriesSlices target = seriesOf(group);
+      if (target != null) {
+        ((Total) aggregate(target, slice)).add(lineCount);
+      }
+    }
+
+    void addRun(long[] times, int from, int to, long slice) {
       if (slice == SliceCursor.OUTSIDE) {
         return;
       }
@@ -144,33 +158,29 @@ final class RangePartial {
         countRun(from, to, slice);
         return;
       }
-      long[] times = page.times();
       for (int i = from; i < to; i++) {
-        int group = lines.groups()[i];
-        int row = lines.rows()[i];
+        int group = lines.groups().groups()[i];
+        int row = lines.groups().row(i);
         SeriesSlices target = seriesOf(group);
         if (target != null) {
           double value = isBytes ? page.lineSizeBytes(row) : lines.values().applyAsDouble(i);
-          aggregate(target, slice).add(value, times[row], page, row);
+          aggregate(target, slice).add(value, times[i], page, row);
           grow(lineBytes);
         }
       }
     }
 
     private void countRun(int from, int to, long slice) {
-      int[] groups = lines.groups();
-      for (int i = from; i < to; i++) {
-        counts[groups[i]]++;
-      }
+      int[] groups = lines.groups().groups();
+      lines.groups().count(from, to, counts);
       // Visits all groups or those of the run's rows, whichever are fewer.
       boolean isByGroup = counts.length < to - from;
       for (int i = 0; i < Math.min(counts.length, to - from); i++) {
         int group = isByGroup ? i : groups[from + i];
-        SeriesSlices target = counts[group] == 0 ? null : seriesOf(group);
-        if (target != null) {
-          ((Total) aggregate(target, slice)).add(counts[group]);
+        if (counts[group] > 0) {
+          count(group, slice, counts[group]);
+          counts[group] = 0;
         }
-        counts[group] = 0;
       }
     }
 

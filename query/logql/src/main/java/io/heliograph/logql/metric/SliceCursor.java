@@ -1,6 +1,7 @@
 package io.heliograph.logql.metric;
 
 import com.google.common.math.LongMath;
+import io.heliograph.storage.aggregate.StepGrid;
 
 /**
  * Finds the slice of a time. The bounds of all windows cut time into slices, so the lines of one
@@ -56,6 +57,13 @@ final class SliceCursor {
   /** Whether a time is in the current slice. */
   boolean contains(long unixNanos) {
     return unixNanos > after && unixNanos <= last;
+  }
+
+  /**
+   * The first index in {@code [from, to)} whose time is not in the current slice, or {@code to}.
+   */
+  int endOfRun(long[] times, int from, int to) {
+    return StepGrid.endOfRun(times, from, to, after, last);
   }
 
   /** The time that is {@code nanos} before the end of a step's window. */

@@ -2,8 +2,10 @@ package io.heliograph.logql.page;
 
 import com.google.common.base.Suppliers;
 import io.heliograph.storage.aggregate.GroupNumbers;
+import io.heliograph.storage.page.RowCodes;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -13,22 +15,22 @@ import java.util.function.Supplier;
 public final class LabelColumn {
 
   /** The code of rows without the label. The values of all other codes in use are not empty. */
-  public static final int MISSING = 0;
+  public static final int MISSING = RowCodes.NONE;
 
   private final int codeCount;
   private final boolean isComplete;
-  private final Supplier<int[]> codes;
+  private final Supplier<RowCodes> codes;
   private final IntFunction<String> texts;
   private final IntToDoubleFunction numbers;
 
   /**
    * @param codeCount the number of codes, which is greater than all codes
    * @param isComplete true only if every row has the label
-   * @param codes decodes the code of each row; called at most once
+   * @param codes provides the code of each row; called at most once
    * @param texts decodes the value of a code other than {@link #MISSING}
    */
   public LabelColumn(
-      int codeCount, boolean isComplete, Supplier<int[]> codes, IntFunction<String> texts) {
+      int codeCount, boolean isComplete, Supplier<RowCodes> codes, IntFunction<String> texts) {
     this(codeCount, isComplete, codes, texts, _ -> Double.NaN);
   }
 
@@ -40,7 +42,7 @@ public final class LabelColumn {
   public LabelColumn(
       int codeCount,
       boolean isComplete,
-      Supplier<int[]> codes,
+      Supplier<RowCodes> codes,
       IntFunction<String> texts,
       IntToDoubleFunction numbers) {
     this.numbers = numbers;
@@ -52,7 +54,7 @@ public final class LabelColumn {
 
   /** A label that no row has. */
   public static LabelColumn absent(int rowCount) {
-    return new LabelColumn(1, false, () -> new int[rowCount], code -> "");
+    return new LabelColumn(1, false, () -> RowCodes.of(new int[rowCount]), code -> "");
   }
 
   public int codeCount() {
@@ -69,8 +71,8 @@ public final class LabelColumn {
     return codeCount == 1;
   }
 
-  /** The code of each row; read-only. */
-  public int[] codes() {
+  /** The code of each row. */
+  public RowCodes codes() {
     return codes.get();
   }
 
@@ -83,10 +85,13 @@ public final class LabelColumn {
     return numbers.applyAsDouble(code);
   }
 
-  /** Splits groups of rows by this label. */
-  public void split(GroupNumbers groups) {
-    if (codeCount > (isComplete ? 2 : 1)) {
-      groups.split(codes(), codeCount);
-    }
+  /**
+   * Splits groups of rows by this label.
+   *
+   * @return maps a group to its code
+   */
+  public IntUnaryOperator split(GroupNumbers groups) {
+    boolean isSame = codeCount <= (isComplete ? 2 : 1);
+    return isSame ? _ -> codeCount - 1 : groups.split(codes(), codeCount);
   }
 }

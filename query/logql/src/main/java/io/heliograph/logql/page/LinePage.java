@@ -15,8 +15,11 @@ public interface LinePage extends LinePositions {
     void line(byte[] utf8, int from, int to);
   }
 
-  /** The time of each row in Unix nanoseconds; read-only. */
-  long[] times();
+  /**
+   * The times of some rows in Unix nanoseconds, in order and at the start of an array that is
+   * read-only and valid until the next call.
+   */
+  long[] times(RowSet rows);
 
   /** A range that contains the times of all rows. Decodes nothing. */
   TimeRange timeBounds();

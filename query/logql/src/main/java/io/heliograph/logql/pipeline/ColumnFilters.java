@@ -15,10 +15,6 @@ final class ColumnFilters {
   /** A column with at most this many codes has all of them tested before any row is decoded. */
   private static final int FEW_CODES = 64;
 
-  private static final byte UNTESTED = 0;
-  private static final byte PASSES = 1;
-  private static final byte FAILS = 2;
-
   @FunctionalInterface
   private interface RowFilter {
 
@@ -97,52 +93,37 @@ final class ColumnFilters {
     if (stream.isAbsent()) {
       return matching(page.metadataLabel(name), test, among);
     }
-    int[] codes = stream.codes();
-    RowSet labelled = among.where(row -> codes[row] != LabelColumn.MISSING);
-    RowSet others = among.where(row -> codes[row] == LabelColumn.MISSING);
+    RowSet missing = RowSet.none(stream.codeCount());
+    missing.add(LabelColumn.MISSING);
+    RowSet others = stream.codes().rowsWith(missing, among);
+    RowSet labelled = among.copy();
+    labelled.andNot(others);
     RowSet rows = RowSet.none(among.size());
     rows.or(matching(stream, test, labelled));
     rows.or(matching(page.metadataLabel(name), test, others));
     return rows;
   }
 
-  /** Tests each code at most once. */
+  /** Tests each code at most once, and decodes no rows if all codes have the same result. */
   private static RowSet matching(LabelColumn column, ValueMatcher test, RowSet among) {
-    byte[] results = new byte[column.codeCount()];
-    if (results.length <= FEW_CODES) {
-      int seen = 0;
-      for (int code = column.isComplete() ? 1 : 0; code < results.length; code++) {
-        results[code] = test.matches(column, code) ? PASSES : FAILS;
-        seen |= results[code];
-      }
-      if (seen != (PASSES | FAILS)) {
-        return seen == PASSES ? among : RowSet.none(among.size());
-      }
+    RowSet possible = possibleCodes(column, among);
+    RowSet passing = test.matching(column, possible);
+    if (passing.isEmpty()) {
+      return RowSet.none(among.size());
     }
-    return passing(column, test, among, results);
+    return passing.equals(possible) ? among : column.codes().rowsWith(passing, among);
   }
 
-  /**
-   * @param results the cached test result for each code; untested entries are filled in
-   */
-  private static RowSet passing(
-      LabelColumn column, ValueMatcher test, RowSet among, byte[] results) {
-    int[] codes = column.codes();
-    int[] rows = among.toArray();
-    int count = 0;
-    for (int i = 0; i < rows.length; i++) {
-      int code = codes[rows[i]];
-      if (results[code] == UNTESTED) {
-        results[code] = test.matches(column, code) ? PASSES : FAILS;
+  /** The codes that some rows can have. They are read only if there are fewer rows than codes. */
+  private static RowSet possibleCodes(LabelColumn column, RowSet rows) {
+    RowSet codes = RowSet.none(column.codeCount());
+    if (column.codeCount() <= FEW_CODES || column.codeCount() <= rows.count()) {
+      codes.add(column.isComplete() ? LabelColumn.MISSING + 1 : 0, column.codeCount());
+    } else {
+      for (int code : column.codes().read(rows)) {
+        codes.add(code);
       }
-      // Branch-free, because the results of adjacent rows are unpredictable.
-      rows[count] = rows[i];
-      count += results[code] & PASSES;
     }
-    RowSet passing = RowSet.none(among.size());
-    for (int i = 0; i < count; i++) {
-      passing.add(rows[i]);
-    }
-    return passing;
+    return codes;
   }
 }

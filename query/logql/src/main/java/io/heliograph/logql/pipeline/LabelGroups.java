@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,8 @@ final class LabelGroups<T> {
 
   private long cacheBytes;
 
+  private final GroupNumbers groups = new GroupNumbers();
+
   /**
    * @param compute receives at least the labels in {@code names}
    */
@@ -52,39 +55,32 @@ final class LabelGroups<T> {
     this.memory = new Reservation(budget);
   }
 
-  /** The groups of one page. */
+  /** The groups of one page, valid until the next page. */
   static final class Groups<T> {
 
-    /** The rows, ascending. */
-    final int[] rows;
-
-    /** The group of each element of {@link #rows}. */
-    final int[] numbers;
-
-    private final GroupNumbers groups;
-    private final IntFunction<T> resultOfRow;
+    final GroupNumbers numbers;
+    private final IntFunction<T> resultOfGroup;
     private final List<@Nullable T> results;
 
-    private Groups(GroupNumbers groups, IntFunction<T> resultOfRow) {
-      this.rows = groups.rows();
-      this.numbers = groups.groups();
-      this.groups = groups;
-      this.resultOfRow = resultOfRow;
-      this.results = new ArrayList<>(Collections.<@Nullable T>nCopies(groups.count(), null));
+    private Groups(GroupNumbers numbers, IntFunction<T> resultOfGroup) {
+      this.numbers = numbers;
+      this.resultOfGroup = resultOfGroup;
+      this.results = new ArrayList<>(Collections.<@Nullable T>nCopies(numbers.limit(), null));
     }
 
-    int count() {
-      return results.size();
-    }
-
-    /** The result of a group, computed on first use. */
+    /** The result of a group that has rows, computed on first use. */
     T result(int group) {
       T result = results.get(group);
       if (result == null) {
-        result = resultOfRow.apply(groups.firstRow(group));
+        result = resultOfGroup.apply(group);
         results.set(group, result);
       }
       return result;
+    }
+
+    /** The result for the selected row with this rank. */
+    T resultAt(int rank) {
+      return result(numbers.groups()[rank]);
     }
   }
 
@@ -96,14 +92,17 @@ final class LabelGroups<T> {
    * @param metadata replaces {@link LinePage#metadataLabel}, unless the groups are by all labels
    */
   Groups<T> of(LinePage page, RowSet rows, Function<String, LabelColumn> metadata) {
-    GroupNumbers groups = new GroupNumbers(rows);
+    groups.select(rows);
     if (names.isEmpty()) {
       page.splitByAllLabels(groups);
-      return new Groups<>(groups, row -> compute.apply(page.labels(row)));
+      return new Groups<>(groups, group -> compute.apply(page.labels(groups.firstRow(group))));
     }
     List<LabelColumn> columns = columns(page, metadata, names.get(), rows.size());
-    columns.forEach(column -> column.split(groups));
-    return new Groups<>(groups, row -> result(columns, row));
+    IntUnaryOperator[] codes = new IntUnaryOperator[columns.size()];
+    for (int i = 0; i < codes.length; i++) {
+      codes[i] = columns.get(i).split(groups);
+    }
+    return new Groups<>(groups, group -> result(columns, codes, group));
   }
 
   /** The stream's column and the metadata column of each name. */
@@ -119,10 +118,10 @@ final class LabelGroups<T> {
     return columns;
   }
 
-  private T result(List<LabelColumn> columns, int row) {
+  private T result(List<LabelColumn> columns, IntUnaryOperator[] codes, int group) {
     List<String> values = new ArrayList<>(columns.size());
-    for (LabelColumn column : columns) {
-      values.add(column.isAbsent() ? "" : column.text(column.codes()[row]));
+    for (int i = 0; i < codes.length; i++) {
+      values.add(columns.get(i).text(codes[i].applyAsInt(group)));
     }
     T result = cache.get(values);
     if (result == null) {

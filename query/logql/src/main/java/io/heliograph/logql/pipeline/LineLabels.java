@@ -246,12 +246,11 @@ final class LineLabels {
 
   /** The remaining structured metadata. */
   Labels metadata() {
-    Map<String, String> own = metadata.toMap();
-    if (own.keySet().stream().allMatch(name -> stream.get(name).isEmpty())) {
+    if (!metadata.sharesNameWith(stream)) {
       return retained(metadata);
     }
     Map<String, String> renamed = new TreeMap<>();
-    own.forEach((name, value) -> {
+    metadata.forEach((name, value) -> {
       String uniqueName = stream.get(name).isEmpty() ? name : name + SUFFIX;
       boolean isFree = stream.get(uniqueName).isEmpty() && metadata.get(uniqueName).isEmpty();
       if (uniqueName.equals(name) || isFree) {

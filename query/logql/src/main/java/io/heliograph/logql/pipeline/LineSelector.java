@@ -45,39 +45,44 @@ public final class LineSelector {
     SearchBudget budget = execution.budget();
     Optional<Set<String>> wanted = RequiredLabels.of(residual, List.of());
     Pipeline pipeline = new Pipeline(residual, wanted, execution);
-    if (StagePlan.readsLine(residual)) {
-      LabelGroups<StoredLabels> labels = new LabelGroups<>(wanted, stored -> stored, budget);
-      return (page, among) -> {
-        LabelGroups.Groups<StoredLabels> groups = labels.of(page, among);
-        long[] times = page.times();
-        return select(
-            among.size(),
-            groups,
-            (row, stored) -> pipeline.process(page, row, times[row], stored),
-            budget);
-      };
-    }
+    ParsedLines parsedLines = ParsedLines.of(residual, wanted, budget);
+    LabelGroups<StoredLabels> labels = new LabelGroups<>(wanted, stored -> stored, budget);
     LabelGroups<Boolean> results = new LabelGroups<>(wanted, pipeline::process, budget);
-    return (page, among) ->
-        select(among.size(), results.of(page, among), (row, passes) -> passes, budget);
+    return (page, among) -> {
+      RowSet parsed = parsedLines.rows(page, among);
+      RowSet selected = among.copy();
+      selected.andNot(parsed);
+      if (!selected.isEmpty()) {
+        selected = select(results.of(page, selected), (rank, passes) -> passes, budget);
+      }
+      if (!parsed.isEmpty()) {
+        LabelGroups.Groups<StoredLabels> groups = labels.of(page, parsed);
+        long[] times = page.times(parsed);
+        RowTest<StoredLabels> test =
+            (rank, stored) -> pipeline.process(page, groups.numbers.row(rank), times[rank], stored);
+        selected.or(select(groups, test, budget));
+      }
+      return selected;
+    };
   }
 
   @FunctionalInterface
   private interface RowTest<T> {
-    boolean passes(int row, T groupResult);
+    /** Tests the selected row with this rank. */
+    boolean passes(int rank, T groupResult);
   }
 
   private static <T> RowSet select(
-      int rowCount, LabelGroups.Groups<T> groups, RowTest<T> test, SearchBudget budget) {
-    RowSet selected = RowSet.none(rowCount);
-    for (int i = 0; i < groups.rows.length; i++) {
-      if (i % CLOCK_INTERVAL == 0) {
+      LabelGroups.Groups<T> groups, RowTest<T> test, SearchBudget budget) {
+    RowSet ranks = RowSet.none(groups.numbers.size());
+    for (int rank = 0; rank < ranks.size(); rank++) {
+      if (rank % CLOCK_INTERVAL == 0) {
         budget.checkTime();
       }
-      if (test.passes(groups.rows[i], groups.result(groups.numbers[i]))) {
-        selected.add(groups.rows[i]);
+      if (test.passes(rank, groups.resultAt(rank))) {
+        ranks.add(rank);
       }
     }
-    return selected;
+    return groups.numbers.selected().ranked(ranks);
   }
 }

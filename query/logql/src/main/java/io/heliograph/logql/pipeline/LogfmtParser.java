@@ -44,16 +44,23 @@ final class LogfmtParser implements Action {
         logfmt.extractions().stream()
             .map(named -> new NamedKey(Bytes.utf8(named.expression()), named.label()))
             .toList();
-    Optional<List<String>> parts =
-        namedKeys.isEmpty()
-            ? wanted.map(labels -> labels.stream().map(LabelNames::requiredInKey).toList())
-            : Optional.of(logfmt.extractions().stream().map(Stage.Extraction::expression).toList());
     this.keyParts =
-        parts
-            .filter(
-                all -> !logfmt.isStrict() && all.size() <= SEARCHED_KEYS_MAX && !all.contains(""))
+        keyParts(logfmt, wanted)
             .map(all -> all.stream().map(part -> ByteSearch.of(part, false)).toList())
             .orElse(null);
+  }
+
+  /**
+   * Strings of which a line must contain one for the stage to have an effect; empty if every line
+   * has to be parsed.
+   */
+  static Optional<List<String>> keyParts(Stage.Logfmt logfmt, Optional<Set<String>> wanted) {
+    Optional<List<String>> parts =
+        logfmt.extractions().isEmpty()
+            ? wanted.map(labels -> labels.stream().map(LabelNames::requiredInKey).toList())
+            : Optional.of(logfmt.extractions().stream().map(Stage.Extraction::expression).toList());
+    return parts.filter(
+        all -> !logfmt.isStrict() && all.size() <= SEARCHED_KEYS_MAX && !all.contains(""));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.Grouping;
+import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.RowSet;
 import java.util.List;
@@ -19,9 +20,9 @@ import java.util.function.IntToDoubleFunction;
 /**
  * Runs the stages of a metric query on pages, and passes the lines to a {@link SampleSink}.
  *
- * <p>Filters on stored labels and lines run on columns. If the remaining stages read only labels,
- * they run once per combination of the needed labels' values. Otherwise they run once per row.
- * Confined to one thread at a time.
+ * <p>Filters on stored labels and lines run on columns. The remaining stages run once per
+ * combination of the needed labels' values, and once per row only for {@link ParsedLines}. Confined
+ * to one thread at a time.
  */
 public final class PagePipeline {
 
@@ -48,22 +49,16 @@ public final class PagePipeline {
   /**
    * Rows with their groups.
    *
-   * @param rows the row numbers, ascending
-   * @param groups the group of each element of {@code rows}, less than {@code groupCount}
-   * @param values the unwrapped value by index in {@code rows}
+   * @param outcomes by group
+   * @param values the unwrapped value by rank among the selected rows
    */
-  @SuppressWarnings("ArrayRecordComponent") // lives for one page and is never compared
   public record GroupedLines(
-      int[] rows,
-      int[] groups,
-      int groupCount,
-      IntFunction<Outcome> outcomes,
-      IntToDoubleFunction values) {}
+      GroupNumbers groups, IntFunction<Outcome> outcomes, IntToDoubleFunction values) {}
 
   private final BiFunction<LinePage, RowSet, RowSet> filter;
   private final Pipeline pipeline;
   private final List<SeriesLabels> series;
-  private final boolean readsLine;
+  private final ParsedLines parsedLines;
 
   /** Present if the values can be read from a column. */
   private final Optional<Stage.Unwrap> columnUnwrap;
@@ -89,7 +84,7 @@ public final class PagePipeline {
     Pipeline residual = new Pipeline(plan.residual(), wanted, execution);
     this.pipeline = residual;
     this.series = groupings.stream().map(residual::series).toList();
-    this.readsLine = StagePlan.readsLine(plan.residual());
+    this.parsedLines = ParsedLines.of(plan.residual(), wanted, budget);
     this.columnUnwrap = UnwrappedColumn.soleReader(plan.residual(), groupings);
     this.labels = new LabelGroups<>(wanted, stored -> stored, budget);
     this.outcomes = new LabelGroups<>(wanted, this::outcome, budget);
@@ -122,10 +117,14 @@ public final class PagePipeline {
     if (rows.isEmpty()) {
       return 0;
     }
-    if (readsLine) {
-      processEach(page, labels.of(page, rows), sink);
-    } else {
-      sink.addGroups(page, group(page, rows));
+    RowSet parsed = parsedLines.rows(page, rows);
+    RowSet others = rows.copy();
+    others.andNot(parsed);
+    if (!others.isEmpty()) {
+      sink.addGroups(page, group(page, others));
+    }
+    if (!parsed.isEmpty()) {
+      processEach(page, labels.of(page, parsed), sink);
     }
 
     return rows.count();
@@ -136,7 +135,7 @@ public final class PagePipeline {
         columnUnwrap.filter(stage -> page.streamLabel(stage.label()).isAbsent());
     if (unwrap.isEmpty()) {
       LabelGroups.Groups<Outcome> groups = outcomes.of(page, rows);
-      return lines(groups, i -> groups.result(groups.numbers[i]).value());
+      return lines(groups, i -> groups.resultAt(i).value());
     }
     String label = unwrap.get().label();
     UnwrappedColumn values =
@@ -146,24 +145,24 @@ public final class PagePipeline {
             page,
             rows,
             name -> name.equals(label) ? values.representatives() : page.metadataLabel(name));
-    return lines(groups, i -> values.value(groups.rows[i]));
+    return lines(groups, i -> values.value(groups.numbers.row(i)));
   }
 
   private static GroupedLines lines(
       LabelGroups.Groups<Outcome> groups, IntToDoubleFunction values) {
-    return new GroupedLines(groups.rows, groups.numbers, groups.count(), groups::result, values);
+    return new GroupedLines(groups.numbers, groups::result, values);
   }
 
   private void processEach(
       LinePage page, LabelGroups.Groups<StoredLabels> groups, SampleSink sink) {
-    long[] times = page.times();
-    for (int i = 0; i < groups.rows.length; i++) {
+    long[] times = page.times(groups.numbers.selected());
+    for (int i = 0; i < groups.numbers.size(); i++) {
       if (i % LineSelector.CLOCK_INTERVAL == 0) {
         budget.checkTime();
       }
-      int row = groups.rows[i];
-      if (pipeline.process(page, row, times[row], groups.result(groups.numbers[i]))) {
-        sink.addCurrent(times[row], page, row);
+      int row = groups.numbers.row(i);
+      if (pipeline.process(page, row, times[i], groups.resultAt(i))) {
+        sink.addCurrent(times[i], page, row);
       }
     }
   }

@@ -77,8 +77,9 @@ public final class Pipeline {
     return process(unixNanos, labels.stream(), labels.metadata());
   }
 
-  /** Processes only a line's labels. The stages must not read its text or its time. */
+  /** Processes only a line's labels. The stages see an empty line, and must not read its time. */
   public boolean process(StoredLabels labels) {
+    line.setText(line.text(), 0, 0);
     return process(0, labels.stream(), labels.metadata());
   }
 

@@ -96,7 +96,7 @@ record StagePlan(
     return query.stages().stream().anyMatch(StagePlan::readsLine);
   }
 
-  private static boolean readsLine(Stage stage) {
+  static boolean readsLine(Stage stage) {
     return switch (stage) {
       case Stage.LabelFilter _, Stage.Keep _, Stage.Drop _, Stage.Unwrap _ -> false;
       case Stage.LabelFormat format ->

@@ -5,6 +5,7 @@ import io.heliograph.logql.syntax.LabelCondition;
 import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.syntax.Grouping;
+import io.heliograph.storage.page.RowCodes;
 import io.heliograph.storage.page.RowSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ final class UnwrappedColumn {
   /** Parses each distinct value in the given rows once. */
   UnwrappedColumn(LabelColumn column, LabelCondition.Unit unit, RowSet rows) {
     this.unit = unit;
-    this.codes = column.codes();
+    this.codes = column.codes().toArray();
     this.kindOfCode = new byte[column.codeCount()];
     this.valueOfCode = new double[column.codeCount()];
     this.kindOfRow = new int[codes.length];
@@ -80,7 +81,10 @@ final class UnwrappedColumn {
   LabelColumn representatives() {
     String valid = unit == LabelCondition.Unit.NANOSECOND ? "1s" : "1";
     return new LabelColumn(
-        INVALID + 1, false, () -> kindOfRow, kind -> kind == VALID ? valid : "invalid");
+        INVALID + 1,
+        false,
+        () -> RowCodes.of(kindOfRow),
+        kind -> kind == VALID ? valid : "invalid");
   }
 
   /** The unwrapped value of one of the rows. */

@@ -6,6 +6,7 @@ import io.heliograph.logql.page.LabelColumn;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.regex.Regex;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.page.RowSet;
 import java.util.function.Predicate;
 
 /** Tests the values of a label against a matcher. Confined to one thread. */
@@ -50,11 +51,20 @@ final class ValueMatcher {
     return value.isEmpty() ? matchesEmpty : test.test(value);
   }
 
-  /** Tests the value of a code. A presence test does not decode the value. */
-  boolean matches(LabelColumn column, int code) {
-    if (code == LabelColumn.MISSING) {
-      return matchesEmpty;
+  /** The matching codes among some of a column. A presence test decodes no value. */
+  RowSet matching(LabelColumn column, RowSet codes) {
+    RowSet found;
+    if (isPresenceTest) {
+      found = test.test(TextValue.of("")) ? codes.copy() : RowSet.none(codes.size());
+    } else {
+      found =
+          codes.where(
+              code -> code != LabelColumn.MISSING && test.test(TextValue.of(column.text(code))));
     }
-    return test.test(TextValue.of(isPresenceTest ? "" : column.text(code)));
+    found.remove(LabelColumn.MISSING);
+    if (matchesEmpty && codes.contains(LabelColumn.MISSING)) {
+      found.add(LabelColumn.MISSING);
+    }
+    return found;
   }
 }

@@ -13,6 +13,7 @@ import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
+import io.heliograph.storage.page.RowCodes;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import java.util.HashMap;
@@ -40,7 +41,7 @@ final class MemoryPage implements LinePage {
   }
 
   RowSet rowsIn(LogSource.Request request) {
-    long[] times = times();
+    long[] times = times(RowSet.all(lines.size()));
     return RowSet.all(times.length)
         .where(
             row -> times[row] >= request.startUnixNanos() && times[row] < request.endUnixNanos());
@@ -64,8 +65,8 @@ final class MemoryPage implements LinePage {
   }
 
   @Override
-  public long[] times() {
-    return lines.stream().mapToLong(LogLine::unixNanos).toArray();
+  public long[] times(RowSet rows) {
+    return IntStream.of(rows.toArray()).mapToLong(row -> lines.get(row).unixNanos()).toArray();
   }
 
   @Override
@@ -99,7 +100,7 @@ final class MemoryPage implements LinePage {
     return new LabelColumn(
         texts.size(),
         !values.contains(""),
-        () -> values.stream().mapToInt(texts::indexOf).toArray(),
+        () -> RowCodes.of(values.stream().mapToInt(texts::indexOf).toArray()),
         texts::get);
   }
 

@@ -70,6 +70,21 @@ public final class Labels implements Comparable<Labels> {
     return get(METRIC_NAME);
   }
 
+  /** Whether both have a label of the same name. */
+  public boolean sharesNameWith(Labels other) {
+    int index = 0;
+    int otherIndex = 0;
+    while (index < parts.length && otherIndex < other.parts.length) {
+      int order = parts[index].compareTo(other.parts[otherIndex]);
+      if (order == 0) {
+        return true;
+      }
+      index += order < 0 ? 2 : 0;
+      otherIndex += order > 0 ? 2 : 0;
+    }
+    return false;
+  }
+
   public int size() {
     return parts.length / 2;
   }

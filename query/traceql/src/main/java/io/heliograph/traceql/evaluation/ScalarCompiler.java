@@ -63,7 +63,7 @@ record ScalarCompiler(ConditionCompiler conditions, SpansetCompiler spansets) {
       Arrays.setAll(summaries, set -> new ValueSummary());
       int[] rows = spans.rows().toArray();
       double[] numbers = new double[rows.length];
-      field.in(table).readNumbers(rows, numbers);
+      field.in(table).readNumbers(spans.rows(), numbers);
       for (int i = 0; i < rows.length; i++) {
         if (!Double.isNaN(numbers[i])) {
           summaries[sets.byRow()[rows[i]]].add(numbers[i]);

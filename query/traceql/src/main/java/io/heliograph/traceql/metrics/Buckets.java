@@ -20,6 +20,26 @@ final class Buckets {
   /** The mantissa bits of the bucket boundaries within a power of two. */
   private static final long[] BOUNDS = bounds();
 
+  /** The mantissa's highest bits, which select a range that contains at most one boundary. */
+  private static final int RANGE_BITS = 4;
+
+  /** By range: the number of boundaries up to its start, other than the first. */
+  private static final int[] PART_OF_RANGE = new int[1 << RANGE_BITS];
+
+  /** By range: the next boundary after its start. */
+  private static final long[] BOUND_OF_RANGE = new long[1 << RANGE_BITS];
+
+  static {
+    for (int range = 0; range < PART_OF_RANGE.length; range++) {
+      int next = 1;
+      while (next < PER_DOUBLING && BOUNDS[next] <= (long) range << (MANTISSA_BITS - RANGE_BITS)) {
+        next++;
+      }
+      PART_OF_RANGE[range] = next - 1;
+      BOUND_OF_RANGE[range] = next < PER_DOUBLING ? BOUNDS[next] : MANTISSA + 1;
+    }
+  }
+
   private Buckets() {}
 
   private static long[] bounds() {
@@ -40,15 +60,14 @@ final class Buckets {
     return number > 0 ? bucket : -bucket;
   }
 
+  /* Branch-free. The next smaller double is in the same bucket, with the lower bound included. */
   private static int ofPositive(double number) {
-    long bits = Double.doubleToRawLongBits(number);
+    long bits = Double.doubleToRawLongBits(number) - 1;
     long mantissa = bits & MANTISSA;
-    int part = mantissa > BOUNDS[4] ? 4 : 0;
-    part += mantissa > BOUNDS[part + 2] ? 2 : 0;
-    part += mantissa > BOUNDS[part + 1] ? 1 : 0;
+    int range = (int) (mantissa >>> (MANTISSA_BITS - RANGE_BITS));
+    int isPastBound = (int) ((BOUND_OF_RANGE[range] - 1 - mantissa) >>> (Long.SIZE - 1));
     int doubling = (int) (bits >>> MANTISSA_BITS) - Double.MAX_EXPONENT;
-    int isLowerBound = mantissa == 0 ? 1 : 0;
-    return BUCKET_OF_ONE + doubling * PER_DOUBLING + part - isLowerBound;
+    return BUCKET_OF_ONE + doubling * PER_DOUBLING + PART_OF_RANGE[range] + isPastBound;
   }
 
   /**

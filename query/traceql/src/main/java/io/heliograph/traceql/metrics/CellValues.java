@@ -69,7 +69,7 @@ sealed interface CellValues {
     @Override
     public void add(GroupNumbers groups, int[] cells, double[] values) {
       int[] sizes = groups.sizes();
-      for (int group = 0; group < cells.length; group++) {
+      for (int group : groups.used()) {
         if (cells[group] != NO_CELL) {
           add(cells[group], sizes[group]);
         }
@@ -126,7 +126,7 @@ sealed interface CellValues {
     @Override
     public void add(GroupNumbers groups, int[] cells, double[] values) {
       int[] groupOfSpan = groups.groups();
-      for (int span = 0; span < groupOfSpan.length; span++) {
+      for (int span = 0; span < groups.size(); span++) {
         int cell = cells[groupOfSpan[span]];
         if (cell != NO_CELL) {
           lower(cell, sign * values[span]);
@@ -190,7 +190,7 @@ sealed interface CellValues {
     @Override
     public void add(GroupNumbers groups, int[] cells, double[] values) {
       int[] groupOfSpan = groups.groups();
-      for (int span = 0; span < groupOfSpan.length; span++) {
+      for (int span = 0; span < groups.size(); span++) {
         int cell = cells[groupOfSpan[span]];
         if (cell != NO_CELL) {
           add(cell, values[span]);
@@ -302,7 +302,7 @@ sealed interface CellValues {
     @Override
     public void add(GroupNumbers groups, int[] cells, double[] values) {
       int[] groupOfSpan = groups.groups();
-      for (int span = 0; span < groupOfSpan.length; span++) {
+      for (int span = 0; span < groups.size(); span++) {
         int cell = cells[groupOfSpan[span]];
         if (cell != NO_CELL && !Double.isNaN(values[span])) {
           int bucket = Buckets.of(values[span]);

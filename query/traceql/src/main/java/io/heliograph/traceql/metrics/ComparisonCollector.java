@@ -14,7 +14,6 @@ import io.heliograph.traceql.syntax.Printer;
 import io.heliograph.traceql.syntax.Scope;
 import io.heliograph.traceql.table.Column;
 import io.heliograph.traceql.table.FieldSource;
-import io.heliograph.traceql.table.Selection;
 import io.heliograph.traceql.table.SpanColumnTable;
 import io.heliograph.traceql.table.StoredColumn;
 import io.heliograph.traceql.table.TableView;
@@ -63,11 +62,11 @@ final class ComparisonCollector implements Collector {
     RowSet selected = comparison.selection().evaluate(table, table.budget());
     selected.and(rows);
     RowSet inWindow = inWindow(selected, table.spans());
-    Selection selection = Selection.of(rows);
+
     for (FieldExpr.Field field : fields(table.spans())) {
       table.budget().checkTime();
       Column column = new StoredColumn(FieldSource.values(field, table), field.type());
-      tally(Printer.print(field)).add(column.codes(selection), rows, inWindow, steps);
+      tally(Printer.print(field)).add(column.codes(rows), rows, inWindow, steps);
     }
   }
 

@@ -73,9 +73,9 @@ final class ExemplarSampler {
     if (intervalCount == 0) {
       return;
     }
-    int[] slotOfGroup = new int[groups.count()];
-    long[] bounds = new long[groups.count()];
-    for (int group = 0; group < bounds.length; group++) {
+    int[] slotOfGroup = new int[groups.limit()];
+    long[] bounds = new long[groups.limit()];
+    for (int group : groups.used()) {
       boolean isCounted = steps[group] != MetricSteps.NONE;
       slotOfGroup[group] = isCounted ? slot(series[group], interval(steps[group])) : NONE;
       bounds[group] = isCounted ? bound(slotOfGroup[group]) : NONE;
@@ -84,7 +84,7 @@ final class ExemplarSampler {
   }
 
   private int interval(int step) {
-    return interval(step, intervalCount, stepCount);
+    return intervalCount == stepCount ? step : interval(step, intervalCount, stepCount);
   }
 
   static int interval(int step, int intervalCount, int stepCount) {
@@ -185,8 +185,7 @@ final class ExemplarSampler {
 
     private final SpanColumnTable spans;
     private final long[] starts;
-    private final int[] rows;
-    private final int[] groups;
+    private final GroupNumbers groups;
     private final int[] slotOfGroup;
     private final double[] values;
 
@@ -198,8 +197,7 @@ final class ExemplarSampler {
         double[] values) {
       this.spans = spans;
       this.starts = starts;
-      this.rows = groups.rows();
-      this.groups = groups.groups();
+      this.groups = groups;
       this.slotOfGroup = slotOfGroup;
       this.values = values;
     }
@@ -210,10 +208,14 @@ final class ExemplarSampler {
     void offerBest(long[] bounds) {
       int[] best = new int[bounds.length];
       Arrays.fill(best, NONE);
-      for (int span = 0; span < rows.length; span++) {
-        long hash = hash(starts[span]);
-        int group = groups[span];
-        if (hash <= bounds[group] && !Double.isNaN(value(span))) {
+      int[] groupOfSpan = groups.groups();
+      int count = groups.size();
+      for (int span = nextCandidate(starts, groupOfSpan, bounds, 0, count);
+          span < count;
+          span = nextCandidate(starts, groupOfSpan, bounds, span + 1, count)) {
+        if (!Double.isNaN(value(span))) {
+          long hash = hash(starts[span]);
+          int group = groupOfSpan[span];
           if (hash == bounds[group]) {
             // Equal hashes are resolved by ID.
             offer(best[group]);
@@ -222,9 +224,21 @@ final class ExemplarSampler {
           best[group] = span;
         }
       }
-      for (int span : best) {
-        offer(span);
+      for (int group : groups.used()) {
+        offer(best[group]);
       }
+    }
+
+    /**
+     * The first span in {@code [from, to)} whose hash is within its group's bound, or {@code to}.
+     */
+    private static int nextCandidate(long[] starts, int[] groups, long[] bounds, int from, int to) {
+      for (int span = from; span < to; span++) {
+        if (hash(starts[span]) <= bounds[groups[span]]) {
+          return span;
+        }
+      }
+      return to;
     }
 
     private double value(int span) {
@@ -233,9 +247,9 @@ final class ExemplarSampler {
 
     private void offer(int span) {
       if (span != NONE) {
-        int row = rows[span];
+        int row = groups.row(span);
         keepSmallest(
-            slotOfGroup[groups[span]],
+            slotOfGroup[groups.groups()[span]],
             new Exemplar(
                 spans.traceId(spans.traceOf(row)), spans.spanId(row), value(span), starts[span]));
       }

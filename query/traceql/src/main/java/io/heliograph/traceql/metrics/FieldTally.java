@@ -91,8 +91,9 @@ final class FieldTally {
     @Nullable Sides[] byCode = new Sides[codes.count()];
     boolean[] isKnown = new boolean[codes.count()];
     boolean[] isNil = new boolean[codes.count()];
-    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-      int code = codes.byPlace()[row];
+    int[] codesOfRows = codes.rows().read(rows);
+    for (int i = 0, row = rows.next(0); row >= 0; i++, row = rows.next(row + 1)) {
+      int code = codesOfRows[i];
       if (!isKnown[code]) {
         isKnown[code] = true;
         FieldValue value = codes.values().apply(code);

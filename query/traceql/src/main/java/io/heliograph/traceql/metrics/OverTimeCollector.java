@@ -8,11 +8,9 @@ import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.table.Codes;
 import io.heliograph.traceql.table.Column;
 import io.heliograph.traceql.table.Operand;
-import io.heliograph.traceql.table.Selection;
 import io.heliograph.traceql.table.SpanColumnTable;
 import io.heliograph.traceql.table.TableView;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -39,11 +37,14 @@ final class OverTimeCollector implements Collector {
 
   private final CellValues aggregates;
   private final ExemplarSampler exemplars;
+  private final GroupNumbers groups = new GroupNumbers();
 
   /** Reused for each table: the values of the selected spans. Empty if spans are only counted. */
   private double[] values = {};
 
-  /** Reused for each table: the step of each row. */
+  /** Reused for each table: the starts and the steps of the selected spans. */
+  private long[] starts = {};
+
   private int[] stepCodes = {};
 
   OverTimeCollector(OverTimeFunction function, MemoryTracker memory) {
@@ -66,75 +67,75 @@ final class OverTimeCollector implements Collector {
     if (rows.isEmpty()) {
       return;
     }
-    GroupNumbers groups = new GroupNumbers(rows);
-    field.ifPresent(column -> readValues(column, groups.rows()));
-    List<Codes> labels = splitByLabels(groups, table, new Selection(rows, groups.rows()));
-    if (stepCodes.length < rows.size()) {
-      stepCodes = new int[memory.grow(stepCodes.length, rows.size(), Integer.BYTES)];
+    groups.select(rows);
+    growBuffers();
+    field.ifPresent(column -> column.readNumbers(rows, values));
+    List<SeriesKeys.Split> labels = new ArrayList<>();
+    for (Operand operand : function.by()) {
+      Codes codes = operand.in(table).codes(rows);
+      labels.add(new SeriesKeys.Split(codes, groups.split(codes.rows(), codes.count())));
     }
     if (function.steps().areWindows()) {
-      addToWindows(table, groups, labels);
+      addToWindows(table.spans(), labels);
     } else {
-      addToSteps(table.spans(), groups, labels);
+      addToSteps(table.spans(), labels);
     }
   }
 
-  private void readValues(Column column, int[] rows) {
-    if (values.length < rows.length) {
-      values = new double[memory.grow(values.length, rows.length, Double.BYTES)];
+  private void growBuffers() {
+    if (starts.length < groups.size()) {
+      int length =
+          memory.grow(starts.length, groups.size(), Long.BYTES + Integer.BYTES + Double.BYTES);
+      starts = new long[length];
+      stepCodes = new int[length];
+      values = new double[function.field().isPresent() ? length : 0];
     }
-    column.readNumbers(rows, values);
   }
 
-  private List<Codes> splitByLabels(GroupNumbers groups, TableView table, Selection selection) {
-    List<Codes> labels = new ArrayList<>();
-    for (Operand operand : function.by()) {
-      Codes codes = operand.in(table).codes(selection);
-      groups.split(codes.byPlace(), codes.count());
-      labels.add(codes);
-    }
-    return labels;
-  }
-
-  private void addToSteps(SpanColumnTable spans, GroupNumbers groups, List<Codes> labels) {
+  private void addToSteps(SpanColumnTable spans, List<SeriesKeys.Split> labels) {
     StepCursor cursor = new StepCursor(function.steps(), spans);
-    boolean needsStarts = !cursor.isOneStep() || function.exemplarsMax() > 0;
-    long[] starts = needsStarts ? Selection.read(spans.starts(), groups.rows()) : new long[0];
+    if (!cursor.isOneStep() || function.exemplarsMax() > 0) {
+      spans.starts().read(groups.selected(), starts);
+    }
     int[] steps = cursor.split(groups, starts, stepCodes);
     int[] series = keys.numbers(groups, labels);
     // Exemplars read more columns. If that fails, no span of the table has been counted yet.
     exemplars.offer(spans, groups, series, steps, starts, values);
-    addToCells(groups, series, steps);
+    addToCells(series, steps);
   }
 
   /** A span may be in several windows. Each round adds every group to its next window. */
-  private void addToWindows(TableView table, GroupNumbers groups, List<Codes> labels) {
-    WindowCursor cursor = new WindowCursor(function.steps(), table.spans());
+  private void addToWindows(SpanColumnTable spans, List<SeriesKeys.Split> labels) {
+    WindowCursor cursor = new WindowCursor(function.steps(), spans);
     cursor.split(groups, stepCodes);
     int[] series = keys.numbers(groups, labels);
-    int[] windows = byGroup(groups, cursor::first);
-    int[] lastWindows = byGroup(groups, cursor::last);
-    int[] steps = new int[windows.length];
+    int[] windows = byGroup(cursor::first);
+    int[] lastWindows = byGroup(cursor::last);
+    int[] steps = new int[groups.limit()];
     while (true) {
-      Arrays.setAll(
-          steps,
-          group -> windows[group] <= lastWindows[group] ? windows[group]++ : MetricSteps.NONE);
-      if (Arrays.stream(steps).allMatch(step -> step == MetricSteps.NONE)) {
+      boolean hasMore = false;
+      for (int group : groups.used()) {
+        steps[group] = windows[group] <= lastWindows[group] ? windows[group]++ : MetricSteps.NONE;
+        hasMore |= steps[group] != MetricSteps.NONE;
+      }
+      if (!hasMore) {
         return;
       }
-      addToCells(groups, series, steps);
+      addToCells(series, steps);
     }
   }
 
-  private static int[] byGroup(GroupNumbers groups, IntUnaryOperator ofRow) {
-    int[] byGroup = new int[groups.count()];
-    Arrays.setAll(byGroup, group -> ofRow.applyAsInt(groups.firstRow(group)));
+  private int[] byGroup(IntUnaryOperator ofRow) {
+    int[] byGroup = new int[groups.limit()];
+    for (int group : groups.used()) {
+      byGroup[group] = ofRow.applyAsInt(groups.firstRow(group));
+    }
     return byGroup;
   }
 
-  private void addToCells(GroupNumbers groups, int[] series, int[] steps) {
-    int[] cellOfGroup = new int[series.length];
-    for (int group = 0; group < series.length; group++) {
+  private void addToCells(int[] series, int[] steps) {
+    int[] cellOfGroup = new int[groups.limit()];
+    for (int group : groups.used()) {
       cellOfGroup[group] =
           steps[group] == MetricSteps.NONE
               ? CellValues.NO_CELL

@@ -75,9 +75,7 @@ record OverTimeFunction(
   /** Returns the spans of a table to aggregate. */
   static RowSet rows(SpansetStage spans, TableView table, RowSet inRange) {
     RowSet visible = table.spans().visible();
-    RowSet chosen = spans.choose(Spansets.ofTraces(visible), table).rows();
-    RowSet rows = RowSet.none(table.rowCount());
-    rows.or(chosen);
+    RowSet rows = spans.choose(Spansets.ofTraces(visible), table).rows().copy();
     rows.and(inRange);
     return rows;
   }

@@ -17,6 +17,12 @@ final class PairNumbers {
   private final LongNumbers numbers = new LongNumbers();
   private final MemoryTracker memory;
 
+  /**
+   * By first element: the second element and the number of the pair that was used last, plus one.
+   * Pages come roughly in time order, so a series mostly finds its step here.
+   */
+  private long[] recent = {};
+
   PairNumbers(MemoryTracker memory) {
     this.memory = memory;
   }
@@ -25,8 +31,22 @@ final class PairNumbers {
     return numbers.size();
   }
 
-  /** The number of a pair, which is added if it is new. */
+  /**
+   * The number of a pair, which is added if it is new.
+   *
+   * @param first a number from a dense range, because it indexes an array
+   */
   int number(int first, int second) {
+    if (first >= recent.length) {
+      recent = Arrays.copyOf(recent, memory.grow(recent.length, first + 1, Long.BYTES));
+    }
+    if (recent[first] == 0 || recent[first] >>> Integer.SIZE != second) {
+      recent[first] = (long) second << Integer.SIZE | (lookUp(first, second) + 1);
+    }
+    return (int) recent[first] - 1;
+  }
+
+  private int lookUp(int first, int second) {
     int before = numbers.size();
     int number = numbers.number((long) first << Integer.SIZE | second);
     if (number == before) {

@@ -9,10 +9,11 @@ import io.heliograph.traceql.table.Codes;
 import io.heliograph.traceql.table.ValueDictionary;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Numbers the label sets of a function's series from 0. A label set is a chain of pairs, each with
- * the number of the preceding labels and the number of the next value. Without labels there is one
+ * the number of the next value and the number of the preceding labels. Without labels there is one
  * series. Confined to one thread.
  */
 final class SeriesKeys {
@@ -34,27 +35,30 @@ final class SeriesKeys {
   }
 
   /**
-   * The series of each group of a table. A value is looked up once per table.
+   * A field by which the groups of a table were split.
    *
-   * @param codes the codes of each field, by which the groups were split
+   * @param codeOfGroup maps a group to its code in {@code codes}
    */
-  int[] numbers(GroupNumbers groups, List<Codes> codes) {
-    int[] series = new int[groups.count()];
+  record Split(Codes codes, IntUnaryOperator codeOfGroup) {}
+
+  /** The series of each group of a table that has rows. A value is looked up once per table. */
+  int[] numbers(GroupNumbers groups, List<Split> fields) {
+    int[] series = new int[groups.limit()];
     for (int field = 0; field < keys.size(); field++) {
-      extend(series, keys.get(field), groups, codes.get(field));
+      extend(series, keys.get(field), groups.used(), fields.get(field));
     }
     return series;
   }
 
-  private static void extend(int[] prefixes, Key key, GroupNumbers groups, Codes codes) {
+  private static void extend(int[] prefixes, Key key, int[] groups, Split field) {
     // By code: the number of its value plus one.
-    int[] known = new int[codes.count()];
-    for (int group = 0; group < prefixes.length; group++) {
-      int code = codes.byPlace()[groups.firstRow(group)];
+    int[] known = new int[field.codes.count()];
+    for (int group : groups) {
+      int code = field.codeOfGroup.applyAsInt(group);
       if (known[code] == 0) {
-        known[code] = codes.values().addTo(key.values, code) + 1;
+        known[code] = field.codes.values().addTo(key.values, code) + 1;
       }
-      prefixes[group] = key.prefixes.number(prefixes[group], known[code] - 1);
+      prefixes[group] = key.prefixes.number(known[code] - 1, prefixes[group]);
     }
   }
 
@@ -63,7 +67,7 @@ final class SeriesKeys {
     int prefix = 0;
     for (int field = 0; field < keys.size(); field++) {
       Key key = keys.get(field);
-      prefix = key.prefixes.number(prefix, key.values.add(values.get(field)));
+      prefix = key.prefixes.number(key.values.add(values.get(field)), prefix);
     }
     return prefix;
   }
@@ -77,7 +81,7 @@ final class SeriesKeys {
       int[] before = own;
       own =
           key.prefixes.addAll(
-              theirs.prefixes, prefix -> before[prefix], key.values.addAll(theirs.values));
+              theirs.prefixes, key.values.addAll(theirs.values), prefix -> before[prefix]);
     }
     return own;
   }
@@ -103,8 +107,8 @@ final class SeriesKeys {
     int prefix = series;
     for (int field = labels.length - 1; field >= 0; field--) {
       Key key = keys.get(field);
-      labels[field] = new Label(key.name, key.values.value(key.prefixes.second(prefix)));
-      prefix = key.prefixes.first(prefix);
+      labels[field] = new Label(key.name, key.values.value(key.prefixes.first(prefix)));
+      prefix = key.prefixes.second(prefix);
     }
     return List.of(labels);
   }

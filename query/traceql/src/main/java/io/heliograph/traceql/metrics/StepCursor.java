@@ -1,10 +1,12 @@
 package io.heliograph.traceql.metrics;
 
 import io.heliograph.storage.aggregate.GroupNumbers;
+import io.heliograph.storage.aggregate.StepGrid;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.table.SpanColumnTable;
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the step in which each span starts. Adjacent spans, or all, usually share a step. */
@@ -35,29 +37,35 @@ final class StepCursor {
    *
    * @param times the starts of the spans, parallel to the rows of the groups; may be empty if
    *     {@link #isOneStep}
-   * @param scratch has room for all rows
+   * @param scratch has room for the rows of the groups
    * @return the step of each group, or {@link MetricSteps#NONE}
    */
   int[] split(GroupNumbers groups, long[] times, int[] scratch) {
     if (isOneStep()) {
-      int[] byGroup = new int[groups.count()];
+      int[] byGroup = new int[groups.limit()];
       Arrays.fill(byGroup, step);
       return byGroup;
     }
     // Code 0 is for spans outside all steps. Using few codes keeps the group table dense.
     int first = nearest(range.startUnixNanos());
-    int[] rows = groups.rows();
-    for (int span = 0; span < rows.length; span++) {
-      int own = ofTime(times[span]);
-      scratch[rows[span]] = own == MetricSteps.NONE ? 0 : own - first + 1;
-    }
-    groups.split(scratch, nearest(range.lastUnixNanos()) - first + 2);
-    int[] byGroup = new int[groups.count()];
-    for (int group = 0; group < byGroup.length; group++) {
-      int code = scratch[groups.firstRow(group)];
+    writeCodes(times, groups.size(), first, scratch);
+    IntUnaryOperator codes = groups.split(scratch, nearest(range.lastUnixNanos()) - first + 2);
+    int[] byGroup = new int[groups.limit()];
+    for (int group : groups.used()) {
+      int code = codes.applyAsInt(group);
       byGroup[group] = code == 0 ? MetricSteps.NONE : first + code - 1;
     }
     return byGroup;
+  }
+
+  private void writeCodes(long[] times, int count, int firstStep, int[] codes) {
+    int from = 0;
+    while (from < count) {
+      int own = ofTime(times[from]);
+      int to = StepGrid.endOfRun(times, from + 1, count, after, last);
+      Arrays.fill(codes, from, to, own == MetricSteps.NONE ? 0 : own - firstStep + 1);
+      from = to;
+    }
   }
 
   /** Whether all spans of the table start in the same step. */

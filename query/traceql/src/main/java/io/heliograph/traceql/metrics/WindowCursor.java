@@ -23,15 +23,15 @@ final class WindowCursor {
   /**
    * Splits groups by the windows of their spans.
    *
-   * @param scratch has room for all rows
+   * @param scratch has room for the rows of the groups
    */
   void split(GroupNumbers groups, int[] scratch) {
-    for (int row : groups.rows()) {
-      scratch[row] = first(row);
+    for (int span = 0; span < groups.size(); span++) {
+      scratch[span] = first(groups.row(span));
     }
     groups.split(scratch, steps.count() + 1);
-    for (int row : groups.rows()) {
-      scratch[row] = last(row);
+    for (int span = 0; span < groups.size(); span++) {
+      scratch[span] = last(groups.row(span));
     }
     groups.split(scratch, steps.count());
   }

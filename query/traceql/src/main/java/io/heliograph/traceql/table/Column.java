@@ -15,18 +15,19 @@ public interface Column {
   default void retainPresent(RowSet rows) {}
 
   /** A code for the value of each selected row. The codes of other rows are undefined. */
-  default Codes codes(Selection selection) {
-    return Codes.of(this, selection);
+  default Codes codes(RowSet rows) {
+    return Codes.of(this, rows);
   }
 
   /**
    * Reads the values of some rows as numbers: durations in nanoseconds, NaN for other types.
    *
-   * @param target receives the value of {@code rows[i]} at index {@code i}
+   * @param target receives the values at its start, in row order
    */
-  default void readNumbers(int[] rows, double[] target) {
-    for (int i = 0; i < rows.length; i++) {
-      target[i] = at(rows[i]).toDouble();
+  default void readNumbers(RowSet rows, double[] target) {
+    int at = 0;
+    for (int row : rows.toArray()) {
+      target[at++] = at(row).toDouble();
     }
   }
 }

@@ -66,9 +66,9 @@ public final class FieldSource {
   }
 
   private static List<Values> stored(Field field, TableView table) {
-    return table.spans().resolve(field).stream()
-        .filter(values -> !(values instanceof Values.Empty))
-        .toList();
+    List<Values> found = new ArrayList<>(table.spans().resolve(field));
+    found.removeIf(values -> values instanceof Values.Empty);
+    return found;
   }
 
   private static List<Values> within(List<Values> fields, int[] targets) {

@@ -22,7 +22,7 @@ public record Groups(int[] byRow, int count, IntFunction<List<FieldValue>> value
 
   public static Groups of(List<Operand> fields, TableView table) {
     int rowCount = table.rowCount();
-    Selection all = Selection.of(RowSet.all(rowCount));
+    RowSet all = RowSet.all(rowCount);
     Groups groups = new Groups(new int[rowCount], 1, group -> List.of());
     for (int field = 0; field < fields.size(); field++) {
       Codes codes = fields.get(field).in(table).codes(all);
@@ -32,11 +32,12 @@ public record Groups(int[] byRow, int count, IntFunction<List<FieldValue>> value
   }
 
   private static Groups first(Codes codes) {
-    return new Groups(codes.byPlace(), codes.count(), code -> List.of(codes.values().apply(code)));
+    return new Groups(
+        codes.rows().toArray(), codes.count(), code -> List.of(codes.values().apply(code)));
   }
 
   private Groups divided(Codes codes) {
-    Pairs pairs = Pairs.of(byRow, codes.byPlace());
+    Pairs pairs = Pairs.of(byRow, codes.rows().toArray());
     return new Groups(
         pairs.byRow(),
         pairs.count(),

@@ -3,6 +3,7 @@ package io.heliograph.traceql.table;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowCodes;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.FieldType;
 import io.heliograph.traceql.syntax.FieldValue;
@@ -27,7 +28,10 @@ public final class StoredColumn implements Column {
    * @param values the field's values of all types
    */
   public StoredColumn(List<Values> values, FieldType type) {
-    this.parts = values.stream().sorted(Comparator.comparingInt(StoredColumn::rank)).toList();
+    this.parts =
+        values.size() < 2
+            ? values
+            : values.stream().sorted(Comparator.comparingInt(StoredColumn::rank)).toList();
     this.reader = new ValueReader(type);
   }
 
@@ -63,40 +67,33 @@ public final class StoredColumn implements Column {
 
   /** Code 0 is for rows without a value. The codes of each part follow. */
   @Override
-  public Codes codes(Selection selection) {
-    int[] byRow = new int[parts.isEmpty() ? selection.set().size() : 0];
+  public Codes codes(RowSet rows) {
+    RowCodes byRow = null;
     List<Codes.Decoder> decoders = new ArrayList<>();
     int[] bases = new int[parts.size() + 1];
     bases[0] = 1;
     for (int part = 0; part < parts.size(); part++) {
       Values values = parts.get(part);
-      Codes codes =
-          Codes.of(values, values.rows().valuesOf(selection.set(), values.count()), reader);
-      int[] carried = values.rows().carry(codes.byPlace());
-      byRow =
-          part == 0 ? shifted(carried, selection) : filled(byRow, carried, bases[part], selection);
+      Codes codes = Codes.of(values, rows, bases[part], reader);
+      RowCodes own = values.rows().codes(codes.rows());
+      byRow = byRow == null ? own : filled(byRow.toArray(), own.toArray());
       decoders.add(codes.values());
-      bases[part + 1] = bases[part] + codes.count();
+      bases[part + 1] = codes.count();
     }
-    return new Codes(byRow, bases[parts.size()], new PartsDecoder(decoders, bases));
-  }
-
-  /** Shifts the codes in place, so that {@link ValueRows#NOTHING} becomes 0. */
-  private static int[] shifted(int[] carried, Selection selection) {
-    for (int row : selection.rows()) {
-      carried[row] -= ValueRows.NOTHING;
-    }
-    return carried;
+    return new Codes(
+        byRow == null ? RowCodes.of(new int[rows.size()]) : byRow,
+        bases[parts.size()],
+        new PartsDecoder(decoders, bases));
   }
 
   /** Assigns the codes of another part to the rows that have none yet, in place. */
-  private static int[] filled(int[] byRow, int[] carried, int base, Selection selection) {
-    for (int row : selection.rows()) {
-      if (byRow[row] == 0 && carried[row] != ValueRows.NOTHING) {
-        byRow[row] = base + carried[row];
+  private static RowCodes filled(int[] byRow, int[] others) {
+    for (int row = 0; row < byRow.length; row++) {
+      if (byRow[row] == RowCodes.NONE) {
+        byRow[row] = others[row];
       }
     }
-    return byRow;
+    return RowCodes.of(byRow);
   }
 
   /**
@@ -108,15 +105,13 @@ public final class StoredColumn implements Column {
     @Override
     public FieldValue apply(int code) {
       int part = part(code);
-      return part < 0 ? FieldValue.nil() : parts.get(part).apply(code - bases[part]);
+      return part < 0 ? FieldValue.nil() : parts.get(part).apply(code);
     }
 
     @Override
     public int addTo(ValueDictionary dictionary, int code) {
       int part = part(code);
-      return part < 0
-          ? dictionary.add(FieldValue.nil())
-          : parts.get(part).addTo(dictionary, code - bases[part]);
+      return part < 0 ? dictionary.add(FieldValue.nil()) : parts.get(part).addTo(dictionary, code);
     }
 
     /** -1 for code 0. */
@@ -130,16 +125,14 @@ public final class StoredColumn implements Column {
   }
 
   @Override
-  public void readNumbers(int[] rows, double[] target) {
+  public void readNumbers(RowSet selected, double[] target) {
     if (parts.size() == 1
         && parts.getFirst() instanceof Values.Longs(LongColumn column, ValueRows ofValues)
         && ofValues.equals(ValueRows.identity())) {
-      long[] numbers = Selection.read(column, rows);
-      for (int i = 0; i < rows.length; i++) {
-        target[i] = (double) numbers[i];
-      }
+      column.read(selected, target);
       return;
     }
+    int[] rows = selected.toArray();
     Arrays.fill(target, 0, rows.length, Double.NaN);
     for (Values values : parts.reversed()) {
       int[] first = values.rows().firstValues(values.count());

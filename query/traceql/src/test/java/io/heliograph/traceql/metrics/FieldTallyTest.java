@@ -8,7 +8,6 @@ import io.heliograph.traceql.evaluation.TestBudgets;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.table.Codes;
 import io.heliograph.traceql.table.Column;
-import io.heliograph.traceql.table.Selection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,7 +34,7 @@ class FieldTallyTest {
     for (int from = 0; from < values.size(); from += TABLE) {
       List<Integer> ofTable = values.subList(from, from + TABLE);
       Column column = row -> new FieldValue.Int(ofTable.get(row) % VALUES);
-      Codes codes = column.codes(Selection.of(RowSet.all(TABLE)));
+      Codes codes = column.codes(RowSet.all(TABLE));
       tally.add(codes, rows, selected, new int[TABLE]);
     }
     return tally;

@@ -65,6 +65,19 @@ public record StepGrid(long startUnixNanos, long widthNanos, int count) {
     return steps;
   }
 
+  /**
+   * The first index in {@code [from, to)} whose time is not in {@code (after, last]}, or {@code
+   * to}.
+   */
+  public static int endOfRun(long[] times, int from, int to, long after, long last) {
+    for (int i = from; i < to; i++) {
+      if (times[i] <= after || times[i] > last) {
+        return i;
+      }
+    }
+    return to;
+  }
+
   /* Multiplies instead of dividing. The product is the quotient or one less. */
   private int stepOf(long unixNanos, long reciprocal) {
     long offset = unixNanos - startUnixNanos;

@@ -1,7 +1,6 @@
 package io.heliograph.storage.attribute;
 
 import com.google.common.base.Suppliers;
-import com.google.common.primitives.ImmutableIntArray;
 import io.heliograph.storage.page.BitColumn;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
@@ -13,14 +12,12 @@ import io.heliograph.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -225,32 +222,26 @@ public final class AttributeColumns {
     }
   }
 
-  /** Maps each attribute with a wanted key to the shapes that contain it, once per occurrence. */
-  private SortedMap<Integer, ImmutableIntArray.Builder> shapesWith(IntPredicate wantedKeys) {
-    SortedMap<Integer, ImmutableIntArray.Builder> found = new TreeMap<>();
-    byte[] data = shapeColumn.data();
-    for (int entry = 0; entry < shapes.length; entry++) {
-      int end = shapeColumn.end(entry);
-      for (int at = shapeColumn.start(entry); at < end; at = Shape.next(data, at)) {
-        int attribute = Shape.attributeAt(data, at);
-        if (wantedKeys.test(AttributeLayout.key(attribute))) {
-          found.computeIfAbsent(attribute, ignored -> ImmutableIntArray.builder()).add(entry);
-        }
-      }
+  /** For each type that values of a key have, their number in each shape. */
+  private Map<ValueType, int[]> occurrences(Bytes key) {
+    Map<ValueType, int[]> found = new EnumMap<>(ValueType.class);
+    int number = page.bytes(AttributeLayout.keys(level)).find(key);
+    for (int entry = 0; number >= 0 && entry < shapes.length; entry++) {
+      addOccurrences(entry, number, found);
     }
     return found;
   }
 
-  private SortedMap<Integer, ImmutableIntArray.Builder> shapesWith(Bytes key) {
-    int number = page.bytes(AttributeLayout.keys(level)).find(key);
-    return number < 0 ? Collections.emptySortedMap() : shapesWith(other -> other == number);
-  }
-
-  /** The number of occurrences of an attribute in each shape. */
-  private int[] occurrences(ImmutableIntArray.Builder shapeEntries) {
-    int[] perShape = new int[shapes.length];
-    shapeEntries.build().forEach(entry -> perShape[entry]++);
-    return perShape;
+  private void addOccurrences(int entry, int key, Map<ValueType, int[]> found) {
+    byte[] data = shapeColumn.data();
+    int end = shapeColumn.end(entry);
+    for (int at = shapeColumn.start(entry); at < end; at = Shape.next(data, at)) {
+      int attribute = Shape.attributeAt(data, at);
+      if (AttributeLayout.key(attribute) == key) {
+        found
+            .computeIfAbsent(AttributeLayout.type(attribute), _ -> new int[shapes.length])[entry]++;
+      }
+    }
   }
 
   /**
@@ -259,16 +250,14 @@ public final class AttributeColumns {
    */
   public List<Values> values(Bytes key) {
     List<Values> found = new ArrayList<>();
-    shapesWith(key)
-        .forEach((attribute, shapeEntries) ->
-            found.add(values(key, AttributeLayout.type(attribute), occurrences(shapeEntries))));
+    occurrences(key).forEach((type, perShape) -> found.add(values(key, type, perShape)));
     return found;
   }
 
   /** The types that values of {@code key} have; decodes no values. */
   public Set<ValueType> types(Bytes key) {
     Set<ValueType> types = EnumSet.noneOf(ValueType.class);
-    shapesWith(key).keySet().forEach(attribute -> types.add(AttributeLayout.type(attribute)));
+    types.addAll(occurrences(key).keySet());
     return types;
   }
 

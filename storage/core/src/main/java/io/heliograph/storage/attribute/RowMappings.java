@@ -2,6 +2,7 @@ package io.heliograph.storage.attribute;
 
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowCodes;
 import io.heliograph.storage.page.RowSet;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
@@ -32,6 +33,11 @@ final class RowMappings {
     @Override
     public int[] carry(int[] carried) {
       return carried;
+    }
+
+    @Override
+    public RowCodes codes(RowCodes ofValues) {
+      return ofValues;
     }
 
     @Override
@@ -89,6 +95,11 @@ final class RowMappings {
     public RowSet valuesOf(RowSet rows, int valueCount) {
       return having.ranksOf(rows);
     }
+
+    @Override
+    public RowCodes codes(RowCodes ofValues) {
+      return RowCodes.ranked(having, ofValues);
+    }
   }
 
   /** See {@link ValueRows#parents}. */
@@ -142,6 +153,11 @@ final class RowMappings {
     }
 
     @Override
+    public RowCodes codes(RowCodes ofValues) {
+      return RowCodes.lookUp(references, ofValues.toArray());
+    }
+
+    @Override
     public RowSet of(RowSet values, RowSet among) {
       return references.in(values, among);
     }
@@ -170,6 +186,11 @@ final class RowMappings {
     @Override
     public int[] carry(int[] carried) {
       return outer.carry(inner.carry(carried));
+    }
+
+    @Override
+    public RowCodes codes(RowCodes ofValues) {
+      return outer.codes(inner.codes(ofValues));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.heliograph.storage.attribute;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -15,6 +16,20 @@ final class Shape {
   private Shape(int[] attributes) {
     this.attributes = attributes;
     this.repetitions = new int[attributes.length];
+    if (hasRepetitions(attributes)) {
+      countRepetitions();
+    }
+  }
+
+  private static boolean hasRepetitions(int[] attributes) {
+    BitSet seen = new BitSet();
+    for (int attribute : attributes) {
+      seen.set(attribute);
+    }
+    return seen.cardinality() < attributes.length;
+  }
+
+  private void countRepetitions() {
     Map<Integer, Integer> seen = HashMap.newHashMap(attributes.length);
     for (int position = 0; position < attributes.length; position++) {
       repetitions[position] = seen.merge(attributes[position], 1, Integer::sum) - 1;

@@ -1,8 +1,8 @@
 package io.heliograph.storage.attribute;
 
 import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.RowCodes;
 import io.heliograph.storage.page.RowSet;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +23,23 @@ final class ShapeRows implements ValueRows {
   ShapeRows(BytesColumn shapes, int[] perShape) {
     this.shapes = shapes;
     this.perShape = perShape;
-    this.isRepeated = Arrays.stream(perShape).anyMatch(count -> count > 1);
+    int max = 0;
+    for (int count : perShape) {
+      max = Math.max(max, count);
+    }
+    this.isRepeated = max > 1;
   }
 
   @Override
   public RowSet of(RowSet values) {
     return isRepeated ? withAny(values) : rowsWithValues().ranked(values);
+  }
+
+  @Override
+  public RowCodes codes(RowCodes ofValues) {
+    return isRepeated
+        ? ValueRows.super.codes(ofValues)
+        : RowCodes.ranked(rowsWithValues(), ofValues);
   }
 
   /** The rows that have at least one value; read-only. */

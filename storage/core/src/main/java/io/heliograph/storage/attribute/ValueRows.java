@@ -2,6 +2,7 @@ package io.heliograph.storage.attribute;
 
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowCodes;
 import io.heliograph.storage.page.RowSet;
 import java.util.function.IntPredicate;
 
@@ -27,6 +28,18 @@ public interface ValueRows {
    * @return the number for each row; may be the argument itself
    */
   int[] carry(int[] carried);
+
+  /** Gives each row the first code among its values that is not {@link RowCodes#NONE}. */
+  default RowCodes codes(RowCodes ofValues) {
+    return RowCodes.of(shift(carry(shift(ofValues.toArray(), NOTHING)), -NOTHING));
+  }
+
+  private static int[] shift(int[] numbers, int distance) {
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] += distance;
+    }
+    return numbers;
+  }
 
   /** The number of the first value of each row, or {@link #NOTHING}. */
   default int[] firstValues(int valueCount) {

@@ -189,6 +189,34 @@ public final class BitPacking {
     }
   }
 
+  /**
+   * Looks up a flag for each of up to 64 numbers, without unpacking them into an array.
+   *
+   * @param width at most {@link #FOUR_IN_WORD_WIDTH}
+   * @param flags 0 or 1 for each number, at its value plus {@code base}
+   * @return the flag of number {@code i} in bit {@code i}
+   */
+  public static long flags(byte[] bytes, int start, int count, int width, byte[] flags, int base) {
+    int wholeWordCount = inWholeWords(bytes, start, count, width);
+    int mask = (int) mask(width);
+    long found = 0;
+    for (int i = 0, bit = 0; i < wholeWordCount; i += FOUR, bit += FOUR * width) {
+      long word = word(bytes, start + (bit >>> 3)) >>> (bit & 7);
+      int four = flags[base + ((int) word & mask)];
+      word >>>= width;
+      four += flags[base + ((int) word & mask)] << 1;
+      word >>>= width;
+      four += flags[base + ((int) word & mask)] << 2;
+      word >>>= width;
+      four += flags[base + ((int) word & mask)] << 3;
+      found |= (long) four << i;
+    }
+    for (int i = wholeWordCount; i < count; i++) {
+      found |= (long) flags[base + (int) at(bytes, start, i, width)] << i;
+    }
+    return found;
+  }
+
   /** Number {@code index} of the packed numbers that begin at {@code bytes[start]}. */
   public static long at(byte[] bytes, int start, int index, int width) {
     long bit = (long) index * width;

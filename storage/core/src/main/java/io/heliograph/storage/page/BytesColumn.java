@@ -82,7 +82,7 @@ public final class BytesColumn {
    * Returns a view for another thread, after {@link #decompress}. This instance must not be read.
    */
   BytesColumn view() {
-    return references == null ? this : withReferences(new LongColumn(references.stored()));
+    return references == null ? this : withReferences(references.view());
   }
 
   /** Number of values. */
@@ -133,6 +133,25 @@ public final class BytesColumn {
       return references.toInts();
     }
     return entries == null ? RowSet.all(count).toArray() : Arrays.copyOf(entries, count);
+  }
+
+  /**
+   * Gives each value the code of its entry.
+   *
+   * @param codeOfEntry must not be modified afterwards
+   */
+  public RowCodes codes(int[] codeOfEntry) {
+    if (references != null) {
+      return RowCodes.lookUp(references, codeOfEntry);
+    }
+    if (entries == null) {
+      return RowCodes.of(codeOfEntry);
+    }
+    int[] codes = new int[count];
+    for (int index = 0; index < count; index++) {
+      codes[index] = codeOfEntry[entries[index]];
+    }
+    return RowCodes.of(codes);
   }
 
   /** Like {@link #in(RowSet)}, but values outside {@code among} may be omitted. */
@@ -241,7 +260,8 @@ public final class BytesColumn {
    */
   public int find(Bytes value) {
     for (int entry = 0; entry < entryCount; entry++) {
-      if (value.contentEquals(dataOf(entry), start(entry), length(entry))) {
+      int length = width > 0 ? width : offsets[entry + 1] - offsets[entry];
+      if (length == value.length() && value.contentEquals(dataOf(entry), start(entry), length)) {
         return entry;
       }
     }

@@ -276,7 +276,7 @@ public final class EncodedPage implements PageReader {
     SectionReader in = new SectionReader(source, offset, entry.storedBytes());
     int count = entry.count();
     return switch (entry.kind()) {
-      case LONG -> LongColumn.read(in, count);
+      case LONG -> LongColumn.read(in, entry);
       case DOUBLE ->
           new DoubleColumn(
               DoubleCodec.decode(column.encoding(), entry.distinctCount(), in, count), count);

@@ -1,11 +1,14 @@
 package io.heliograph.storage.page;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkPositionIndexes;
 import static java.util.Objects.checkIndex;
 
 import io.heliograph.storage.page.codec.SectionReader;
 import io.heliograph.storage.page.codec.StoredIntegers;
 import java.util.Arrays;
+import java.util.LongSummaryStatistics;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,18 @@ public final class LongColumn {
 
   private int reads;
 
+  /** From the page's directory, or computed on first use; threads may compute it twice. */
+  private @Nullable Bounds bounds;
+
+  /** The least and the greatest value of a column. */
+  public record Bounds(long min, long max) {
+
+    /** Whether all values are in {@code [least, greatest]}. */
+    public boolean isWithin(long least, long greatest) {
+      return min >= least && max <= greatest;
+    }
+  }
+
   LongColumn(long[] values, int count) {
     this(new StoredIntegers.Unpacked(values, count));
   }
@@ -42,6 +57,31 @@ public final class LongColumn {
   /** Reads a column from the next section. */
   static LongColumn read(SectionReader in, int count) {
     return new LongColumn(in.nextStoredIntegers(count));
+  }
+
+  /** Reads a column whose bounds are in the page's directory. */
+  static LongColumn read(SectionReader in, ColumnEntry entry) {
+    LongColumn column = read(in, entry.count());
+    column.bounds = new Bounds(entry.min(), entry.max());
+    return column;
+  }
+
+  /** Returns a view for another thread. This instance must not be read. */
+  LongColumn view() {
+    LongColumn view = new LongColumn(stored);
+    view.bounds = bounds;
+    return view;
+  }
+
+  /** The bounds of the values; 0 and 0 if there are none. */
+  public Bounds bounds() {
+    Bounds known = bounds;
+    if (known == null) {
+      LongSummaryStatistics all = Arrays.stream(toArray()).summaryStatistics();
+      known = count == 0 ? new Bounds(0, 0) : new Bounds(all.getMin(), all.getMax());
+      bounds = known;
+    }
+    return known;
   }
 
   /** Wraps values computed at read time, without copying them. */
@@ -113,6 +153,69 @@ public final class LongColumn {
     }
   }
 
+  /** Writes the values at some positions to the start of an array, and decodes no others. */
+  public void read(RowSet positions, long[] target) {
+    long[] words = wordsOf(positions);
+    int at = 0;
+    for (int index = 0; index < words.length; index++) {
+      if (words[index] != 0) {
+        stored.read(index * Long.SIZE, words[index], target, at);
+        at += Long.bitCount(words[index]);
+      }
+    }
+  }
+
+  /** Like {@link #read(RowSet, long[])}, but converts the values to doubles. */
+  public void read(RowSet positions, double[] target) {
+    long[] words = wordsOf(positions);
+    long[] numbers = new long[Long.SIZE];
+    int at = 0;
+    for (int index = 0; index < words.length; index++) {
+      if (words[index] != 0) {
+        stored.read(index * Long.SIZE, words[index], numbers, 0);
+        at = convert(numbers, Long.bitCount(words[index]), target, at);
+      }
+    }
+  }
+
+  /** Returns the index after the last element written. */
+  private static int convert(long[] numbers, int size, double[] target, int at) {
+    for (int i = 0; i < size; i++) {
+      target[at + i] = (double) numbers[i];
+    }
+    return at + size;
+  }
+
+  /** Like {@link #read(RowSet, long[])}, but writes {@code table[value]} for each value. */
+  void lookUp(RowSet positions, int[] table, int[] target) {
+    long[] words = wordsOf(positions);
+    long[] indexes = new long[Long.SIZE];
+    int at = 0;
+    for (int index = 0; index < words.length; index++) {
+      if (words[index] != 0) {
+        stored.read(index * Long.SIZE, words[index], indexes, 0);
+        at = lookUp(indexes, Long.bitCount(words[index]), table, target, at);
+      }
+    }
+  }
+
+  /** Returns the index after the last element written. */
+  private static int lookUp(long[] indexes, int size, int[] table, int[] target, int at) {
+    for (int i = 0; i < size; i++) {
+      target[at + i] = table[(int) indexes[i]];
+    }
+    return at + size;
+  }
+
+  private long[] wordsOf(RowSet positions) {
+    checkArgument(
+        positions.size() == count,
+        "wrong row set size: %s (expected: %s)",
+        positions.size(),
+        count);
+    return positions.words();
+  }
+
   /** Visits all values in order, as runs or blocks, without materializing them. */
   public void scan(StoredIntegers.Visitor visitor) {
     stored.scan(visitor);
@@ -120,8 +223,13 @@ public final class LongColumn {
 
   /** The positions whose values are in {@code [min, max]}. */
   public RowSet between(long min, long max) {
+    Bounds known = bounds;
+    if (known != null && known.isWithin(min, max)) {
+      return RowSet.all(count);
+    }
     RowSet positions = RowSet.none(count);
-    if (min <= max) {
+    boolean isEmpty = min > max || (known != null && (known.max < min || known.min > max));
+    if (!isEmpty && !stored.findByTable(value -> value >= min && value <= max, positions.words())) {
       stored.scan(
           new StoredIntegers.Visitor() {
             @Override
@@ -151,7 +259,9 @@ public final class LongColumn {
       return RowSet.all(count);
     }
     RowSet positions = RowSet.none(count);
-    if (!numbers.isEmpty()) {
+    LongPredicate isIn =
+        value -> value >= 0 && value < numbers.size() && numbers.contains((int) value);
+    if (!numbers.isEmpty() && !stored.findByTable(isIn, positions.words())) {
       stored.scan(
           new StoredIntegers.Visitor() {
             @Override

@@ -32,8 +32,18 @@ public final class RowSet {
   /** The set of all {@code size} rows. */
   public static RowSet all(int size) {
     RowSet set = none(size);
-    set.flip();
+    set.add(0, size);
     return set;
+  }
+
+  /** A new set with the same rows. */
+  public RowSet copy() {
+    return new RowSet(words.clone(), size);
+  }
+
+  /** The backing array, with row {@code i} in bit {@code i % 64} of word {@code i / 64}. */
+  long[] words() {
+    return words;
   }
 
   /** The total number of rows, whether in the set or not. */
@@ -122,7 +132,12 @@ public final class RowSet {
 
   /** Whether every row is in the set. */
   public boolean isFull() {
-    return count() == size;
+    for (int index = 0; index < size >>> 6; index++) {
+      if (words[index] != -1L) {
+        return false;
+      }
+    }
+    return (size & 63) == 0 || words[size >>> 6] == (1L << size) - 1;
   }
 
   /** The first row at or above {@code from} in the set, or -1. */
@@ -226,6 +241,14 @@ public final class RowSet {
     checkSameSize(other);
     for (int i = 0; i < words.length; i++) {
       words[i] &= other.words[i];
+    }
+  }
+
+  /** Removes the rows of {@code other}. */
+  public void andNot(RowSet other) {
+    checkSameSize(other);
+    for (int i = 0; i < words.length; i++) {
+      words[i] &= ~other.words[i];
     }
   }
 

@@ -1,6 +1,5 @@
 package io.heliograph.storage.page;
 
-import io.heliograph.storage.page.codec.StoredIntegers;
 import java.util.function.Supplier;
 
 /**
@@ -20,10 +19,7 @@ final class SharedColumn {
   /** Takes ownership of a newly decoded column and decompresses it fully. */
   static SharedColumn of(Object column) {
     return switch (column) {
-      case LongColumn longs -> {
-        StoredIntegers stored = longs.stored();
-        yield new SharedColumn(() -> new LongColumn(stored), stored.sizeBytes());
-      }
+      case LongColumn longs -> new SharedColumn(longs::view, longs.stored().sizeBytes());
       case BytesColumn bytes -> new SharedColumn(bytes::view, bytes.decompress());
       case DoubleColumn doubles ->
           new SharedColumn(() -> doubles, (long) Double.BYTES * doubles.count());

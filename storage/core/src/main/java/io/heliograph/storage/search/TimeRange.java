@@ -47,6 +47,13 @@ public record TimeRange(long startUnixNanos, long endUnixNanos) {
 
   /** Removes the rows whose time is not in the range. */
   public void retain(RowSet rows, LongColumn times) {
+    if (!rows.isSparse()) {
+      rows.and(
+          endUnixNanos == Long.MIN_VALUE
+              ? RowSet.none(rows.size())
+              : times.between(startUnixNanos, lastUnixNanos()));
+      return;
+    }
     for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
       if (!contains(times.at(row))) {
         rows.remove(row);

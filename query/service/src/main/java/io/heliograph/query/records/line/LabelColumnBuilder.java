@@ -11,6 +11,8 @@ import io.heliograph.storage.count.TypedValue;
 import io.heliograph.storage.count.ValueCodes;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowCodes;
 import io.heliograph.storage.page.RowSet;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +22,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,17 +39,28 @@ final class LabelColumnBuilder {
   /** The codes of values that were set one by one. */
   private final Map<String, Integer> singleCodes = new HashMap<>();
 
+  /** The codes while they are those of one source, and need not be decoded. */
+  private @Nullable RowCodes encoded;
+
+  /** The codes once they are decoded. */
   private int @Nullable [] codes;
+
   private int codeCount = 1;
 
   LabelColumnBuilder(int rowCount) {
     this.rowCount = rowCount;
   }
 
+  /** Whether a source was added. */
+  boolean hasSources() {
+    return codeCount > 1;
+  }
+
   /** The code of each row, for the caller to set. */
   int[] codes() {
     if (codes == null) {
-      codes = new int[rowCount];
+      codes = encoded == null ? new int[rowCount] : encoded.toArray();
+      encoded = null;
     }
     return codes;
   }
@@ -102,13 +114,16 @@ final class LabelColumnBuilder {
       return;
     }
     int first = addSource(column.entryCount(), entry -> decoder.apply(column.entry(entry)));
-    int[] entries = rows.carry(column.entryCodes());
-    int[] target = codes();
-    for (int row = 0; row < rowCount; row++) {
-      if (entries[row] != ValueRows.NOTHING) {
-        target[row] = first + entries[row];
-      }
+    overwrite(rows.codes(entryCodes(column, first)));
+  }
+
+  /** Gives the entries of a column consecutive codes. Empty entries count as missing. */
+  private static RowCodes entryCodes(BytesColumn column, int first) {
+    int[] codeOfEntry = new int[column.entryCount()];
+    for (int entry = 0; entry < codeOfEntry.length; entry++) {
+      codeOfEntry[entry] = column.length(entry) == 0 ? LabelColumn.MISSING : first + entry;
     }
+    return column.codes(codeOfEntry);
   }
 
   /**
@@ -116,21 +131,16 @@ final class LabelColumnBuilder {
    * non-empty value wins.
    *
    * @param attributes the attribute columns, with as many rows as this column
+   * @param keys the keys that map to the label
    */
-  void addAttributes(AttributeColumns attributes, String label, Predicate<Bytes> isSource) {
-    List<Bytes> keys = new ArrayList<>();
-    attributes.visitKeys((key, _) -> {
-      if (isSource.test(key)) {
-        keys.add(key);
-      }
-    });
+  void addAttributes(AttributeColumns attributes, String label, List<Bytes> keys) {
     if (keys.isEmpty() || (keys.size() == 1 && addSingle(attributes.values(keys.getFirst())))) {
       return;
     }
     int firstAttributeCode = codeCount;
     RowSet ambiguous = RowSet.none(rowCount);
     attributes.forEach(
-        isSource,
+        keys::contains,
         (key, type, rows, values) -> {
           if (type != ValueType.ABSENT && type != ValueType.EMPTY) {
             addValues(values.get(), rows, firstAttributeCode, ambiguous);
@@ -152,37 +162,36 @@ final class LabelColumnBuilder {
       return false;
     }
     Values values = byType.getFirst();
-    ValueCodes dictionary = new ValueCodes(values);
-    int[] codesByValue = new int[values.count()];
-    int unassigned = 0;
-    for (int i = 0; i < codesByValue.length; i++) {
-      int code = dictionary.code(i);
-      boolean isEmpty = isEmpty(values.type(), dictionary, code);
-      codesByValue[i] = isEmpty ? ValueRows.NOTHING : codeCount + code;
-      unassigned += isEmpty ? 0 : 1;
-    }
-    int[] codesByRow = values.rows().carry(codesByValue);
-    for (int row = 0; row < rowCount; row++) {
-      // NOTHING is negative, and becomes MISSING.
-      codesByRow[row] = Math.max(codesByRow[row], LabelColumn.MISSING);
-      unassigned -= Math.min(codesByRow[row], 1);
-    }
-    if (unassigned > 0) {
+    if (values.rows().of(RowSet.all(values.count())).count() < values.count()) {
       return false;
     }
+    if (values instanceof Values.Text(BytesColumn column, ValueRows rows)) {
+      addBytes(column, rows, Bytes::utf8);
+      return true;
+    }
+    ValueCodes dictionary = new ValueCodes(values);
+    int[] codesByValue = new int[values.count()];
+    for (int i = 0; i < codesByValue.length; i++) {
+      int code = dictionary.code(i);
+      codesByValue[i] =
+          isEmpty(values.type(), dictionary, code) ? LabelColumn.MISSING : codeCount + code;
+    }
     var _ = addSource(dictionary);
-    overwrite(codesByRow);
+    overwrite(values.rows().codes(RowCodes.of(codesByValue)));
     return true;
   }
 
   /** Sets the rows whose new code is not missing. New codes are greater than all earlier ones. */
-  private void overwrite(int[] newCodes) {
-    if (codes != null) {
-      for (int row = 0; row < rowCount; row++) {
-        newCodes[row] = Math.max(newCodes[row], codes[row]);
-      }
+  void overwrite(RowCodes newCodes) {
+    if (codes == null && encoded == null) {
+      encoded = newCodes;
+      return;
     }
-    codes = newCodes;
+    int[] target = codes();
+    int[] decoded = newCodes.toArray();
+    for (int row = 0; row < rowCount; row++) {
+      target[row] = Math.max(target[row], decoded[row]);
+    }
   }
 
   /**
@@ -213,30 +222,36 @@ final class LabelColumnBuilder {
   }
 
   /** Sets every row to its value in a table that the rows refer to. */
-  void addReferenced(LabelColumn table, Supplier<int[]> references) {
+  void addReferenced(LabelColumn table, Supplier<LongColumn> references) {
     if (!table.isAbsent()) {
       int first = addSource(table.codeCount() - 1, number -> table.text(number + 1));
-      int[] tableCodes = table.codes();
-      int[] referenced = references.get();
+      int[] tableCodes = table.codes().toArray();
       Arrays.setAll(
-          codes(),
-          row ->
-              tableCodes[referenced[row]] == LabelColumn.MISSING
+          tableCodes,
+          i ->
+              tableCodes[i] == LabelColumn.MISSING
                   ? LabelColumn.MISSING
-                  : first + tableCodes[referenced[row]] - 1);
+                  : first + tableCodes[i] - 1);
+      overwrite(RowCodes.lookUp(references.get(), tableCodes));
     }
   }
 
+  /** The column is known to be complete only if its codes were {@linkplain #codes decoded}. */
   LabelColumn build() {
     if (codeCount == 1) {
       return LabelColumn.absent(rowCount);
+    }
+    RowCodes sole = encoded;
+    if (sole != null) {
+      return new LabelColumn(codeCount, false, () -> sole, this::text, this::number);
     }
     int[] built = codes();
     boolean isComplete = true;
     for (int row = 0; row < rowCount && isComplete; row++) {
       isComplete = built[row] != LabelColumn.MISSING;
     }
-    return new LabelColumn(codeCount, isComplete, () -> built, this::text, this::number);
+    return new LabelColumn(
+        codeCount, isComplete, () -> RowCodes.of(built), this::text, this::number);
   }
 
   private String text(int code) {

@@ -1,8 +1,8 @@
 package io.heliograph.query.records.line;
 
-import com.google.common.base.Suppliers;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.logql.page.LabelColumn;
 import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.attribute.Level;
@@ -11,14 +11,19 @@ import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowCodes;
 import io.heliograph.storage.table.LongNumbers;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -34,12 +39,14 @@ final class LabelColumns {
   private final RecordLabels labels;
   private final Map<String, LabelColumn> stream = new HashMap<>();
   private final Map<String, LabelColumn> metadata = new HashMap<>();
-  private final Supplier<int[]> resources;
+  private final Map<Level, List<NamedKey>> keys = new EnumMap<>(Level.class);
+
+  /** An attribute key of the page, and the label that it becomes. */
+  private record NamedKey(Bytes key, String label) {}
 
   LabelColumns(RecordPage page, RecordLabels labels) {
     this.page = page;
     this.labels = labels;
-    this.resources = Suppliers.memoize(() -> page.resources().toInts());
   }
 
   LabelColumn stream(String name) {
@@ -53,28 +60,22 @@ final class LabelColumns {
   /** The values are found per resource; the rows are decoded only if their codes are needed. */
   private LabelColumn readStream(String name) {
     LabelColumnBuilder builder = table(Level.RESOURCE, name);
-    if (name.equals(RecordLabels.SERVICE)) {
-      int[] codes = builder.codes();
-      for (int resource = 0; resource < codes.length; resource++) {
-        if (codes[resource] == LabelColumn.MISSING) {
-          builder.set(resource, RecordLabels.UNKNOWN_SERVICE);
-        }
+    boolean isService = name.equals(RecordLabels.SERVICE);
+    if (!isService && !builder.hasSources()) {
+      return LabelColumn.absent(page.rowCount());
+    }
+    int[] codes = builder.codes();
+    for (int resource = 0; isService && resource < codes.length; resource++) {
+      if (codes[resource] == LabelColumn.MISSING) {
+        builder.set(resource, RecordLabels.UNKNOWN_SERVICE);
       }
     }
     LabelColumn table = builder.build();
     return new LabelColumn(
         table.codeCount(),
         table.isComplete(),
-        () -> gather(table.codes(), resources.get()),
+        () -> RowCodes.lookUp(page.resources(), codes),
         table::text);
-  }
-
-  private static int[] gather(int[] values, int[] indexes) {
-    int[] gathered = new int[indexes.length];
-    for (int i = 0; i < indexes.length; i++) {
-      gathered[i] = values[indexes[i]];
-    }
-    return gathered;
   }
 
   /** A label in the page's table of resources or scopes. */
@@ -85,7 +86,26 @@ final class LabelColumns {
   }
 
   private void addAttributes(LabelColumnBuilder builder, Level level, String name) {
-    builder.addAttributes(page.attributes(level), name, key -> labels.name(key).equals(name));
+    builder.addAttributes(page.attributes(level), name, keys(level, name::equals));
+  }
+
+  /** The attribute keys of a level whose own labels pass a test. */
+  private List<Bytes> keys(Level level, Predicate<String> label) {
+    List<Bytes> found = new ArrayList<>();
+    for (NamedKey named : keys.computeIfAbsent(level, this::readKeys)) {
+      if (label.test(named.label)) {
+        found.add(named.key);
+      }
+    }
+    return found;
+  }
+
+  private List<NamedKey> readKeys(Level level) {
+    List<NamedKey> all = new ArrayList<>();
+    for (Bytes key : page.attributes(level).keys()) {
+      all.add(new NamedKey(key, labels.name(key)));
+    }
+    return all;
   }
 
   /** A record's attribute overrides a field or the scope's attribute; a map's entry comes last. */
@@ -95,7 +115,7 @@ final class LabelColumns {
     if (isField) {
       addField(builder, name);
     } else {
-      builder.addReferenced(table(Level.SCOPE, name).build(), () -> page.scopes().toInts());
+      builder.addReferenced(table(Level.SCOPE, name).build(), page::scopes);
     }
     addAttributes(builder, Level.ITEM, name);
     if (!isField) {
@@ -123,7 +143,14 @@ final class LabelColumns {
 
   private void addLevels(LabelColumnBuilder builder) {
     int first = builder.addSource(DetectedLevel.NAMES.size(), DetectedLevel.NAMES::get);
-    long[] severities = page.severities().toArray();
+    LongColumn numbers = page.severities();
+    if (numbers.bounds().isWithin(SeverityRange.TRACE.least(), SeverityRange.FATAL.greatest())) {
+      int[] codeOfNumber = new int[SeverityRange.FATAL.greatest() + 1];
+      Arrays.setAll(codeOfNumber, number -> first + DetectedLevel.index(number));
+      builder.overwrite(RowCodes.lookUp(numbers, codeOfNumber));
+      return;
+    }
+    long[] severities = numbers.toArray();
     int[] codes = builder.codes();
     int[] byText = null;
     for (int row = 0; row < codes.length; row++) {
@@ -141,7 +168,7 @@ final class LabelColumns {
     BytesColumn texts = ((Values.Text) page.resolve(LogFields.SEVERITY_TEXT).getFirst()).column();
     int[] levels = new int[texts.entryCount()];
     Arrays.setAll(levels, entry -> DetectedLevel.index(texts.entry(entry).utf8()));
-    return gather(levels, texts.entryCodes());
+    return texts.codes(levels).toArray();
   }
 
   private void addSeverityNumbers(LabelColumnBuilder builder) {
@@ -156,9 +183,13 @@ final class LabelColumns {
 
   /** Entries of maps have no columns, so the rows with such a map are decoded one by one. */
   private void addMapEntries(LabelColumnBuilder builder, String name) {
+    List<Bytes> maps = keys(Level.ITEM, label -> MapLabels.canBeInside(label, name));
+    if (maps.isEmpty()) {
+      return;
+    }
     page.attributes(Level.ITEM)
         .forEach(
-            key -> MapLabels.canBe(key.utf8(), name),
+            maps::contains,
             (key, type, rows, values) -> {
               for (int i = 0; type == ValueType.KVLIST && i < rows.length; i++) {
                 if (builder.codes()[rows[i]] == LabelColumn.MISSING) {
@@ -178,15 +209,20 @@ final class LabelColumns {
           types.add(type);
         });
     if (names.size() > GROUPED_LABELS_MAX || types.contains(ValueType.KVLIST)) {
-      groups.split(IntStream.range(0, page.rowCount()).toArray(), page.rowCount());
+      groups.split(IntStream.range(0, groups.size()).toArray(), groups.size());
       return;
     }
-    groups.split(resources.get(), page.attributes(Level.RESOURCE).rowCount());
-    groups.split(page.scopes().toInts(), page.attributes(Level.SCOPE).rowCount());
+    splitByTable(groups, Level.RESOURCE, page.resources());
+    splitByTable(groups, Level.SCOPE, page.scopes());
     for (String name : names) {
-      if (groups.count() < groups.rows().length) {
+      if (groups.used().length < groups.size()) {
         metadata(name).split(groups);
       }
     }
+  }
+
+  private void splitByTable(GroupNumbers groups, Level level, LongColumn references) {
+    int[] tableRows = IntStream.range(0, page.attributes(level).rowCount()).toArray();
+    groups.split(RowCodes.lookUp(references, tableRows), tableRows.length);
   }
 }

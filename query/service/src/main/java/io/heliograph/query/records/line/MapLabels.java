@@ -35,9 +35,13 @@ public final class MapLabels {
 
   /** Whether something inside the map attribute {@code key} can become the label. */
   public static boolean canBe(String key, String label) {
+    return canBeInside(AttributeNaming.label(key), label);
+  }
+
+  /** Like {@link #canBe}, given the label of the map attribute itself. */
+  static boolean canBeInside(String name, String label) {
     // The label of "" or "_" alone has another prefix than the labels of its entries.
-    String name = AttributeNaming.label(key);
-    return label.startsWith(name + "_")
+    return (label.startsWith(name) && label.startsWith("_", name.length()))
         || ((name.isEmpty() || name.equals("key_"))
             && (label.startsWith("key_") || label.startsWith("__")));
   }

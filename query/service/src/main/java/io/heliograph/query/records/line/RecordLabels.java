@@ -118,7 +118,7 @@ public final class RecordLabels {
   Labels own(RecordPage page, int row) {
     Shared shared = shared(page);
     Map<String, String> labels =
-        new TreeMap<>(
+        new HashMap<>(
             shared.scopes.computeIfAbsent(
                 page.scopeRow(row),
                 scope -> scope(SharedMessage.of(shared.origins.scope(scope)).message())));

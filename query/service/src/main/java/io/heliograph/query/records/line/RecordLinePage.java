@@ -11,6 +11,7 @@ import io.heliograph.regex.Requirement;
 import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.RowRanks;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ final class RecordLinePage implements LinePage {
     private final RecordLabels labels = new RecordLabels();
     private final BodyText texts = new BodyText();
     private final Map<Requirement, MapPrefilter> prefilters = new HashMap<>();
+    private long[] times = {};
   }
 
   private final RecordPage page;
@@ -38,26 +40,24 @@ final class RecordLinePage implements LinePage {
   private final Decoders decoders;
   private final LabelColumns columns;
 
-  private long @Nullable [] times;
   private @Nullable Bodies strings;
   private @Nullable Bodies maps;
 
-  /** The bodies of one type. The entry of each row is decoded on first use. */
+  /** The bodies of one type. */
   private static final class Bodies {
     final BodiesOfType all;
     final BytesColumn column;
-    private int @Nullable [] entries;
+    private final RowRanks ranks;
 
     Bodies(BodiesOfType all) {
       this.all = all;
       this.column = all.column();
+      this.ranks = new RowRanks(all.rows());
     }
 
     int entry(int row) {
-      if (entries == null) {
-        entries = all.entriesByRow();
-      }
-      return entries[row];
+      int rank = ranks.of(row);
+      return rank == RowRanks.ABSENT ? BodiesOfType.NONE : column.entryOf(rank);
     }
   }
 
@@ -79,16 +79,18 @@ final class RecordLinePage implements LinePage {
   }
 
   @Override
-  public long[] times() {
-    if (times == null) {
-      times = page.orderTimes().toArray();
+  public long[] times(RowSet rows) {
+    if (decoders.times.length < rows.size()) {
+      decoders.times = new long[rows.size()];
     }
-    return times;
+    page.orderTimes().read(rows, decoders.times);
+    return decoders.times;
   }
 
   @Override
   public LinePosition position(int row) {
-    return new LinePosition(times()[row], partition, page.offset(row), page.index(row));
+    return new LinePosition(
+        page.orderTimes().at(row), partition, page.offset(row), page.index(row));
   }
 
   @Override
@@ -154,10 +156,8 @@ final class RecordLinePage implements LinePage {
 
   @Override
   public RowSet matchingLines(RowSet among, LineTest test) {
-    RowSet others = RowSet.none(among.size());
-    others.or(strings().all.rows());
-    others.flip();
-    others.and(among);
+    RowSet others = among.copy();
+    others.andNot(strings().all.rows());
     RowSet found = matchingStrings(among, test);
     if (!others.isEmpty()) {
       MapPrefilter prefilter =

@@ -50,8 +50,26 @@ final class IntegerRuns implements StoredIntegers {
 
   @Override
   public long at(int index) {
+    return values[runOf(index)];
+  }
+
+  private int runOf(int index) {
     int found = Arrays.binarySearch(ends, index + 1);
-    return values[found < 0 ? -found - 1 : found];
+    return found < 0 ? -found - 1 : found;
+  }
+
+  @Override
+  public void read(int first, long selected, long[] target, int at) {
+    int to = at;
+    long rest = selected;
+    for (int run = runOf(first); rest != 0; run++) {
+      int length = ends[run] - first;
+      long inRun = length >= Long.SIZE ? rest : rest & ((1L << length) - 1);
+      int from = to;
+      to += Long.bitCount(inRun);
+      Arrays.fill(target, from, to, values[run]);
+      rest ^= inRun;
+    }
   }
 
   @Override

@@ -2,9 +2,13 @@ package io.heliograph.storage.page.codec;
 
 import io.heliograph.storage.encoding.BitPacking;
 import io.heliograph.storage.encoding.ByteInput;
+import java.util.function.LongPredicate;
 
 /** Frame-of-reference encoded integers, as written by {@link IntegerCodec}. Immutable. */
 final class PackedIntegers implements StoredIntegers {
+
+  /** A table of all possible values pays off if it has at most one entry for this many values. */
+  private static final int VALUES_PER_TABLE_ENTRY = 4;
 
   private final byte[] source;
   private final int count;
@@ -70,12 +74,78 @@ final class PackedIntegers implements StoredIntegers {
     }
   }
 
-  private void unpack(int block, long[] target, int from) {
-    int size = size(block);
-    BitPacking.unpack(source, starts[block], target, from, size, widths[block], bases[block]);
-    if (step != 1 || minimum != 0) {
-      IntegerCodec.unscale(target, from, size, minimum, step);
+  private void unpack(int block, long[] target, int at) {
+    unpack(block, starts[block], size(block), target, at);
+  }
+
+  /** Unpacks numbers of a block, beginning with the one at an offset of the source. */
+  private void unpack(int block, int start, int size, long[] target, int at) {
+    if (step == 1) {
+      BitPacking.unpack(source, start, target, at, size, widths[block], bases[block] + minimum);
+    } else {
+      BitPacking.unpack(source, start, target, at, size, widths[block], bases[block]);
+      IntegerCodec.unscale(target, at, size, minimum, step);
     }
+  }
+
+  /** The offset in the source of a position that is a multiple of 8. */
+  private int start(int position) {
+    int block = position / IntegerCodec.BLOCK;
+    return starts[block] + position % IntegerCodec.BLOCK / Byte.SIZE * widths[block];
+  }
+
+  @Override
+  public void read(int first, long selected, long[] target, int at) {
+    int block = first / IntegerCodec.BLOCK;
+    int start = start(first);
+    if (selected == -1L) {
+      unpack(block, start, Long.SIZE, target, at);
+      return;
+    }
+    int width = widths[block];
+    long base = bases[block] * step + minimum;
+    int to = at;
+    for (long rest = selected; rest != 0; rest &= rest - 1) {
+      target[to++] =
+          BitPacking.at(source, start, Long.numberOfTrailingZeros(rest), width) * step + base;
+    }
+  }
+
+  @Override
+  public boolean findByTable(LongPredicate test, long[] positions) {
+    int size = tableSize();
+    if (size > count / VALUES_PER_TABLE_ENTRY) {
+      return false;
+    }
+    byte[] flags = new byte[size];
+    for (int number = 0; number < size; number++) {
+      flags[number] = (byte) (test.test(number * step + minimum) ? 1 : 0);
+    }
+    for (int first = 0; first < count; first += Long.SIZE) {
+      int block = first / IntegerCodec.BLOCK;
+      positions[first / Long.SIZE] =
+          BitPacking.flags(
+              source,
+              start(first),
+              Math.min(Long.SIZE, count - first),
+              widths[block],
+              flags,
+              (int) bases[block]);
+    }
+    return true;
+  }
+
+  /** A bound above all unscaled numbers; {@link Integer#MAX_VALUE} if a table cannot hold them. */
+  private int tableSize() {
+    int size = 0;
+    for (int block = 0; block < starts.length; block++) {
+      if (widths[block] > BitPacking.FOUR_IN_WORD_WIDTH
+          || bases[block] >>> BitPacking.FOUR_IN_WORD_WIDTH != 0) {
+        return Integer.MAX_VALUE;
+      }
+      size = Math.max(size, (int) bases[block] + (1 << widths[block]));
+    }
+    return size;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.heliograph.storage.page.codec;
 
+import java.util.function.LongPredicate;
+
 /** Integers in their stored encoding, with random access to single values. Immutable. */
 public sealed interface StoredIntegers
     permits PackedIntegers, IntegerRuns, StoredIntegers.Unpacked {
@@ -21,6 +23,25 @@ public sealed interface StoredIntegers
 
   /** Writes all values into an array, starting at {@code at}. */
   void unpack(long[] target, int at);
+
+  /**
+   * Writes some of 64 consecutive values into an array, in order and starting at {@code at}.
+   *
+   * @param first the position of the first of the 64, a multiple of 64
+   * @param selected bit {@code i} selects position {@code first + i}
+   */
+  void read(int first, long selected, long[] target, int at);
+
+  /**
+   * Finds the values that pass a test, if the encoding allows to test each possible value once.
+   *
+   * @param test may be called for values that do not occur
+   * @param positions receives one bit per position
+   * @return false if nothing was done, and the values have to be {@linkplain #scan scanned}
+   */
+  default boolean findByTable(LongPredicate test, long[] positions) {
+    return false;
+  }
 
   /** Visits all values in order, without materializing them. */
   void scan(Visitor visitor);
@@ -52,6 +73,18 @@ public sealed interface StoredIntegers
     @Override
     public void unpack(long[] target, int at) {
       System.arraycopy(values, 0, target, at, count);
+    }
+
+    @Override
+    public void read(int first, long selected, long[] target, int at) {
+      if (selected == -1L) {
+        System.arraycopy(values, first, target, at, Long.SIZE);
+        return;
+      }
+      int to = at;
+      for (long rest = selected; rest != 0; rest &= rest - 1) {
+        target[to++] = values[first + Long.numberOfTrailingZeros(rest)];
+      }
     }
 
     @Override
