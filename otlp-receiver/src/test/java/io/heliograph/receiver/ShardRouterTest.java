@@ -24,6 +24,9 @@ import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.logs.v1.ResourceLogs;
+import io.opentelemetry.proto.logs.v1.ScopeLogs;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import io.opentelemetry.proto.resource.v1.Resource;
@@ -212,6 +215,30 @@ class ShardRouterTest {
   }
 
   @Test
+  void log_requests_without_times_use_all_shards_and_a_retry_uses_the_same_one() {
+    map = ShardMap.ofCount(SHARDS);
+    for (int request = 0; request < 100; request++) {
+      LogRecord untimed = LogRecord.newBuilder().setEventName("event " + request).build();
+      ResourceLogs resource =
+          ResourceLogs.newBuilder()
+              .addScopeLogs(ScopeLogs.newBuilder().addLogRecords(untimed))
+              .build();
+      IngestFrame frame =
+          RequestDigests.stamp(
+              frame(
+                  Signal.LOGS,
+                  "t",
+                  ExportLogsServiceRequest.newBuilder().addResourceLogs(resource).build()),
+              0);
+      var _ = router.append(frame);
+      var _ = router.append(frame.receivedAt(TimeUnit.MINUTES.toNanos(5)));
+    }
+
+    assertThat(logs).allSatisfy(log -> assertThat(log.frames()).hasSizeGreaterThan(20));
+    assertThat(storedItems()).isEqualTo(100);
+  }
+
+  @Test
   void retry_after_a_failed_part_stores_every_span_once_though_it_is_joined_with_others() {
     router = router(timers::add);
     IngestFrame request = RequestDigests.stamp(spans("t", 100), 0);
@@ -350,6 +377,9 @@ class ShardRouterTest {
 
   private static long validItems(IngestFrame frame) {
     ItemValidator validator = new ItemValidator();
+    if (frame.kind() == FrameKind.LOGS) {
+      return validator.logs(frame.payload(), 0, frame.payloadLength()).accepted();
+    }
     return frame.kind() == FrameKind.TRACES
         ? validator.traces(frame.payload(), frame.payloadOffset(), frame.payloadLength()).accepted()
         : validator.metrics(frame.payload(), 0, frame.payloadLength()).accepted();

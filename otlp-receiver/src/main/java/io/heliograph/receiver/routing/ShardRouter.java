@@ -17,7 +17,9 @@ import io.heliograph.wire.WireCursor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -88,8 +90,10 @@ public final class ShardRouter extends ForwardingLog {
     if (!isRouted || map.isSingle()) {
       shardZero.appendAll(frames, listener);
     } else if (first.kind() == FrameKind.LOGS) {
-      boolean hasDigest = frames.stream().anyMatch(frame -> frame.requestId() != null);
-      int shard = hasDigest ? homeOfLogs(first, map) : shardOfLogs(first, map);
+      Optional<UUID> digest =
+          frames.stream().map(IngestFrame::requestId).filter(Objects::nonNull).findFirst();
+      int shard =
+          digest.isPresent() ? homeOfLogs(first, digest.get(), map) : shardOfLogs(first, map);
       write(
           frames.stream().map(frame -> new RoutedFrame(shard, frame, false)).toList(),
           map,
@@ -102,10 +106,14 @@ public final class ShardRouter extends ForwardingLog {
   /**
    * The only shard that can recognize a retry of the request. It must not depend on the attempt, so
    * the key has the first record's time, and a failing shard is not avoided: a write that timed out
-   * may still reach it.
+   * may still reach it. Without a time, the digest spreads the resource's requests over the shards.
    */
-  private static int homeOfLogs(IngestFrame frame, ShardMap map) {
-    long key = ShardKeys.ofLogRequest(firstResource(frame), firstRecordUnixNanos(frame));
+  private static int homeOfLogs(IngestFrame frame, UUID digest, ShardMap map) {
+    long unixNanos = firstRecordUnixNanos(frame);
+    long key =
+        unixNanos == 0
+            ? digest.getMostSignificantBits()
+            : ShardKeys.ofLogRequest(firstResource(frame), unixNanos);
     return map.logs().at(frame.receivedUnixNanos()).home(key);
   }
 
