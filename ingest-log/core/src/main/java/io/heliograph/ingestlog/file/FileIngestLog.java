@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -37,16 +38,22 @@ public final class FileIngestLog implements IngestLog {
   /** Size of the individual write calls for a group. */
   private static final int STAGING_BYTES = 128 << 10;
 
+  /** The longest time after an fsync for which the next one waits for concurrent clients. */
+  private static final Duration COMMIT_DELAY = Duration.ofMillis(2);
+
   private final FileIngestLogConfig config;
   private final SegmentChain chain;
   private final Quarantine quarantine;
-  private final AppendQueue queue = new AppendQueue();
+  private final AppendQueue queue = new AppendQueue(COMMIT_DELAY);
   private final PayloadEncoder encoder;
   private final LogWriter writer;
   private final ShippingRetention shippingRetention;
   private final Thread thread;
   private final UUID incarnation;
   private final long tornBytes;
+
+  /** Whether frames are also uploaded in their stored form, which makes compression worthwhile. */
+  private volatile boolean isShipped;
 
   private FileIngestLog(
       LogSetup setup, Recovery.Recovered recovered, Quarantine quarantine, ByteBuffer staging)
@@ -136,7 +143,7 @@ public final class FileIngestLog implements IngestLog {
     frame.requirePayloadAtMost(config.payloadBytesMax());
     if (writer.isFailing()) {
       reject(listener, Reason.FAILING);
-    } else if (!queue.offer(encoder.encode(frame, listener))) {
+    } else if (!queue.offer(encoder.encode(frame, writer.hasHeadroom() && !isShipped, listener))) {
       reject(listener, Reason.CLOSED);
     }
   }
@@ -186,6 +193,7 @@ public final class FileIngestLog implements IngestLog {
    */
   public void keepFrom(LongSupplier offset) {
     shippingRetention.keepFrom(requireNonNull(offset, "offset"));
+    isShipped = true;
   }
 
   /** Gives access to the durable frames in their stored form. */

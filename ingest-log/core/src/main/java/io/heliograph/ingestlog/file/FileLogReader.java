@@ -6,9 +6,10 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.LogEntry.GapReason;
 import io.heliograph.ingestlog.LogReader;
+import io.heliograph.ingestlog.Watermark;
 import io.heliograph.ingestlog.file.chain.Followers;
 import io.heliograph.ingestlog.file.chain.ReceivedTimes;
-import io.heliograph.ingestlog.file.chain.RecentPayloads;
+import io.heliograph.ingestlog.file.chain.RecentFrames;
 import io.heliograph.ingestlog.file.chain.Segment;
 import io.heliograph.ingestlog.file.chain.SegmentChain;
 import io.heliograph.ingestlog.file.segment.FrameHeader;
@@ -29,11 +30,22 @@ final class FileLogReader implements LogReader {
   /** A buffer that has grown beyond this size for a large payload is released after use. */
   private static final int RETAINED_BUFFER_BYTES_MAX = 4 << 20;
 
+  /**
+   * After an export request, the reader waits this long for more before it looks for them. Being
+   * woken for each small request would cost as much as ingesting many of its items.
+   */
+  private static final long LINGER_NANOS = 10_000_000;
+
   private final SegmentChain chain;
   private final Quarantine quarantine;
   private final Set<FrameKind> kinds;
   private final Followers.Follower follower;
   private final ZstdDecompressCtx decompression = new ZstdDecompressCtx();
+
+  /** Never advances, so that only {@link #wakeUp} ends a wait for it early. */
+  private final Watermark linger = new Watermark(0);
+
+  private boolean shouldLinger;
   private byte[] decompressed = new byte[0];
   private Segment segment;
   private SegmentCursor cursor;
@@ -94,7 +106,10 @@ final class FileLogReader implements LogReader {
 
   private boolean awaitMore(Duration timeout) {
     try {
-      return follower.end().await(nextOffset + 1, timeout.toNanos(), () -> wokenUp);
+      long lingerNanos = shouldLinger ? Math.min(LINGER_NANOS, timeout.toNanos()) : 0;
+      shouldLinger = false;
+      var _ = linger.await(1, lingerNanos, () -> wokenUp);
+      return follower.end().await(nextOffset + 1, timeout.toNanos() - lingerNanos, () -> wokenUp);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -106,6 +121,7 @@ final class FileLogReader implements LogReader {
   @Override
   public void wakeUp() {
     wokenUp = true;
+    linger.wakeWaiters();
     follower.end().wakeWaiters();
   }
 
@@ -126,6 +142,10 @@ final class FileLogReader implements LogReader {
       long durablePosition = segment.durablePosition();
       if (!sawCorruption && segment.endOf(kinds) <= nextOffset) {
         cursor.skipTo(durablePosition);
+      }
+      LogEntry recent = nextRecent(durablePosition);
+      if (recent != null) {
+        return recent;
       }
       switch (cursor.step(durablePosition, this::isWanted)) {
         case FRAME -> {
@@ -159,6 +179,28 @@ final class FileLogReader implements LogReader {
     }
   }
 
+  /** Advances through cached frames to a wanted one; null if the cursor has to continue. */
+  private @Nullable LogEntry nextRecent(long durablePosition) {
+    while (!sawCorruption && cursor.position() < durablePosition) {
+      RecentFrames.Entry entry = chain.recent().take(nextOffset, kinds);
+      if (entry == null || entry.position() != cursor.position()) {
+        return null;
+      }
+      FrameHeader header = entry.header();
+      IngestFrame wanted = isWanted(header) ? entry.frame() : null;
+      if (wanted == null && isWanted(header)) {
+        return null;
+      }
+      cursor.skipTo(entry.position() + header.frameBytes());
+      receivedUnixNanos = Math.max(receivedUnixNanos, header.receivedUnixNanos());
+      nextOffset++;
+      if (wanted != null) {
+        return delivered(header, wanted);
+      }
+    }
+    return null;
+  }
+
   private boolean isWanted(FrameHeader frame) {
     return frame.offset() >= nextOffset && frame.kind() != null && kinds.contains(frame.kind());
   }
@@ -181,11 +223,7 @@ final class FileLogReader implements LogReader {
   private LogEntry deliver(FrameHeader frame) {
     byte[] payload = cursor.stored();
     int start = cursor.storedStart();
-    RecentPayloads.Payload recent = chain.recent().take(frame.offset());
-    if (recent != null) {
-      payload = recent.array();
-      start = recent.start();
-    } else if (frame.isCompressed()) {
+    if (frame.isCompressed()) {
       if (!decompress(frame)) {
         quarantine.keep(segment.path(), segment.sequence(), cursor.frameStart(), cursor.position());
         return corrupt(frame.offset(), frame.offset() + 1);
@@ -194,8 +232,8 @@ final class FileLogReader implements LogReader {
       start = 0;
       cursor.release();
     }
-    return new LogEntry.Delivered(
-        new LogPosition(FileIngestLog.PARTITION, frame.offset()),
+    return delivered(
+        frame,
         new IngestFrame(
             kindOf(frame),
             frame.tenant(),
@@ -205,6 +243,11 @@ final class FileLogReader implements LogReader {
             start,
             frame.payloadLength(),
             frame.requestId()));
+  }
+
+  private LogEntry delivered(FrameHeader header, IngestFrame frame) {
+    shouldLinger = frame.kind().isExport();
+    return new LogEntry.Delivered(new LogPosition(FileIngestLog.PARTITION, header.offset()), frame);
   }
 
   private static FrameKind kindOf(FrameHeader frame) {

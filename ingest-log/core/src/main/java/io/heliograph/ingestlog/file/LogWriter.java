@@ -4,6 +4,7 @@ import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.AppendResult.Reason;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.FsyncLatency;
+import io.heliograph.ingestlog.file.chain.RecentFrames;
 import io.heliograph.ingestlog.file.chain.Segment;
 import io.heliograph.ingestlog.file.chain.SegmentChain;
 import io.heliograph.ingestlog.file.segment.SegmentHeader;
@@ -31,7 +32,8 @@ final class LogWriter implements Runnable {
   /*
    * A group consists of the frames that are waiting when the previous fsync returns: an idle log
    * fsyncs each frame immediately, and a busy log shares one fsync among many. No append succeeds
-   * before its fsync has returned.
+   * before its fsync has returned. Concurrent clients send their next requests when a group is
+   * acknowledged, so the queue briefly waits for them instead of starting an fsync for the first.
    *
    * A failed write or fsync is not retried. After a failed fsync the kernel may mark the lost pages
    * clean, so a second fsync would succeed without writing them. Instead, the group is rejected and
@@ -53,6 +55,12 @@ final class LogWriter implements Runnable {
   /** A smaller segment is not worth ending early on a full disk. */
   private static final long RELEASED_BYTES_MIN = 1 << 20;
 
+  /** A group above this size indicates that frames are waiting for the disk. */
+  private static final long HEADROOM_GROUP_BYTES_MAX = 512 << 10;
+
+  /** The log has headroom while this multiple of its size is still free. */
+  private static final int HEADROOM_FACTOR = 16;
+
   private final LogSetup setup;
   private final SegmentChain chain;
   private final AppendQueue queue;
@@ -71,6 +79,7 @@ final class LogWriter implements Runnable {
   private @Nullable Reason lastRejection;
 
   private volatile boolean failing;
+  private volatile boolean hasHeadroom;
 
   /**
    * @param writer the writer of the chain's last segment, which this object now owns; null if that
@@ -103,6 +112,11 @@ final class LogWriter implements Runnable {
   /** Whether appends must be rejected without queueing. Thread-safe. */
   boolean isFailing() {
     return failing;
+  }
+
+  /** Whether the disk had bandwidth and space to spare at the last group. Thread-safe. */
+  boolean hasHeadroom() {
+    return hasHeadroom;
   }
 
   FsyncLatency forceLatency() {
@@ -155,8 +169,9 @@ final class LogWriter implements Runnable {
       return;
     }
     consecutiveFailures = 0;
-    keepRecent(admitted, firstOffset);
+    cache(admitted, firstOffset);
     publish(activeWriter, admitted, firstOffset + admitted.size());
+    queue.expectNextOf(admitted.size());
     complete(admitted, firstOffset);
   }
 
@@ -177,6 +192,9 @@ final class LogWriter implements Runnable {
       freeBudgetBytes = freeBudgetBytes();
       freeDiskBytes = freeDiskBytes();
     }
+    hasHeadroom =
+        bytesOf(group) <= HEADROOM_GROUP_BYTES_MAX
+            && chain.bytes() < Math.min(freeBudgetBytes, freeDiskBytes) / HEADROOM_FACTOR;
     List<PendingAppend> admitted = new ArrayList<>(group.size());
     for (PendingAppend append : group) {
       boolean isExport = append.kind().isExport();
@@ -301,10 +319,14 @@ final class LogWriter implements Runnable {
     forceLatency.record(setup.nanoTime().getAsLong() - start);
   }
 
-  private void keepRecent(List<PendingAppend> group, long firstOffset) {
+  private void cache(List<PendingAppend> group, long firstOffset) {
     long offset = firstOffset;
+    long position = segment.durablePosition();
     for (PendingAppend append : group) {
-      chain.recent().add(offset++, append.uncompressed(), chain.followers().count(append.kind()));
+      var entry =
+          new RecentFrames.Entry(append.header(offset++, firstOffset), position, append.frame());
+      chain.recent().add(entry, chain.followers().count(append.kind()));
+      position += append.frameBytes();
     }
   }
 

@@ -7,5 +7,11 @@ public enum PayloadCompression {
   /**
    * Zstandard at a fast level, for payloads of at least 4 KiB that shrink by at least an eighth.
    */
-  ZSTD
+  ZSTD,
+
+  /**
+   * As {@link #ZSTD}, except for payloads below 32 KiB while the disk keeps up and has ample space.
+   * They cost the most CPU per byte and shrink the least.
+   */
+  ADAPTIVE
 }

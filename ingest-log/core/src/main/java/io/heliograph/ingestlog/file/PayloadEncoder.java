@@ -3,11 +3,13 @@ package io.heliograph.ingestlog.file;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.PayloadCompressor;
-import io.heliograph.ingestlog.file.chain.RecentPayloads;
 import io.heliograph.ingestlog.file.segment.FrameLayout;
 
 /** Converts ingest frames to their stored form, on the appending threads. Thread-safe. */
 final class PayloadEncoder implements AutoCloseable {
+
+  /** {@link PayloadCompression#ADAPTIVE} always compresses payloads of at least this size. */
+  private static final int LARGE_BYTES = 32 << 10;
 
   private final PayloadCompression compression;
   private final PayloadCompressor compressor = new PayloadCompressor();
@@ -16,8 +18,17 @@ final class PayloadEncoder implements AutoCloseable {
     this.compression = compression;
   }
 
-  PendingAppend encode(IngestFrame frame, AppendListener listener) {
-    byte[] compressed = compression == PayloadCompression.NONE ? null : compressor.compress(frame);
+  /**
+   * @param hasHeadroom whether the disk has bandwidth and space for uncompressed payloads
+   */
+  PendingAppend encode(IngestFrame frame, boolean hasHeadroom, AppendListener listener) {
+    boolean shouldCompress =
+        switch (compression) {
+          case NONE -> false;
+          case ZSTD -> true;
+          case ADAPTIVE -> !hasHeadroom || frame.payloadLength() >= LARGE_BYTES;
+        };
+    byte[] compressed = shouldCompress ? compressor.compress(frame) : null;
     byte[] stored = compressed == null ? frame.payload() : compressed;
     int start = compressed == null ? frame.payloadOffset() : 0;
     int length = compressed == null ? frame.payloadLength() : compressed.length;
@@ -33,10 +44,7 @@ final class PayloadEncoder implements AutoCloseable {
         frame.payloadLength(),
         FrameLayout.payloadCrc(stored, start, length),
         compressed != null,
-        compressed == null
-            ? null
-            : new RecentPayloads.Payload(
-                frame.payload(), frame.payloadOffset(), frame.payloadLength()),
+        frame,
         listener);
   }
 

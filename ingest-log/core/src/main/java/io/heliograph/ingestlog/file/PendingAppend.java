@@ -2,7 +2,7 @@ package io.heliograph.ingestlog.file;
 
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.FrameKind;
-import io.heliograph.ingestlog.file.chain.RecentPayloads;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.file.segment.FrameHeader;
 import io.heliograph.ingestlog.file.segment.FrameLayout;
 import java.util.UUID;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param storedLength number of bytes
  * @param payloadLength length of the uncompressed payload
  * @param payloadCrc the payload's checksum; see {@link FrameLayout#payloadCrc}
- * @param uncompressed the original payload; null if it is stored uncompressed or is not available
+ * @param frame the frame as it was appended; null if it is copied from another segment
  * @param listener receives the result
  */
 // The arrays are passed on, never compared.
@@ -34,7 +34,7 @@ record PendingAppend(
     int payloadLength,
     int payloadCrc,
     boolean isCompressed,
-    RecentPayloads.@Nullable Payload uncompressed,
+    @Nullable IngestFrame frame,
     AppendListener listener) {
 
   FrameHeader header(long offset, long durableOffset) {

@@ -42,7 +42,7 @@ public final class StoreConfigs {
             settings.sizeBytes(ConfigKey.INGEST_LOG_MIN_FREE_SPACE),
             defaults.groupBytesMax(),
             settings.enabled(ConfigKey.INGEST_LOG_COMPRESSION)
-                ? PayloadCompression.ZSTD
+                ? PayloadCompression.ADAPTIVE
                 : PayloadCompression.NONE,
             defaults.retryAfter(),
             defaults.retryIntervalMax()));

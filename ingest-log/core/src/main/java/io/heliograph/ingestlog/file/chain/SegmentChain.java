@@ -29,7 +29,7 @@ public final class SegmentChain {
   private final Path directory;
   private volatile long endOffset;
   private final Followers followers = new Followers();
-  private final RecentPayloads recent = new RecentPayloads();
+  private final RecentFrames recent = new RecentFrames();
 
   /** Guards changes of {@link #segments}. */
   private final ReentrantLock lock = new ReentrantLock();
@@ -53,8 +53,8 @@ public final class SegmentChain {
     this.endOffset = segments.getLast().endOffset();
   }
 
-  /** The uncompressed payloads of the newest frames. */
-  public RecentPayloads recent() {
+  /** The newest durable frames. */
+  public RecentFrames recent() {
     return recent;
   }
 

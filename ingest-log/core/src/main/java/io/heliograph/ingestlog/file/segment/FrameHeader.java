@@ -43,7 +43,7 @@ public record FrameHeader(
   }
 
   /** Bytes from this frame's start to the next one's. */
-  int frameBytes() {
+  public int frameBytes() {
     return headerBytes() + FrameLayout.padded(storedLength);
   }
 }
