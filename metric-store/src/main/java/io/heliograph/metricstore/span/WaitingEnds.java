@@ -2,9 +2,11 @@ package io.heliograph.metricstore.span;
 
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.table.SlotTable;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -17,9 +19,31 @@ import java.util.function.ToLongFunction;
  */
 final class WaitingEnds {
 
+  /*
+   * Entries are numbered in order of arrival, and a hash table maps keys to numbers. Removing an
+   * entry only empties its list. Once the arrays are full, the remaining entries are renumbered.
+   * Most spans pass through here, and a linked hash map would cost them several cache misses each.
+   */
+
+  private static final int CAPACITY_MIN = 16;
+  private static final int NONE = -1;
+
+  /** Random, because clients can predict the keys. It does not affect the order of entries. */
+  private static final long SEED = new SecureRandom().nextLong();
+
   private final ToLongFunction<CallEnd> key;
-  private LinkedHashMap<Long, List<CallEnd>> older = new LinkedHashMap<>();
-  private LinkedHashMap<Long, List<CallEnd>> newer = new LinkedHashMap<>();
+  private final SlotTable numbers = new SlotTable();
+  private long[] keys = new long[CAPACITY_MIN];
+
+  /** The ends of each entry; empty if it was removed. */
+  private List<List<CallEnd>> entries = new ArrayList<>();
+
+  /** The entries before this one have all been removed. */
+  private int first;
+
+  /** The first entry that was added since the last {@link #pass}. */
+  private int firstNewer;
+
   private int size;
 
   WaitingEnds(ToLongFunction<CallEnd> key) {
@@ -31,77 +55,120 @@ final class WaitingEnds {
   }
 
   void add(CallEnd end) {
-    Long of = key.applyAsLong(end);
-    (older.containsKey(of) ? older : newer).merge(of, List.of(end), WaitingEnds::join);
+    if (entries.size() == keys.length) {
+      compact();
+    }
+    long of = key.applyAsLong(end);
+    int slot = slot(of);
     size++;
+    if (slot == NONE) {
+      numbers.add(hash(of), append(of, List.of(end)));
+    } else if (entries.get(numbers.number(slot)).isEmpty()) {
+      numbers.renumber(slot, append(of, List.of(end)));
+    } else {
+      join(numbers.number(slot), end);
+    }
+  }
+
+  private int append(long of, List<CallEnd> ends) {
+    keys[entries.size()] = of;
+    entries.add(ends);
+    return entries.size() - 1;
   }
 
   /** Nearly all keys have one end, for which an immutable list takes half the memory. */
-  private static List<CallEnd> join(List<CallEnd> known, List<CallEnd> more) {
-    List<CallEnd> all = known.size() == 1 ? new ArrayList<>(known) : known;
-    all.addAll(more);
-    return all;
+  private void join(int entry, CallEnd end) {
+    if (entries.get(entry).size() == 1) {
+      entries.set(entry, new ArrayList<>(entries.get(entry)));
+    }
+    entries.get(entry).add(end);
+  }
+
+  private int slot(long of) {
+    int hash = hash(of);
+    for (int slot = numbers.first(hash); numbers.isTaken(slot); slot = numbers.next(slot)) {
+      if (numbers.hash(slot) == hash && keys[numbers.number(slot)] == of) {
+        return slot;
+      }
+    }
+    return NONE;
+  }
+
+  private static int hash(long of) {
+    return (int) ByteHash.hash(of, SEED);
+  }
+
+  /** Renumbers the remaining entries, with room for as many new ones. */
+  private void compact() {
+    long[] oldKeys = keys;
+    List<List<CallEnd>> oldEntries = entries;
+    int oldFirstNewer = firstNewer;
+    keys = new long[Math.max(CAPACITY_MIN, 2 * size)];
+    entries = new ArrayList<>(keys.length);
+    numbers.clear();
+    firstNewer = 0;
+    for (int entry = first; entry < oldEntries.size(); entry++) {
+      if (!oldEntries.get(entry).isEmpty()) {
+        numbers.add(hash(oldKeys[entry]), append(oldKeys[entry], oldEntries.get(entry)));
+        firstNewer += entry < oldFirstNewer ? 1 : 0;
+      }
+    }
+    first = 0;
   }
 
   /** The ends with a key, oldest first. */
   List<CallEnd> get(long of) {
-    if (size == 0) {
-      return List.of();
-    }
-    List<CallEnd> ends = newer.get(of);
-    return ends != null ? ends : older.getOrDefault(of, List.of());
+    int slot = size == 0 ? NONE : slot(of);
+    return slot == NONE ? List.of() : entries.get(numbers.number(slot));
   }
 
   /** Removes and returns the ends with a key, oldest first. */
   List<CallEnd> remove(long of) {
-    if (size == 0) {
-      return List.of();
-    }
-    List<CallEnd> ends = newer.remove(of);
-    ends = ends != null ? ends : older.remove(of);
-    if (ends == null) {
-      return List.of();
-    }
+    int slot = size == 0 ? NONE : slot(of);
+    return slot == NONE ? List.of() : removeEntry(numbers.number(slot));
+  }
+
+  private List<CallEnd> removeEntry(int entry) {
+    List<CallEnd> ends = entries.set(entry, List.of());
     size -= ends.size();
     return ends;
   }
 
   /** Removes and returns the ends of the oldest key. There must be one. */
   List<CallEnd> removeOldest() {
-    List<CallEnd> ends = (older.isEmpty() ? newer : older).pollFirstEntry().getValue();
-    size -= ends.size();
-    return ends;
+    while (entries.get(first).isEmpty()) {
+      first++;
+    }
+    return removeEntry(first);
   }
 
   void removeIf(Predicate<CallEnd> matches) {
-    for (Map<Long, List<CallEnd>> each : List.of(older, newer)) {
-      each.replaceAll((_, ends) -> {
-        List<CallEnd> kept = new ArrayList<>(ends);
-        kept.removeIf(matches);
-        size -= ends.size() - kept.size();
-        return kept;
-      });
-      each.values().removeIf(List::isEmpty);
+    for (int entry = first; entry < entries.size(); entry++) {
+      List<CallEnd> remaining = new ArrayList<>(removeEntry(entry));
+      remaining.removeIf(matches);
+      entries.set(entry, remaining);
+      size += remaining.size();
     }
   }
 
   /** Begins the next interval, and passes the expired ends to the consumer. */
   void pass(Consumer<CallEnd> expired) {
-    Map<Long, List<CallEnd>> expiring = older;
-    older = newer;
-    newer = new LinkedHashMap<>();
-    for (List<CallEnd> ends : expiring.values()) {
-      size -= ends.size();
-      ends.forEach(expired);
+    for (; first < firstNewer; first++) {
+      removeEntry(first).forEach(expired);
+    }
+    firstNewer = entries.size();
+    if (size < keys.length / 8) {
+      compact();
     }
   }
 
   /** Writes each route once; later ends refer to it by number. */
   void encode(ByteOutput out) {
     Map<CallRoute, Integer> routes = new HashMap<>();
-    for (Map<Long, List<CallEnd>> each : List.of(older, newer)) {
-      out.varint(each.values().stream().mapToInt(List::size).sum());
-      each.values().stream()
+    for (List<List<CallEnd>> interval :
+        List.of(entries.subList(0, firstNewer), entries.subList(firstNewer, entries.size()))) {
+      out.varint(interval.stream().mapToInt(List::size).sum());
+      interval.stream()
           .flatMap(List::stream)
           .forEach(end -> {
             Integer known = routes.putIfAbsent(end.route(), routes.size());

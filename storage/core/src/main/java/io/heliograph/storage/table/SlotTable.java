@@ -52,6 +52,11 @@ public final class SlotTable {
     size++;
   }
 
+  /** Replaces the number in a taken slot. */
+  public void renumber(int slot, int number) {
+    slots[slot] = ((long) hash(slot) << Integer.SIZE) | (number + 1L);
+  }
+
   /** Frees all slots; the memory is kept unless it is much more than was used. */
   public void clear() {
     if (slots.length > INITIAL && size < slots.length / 16) {
