@@ -17,6 +17,7 @@ import io.heliograph.tracestore.live.PageFlusher;
 import io.heliograph.tracestore.live.SpanRouter;
 import io.heliograph.tracestore.search.SpanDeletion;
 import io.heliograph.wire.validation.ItemValidator;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,9 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   /** The objects that the stripes of a lane share. */
   private record LaneResources(PageFlusher cutter, ChunkPool chunks) {}
 
+  /** Free chunks that were not needed for this long are dropped. */
+  private static final long TRIM_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
+
   private final TraceStoreConfig config;
   private final LongSupplier nanoTime;
   private final SpanRouter router = new SpanRouter();
@@ -40,6 +44,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   private final Map<Integer, LaneResources> resourcesByLane = new HashMap<>();
 
   private long lastIdleCheckNanos;
+  private long lastTrimNanos;
 
   /**
    * @param nanoTime monotonic clock, used to detect idle traces
@@ -48,6 +53,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
     this.config = config;
     this.nanoTime = nanoTime;
     this.lastIdleCheckNanos = nanoTime.getAsLong();
+    this.lastTrimNanos = lastIdleCheckNanos;
   }
 
   @Override
@@ -113,6 +119,10 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   @Override
   public void tick(PageStore<LiveSpans> store) {
     long now = nanoTime.getAsLong();
+    if (now - lastTrimNanos >= TRIM_INTERVAL_NANOS) {
+      lastTrimNanos = now;
+      resourcesByLane.values().forEach(resources -> resources.chunks().trim());
+    }
     if (now - lastIdleCheckNanos < config.quietTime().toNanos() / 4) {
       return;
     }

@@ -14,11 +14,11 @@ final class HeapGrowth {
 
   private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
 
-  /** Below this size, a full collection frees too little to be worth its pause. */
-  private static final long UNCOLLECTED_BYTES_MAX = 340L << 20;
+  /** Less garbage than this is not worth the pause of a full collection. */
+  private static final long GARBAGE_BYTES_MIN = 300L << 20;
 
-  /** The old generation may grow to this multiple of what the last full collection left. */
-  private static final int GROWTH_MAX = 2;
+  /** The garbage may also reach this share of the data that the last full collection left. */
+  private static final double GARBAGE_SHARE = 0.5;
 
   private HeapGrowth() {}
 
@@ -39,7 +39,8 @@ final class HeapGrowth {
   private static void check(MemoryPoolMXBean old) {
     MemoryUsage collected = old.getCollectionUsage();
     long liveBytes = collected == null ? 0 : collected.getUsed();
-    if (old.getUsage().getUsed() > Math.max(UNCOLLECTED_BYTES_MAX, GROWTH_MAX * liveBytes)) {
+    long growthBytes = old.getUsage().getUsed() - liveBytes;
+    if (growthBytes > Math.max(GARBAGE_BYTES_MIN, GARBAGE_SHARE * liveBytes)) {
       System.gc();
     }
   }

@@ -25,6 +25,7 @@ public final class HostWatch implements AutoCloseable {
   private final DiskSpace disk;
   private final ClockWatch clockWatch;
   private final ReserveFile reserve;
+  private final boolean isCacheSizeAuto;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread = Thread.ofVirtual().name("host-watch").unstarted(this::run);
   private volatile Supplier<List<Long>> peerClocks = List::of;
@@ -33,6 +34,7 @@ public final class HostWatch implements AutoCloseable {
   /** Reads the last known time, and frees the reserved disk space if the disk is full. */
   public HostWatch(Settings settings, Path root, InstantSource wallClock) throws IOException {
     Duration delay = settings.duration(ConfigKey.RETENTION_DELAY);
+    isCacheSizeAuto = settings.isAuto(ConfigKey.QUERY_COLUMN_CACHE_SIZE);
     clock = new GuardedClock(wallClock, System::nanoTime, delay);
     disk = DiskSpace.of(root, settings.sizeBytes(ConfigKey.INGEST_LOG_MIN_FREE_SPACE));
     clockWatch = new ClockWatch(clock, root.resolve("clock"), delay);
@@ -65,11 +67,13 @@ public final class HostWatch implements AutoCloseable {
 
   private void run() {
     ColumnCacheExpiry expiry = new ColumnCacheExpiry(columnCache);
+    ColumnCacheShare share = new ColumnCacheShare(isCacheSizeAuto ? columnCache : ColumnCache.NONE);
     do {
       clock.peers(peerClocks.get());
       clockWatch.step();
       reserve.step();
       expiry.step();
+      share.step();
     } while (!Uninterruptibles.awaitUninterruptibly(closing, 1, TimeUnit.SECONDS));
     clockWatch.save();
   }

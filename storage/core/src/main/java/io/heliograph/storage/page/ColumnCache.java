@@ -1,12 +1,19 @@
 package io.heliograph.storage.page;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
+import com.google.common.collect.Iterables;
 import com.google.common.hash.BloomFilter;
 import com.google.common.hash.Funnels;
 import io.heliograph.storage.file.ReadableFile;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A column is admitted on its second read, so a single scan leaves nothing behind. A full cache
  * admits nothing instead of evicting, so a repeated scan of more data than fits still hits for the
- * part that fits. Entries are removed when they are idle, when their file is closed, or when the
- * garbage collector needs their memory.
+ * part that fits. Entries are removed when they are idle, when their file is closed, or when other
+ * data or the garbage collector needs their memory.
  *
  * <p>Keys hold the opened file of one partition, in which a page never changes. Entries therefore
  * cannot be stale, and tenants never share them. Thread-safe.
@@ -68,6 +75,10 @@ public final class ColumnCache {
   }
 
   private final long capacityBytes;
+
+  /** The capacity, less the memory that was {@linkplain #yieldTo yielded}. */
+  private volatile long limitBytes;
+
   private final ConcurrentMap<Key, Entry> entries = new ConcurrentHashMap<>();
   private final AtomicLong sizeBytes = new AtomicLong();
   private final LongAdder hits = new LongAdder();
@@ -84,6 +95,7 @@ public final class ColumnCache {
     checkArgument(
         capacityBytes >= 0, "invalid column cache size: %s bytes (expected: >= 0)", capacityBytes);
     this.capacityBytes = capacityBytes;
+    this.limitBytes = capacityBytes;
   }
 
   /** The cached value, or null. */
@@ -112,7 +124,7 @@ public final class ColumnCache {
   }
 
   private boolean hasRoom(long usedBytes, long valueBytes) {
-    long limit = valueBytes > LARGE_BYTES ? capacityBytes - capacityBytes / 4 : capacityBytes;
+    long limit = valueBytes > LARGE_BYTES ? limitBytes - limitBytes / 4 : limitBytes;
     return valueBytes + ENTRY_OVERHEAD_BYTES <= limit - usedBytes;
   }
 
@@ -162,6 +174,26 @@ public final class ColumnCache {
     FirstReads reads = firstReads;
     if (reads != null && reads.sinceNanos() <= oldest) {
       firstReads = null;
+    }
+  }
+
+  /**
+   * Gives up as much capacity as other data takes, but at most three quarters, and removes the
+   * least recently read entries that no longer fit. Each call replaces the previous one.
+   */
+  public void yieldTo(long otherBytes) {
+    limitBytes = Math.clamp(capacityBytes - otherBytes, capacityBytes / 4, capacityBytes);
+    if (sizeBytes.get() <= limitBytes) {
+      return;
+    }
+    // Concurrent reads change the times, so they cannot be sorted in place.
+    SortedMap<Long, List<Map.Entry<Key, Entry>>> byTime =
+        entries.entrySet().stream()
+            .collect(groupingBy(cached -> cached.getValue().readNanos, TreeMap::new, toList()));
+    for (Map.Entry<Key, Entry> cached : Iterables.concat(byTime.values())) {
+      if (sizeBytes.get() > limitBytes) {
+        remove(cached.getKey(), cached.getValue());
+      }
     }
   }
 

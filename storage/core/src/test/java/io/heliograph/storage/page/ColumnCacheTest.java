@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,26 @@ class ColumnCacheTest {
       }
       cache.expire(Duration.ZERO);
       assertThat(cache.sizeBytes()).isZero();
+    }
+  }
+
+  @Test
+  void cache_yields_its_least_recently_read_entries_to_other_data() throws IOException {
+    try (ReadableFile file = file("a", PAGE)) {
+      for (int offset = 0; offset < 10; offset++) {
+        cache.add(new ColumnCache.Key(file, offset), "column", 100 << 10);
+        cache.expire(Duration.ofSeconds(1));
+      }
+      var _ = cache.find(new ColumnCache.Key(file, 0));
+
+      cache.yieldTo(1L << 30);
+      cache.add(new ColumnCache.Key(file, 10), "column", 100 << 10);
+      assertThat(IntStream.range(0, 11).filter(i -> cache.contains(new ColumnCache.Key(file, i))))
+          .containsExactly(0, 9);
+
+      cache.yieldTo(0);
+      cache.add(new ColumnCache.Key(file, 10), "column", 100 << 10);
+      assertThat(cache.contains(new ColumnCache.Key(file, 10))).isTrue();
     }
   }
 
