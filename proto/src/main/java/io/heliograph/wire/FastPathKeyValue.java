@@ -12,6 +12,9 @@ public final class FastPathKeyValue {
   /** A tag and a length of one byte each. */
   private static final int HEAD_BYTES = 2;
 
+  /** The length of a varint of 63 bits. */
+  private static final int INTEGER_BYTES_MAX = 9;
+
   private FastPathKeyValue() {}
 
   /** The key length of the KeyValue in {@code array[offset, offset + length)}, or OTHER. */
@@ -51,5 +54,27 @@ public final class FastPathKeyValue {
             && array[value + 1] == end - text
         ? text
         : OTHER;
+  }
+
+  /**
+   * The number in the AnyValue in {@code array[value, end)}, if that contains only a non-negative
+   * integer; otherwise OTHER.
+   */
+  public static long integer(byte[] array, int value, int end) {
+    int bytes = end - value - 1;
+    if (bytes < 1
+        || bytes > INTEGER_BYTES_MAX
+        || array[value] != OtlpTag.AnyValue.INT_VALUE
+        || array[end - 1] < 0) {
+      return OTHER;
+    }
+    long number = array[end - 1];
+    for (int at = end - 2; at > value; at--) {
+      if (array[at] >= 0) {
+        return OTHER;
+      }
+      number = (number << 7) | (array[at] & 0x7F);
+    }
+    return number;
   }
 }

@@ -4,6 +4,7 @@ import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.tracestore.join.CountedCalls.Basis;
 import io.heliograph.tracestore.page.CallSpan;
 import io.heliograph.tracestore.page.CallSpans;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,9 +62,14 @@ final class TraceChanges {
     });
   }
 
-  private Set<Basis> bases(List<CallSpan> spans) {
+  private Set<Basis> bases(List<CallSpan> fragment) {
     Set<Basis> bases = EnumSet.noneOf(Basis.class);
-    spans.forEach(span -> bases.add(basis(span)));
+    ScannedPage page = fragment.getFirst().page();
+    if (pages.contains(page)) {
+      for (CallSpan span : fragment) {
+        bases.add(counts.basis(page, span.startUnixNanos()));
+      }
+    }
     bases.remove(Basis.NONE);
     return bases;
   }
@@ -84,9 +90,9 @@ final class TraceChanges {
   }
 
   private static List<CallSpan> below(List<List<CallSpan>> fragments, long offset) {
-    return fragments.stream()
-        .flatMap(List::stream)
-        .filter(span -> span.logOffset() < offset)
-        .toList();
+    List<CallSpan> spans = new ArrayList<>();
+    fragments.forEach(spans::addAll);
+    spans.removeIf(span -> span.logOffset() >= offset);
+    return spans;
   }
 }

@@ -105,6 +105,8 @@ public final class LiveSpans implements StripeRows {
     flusher.cut(rowsBefore, tracesBefore, chosen, sink);
     spansBefore.retain();
     clear();
+    // The table is likely to fill up again, to about the same size.
+    table.reserve(rowsBefore.size() + rowsBefore.size() / 8);
     for (int row = 0; row < rowsBefore.size(); row++) {
       if (!chosen.get(tracesBefore.traceOf(row))) {
         keep(rowsBefore.row(row));

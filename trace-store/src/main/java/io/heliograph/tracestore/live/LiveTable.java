@@ -50,6 +50,13 @@ final class LiveTable {
   private long[] logOffsets = new long[INITIAL];
   private int size;
 
+  /** Makes room for this many rows in all. */
+  void reserve(int rows) {
+    if (rows > starts.length) {
+      grow(rows);
+    }
+  }
+
   void add(Row row) {
     if (size == starts.length) {
       grow(2 * size);

@@ -33,13 +33,33 @@ public final class CallSpans {
 
   /** The order of a trace's rows in a page. */
   private static final Comparator<CallSpan> BY_START =
-      Comparator.comparingLong(CallSpan::startUnixNanos).thenComparingLong(CallSpan::logOffset);
+      (left, right) ->
+          left.startUnixNanos() != right.startUnixNanos()
+              ? Long.compare(left.startUnixNanos(), right.startUnixNanos())
+              : Long.compare(left.logOffset(), right.logOffset());
 
   /** A call, with the numbers of {@link TraceCalls.Visitor}. */
   public record Call(CallSpan span, boolean isError, int from, int to, int peer) {
 
     public PageCall measured() {
       return new PageCall(span.row(), span.weight(), isError, span.startUnixNanos(), span.nanos());
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // A join reads each span once.
+    public boolean equals(Object other) {
+      return other instanceof Call call
+          && span == call.span
+          && isError == call.isError
+          && from == call.from
+          && to == call.to
+          && peer == call.peer;
+    }
+
+    /** Hashing all fields of the span would cost as much as finding the call. */
+    @Override
+    public int hashCode() {
+      return 31 * (Long.hashCode(span.spanId()) + span.row()) + to;
     }
   }
 

@@ -72,26 +72,36 @@ public final class AttributeColumnsBuilder {
    *     such input earlier
    */
   public void add(byte[] source, int offset, int length) {
-    int end = offset + length;
     int keyLength = FastPathKeyValue.keyLength(source, offset, length);
-    int text =
-        keyLength == FastPathKeyValue.OTHER
-            ? FastPathKeyValue.OTHER
-            : FastPathKeyValue.textOffset(
-                source, FastPathKeyValue.valueOffset(offset, keyLength), end);
-    if (text == FastPathKeyValue.OTHER) {
+    if (keyLength == FastPathKeyValue.OTHER) {
       add(view.wrap(source, offset, length));
       return;
     }
     int key = key(source, FastPathKeyValue.keyOffset(offset), keyLength);
-    appendToShape(AttributeLayout.attribute(key, ValueType.STRING));
-    ((BytesColumnBuilder) column(key, ValueType.STRING)).add(source, text, end - text);
+    int value = FastPathKeyValue.valueOffset(offset, keyLength);
+    int end = offset + length;
+    int text = FastPathKeyValue.textOffset(source, value, end);
+    if (text != FastPathKeyValue.OTHER) {
+      appendToShape(AttributeLayout.attribute(key, ValueType.STRING));
+      ((BytesColumnBuilder) column(key, ValueType.STRING)).add(source, text, end - text);
+      return;
+    }
+    long number = FastPathKeyValue.integer(source, value, end);
+    if (number != FastPathKeyValue.OTHER) {
+      appendToShape(AttributeLayout.attribute(key, ValueType.INT));
+      ((LongColumnBuilder) column(key, ValueType.INT)).add(number);
+      return;
+    }
+    add(key, view.wrap(source, offset, length));
   }
 
   /** Adds an attribute. No reference to the view is retained. */
   public void add(KeyValueView attribute) {
     Slice name = attribute.key();
-    int key = key(name.array(), name.offset(), name.length());
+    add(key(name.array(), name.offset(), name.length()), attribute);
+  }
+
+  private void add(int key, KeyValueView attribute) {
     ValueType type = type(attribute);
     appendToShape(AttributeLayout.attribute(key, type));
     addValue(key, type, attribute.value());

@@ -87,7 +87,7 @@ public final class BytesDictionary {
   public boolean isEntry(int entry, byte[] source, int offset, int length) {
     int start = offsets[entry];
     return offsets[entry + 1] - start == length
-        && Arrays.equals(data, start, start + length, source, offset, offset + length);
+        && ShortCompare.equals(data, start, source, offset, length);
   }
 
   /** The array that holds all entries; read-only. */
