@@ -26,6 +26,9 @@ public final class PageTerms {
   /** An open-addressing table. 0 marks a free slot, so {@link #hasZero} represents hash 0. */
   private int[] table = new int[INITIAL];
 
+  /** The hashes of the table in the order of addition, which are faster to visit. */
+  private int[] added = new int[INITIAL / 2 + 1];
+
   private int size;
   private boolean hasZero;
 
@@ -53,6 +56,7 @@ public final class PageTerms {
       slot = (slot + 1) & (table.length - 1);
     }
     table[slot] = hash;
+    added[size] = hash;
     if (++size * 2 > table.length) {
       grow();
     }
@@ -64,17 +68,19 @@ public final class PageTerms {
   }
 
   private void grow() {
-    int[] oldTable = table;
-    table = new int[2 * oldTable.length];
-    for (int hash : oldTable) {
-      if (hash != 0) {
-        int slot = slot(hash);
-        while (table[slot] != 0) {
-          slot = (slot + 1) & (table.length - 1);
-        }
-        table[slot] = hash;
+    allocate(2 * table.length);
+    for (int i = 0; i < size; i++) {
+      int slot = slot(added[i]);
+      while (table[slot] != 0) {
+        slot = (slot + 1) & (table.length - 1);
       }
+      table[slot] = added[i];
     }
+  }
+
+  private void allocate(int slots) {
+    table = new int[slots];
+    added = Arrays.copyOf(added, slots / 2 + 1);
   }
 
   /** Visits every hash, in no particular order. */
@@ -82,16 +88,14 @@ public final class PageTerms {
     if (hasZero) {
       visitor.accept(0);
     }
-    for (int hash : table) {
-      if (hash != 0) {
-        visitor.accept(hash);
-      }
+    for (int i = 0; i < size; i++) {
+      visitor.accept(added[i]);
     }
   }
 
   public void clear() {
     if (table.length > INITIAL && size < table.length / 16) {
-      table = new int[table.length / 2];
+      allocate(table.length / 2);
     } else {
       Arrays.fill(table, 0);
     }
