@@ -56,15 +56,22 @@ final class BodyColumnsBuilder {
     }
   }
 
-  /**
-   * Visits every string of every body, skipping known duplicates.
-   *
-   * @param leaves passes the strings in arrays and maps to the same sink
-   */
-  void texts(TextSink sink, StringLeaves leaves) {
-    each(texts.entries(), sink);
-    each(arrays.entries(), leaves::array);
-    each(kvlists.entries(), leaves::kvlist);
+  /** Adds every body to the tokens, skipping known duplicates. */
+  void addTo(BodyTokens tokens) {
+    each(texts.entries(), tokens::string);
+    each(arrays.entries(), tokens::array);
+    each(kvlists.entries(), tokens::map);
+    each(bytes.entries(), tokens::bytes);
+    each(verbatim.entries(), tokens::value);
+    for (int i = 0; i < ints.count(); i++) {
+      tokens.integer(ints.at(i));
+    }
+    for (int i = 0; i < doubles.count(); i++) {
+      tokens.real(doubles.at(i));
+    }
+    if (bools.count() > 0) {
+      tokens.bool();
+    }
   }
 
   /** Whether any body has a type other than string. */

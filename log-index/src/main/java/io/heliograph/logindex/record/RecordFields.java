@@ -16,7 +16,10 @@ public final class RecordFields {
   public static final String SCOPE_NAME = "scope_name";
   public static final String SCOPE_VERSION = "scope_version";
 
-  /** An internal, unlisted field without a value. It exists if the body is not a string. */
+  /**
+   * An internal, unlisted field without a value. It exists if the body is not a string. A text
+   * search in it matches no row, but selects the pages in which such a body, as JSON, may match.
+   */
   public static final String NON_STRING_BODY = "untextual_body";
 
   private static final List<String> ALL =

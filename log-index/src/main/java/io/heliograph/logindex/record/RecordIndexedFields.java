@@ -1,6 +1,7 @@
 package io.heliograph.logindex.record;
 
 import io.heliograph.exceptions.ExceptionAttributes;
+import io.heliograph.logindex.substring.SubstringCandidates;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.ErrorWords;
@@ -146,6 +147,16 @@ public enum RecordIndexedFields implements IndexedFields {
     return intrinsic.equals(RecordFields.BODY)
         ? WordPrefixTerms.candidates(prefix)
         : inBody(intrinsic);
+  }
+
+  @Override
+  public Candidates substring(Field field, String text) {
+    if (field instanceof Field.Intrinsic(String name)) {
+      return name.equals(RecordFields.BODY) || name.equals(RecordFields.NON_STRING_BODY)
+          ? Candidates.allOf(List.of(SubstringCandidates.of(text), exists(name)))
+          : Candidates.ALL;
+    }
+    return ERROR_WORDS.fields().contains(field) ? SubstringCandidates.of(text) : Candidates.ALL;
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.heliograph.logindex.record;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.heliograph.logindex.substring.SubstringTerms;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.filter.ErrorWords;
 import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.storage.origin.OriginsBuilder;
 import io.heliograph.storage.page.PageBuilder;
@@ -164,8 +166,8 @@ public final class RecordRows implements StripeRows {
       parts.end();
       ByteBuffer encoded = page.encode();
       RecordPage columns = new RecordPage(page.snapshot());
-      sink.page(
-          encoded, terms.collect(records, origins, columns), summary(), RecordServices.of(columns));
+      PageTerms pageTerms = terms.collect(records, origins, columns, encoded.remaining());
+      sink.page(encoded, pageTerms, summary(), RecordServices.of(columns));
     }
   }
 
@@ -178,7 +180,8 @@ public final class RecordRows implements StripeRows {
         parts.maxOffset(),
         List.of(
             new PageRange(LOG_OFFSET_RANGE, parts.minOffset(), parts.maxOffset()),
-            ErrorWords.INDEXED));
+            ErrorWords.INDEXED,
+            SubstringTerms.INDEXED));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.heliograph.logindex.record;
 
+import io.heliograph.logindex.substring.SubstringTerms;
+import io.heliograph.storage.filter.ErrorWords;
 import io.heliograph.storage.filter.Tokenizer;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.origin.OriginsBuilder;
@@ -50,16 +52,20 @@ final class RecordTerms {
   private final MapTerms maps = new MapTerms(terms);
   private final Tokenizer tokenizer = new Tokenizer();
   private final Tokenizer.TokenSink addWord = this::addWord;
-  private final TextSink addWords = this::addWords;
-  private final StringLeaves leaves = new StringLeaves(addWords);
+  private final BodyTokens tokens = new BodyTokens();
   private final byte[] severity = new byte[1];
 
   static byte severityTerm(long number) {
     return number >= 1 && number < OTHER_SEVERITY ? (byte) number : OTHER_SEVERITY;
   }
 
-  /** The terms of the page; valid until the next call. */
-  PageTerms collect(RecordColumnsBuilder records, OriginsBuilder origins, RecordPage page) {
+  /**
+   * The terms of the page; valid until the next call.
+   *
+   * @param pageBytes the page's encoded size
+   */
+  PageTerms collect(
+      RecordColumnsBuilder records, OriginsBuilder origins, RecordPage page, int pageBytes) {
     terms.clear();
     addEntries(traces, records.traceIds().entries());
     addEntries(events, records.eventNames().entries());
@@ -67,8 +73,7 @@ final class RecordTerms {
     records.attributes().collectTerms(terms);
     maps.collect(records.attributes());
     origins.collectTerms(terms);
-    records.bodies().texts(addWords, leaves);
-    RecordIndexedFields.INSTANCE.errorWords().collect(page, terms);
+    addText(records.bodies(), page, pageBytes);
     if (records.bodies().hasNonString()) {
       bodies.add(NON_STRING);
     }
@@ -104,14 +109,20 @@ final class RecordTerms {
     return seen;
   }
 
-  private void addWords(byte[] utf8, int offset, int length) {
-    tokenizer.tokenize(utf8, offset, length, addWord);
+  private void addText(BodyColumnsBuilder bodyColumns, RecordPage page, int pageBytes) {
+    ErrorWords errors = RecordIndexedFields.INSTANCE.errorWords();
+    errors.collect(page, terms);
+    errors.forEachString(page, tokens::otherString);
+    bodyColumns.addTo(tokens);
+    tokenizer.tokenize(tokens.visible().array(), 0, tokens.visible().length(), addWord);
+    SubstringTerms.collect(tokens.all(), pageBytes, terms);
+    tokens.clear();
   }
 
+  /* A word whose hash the page already has may be another word, so it still needs its terms. */
   private void addWord(byte[] lowered, int offset, int length) {
-    if (words.add(lowered, offset, length)) {
-      prefixes.add(lowered, offset, length);
-      numbers.add(lowered, offset, length);
-    }
+    words.add(lowered, offset, length);
+    prefixes.add(lowered, offset, length);
+    numbers.add(lowered, offset, length);
   }
 }

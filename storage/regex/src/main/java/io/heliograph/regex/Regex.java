@@ -113,6 +113,15 @@ public final class Regex {
     return requirement;
   }
 
+  /**
+   * The literals that every matching string contains, ignoring case in any script: two code points
+   * are the same if they are after {@code toUpperCase} and then {@code toLowerCase}. These literals
+   * can be longer than those of {@link #requirement}, but a byte search may not find them.
+   */
+  public Requirement requirementInAnyCase() {
+    return RequirementFinder.findInAnyCase(expression);
+  }
+
   /** The longest known literal that every matching string contains. */
   public Optional<Requirement.Text> requiredText() {
     return longestText(requirement);

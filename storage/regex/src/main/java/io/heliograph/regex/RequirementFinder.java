@@ -1,6 +1,7 @@
 package io.heliograph.regex;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Finds the literals that every match of an expression contains. Confined to one thread. */
@@ -13,6 +14,10 @@ final class RequirementFinder {
 
   private static final int NONE = -1;
 
+  /** No letter has more forms that differ only in case. */
+  private static final int CASE_VARIANTS_MAX = 4;
+
+  private final boolean isAnyCase;
   private final List<Requirement> found = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
 
@@ -22,31 +27,59 @@ final class RequirementFinder {
   /** Whether it contains a case-insensitive letter. */
   private boolean hasFoldedLetter;
 
-  private RequirementFinder() {}
+  private RequirementFinder(boolean isAnyCase) {
+    this.isAnyCase = isAnyCase;
+  }
 
   static Requirement find(RegexNode expression) {
+    return find(expression, false);
+  }
+
+  /** See {@link Regex#requirementInAnyCase}. */
+  static Requirement findInAnyCase(RegexNode expression) {
+    return find(expression, true);
+  }
+
+  private static Requirement find(RegexNode expression, boolean isAnyCase) {
     return switch (expression) {
       case RegexNode.Assertion assertion -> Requirement.NOTHING;
-      case RegexNode.Repeat repeat -> repeat.min() > 0 ? find(repeat.part()) : Requirement.NOTHING;
+      case RegexNode.Repeat repeat ->
+          repeat.min() > 0 ? find(repeat.part(), isAnyCase) : Requirement.NOTHING;
       case RegexNode.Choice(List<RegexNode> parts) ->
-          Requirement.anyOf(parts.stream().map(RequirementFinder::find).toList());
-      case RegexNode.OneOf one -> ofSequence(List.of(one));
-      case RegexNode.Sequence(List<RegexNode> parts) -> ofSequence(parts);
+          Requirement.anyOf(parts.stream().map(part -> find(part, isAnyCase)).toList());
+      case RegexNode.OneOf one -> new RequirementFinder(isAnyCase).ofSequence(List.of(one));
+      case RegexNode.Sequence(List<RegexNode> parts) ->
+          new RequirementFinder(isAnyCase).ofSequence(parts);
     };
   }
 
-  private static Requirement ofSequence(List<RegexNode> parts) {
-    RequirementFinder finder = new RequirementFinder();
+  private Requirement ofSequence(List<RegexNode> parts) {
     for (RegexNode part : parts) {
-      if (part instanceof RegexNode.OneOf(CodePoints points)) {
-        finder.add(points);
+      if (!(part instanceof RegexNode.OneOf(CodePoints points))) {
+        endText();
+        found.add(find(part, isAnyCase));
+      } else if (isAnyCase) {
+        addInAnyCase(points);
       } else {
-        finder.endText();
-        finder.found.add(find(part));
+        add(points);
       }
     }
-    finder.endText();
-    return Requirement.allOf(finder.found);
+    endText();
+    return Requirement.allOf(found);
+  }
+
+  private void addInAnyCase(CodePoints points) {
+    if (points.size() <= CASE_VARIANTS_MAX
+        && !points.contains(REPLACEMENT)
+        && Arrays.stream(points.toArray()).map(RequirementFinder::fold).distinct().count() == 1) {
+      text.appendCodePoint(points.first());
+    } else {
+      endText();
+    }
+  }
+
+  private static int fold(int letter) {
+    return Character.toLowerCase(Character.toUpperCase(letter));
   }
 
   private void add(CodePoints points) {

@@ -23,6 +23,7 @@ public final class LinePattern implements TextPredicate {
   private final Bytes prefix;
 
   private final List<Capture> captures;
+  private final List<String> literals;
 
   /**
    * A variable part of the line.
@@ -40,8 +41,9 @@ public final class LinePattern implements TextPredicate {
     void accept(String name, int from, int to);
   }
 
-  private LinePattern(Bytes prefix, List<Capture> captures) {
-    this.prefix = prefix;
+  private LinePattern(List<String> between, List<Capture> captures) {
+    this.prefix = Bytes.utf8(between.getFirst());
+    this.literals = between.stream().filter(text -> !text.isEmpty()).toList();
     this.captures = List.copyOf(captures);
   }
 
@@ -93,7 +95,12 @@ public final class LinePattern implements TextPredicate {
       String until = between.get(i + 1);
       captures.add(new Capture(names.get(i), until.isEmpty() ? null : ByteSearch.of(until, false)));
     }
-    return new LinePattern(Bytes.utf8(between.getFirst()), captures);
+    return new LinePattern(between, captures);
+  }
+
+  /** The text around the captures, all of which a matching line contains. */
+  public List<String> literals() {
+    return literals;
   }
 
   private boolean isAtStart(byte[] text, int from, int to) {

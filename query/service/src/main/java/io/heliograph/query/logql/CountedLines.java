@@ -55,7 +55,7 @@ public final class CountedLines implements LogSource {
 
   private void count(Request request) {
     TimeRange range = new TimeRange(request.startUnixNanos(), request.endUnixNanos());
-    Filter filter = logs.lineFilters(call, range).of(request);
+    Filter filter = logs.lineFilters(call, range).pages(request);
     PageCounts pages = logs.countPages(call, range, filter);
     readings.merge(request.matchers(), new Reading(filter, pages), Reading::wider);
   }

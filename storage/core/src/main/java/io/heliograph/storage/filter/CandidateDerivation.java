@@ -49,29 +49,38 @@ public final class CandidateDerivation {
                   .map(value -> compare(in.field(), Filter.Comparison.EQUAL, value))
                   .toList());
       case Filter.Exists exists -> exists(exists.field(), EnumSet.allOf(ValueType.class));
-      case Filter.Regex regex ->
-          Candidates.allOf(
-              List.of(
-                  text(regex.field()),
-                  required(regex.field(), Regex.compileWithAnyDot(regex.pattern()).requirement())));
+      case Filter.Regex regex -> regex(regex.field(), Regex.compileWithAnyDot(regex.pattern()));
       case Filter.Word word -> anyForm(word.word(), words -> words(word.field(), words));
       case Filter.Phrase phrase -> anyForm(phrase.text(), words -> words(phrase.field(), words));
       case Filter.WordPrefix prefix ->
           anyForm(prefix.prefix(), words -> wordPrefix(prefix.field(), words));
-      case Filter.Substring substring ->
-          words(substring.field(), WordsOfSubstring.of(Bytes.utf8(substring.text())));
+      case Filter.Substring(Field field, String text, boolean _) ->
+          Candidates.allOf(List.of(wholeWords(field, text), fields.substring(field, text)));
     };
   }
 
-  /** Pages that contain the whole words of the literals that a regular expression requires. */
-  private Candidates required(Field field, Requirement requirement) {
+  private Candidates regex(Field field, Regex regex) {
+    return Candidates.allOf(
+        List.of(
+            text(field),
+            required(regex.requirement(), text -> wholeWords(field, text)),
+            required(regex.requirementInAnyCase(), text -> fields.substring(field, text))));
+  }
+
+  /** Pages that may contain the literals that a regular expression requires. */
+  private static Candidates required(
+      Requirement requirement, Function<String, Candidates> ofLiteral) {
     return switch (requirement) {
-      case Requirement.Text text -> words(field, WordsOfSubstring.of(Bytes.utf8(text.text())));
+      case Requirement.Text text -> ofLiteral.apply(text.text());
       case Requirement.All all ->
-          Candidates.allOf(all.parts().stream().map(part -> required(field, part)).toList());
+          Candidates.allOf(all.parts().stream().map(part -> required(part, ofLiteral)).toList());
       case Requirement.Any any ->
-          Candidates.anyOf(any.parts().stream().map(part -> required(field, part)).toList());
+          Candidates.anyOf(any.parts().stream().map(part -> required(part, ofLiteral)).toList());
     };
+  }
+
+  private Candidates wholeWords(Field field, String substring) {
+    return words(field, WordsOfSubstring.of(Bytes.utf8(substring)));
   }
 
   private Candidates anyForm(String text, Function<List<Bytes>, Candidates> candidatesForWords) {
@@ -163,6 +172,10 @@ public final class CandidateDerivation {
         field instanceof Field.Intrinsic(String name)
             ? fields.wordPrefix(name, words.getLast())
             : Candidates.ALL;
-    return Candidates.allOf(List.of(words(field, words.subList(0, words.size() - 1)), last));
+    return Candidates.allOf(
+        List.of(
+            words(field, words.subList(0, words.size() - 1)),
+            last,
+            fields.substring(field, words.getLast().utf8())));
   }
 }

@@ -30,11 +30,24 @@ public record ErrorWords(List<Field> fields) {
     fields = List.copyOf(fields);
   }
 
-  /** Adds the words of a page. Reads the fields as a filter does, so both see the same strings. */
+  /** Receives UTF-8 strings. The array is valid only during the call. */
+  @FunctionalInterface
+  public interface StringSink {
+    void string(byte[] utf8, int offset, int length);
+  }
+
+  /** Adds the words of a page. */
   public void collect(ColumnResolver page, PageTerms terms) {
-    WordCollector words = new WordCollector(terms.field(TERM_FIELD));
+    Tokenizer tokenizer = new Tokenizer();
+    Tokenizer.TokenSink words = terms.field(TERM_FIELD)::add;
+    forEachString(page, (utf8, offset, length) -> tokenizer.tokenize(utf8, offset, length, words));
+  }
+
+  /** Visits the strings of the fields. Reads them as a filter does, so both see the same ones. */
+  public void forEachString(ColumnResolver page, StringSink sink) {
+    StringVisitor visitor = new StringVisitor(sink);
     for (Field field : fields) {
-      page.resolveForTextSearch(field).forEach(words::add);
+      page.resolveForTextSearch(field).forEach(visitor::add);
     }
   }
 
@@ -52,14 +65,13 @@ public record ErrorWords(List<Field> fields) {
   }
 
   /** A text search that matches nothing, and therefore visits every string. */
-  private static final class WordCollector implements ValuePredicate {
+  private static final class StringVisitor implements ValuePredicate {
 
-    private final Tokenizer tokenizer = new Tokenizer();
     private final CompositeMatcher composites = new CompositeMatcher(this);
-    private final Tokenizer.TokenSink sink;
+    private final StringSink sink;
 
-    WordCollector(PageTerms.TermSet terms) {
-      this.sink = terms::add;
+    StringVisitor(StringSink sink) {
+      this.sink = sink;
     }
 
     void add(Values values) {
@@ -85,7 +97,7 @@ public record ErrorWords(List<Field> fields) {
 
     @Override
     public boolean text(byte[] data, int offset, int length) {
-      tokenizer.tokenize(data, offset, length, sink);
+      sink.string(data, offset, length);
       return false;
     }
   }

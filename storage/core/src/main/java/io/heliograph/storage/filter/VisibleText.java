@@ -31,7 +31,7 @@ public final class VisibleText {
   private VisibleText() {}
 
   /** Whether the string needs no normalization. */
-  static boolean isPlain(byte[] text, int from, int to) {
+  public static boolean isPlain(byte[] text, int from, int to) {
     int last = to - Long.BYTES;
     if (last < from) {
       return isPlainByBytes(text, from, to);
@@ -88,7 +88,7 @@ public final class VisibleText {
   }
 
   /** The normalized form of a string that is not plain. */
-  static byte[] of(byte[] text, int from, int to) {
+  public static byte[] of(byte[] text, int from, int to) {
     Bytes shown = shown(text, from, to);
     byte[] utf8 = shown.unsafeArray();
     return isComposed(utf8, 0, utf8.length)

@@ -42,7 +42,11 @@ final class WordsOfSubstring {
   private static boolean isWhole(byte[] text, int from, int to) {
     int first = Utf8Chars.codePoint(text, from, to);
     if (first != Utf8Chars.INVALID && Tokenizer.standsAlone(first)) {
-      return true;
+      // Normalization can join a syllable and the mark after it, but it never changes an ideograph.
+      return Character.isIdeographic(first)
+          || (Character.isLetter(first)
+              && to < text.length
+              && Character.isLetter(Utf8Chars.codePoint(text, to, text.length)));
     }
     return from > 0 && to < text.length && separates(text[from - 1]) && separates(text[to]);
   }

@@ -30,7 +30,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Builds a query's index filters, which match every record that the query keeps and possibly a few
@@ -39,7 +41,9 @@ import java.util.function.Supplier;
 public final class LineFilters {
 
   private static final Field SERVICE = Field.intrinsic("service");
-  public static final Filter NON_STRING = Filter.exists(Field.intrinsic("untextual_body"));
+  private static final Field BODY = Field.intrinsic("body");
+  private static final Field NON_STRING_BODY = Field.intrinsic("untextual_body");
+  public static final Filter NON_STRING = Filter.exists(NON_STRING_BODY);
 
   /** Types whose values can be looked up from their string form. */
   private static final Set<ValueType> SCALAR_TYPES =
@@ -72,15 +76,23 @@ public final class LineFilters {
   }
 
   public Filter of(LogQuery query) {
-    return of(Pipeline.request(query, Long.MIN_VALUE, Long.MAX_VALUE, false));
+    return of(Pipeline.request(query, Long.MIN_VALUE, Long.MAX_VALUE, false), LineFilters::rows);
   }
 
-  public Filter of(LogSource.Request request) {
+  /**
+   * Returns a filter that is valid only for selecting pages. It excludes more of them, but matches
+   * no row whose line is rendered from a non-string body.
+   */
+  public Filter pages(LogSource.Request request) {
+    return of(request, LineFilters::pages);
+  }
+
+  private Filter of(LogSource.Request request, Function<Stage.LineFilter, Filter> ofLine) {
     List<Filter> filters = new ArrayList<>(searches(request.matchers()));
     request.matchers().stream()
         .filter(matcher -> !LogQuery.isSearch(matcher))
         .forEach(matcher -> filters.add(label(matcher)));
-    request.filters().forEach(stage -> filters.add(stage(stage)));
+    request.filters().forEach(stage -> filters.add(stage(stage, ofLine)));
     return all(filters);
   }
 
@@ -98,7 +110,7 @@ public final class LineFilters {
         .forEach(filters::add);
     for (Stage stage : request.filters()) {
       if (stage instanceof Stage.LineFilter filter) {
-        filters.add(line(filter));
+        filters.add(rows(filter));
       }
     }
     return all(filters);
@@ -145,25 +157,35 @@ public final class LineFilters {
     return filters.contains(Filter.ALL) ? Filter.ALL : new Filter.Or(filters);
   }
 
-  private Filter stage(Stage stage) {
+  private Filter stage(Stage stage, Function<Stage.LineFilter, Filter> ofLine) {
     return switch (stage) {
-      case Stage.LineFilter filter -> line(filter);
+      case Stage.LineFilter filter -> ofLine.apply(filter);
       case Stage.LabelFilter(LabelCondition condition, var span) -> condition(condition);
       default -> Filter.ALL;
     };
   }
 
-  /** Non-string bodies always match, because the words of their rendered lines are not indexed. */
-  private static Filter line(Stage.LineFilter filter) {
+  /** Non-string bodies always match, because the store cannot test their rendered lines. */
+  private static Filter rows(Stage.LineFilter filter) {
+    return line(filter, _ -> NON_STRING);
+  }
+
+  /** The index has the substrings of rendered lines. Older shards select every page for these. */
+  private static Filter pages(Stage.LineFilter filter) {
+    return line(
+        filter,
+        operand -> LineFilterTranslation.superset(NON_STRING_BODY, filter.match(), operand));
+  }
+
+  private static Filter line(Stage.LineFilter filter, Function<Stage.Operand, Filter> ofNonString) {
     if (filter.match().isNegative()) {
       return Filter.ALL;
     }
-    List<Filter> either = new ArrayList<>();
-    for (Stage.Operand operand : filter.operands()) {
-      either.add(LineFilterTranslation.of(filter.match(), operand).orElse(Filter.ALL));
-    }
-    either.add(NON_STRING);
-    return any(either);
+    Stream<Filter> ofStrings =
+        filter.operands().stream()
+            .map(operand -> LineFilterTranslation.superset(BODY, filter.match(), operand));
+    return any(
+        Stream.concat(ofStrings, filter.operands().stream().map(ofNonString).distinct()).toList());
   }
 
   private Filter condition(LabelCondition condition) {

@@ -49,7 +49,7 @@ public final class StoredLines implements LogSource {
     LogScan scan =
         new LogScan(
             range,
-            LineFilters.of(index, call, range).of(request),
+            LineFilters.of(index, call, range).pages(request),
             request.isNewestFirst() ? Order.NEWEST_FIRST : Order.OLDEST_FIRST);
     LinePredicate linePredicate = new LinePredicate(selectors);
     Optional<PageMatcher> search = search(request);
@@ -103,7 +103,7 @@ public final class StoredLines implements LogSource {
         index.aggregate(
             call.tenant(),
             range,
-            filters.of(request),
+            filters.pages(request),
             call.budget(),
             () ->
                 new RecordAccumulator<>(
