@@ -93,4 +93,17 @@ class SubstringSearchTest {
     assertOnePageIsRead();
     assertThat(objects.reads()).isGreaterThan(reads);
   }
+
+  @Test
+  void bodyTooLargeForTheIndex_isAlwaysRead_andKeepsItsWords() throws SearchBoxException {
+    String large = "x".repeat(9 << 20) + "needle last";
+    fixture.send(Requests.of("orders", at(1, "first haystack"), at(2, large)));
+    fixture.send(Requests.of("orders", at(3, "another page")));
+    fixture.pass(Duration.ofSeconds(20));
+
+    for (String query : List.of("/xneedle/", "last", "first", "*aysta*", "*nother*")) {
+      assertThat(search(query).batch().entries()).as(query).hasSize(1);
+    }
+    assertThat(search("*zebra*").statistics().cost().pagesCandidate()).isEqualTo(1);
+  }
 }

@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * Collects the distinct tokens of a page's bodies. Reusable; confined to one thread.
@@ -28,17 +29,41 @@ final class BodyTokens {
 
   private static final String ESCAPES = "btnfr";
 
+  /** Bounds the memory for a page with a huge record. Other pages stay far below it. */
+  private static final int TOKEN_BYTES_MAX = 8 << 20;
+
   private final Vocabulary visible = new Vocabulary();
   private final Vocabulary others = new Vocabulary();
+  private final TextSink overflow;
+  private boolean isComplete = true;
+
+  /**
+   * @param overflow receives the strings of bodies whose tokens are not collected
+   */
+  BodyTokens(TextSink overflow) {
+    this.overflow = overflow;
+  }
 
   /** Adds a string body. */
   void string(byte[] utf8, int offset, int length) {
-    add(utf8, offset, length, visible);
+    if (hasRoom(length)) {
+      add(utf8, offset, length, visible);
+    } else {
+      overflow.text(utf8, offset, length);
+    }
   }
 
   /** Adds a string that is searched like a body, but whose words are indexed elsewhere. */
   void otherString(byte[] utf8, int offset, int length) {
-    add(utf8, offset, length, others);
+    if (hasRoom(length)) {
+      add(utf8, offset, length, others);
+    }
+  }
+
+  /** After the first string without room, no other has any. */
+  private boolean hasRoom(int length) {
+    isComplete &= length <= TOKEN_BYTES_MAX - visible.tokens().length() - others.tokens().length();
+    return isComplete;
   }
 
   private void add(byte[] utf8, int offset, int length, Vocabulary ofVisibleForm) {
@@ -95,7 +120,7 @@ final class BodyTokens {
     WireCursor field = new WireCursor().reset(message, offset, length);
     while (field.nextField()) {
       if (field.tag() == OtlpTag.KeyValue.KEY) {
-        others.text(message, field.offset(), field.length());
+        otherString(message, field.offset(), field.length());
         escaped(message, field.offset(), field.length());
       } else if (field.tag() == OtlpTag.KeyValue.VALUE) {
         value(message, field.offset(), field.length());
@@ -110,7 +135,7 @@ final class BodyTokens {
     while (at < end && !isControl(utf8[at])) {
       at++;
     }
-    if (at == end) {
+    if (at == end || !isComplete) {
       return;
     }
     ByteOutput escaped = new ByteOutput(end - at);
@@ -121,7 +146,7 @@ final class BodyTokens {
         escaped.u8(utf8[at]);
       }
     }
-    others.text(escaped.array(), 0, escaped.length());
+    otherString(escaped.array(), 0, escaped.length());
   }
 
   private static boolean isControl(byte character) {
@@ -160,12 +185,14 @@ final class BodyTokens {
   }
 
   void bytes(byte[] value, int offset, int length) {
-    other(Base64.getEncoder().encodeToString(Arrays.copyOfRange(value, offset, offset + length)));
+    if (hasRoom(length)) {
+      other(Base64.getEncoder().encodeToString(Arrays.copyOfRange(value, offset, offset + length)));
+    }
   }
 
   private void other(String text) {
     byte[] utf8 = text.getBytes(UTF_8);
-    others.text(utf8, 0, utf8.length);
+    otherString(utf8, 0, utf8.length);
   }
 
   /** The tokens of the visible form of the bodies' strings; read-only. */
@@ -173,9 +200,11 @@ final class BodyTokens {
     return visible.tokens();
   }
 
-  /** All tokens that a substring search can find. */
-  String all() {
-    return text(visible.tokens()) + text(others.tokens());
+  /** All tokens that a substring search can find; empty if there were too many. */
+  Optional<String> all() {
+    return isComplete
+        ? Optional.of(text(visible.tokens()) + text(others.tokens()))
+        : Optional.empty();
   }
 
   private static String text(ByteOutput utf8) {
@@ -185,5 +214,6 @@ final class BodyTokens {
   void clear() {
     visible.clear();
     others.clear();
+    isComplete = true;
   }
 }

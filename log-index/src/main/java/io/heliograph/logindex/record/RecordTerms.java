@@ -52,7 +52,7 @@ final class RecordTerms {
   private final MapTerms maps = new MapTerms(terms);
   private final Tokenizer tokenizer = new Tokenizer();
   private final Tokenizer.TokenSink addWord = this::addWord;
-  private final BodyTokens tokens = new BodyTokens();
+  private final BodyTokens tokens = new BodyTokens(this::addWords);
   private final byte[] severity = new byte[1];
 
   static byte severityTerm(long number) {
@@ -114,9 +114,17 @@ final class RecordTerms {
     errors.collect(page, terms);
     errors.forEachString(page, tokens::otherString);
     bodyColumns.addTo(tokens);
-    tokenizer.tokenize(tokens.visible().array(), 0, tokens.visible().length(), addWord);
-    SubstringTerms.collect(tokens.all(), pageBytes, terms);
+    addWords(tokens.visible().array(), 0, tokens.visible().length());
+    tokens
+        .all()
+        .ifPresentOrElse(
+            text -> SubstringTerms.collect(text, pageBytes, terms),
+            () -> SubstringTerms.markUnindexed(terms));
     tokens.clear();
+  }
+
+  private void addWords(byte[] utf8, int offset, int length) {
+    tokenizer.tokenize(utf8, offset, length, addWord);
   }
 
   /* A word whose hash the page already has may be another word, so it still needs its terms. */

@@ -34,6 +34,13 @@ public final class SubstringTerms {
     }
   }
 
+  /** Makes a page a candidate for every substring. */
+  public static void markUnindexed(PageTerms terms) {
+    for (GramKind kind : GramKind.values()) {
+      terms.field(kind.field()).add(GramKind.strideTerm(GramKind.UNINDEXED));
+    }
+  }
+
   private static int takeAtSmallestStride(GramSample sample, GramKind kind) {
     for (int stride : kind.strides()) {
       if (sample.tryTake(stride)) {
