@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Sends the same spans with new IDs in repeated rounds to a newly started server. Then restarts the
- * server and measures the first queries on the stored data. Confined to one thread.
+ * Sends the same spans with new IDs in repeated rounds to a newly started server. Confined to one
+ * thread.
  */
 public final class WarmUpBench {
 
@@ -67,19 +67,11 @@ public final class WarmUpBench {
     }
   }
 
-  /** A section for spans and one for queries. */
-  public List<Section> run(DataSet data) throws IOException, InterruptedException {
-    Section spans;
-    FirstQueries queries = new FirstQueries(data);
+  public Section run(DataSet data) throws IOException, InterruptedException {
     try (ServerUnderTest running = ServerUnderTest.start(server, work);
         OtlpTarget target = running.grpcTarget(CONNECTIONS)) {
-      spans = spans(running, target, new Traffic(data.open(Signal.TRACES)));
-      for (Signal signal : List.of(Signal.LOGS, Signal.METRICS)) {
-        var _ = round(running, target, data.open(signal));
-      }
-      queries.warmDriver(running);
+      return spans(running, target, new Traffic(data.open(Signal.TRACES)));
     }
-    return List.of(spans, queries.measure(server, work));
   }
 
   private Section spans(ServerUnderTest running, OtlpTarget target, Traffic traffic)
