@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -38,13 +37,10 @@ public final class FileIngestLog implements IngestLog {
   /** Size of the individual write calls for a group. */
   private static final int STAGING_BYTES = 128 << 10;
 
-  /** The longest time after an fsync for which the next one waits for concurrent clients. */
-  private static final Duration COMMIT_DELAY = Duration.ofMillis(2);
-
   private final FileIngestLogConfig config;
   private final SegmentChain chain;
   private final Quarantine quarantine;
-  private final AppendQueue queue = new AppendQueue(COMMIT_DELAY);
+  private final AppendQueue queue = new AppendQueue();
   private final PayloadEncoder encoder;
   private final LogWriter writer;
   private final ShippingRetention shippingRetention;

@@ -32,8 +32,7 @@ final class LogWriter implements Runnable {
   /*
    * A group consists of the frames that are waiting when the previous fsync returns: an idle log
    * fsyncs each frame immediately, and a busy log shares one fsync among many. No append succeeds
-   * before its fsync has returned. Concurrent clients send their next requests when a group is
-   * acknowledged, so the queue briefly waits for them instead of starting an fsync for the first.
+   * before its fsync has returned.
    *
    * A failed write or fsync is not retried. After a failed fsync the kernel may mark the lost pages
    * clean, so a second fsync would succeed without writing them. Instead, the group is rejected and
@@ -171,7 +170,6 @@ final class LogWriter implements Runnable {
     consecutiveFailures = 0;
     cache(admitted, firstOffset);
     publish(activeWriter, admitted, firstOffset + admitted.size());
-    queue.expectNextOf(admitted.size());
     complete(admitted, firstOffset);
   }
 
