@@ -9,6 +9,7 @@ import io.heliograph.storage.page.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 
 /**
  * Computes the groups of exceptions. Most stack traces differ only in the IDs in their messages, so
@@ -22,13 +23,17 @@ public final class Fingerprinter {
   private static final int SHAPES_MAX = 10_000;
   private static final int EXCEPTIONS_MAX = 4_000;
 
+  /** Matches at least the first lines that belong to a stack trace without being its heading. */
+  private static final Pattern PARSED_LINE =
+      Pattern.compile("^\\s|^\\[cause|^at |^File |by:|--->|panic|goroutine|Traceback");
+
   /** Random, because all tenants share the caches. */
   private final long seed = ThreadLocalRandom.current().nextLong();
 
   private final Cache<Long, Optional<CallSite>> sites =
       CacheBuilder.newBuilder().maximumSize(SHAPES_MAX).build();
 
-  /** By a hash of the attributes, because a frequent exception is in every page. */
+  /** By a hash of the text, because a frequent exception is in every page. */
   private final Cache<Long, GroupedException> exceptions =
       CacheBuilder.newBuilder().maximumSize(EXCEPTIONS_MAX).build();
 
@@ -75,8 +80,33 @@ public final class Fingerprinter {
     if (endOfLine(body.unsafeArray(), 0) == body.length()) {
       return Optional.empty();
     }
-    return site(body)
-        .map(site -> grouped(site, heading(site, body).orElseGet(() -> firstLine(body)), ""));
+    Bytes text = withoutLogLine(body);
+    long hash = ByteHash.hash(text.unsafeArray(), 0, text.length(), ~seed);
+    GroupedException known = exceptions.getIfPresent(hash);
+    if (known != null) {
+      return Optional.of(known);
+    }
+    return site(text)
+        .map(site -> {
+          Optional<Heading> root = heading(site, text);
+          GroupedException parsed = grouped(site, root.orElseGet(() -> firstLine(body)), "");
+          if (root.isPresent()) {
+            exceptions.put(hash, parsed);
+          }
+          return parsed;
+        });
+  }
+
+  /** Drops a first line that no parser uses, because its many forms would defeat the caches. */
+  private static Bytes withoutLogLine(Bytes body) {
+    byte[] text = body.unsafeArray();
+    int next = endOfLine(text, 0) + 1;
+    String line = line(text, 0);
+    boolean isUsed =
+        isFrame(text, next, endOfLine(text, next))
+            || PARSED_LINE.matcher(line).find()
+            || Heading.parse(line).isPresent();
+    return isUsed ? body : Bytes.copyOf(text, next, text.length - next);
   }
 
   private static Heading orText(Heading recorded, Bytes stackTrace) {

@@ -4,11 +4,9 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
-import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.Rollups;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /** A store that has exceptions. Immutable. */
 interface ExceptionStore {
@@ -26,19 +24,4 @@ interface ExceptionStore {
 
   /** Reads all exceptions of a page. */
   List<ExceptionRow> read(PageReader page);
-
-  /** Adds each exception of a page to the summary of its row. */
-  default <S> void summarize(
-      PageReader page, PageSlices<S> slices, BiConsumer<S, ExceptionRow> adder) {
-    List<ExceptionRow> found = read(page);
-    if (!found.isEmpty()) {
-      slices.forEach((rows, summary) -> {
-        for (ExceptionRow exception : found) {
-          if (rows.contains(exception.row())) {
-            adder.accept(summary, exception);
-          }
-        }
-      });
-    }
-  }
 }

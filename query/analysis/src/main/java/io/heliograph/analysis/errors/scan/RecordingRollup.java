@@ -108,7 +108,8 @@ record RecordingRollup(ExceptionStore store) implements RollupKind<RecordingRoll
 
   @Override
   public void summarize(PageReader page, PageSlices<Samples> slices) {
-    store.summarize(
+    SummarizedPages.summarize(
+        store,
         page,
         slices,
         (samples, row) -> {

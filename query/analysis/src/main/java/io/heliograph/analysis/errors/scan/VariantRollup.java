@@ -56,7 +56,7 @@ record VariantRollup(ExceptionStore store) implements RollupKind<VariantRollup.V
 
   @Override
   public void summarize(PageReader page, PageSlices<Variants> slices) {
-    store.summarize(page, slices, Variants::add);
+    SummarizedPages.summarize(store, page, slices, Variants::add);
   }
 
   @Override
