@@ -16,6 +16,7 @@ import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.paging.SearchableFrames;
+import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.Rollups;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.SearchSnapshot;
@@ -332,7 +333,9 @@ public final class TraceStore implements AutoCloseable {
 
   /** Runs this store's part of the analysis of a database, queue or external host. */
   public <R> R analyze(String tenant, DependencyRead<R> part, SearchBudget budget) {
-    return read(tenant, budget, part::read);
+    try (RollupReader reader = rollups.reader(tenant, budget)) {
+      return part.read(new TraceReads(reader.snapshot(), budget, sources), reader);
+    }
   }
 
   /**

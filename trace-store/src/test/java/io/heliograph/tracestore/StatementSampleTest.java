@@ -10,7 +10,10 @@ import io.heliograph.tracestore.catalogue.Dependency;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.ServiceCall;
 import io.heliograph.tracestore.dependency.CallSample;
+import io.heliograph.tracestore.dependency.NPlusOne;
+import io.heliograph.tracestore.dependency.StatementCalls;
 import io.heliograph.tracestore.dependency.StatementRanking;
+import io.heliograph.tracestore.dependency.StatementRollup;
 import io.heliograph.tracestore.dependency.StatementScan;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -18,11 +21,14 @@ import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.TracesData;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +57,57 @@ class StatementSampleTest {
   }
 
   @Test
+  void rollups_replaceTheSample_andHaveItsRareStatementsAndPatterns() throws IOException {
+    Dependency database =
+        send(
+            4_000,
+            call ->
+                call == 1_234
+                    ? "DELETE FROM a"
+                    : call % 50 < 6 ? "SELECT b" : "SELECT c" + call % 50,
+            call -> call / 10);
+    StatementRanking exact = rank(database, CallSample.all(database.callers(), TimeRange.ALL));
+    store.store().rollups().updateAll(List.of(StatementRollup.KIND));
+
+    CallSample sample = CallSample.bounded(database.callers(), TimeRange.ALL, 2_000_000);
+    assertThat(rank(database, sample).examinedCalls())
+        .as("before the first demand")
+        .isLessThan(4_000);
+
+    store.store().rollups().updateAll(List.of(StatementRollup.KIND));
+    StatementRanking stored = rank(database, sample);
+
+    assertThat(stored.examinedCalls()).isEqualTo(4_000);
+    assertThat(counts(stored)).isEqualTo(counts(exact)).containsEntry("DELETE FROM a", 1L);
+    assertThat(stored.patterns())
+        .usingRecursiveComparison()
+        .ignoringFields("example.weight")
+        .isEqualTo(exact.patterns());
+    assertThat(stored.patterns()).extracting(NPlusOne::requests).containsExactly(80.0);
+    TimeRange half = new TimeRange(0, RandomTraces.BASE_UNIX_NANOS + 2_000);
+    assertThat(rank(database, new CallSample(sample.keys(), half, 0.25)).examinedCalls())
+        .as("a slice that the range cuts")
+        .isBetween(1L, 2_000L);
+  }
+
+  @Test
+  void sliceWithTooManyStatements_isSampled() throws IOException {
+    Dependency database = send(4_000, call -> "SELECT c" + call);
+    var _ = rank(database, CallSample.bounded(database.callers(), TimeRange.ALL, 2_000_000));
+    store.store().rollups().updateAll(List.of(StatementRollup.KIND));
+
+    StatementRanking ranking =
+        rank(database, CallSample.bounded(database.callers(), TimeRange.ALL, 2_000_000));
+
+    assertThat(ranking.examinedCalls()).isBetween(500L, 3_000L);
+  }
+
+  private static Map<String, Long> counts(StatementRanking ranking) {
+    return ranking.statements().stream()
+        .collect(Collectors.toMap(StatementCalls::text, calls -> calls.red().spanCount()));
+  }
+
+  @Test
   void rareDependency_isNotSampled() {
     Dependency database = send(150, _ -> "SELECT 1");
 
@@ -69,8 +126,16 @@ class StatementSampleTest {
     assertThat(ranking.statements().getFirst().red().spanCount()).isEqualTo(50);
   }
 
-  /** Sends calls of one nanosecond each, 250 per page, and rolls them up. */
   private Dependency send(int calls, IntFunction<String> query) {
+    return send(calls, query, call -> call);
+  }
+
+  /**
+   * Sends calls of one nanosecond each, 250 per page, and updates the service rollups.
+   *
+   * @param trace the calls of a trace have the same parent, which is not sent
+   */
+  private Dependency send(int calls, IntFunction<String> query, IntUnaryOperator trace) {
     for (int first = 0; first < calls; first += 250) {
       TracesData.Builder request = TracesData.newBuilder();
       ScopeSpans.Builder scope =
@@ -80,9 +145,11 @@ class StatementSampleTest {
               .addScopeSpansBuilder();
       for (int call = first; call < Math.min(calls, first + 250); call++) {
         ByteString id = ByteString.copyFrom(Longs.toByteArray(call + 1));
+        ByteString parent = ByteString.copyFrom(Longs.toByteArray(~trace.applyAsInt(call)));
         scope
             .addSpansBuilder()
-            .setTraceId(id.concat(id))
+            .setTraceId(parent.concat(parent))
+            .setParentSpanId(parent)
             .setSpanId(id)
             .setKind(Span.SpanKind.SPAN_KIND_CLIENT)
             .setStartTimeUnixNano(RandomTraces.BASE_UNIX_NANOS + call)
@@ -92,7 +159,7 @@ class StatementSampleTest {
             .addAttributes(text("db.statement", query.apply(call)));
       }
       store.send(request.build());
-      store.pass(Duration.ofSeconds(20));
+      store.pass(Duration.ofSeconds(2));
     }
     store.checkpoint();
     store.rollUp();

@@ -10,6 +10,7 @@ import io.heliograph.analysis.slo.SloApi;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.tracestore.dependency.StatementRollup;
 import java.util.List;
 
 /** The features of this module. */
@@ -19,7 +20,10 @@ public final class Analyses {
 
   /** The summaries of spans that the features read, for the server to build. */
   public static List<RollupKind<?>> spanRollups() {
-    return ImmutableList.<RollupKind<?>>builder().addAll(ExceptionReads.spanRollups()).build();
+    return ImmutableList.<RollupKind<?>>builder()
+        .addAll(ExceptionReads.spanRollups())
+        .add(StatementRollup.KIND)
+        .build();
   }
 
   /** The summaries of log records that the features read, for the server to build. */

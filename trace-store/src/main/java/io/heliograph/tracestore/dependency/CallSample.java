@@ -1,10 +1,11 @@
 package io.heliograph.tracestore.dependency;
 
 import io.heliograph.storage.filter.CandidateDerivation;
-import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.SharedPageFilter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.ObjDoubleConsumer;
 
 /**
  * Selects calls of the service graph in a fraction of the pages. Immutable.
@@ -36,6 +38,9 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
 
   /** The sample grows until it can be expected to have this many calls. */
   private static final double CALLS_MIN = 200;
+
+  /** The pages that rollups do not cover are few, and a share of them could be a single one. */
+  private static final int REST_PAGES_MIN = 8;
 
   /** Selects all calls of some edges. */
   public static CallSample all(List<ServiceCall> edges, TimeRange range) {
@@ -65,24 +70,53 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
    */
   <T> void read(
       TraceReads reads, BiFunction<SpanPage, List<PageCall>, T> evaluation, Consumer<T> sink) {
-    Filter peers = PeerFilter.of(keys);
-    SharedPageFilter namesPeer = SharedPageFilter.compile(peers);
-    Candidates withPeer = CandidateDerivation.derive(peers, SpanFields.INSTANCE);
+    SharedPageFilter namesPeer = SharedPageFilter.compile(PeerFilter.of(keys));
     CallChanges changes = new CallChanges(keys, range);
     reads.run(() ->
         reads.evaluateAll(
-            isPartial() ? sample(reads, withPeer) : join(reads, withPeer, changes),
+            isPartial() ? sample(reads) : join(reads, withPeer(), changes),
             scanned -> {
               SpanPage page = new SpanPage(scanned.open());
-              List<PageCall> inPage =
-                  namesPeer.evaluate(new SpanResolver(page), reads.budget()).isEmpty()
-                      ? List.of()
-                      : new PageSums(page).calls(keys, range);
-              return Optional.of(changes.apply(scanned, inPage))
+              return Optional.of(changes.apply(scanned, calls(page, namesPeer, reads)))
                   .filter(calls -> !calls.isEmpty())
                   .map(calls -> evaluation.apply(page, calls));
             },
             sink));
+  }
+
+  /**
+   * Evaluates the calls that rollups do not have, in at least the sample's share of their pages.
+   *
+   * @param sink receives each result with the weight that turns it into one of the sample's share
+   */
+  <T> void readRest(
+      TraceReads reads,
+      RestOfPages rest,
+      BiFunction<SpanPage, List<PageCall>, T> evaluation,
+      ObjDoubleConsumer<T> sink) {
+    PageScan scan = reads.snapshot().scan(rest, range, ScanOrder.SCATTERED, reads.budget());
+    List<ScannedPage> pages = scan.rest();
+    int count = Math.min(pages.size(), Math.max(REST_PAGES_MIN, pagesOfShare(pages)));
+    SharedPageFilter namesPeer = SharedPageFilter.compile(PeerFilter.of(keys));
+    reads.evaluateAll(
+        scan.again(pages.subList(0, count)),
+        scanned -> {
+          SpanPage page = new SpanPage(scanned.open());
+          RowSet rows = rest.rows(scanned, page.starts());
+          return Optional.of(
+                  calls(page, namesPeer, reads).stream()
+                      .filter(call -> rows.contains(call.row()))
+                      .toList())
+              .filter(calls -> !calls.isEmpty())
+              .map(calls -> evaluation.apply(page, calls));
+        },
+        result -> sink.accept(result, share * pages.size() / count));
+  }
+
+  private List<PageCall> calls(SpanPage page, SharedPageFilter namesPeer, TraceReads reads) {
+    return namesPeer.evaluate(new SpanResolver(page), reads.budget()).isEmpty()
+        ? List.of()
+        : new PageSums(page).calls(keys, range);
   }
 
   /** Joins the calls across pages, and returns all pages that may then have selected calls. */
@@ -96,11 +130,23 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
   }
 
   /** A sample is not joined: that would read all pages, and its counts are scaled anyway. */
-  private PageScan sample(TraceReads reads, Candidates withPeer) {
-    PageScan scan =
-        reads.scan(Candidates.allOf(List.of(ofServices(), withPeer)), range, ScanOrder.SCATTERED);
+  private PageScan sample(TraceReads reads) {
+    PageScan scan = reads.scan(candidates(), range, ScanOrder.SCATTERED);
     List<ScannedPage> pages = scan.rest();
-    return scan.again(pages.subList(0, (int) Math.ceil(share * pages.size())));
+    return scan.again(pages.subList(0, pagesOfShare(pages)));
+  }
+
+  private int pagesOfShare(List<ScannedPage> pages) {
+    return (int) Math.ceil(share * pages.size());
+  }
+
+  /** The pages in which selected calls can be found without a join. */
+  Candidates candidates() {
+    return Candidates.allOf(List.of(ofServices(), withPeer()));
+  }
+
+  private Candidates withPeer() {
+    return CandidateDerivation.derive(PeerFilter.of(keys), SpanFields.INSTANCE);
   }
 
   private Candidates ofServices() {

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.dependency;
 
+import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.tracestore.read.TraceReads;
 
 /**
@@ -9,5 +10,8 @@ import io.heliograph.tracestore.read.TraceReads;
  */
 public sealed interface DependencyRead<R> permits StatementScan, MessageScan, SpanLookup {
 
-  R read(TraceReads reads);
+  /**
+   * @param rollups has the snapshot of {@code reads}
+   */
+  R read(TraceReads reads, RollupReader rollups);
 }

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.dependency;
 
+import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.tracestore.catalogue.Dependency;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
@@ -32,7 +33,7 @@ public record MessageScan(CallSample sample, int perConsumer)
   }
 
   @Override
-  public Result read(TraceReads reads) {
+  public Result read(TraceReads reads, RollupReader rollups) {
     MessageSample kept = new MessageSample(perConsumer);
     sample.read(reads, ConsumedMessage::of, kept::addAll);
     return new Result(kept.messages(), kept.isPartial(), reads.outcome());

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.dependency;
 
+import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.PageStrings;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.statement.StatementText;
@@ -7,6 +8,7 @@ import io.heliograph.wire.trace.PeerKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The normalized statement of each span of a page: its database query, else its HTTP request, else
@@ -39,7 +41,12 @@ final class PageStatements {
             page, List.of("url.template", "url.full", "http.url", "url.path", "http.target"));
   }
 
-  String of(int row) {
+  /** Groups calls by their statement, keeping their order. */
+  Map<String, List<PageCall>> group(List<PageCall> calls) {
+    return calls.stream().collect(Collectors.groupingBy(call -> of(call.row())));
+  }
+
+  private String of(int row) {
     String query = query(row);
     if (!query.isEmpty()) {
       return query;

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.dependency;
 
+import com.google.common.collect.Comparators;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.PageRelations;
 import io.heliograph.tracestore.red.TraceCalls;
@@ -39,15 +40,25 @@ public record RepeatedCalls(
   private static final Set<String> CONTROL_COMMANDS =
       Set.of("BEGIN COMMIT ROLLBACK START SAVEPOINT RELEASE MULTI PING CONNECT".split(" "));
 
-  /** Finds the requests in a page that repeat a statement, or may do so with other pages. */
-  static List<RepeatedCalls> of(
+  /**
+   * Finds the requests in a page that repeat a statement, or may do so with other pages.
+   *
+   * @param calls in the order of their rows
+   * @return by the row of a request's first call
+   */
+  static Map<Integer, RepeatedCalls> of(
       String statement, List<PageCall> calls, PageRelations spans, PageStatements names) {
     if (calls.size() == 1
         || CONTROL_COMMANDS.contains(statement.split(" ", 2)[0].toUpperCase(Locale.ROOT))) {
-      return List.of();
+      return Map.of();
     }
-    Map<SpanRef, RepeatedCalls> byRequest = new HashMap<>();
-    for (PageCall call : calls) {
+    Map<SpanRef, Integer> firstRows = new HashMap<>();
+    Map<Integer, RepeatedCalls> byRequest = new HashMap<>();
+    for (int i = 0; i < calls.size(); i++) {
+      PageCall call = calls.get(i);
+      if (!isSameTrace(calls, i - 1, spans) && !isSameTrace(calls, i, spans)) {
+        continue;
+      }
       int top = top(call.row(), spans);
       Optional<SpanRef> elsewhere =
           isEntry(top, spans) || spans.hasParentInPage(top) ? Optional.empty() : spans.parent(top);
@@ -60,11 +71,20 @@ public record RepeatedCalls(
               1,
               call.weight(),
               Math.max(0, call.nanos()));
-      byRequest.merge(one.request(), one, RepeatedCalls::plus);
+      byRequest.merge(
+          firstRows.computeIfAbsent(one.request(), _ -> call.row()), one, RepeatedCalls::plus);
     }
-    return byRequest.values().stream()
-        .filter(one -> one.count() >= (one.operation().isEmpty() ? 2 : COUNT_MIN))
-        .toList();
+    byRequest.values().removeIf(one -> one.count() < (one.operation().isEmpty() ? 2 : COUNT_MIN));
+    return byRequest;
+  }
+
+  /**
+   * Whether a call and the next one exist and are in one trace. The rows of a trace are adjacent.
+   */
+  private static boolean isSameTrace(List<PageCall> calls, int index, PageRelations spans) {
+    return index >= 0
+        && index + 1 < calls.size()
+        && spans.trace(calls.get(index).row()) == spans.trace(calls.get(index + 1).row());
   }
 
   /** The highest ancestor in this page that belongs to the same request. */
@@ -82,6 +102,26 @@ public record RepeatedCalls(
 
   private static boolean isEntry(int row, PageRelations spans) {
     return spans.kind(row) == TraceCalls.SERVER || spans.kind(row) == TraceCalls.CONSUMER;
+  }
+
+  /** Returns the calls with their weight multiplied. */
+  RepeatedCalls times(double factor) {
+    return new RepeatedCalls(request, service, operation, statement, count, weight * factor, nanos);
+  }
+
+  /**
+   * Represents other requests with as many calls too: the weights add up, with the mean duration.
+   */
+  RepeatedCalls plusRequests(RepeatedCalls other) {
+    double sum = weight + other.weight;
+    return new RepeatedCalls(
+        Comparators.min(request, other.request),
+        service,
+        operation,
+        statement,
+        count,
+        sum,
+        (weight * nanos + other.weight * other.nanos) / sum);
   }
 
   /** Adds more calls of the same request and statement. */

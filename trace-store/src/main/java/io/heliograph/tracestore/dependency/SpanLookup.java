@@ -3,6 +3,7 @@ package io.heliograph.tracestore.dependency;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import com.google.common.math.LongMath;
+import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.page.PagePeerAttributes;
@@ -59,7 +60,7 @@ public record SpanLookup(List<SpanRef> spans, TimeRange range)
   }
 
   @Override
-  public Result read(TraceReads reads) {
+  public Result read(TraceReads reads, RollupReader rollups) {
     // The scan of the calls reports the gaps in the range of the query.
     reads.snapshot().ignoreGaps();
     List<Found> found = new ArrayList<>();

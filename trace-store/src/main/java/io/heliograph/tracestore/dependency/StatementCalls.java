@@ -37,6 +37,12 @@ public record StatementCalls(
     return new StatementCalls(other, services, red, slowest, slowestNanos);
   }
 
+  StatementCalls copy() {
+    Red sums = new Red(_ -> {});
+    sums.include(red);
+    return new StatementCalls(text, services, sums, slowest, slowestNanos);
+  }
+
   /** Returns the sum. Neither operand may be used afterwards. */
   StatementCalls plus(StatementCalls other) {
     red.include(other.red);

@@ -1,5 +1,7 @@
 package io.heliograph.tracestore.dependency;
 
+import io.heliograph.storage.rollup.RestOfPages;
+import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.PageRelations;
 import io.heliograph.tracestore.page.SpanPage;
@@ -7,10 +9,10 @@ import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.wire.trace.OtherNames;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Groups a shard's calls by normalized statement. Immutable. */
 public record StatementScan(CallSample sample) implements DependencyRead<StatementScan.Result> {
@@ -29,41 +31,77 @@ public record StatementScan(CallSample sample) implements DependencyRead<Stateme
 
   private record PageResult(List<StatementCalls> statements, List<RepeatedCalls> repeats) {}
 
+  /**
+   * For a partial sample, it uses the stored slices and samples only the rest. All calls are
+   * weighted as if they were in a sample of the requested share, so that the results of shards can
+   * be added.
+   */
   @Override
-  public Result read(TraceReads reads) {
-    Map<String, StatementCalls> statements = new HashMap<>();
-    List<RepeatedCalls> repeats = new ArrayList<>();
-    sample.read(
-        reads,
-        StatementScan::evaluate,
-        page -> {
-          page.statements().forEach(calls -> add(calls, statements, reads));
-          reads.reserve(REPEAT_BYTES * page.repeats().size());
-          repeats.addAll(page.repeats());
-        });
-    return new Result(List.copyOf(statements.values()), repeats, reads.outcome());
+  public Result read(TraceReads reads, RollupReader rollups) {
+    Totals totals = new Totals(reads);
+    if (sample.isPartial()) {
+      reads.run(() -> {
+        RestOfPages rest =
+            rollups.select(
+                StatementRollup.KIND,
+                sample.range(),
+                sample.candidates(),
+                slice -> StatementRollup.read(slice, sample),
+                edges ->
+                    edges.forEach(
+                        sums -> totals.add(sums.statements(), sums.repeats(), sample.share())));
+        sample.readRest(
+            reads,
+            rest,
+            StatementScan::evaluate,
+            (page, weight) -> totals.add(page.statements, page.repeats, weight));
+      });
+    } else {
+      sample.read(
+          reads, StatementScan::evaluate, page -> totals.add(page.statements, page.repeats, 1));
+    }
+    return new Result(List.copyOf(totals.statements.values()), totals.repeats, reads.outcome());
   }
 
   private static PageResult evaluate(SpanPage page, List<PageCall> calls) {
     PageStatements texts = new PageStatements(page);
     PageRelations spans = new PageRelations(page);
     PageResult found = new PageResult(new ArrayList<>(), new ArrayList<>());
-    calls.stream()
-        .collect(Collectors.groupingBy(call -> texts.of(call.row())))
+    texts
+        .group(calls)
         .forEach((text, group) -> {
           found.statements().add(StatementCalls.of(text, group, spans));
-          found.repeats().addAll(RepeatedCalls.of(text, group, spans, texts));
+          found.repeats().addAll(RepeatedCalls.of(text, group, spans, texts).values());
         });
     return found;
   }
 
-  private static void add(StatementCalls calls, Map<String, StatementCalls> all, TraceReads reads) {
-    boolean isNew = !all.containsKey(calls.text());
-    if (isNew && all.size() >= STATEMENTS_MAX) {
-      all.merge(OtherNames.NAME, calls.withText(OtherNames.NAME), StatementCalls::plus);
-      return;
+  private static final class Totals {
+    private final TraceReads reads;
+    private final Map<String, StatementCalls> statements = new HashMap<>();
+    private final List<RepeatedCalls> repeats = new ArrayList<>();
+
+    Totals(TraceReads reads) {
+      this.reads = reads;
     }
-    reads.reserve(isNew ? STATEMENT_BYTES + calls.text().length() : 0);
-    all.merge(calls.text(), calls, StatementCalls::plus);
+
+    void add(Collection<StatementCalls> more, Collection<RepeatedCalls> repeated, double weight) {
+      for (StatementCalls calls : more) {
+        calls.red().scale(weight);
+        add(calls);
+      }
+      reads.reserve(REPEAT_BYTES * repeated.size());
+      repeated.forEach(calls -> repeats.add(calls.times(weight)));
+    }
+
+    private void add(StatementCalls calls) {
+      boolean isNew = !statements.containsKey(calls.text());
+      if (isNew && statements.size() >= STATEMENTS_MAX) {
+        statements.merge(OtherNames.NAME, calls.withText(OtherNames.NAME), StatementCalls::plus);
+        return;
+      }
+      reads.reserve(isNew ? STATEMENT_BYTES + calls.text().length() : 0);
+      statements.merge(calls.text(), calls, StatementCalls::plus);
+    }
   }
 }

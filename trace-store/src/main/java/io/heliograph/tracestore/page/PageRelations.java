@@ -42,6 +42,11 @@ public final class PageRelations {
     return new SpanRef(page.traces().id(traces[row]), page.spanId(row));
   }
 
+  /** The number of the span's trace within the page. */
+  public int trace(int row) {
+    return traces[row];
+  }
+
   public String service(int row) {
     return services[resources[row]];
   }

@@ -12,8 +12,13 @@ import io.heliograph.wire.trace.SamplingThreshold;
 import io.heliograph.wire.trace.SpanPeer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Aggregates the spans and calls of a page. Rollups and scans both use this class, so they give the
@@ -21,6 +26,8 @@ import java.util.Set;
  * Confined to the thread of the page reader.
  */
 public final class PageSums {
+
+  private static final Comparator<PageCall> BY_ROW = Comparator.comparingInt(PageCall::row);
 
   private final SpanPage page;
   private final PageEnvironments environments;
@@ -102,23 +109,36 @@ public final class PageSums {
 
   /** Lists the calls that start in a range and that {@link #addCalls} counts under given keys. */
   public List<PageCall> calls(Set<RedKey.Calls> wanted, TimeRange range) {
+    return callsByKey(wanted::contains).values().stream()
+        .flatMap(List::stream)
+        .filter(call -> range.contains(call.startUnixNanos()))
+        .sorted(BY_ROW)
+        .toList();
+  }
+
+  /** Lists the calls that {@link #addCalls} counts under some keys, in the order of their rows. */
+  public Map<RedKey.Calls, List<PageCall>> callsByKey(Predicate<RedKey.Calls> isWanted) {
     PageNodes nodes = new PageNodes();
-    PageCells.Keys keys = callKeys(nodes);
     TupleNumbers tuples = new TupleNumbers();
-    List<Boolean> isWanted = new ArrayList<>();
-    List<PageCall> found = new ArrayList<>();
+    Map<RedKey.Calls, List<PageCall>> found = new LinkedHashMap<>();
+    List<Optional<List<PageCall>>> byTuple = new ArrayList<>();
     findCalls(
         nodes,
         (row, callee, from, to, peer) -> {
           int tuple = tuples.number(environment(row), from, to, peer);
-          if (tuple == isWanted.size()) {
-            isWanted.add(wanted.contains(keys.of(environment(row), from, to, peer)));
+          if (tuple == byTuple.size()) {
+            byTuple.add(
+                Optional.of(nodes.key(environmentName(row), from, to, peer))
+                    .filter(isWanted)
+                    .map(key -> found.computeIfAbsent(key, _ -> new ArrayList<>())));
           }
-          if (isWanted.get(tuple) && range.contains(starts[row])) {
-            boolean isError = isError(row) || isError(callee);
-            found.add(new PageCall(row, weight(row), isError, starts[row], durations[row]));
-          }
+          boolean isError = isError(row) || isError(callee);
+          byTuple
+              .get(tuple)
+              .ifPresent(calls ->
+                  calls.add(new PageCall(row, weight(row), isError, starts[row], durations[row])));
         });
+    found.values().forEach(calls -> calls.sort(BY_ROW));
     return found;
   }
 

@@ -3,11 +3,9 @@ package io.heliograph.tracestore.rollup;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.rollup.Rollup;
 import io.heliograph.storage.rollup.RollupFormat;
 import io.heliograph.storage.rollup.Summaries;
-import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.tracestore.red.RedKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +20,6 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
 
   /** Has no generation, because its calls were not joined across pages. */
   private static final int UNJOINED_VERSION = 2;
-
-  private static final int SPANS = 0;
-  private static final int CALLS = 1;
 
   @Override
   public CheckedFile current() {
@@ -55,26 +50,7 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
   public void encode(ServiceHeader header, ByteOutput out) {
     out.varint(header.generation());
     out.varint(header.keys().size());
-    header.keys().forEach(key -> encodeKey(key, out));
-  }
-
-  private static void encodeKey(RedKey key, ByteOutput out) {
-    out.string(key.environment());
-    switch (key) {
-      case RedKey.Spans spans -> {
-        out.u8(SPANS);
-        out.byteString(spans.service().unsafeArray());
-        out.byteString(spans.name().unsafeArray());
-        out.zigzag(spans.kind());
-      }
-      case RedKey.Calls calls -> {
-        out.u8(CALLS);
-        calls.from().encode(out);
-        calls.to().encode(out);
-        calls.peer().encode(out);
-        out.u8(calls.isPeerQualified() ? 1 : 0);
-      }
-    }
+    header.keys().forEach(key -> key.encode(out));
   }
 
   @Override
@@ -82,24 +58,8 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
     long generation = version == UNJOINED_VERSION ? 0 : in.varint();
     List<RedKey> keys = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
-      keys.add(decodeKey(in));
+      keys.add(RedKey.decode(in));
     }
     return new ServiceHeader(generation, keys);
-  }
-
-  private static RedKey decodeKey(ByteInput in) {
-    String environment = in.string();
-    return in.size("table of a key", CALLS) == SPANS
-        ? new RedKey.Spans(
-            environment,
-            Bytes.copyOf(in.byteString()),
-            Bytes.copyOf(in.byteString()),
-            (int) in.zigzag())
-        : new RedKey.Calls(
-            environment,
-            GraphNode.decode(in),
-            GraphNode.decode(in),
-            GraphNode.decode(in),
-            in.size("qualified peer", 1) == 1);
   }
 }

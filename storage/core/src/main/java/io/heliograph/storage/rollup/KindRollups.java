@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.Maps;
 import io.heliograph.storage.partition.PartitionReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,6 +31,8 @@ final class KindRollups<S> {
   /** The rollups in memory, by partition directory. The map is replaced, never changed. */
   private volatile Map<Path, Rollup<Integer>> growing = Map.of();
 
+  private volatile boolean isInDemand;
+
   /**
    * @param store the store's directory
    * @param parent the directory of all kinds
@@ -39,10 +42,21 @@ final class KindRollups<S> {
     this.format = new KindFormat<>(kind);
     this.root = parent.resolve(directoryName(kind));
     this.files = new RollupDirectory<>(store, root, format);
+    this.isInDemand = !kind.isOnDemand() || Files.isDirectory(root);
   }
 
   static String directoryName(RollupKind<?> kind) {
     return kind.id() + "." + kind.version();
+  }
+
+  /** Whether to build the rollups. Those of an earlier run show that a query has asked for them. */
+  boolean isInDemand() {
+    return isInDemand;
+  }
+
+  /** Records that a query has asked for the rollups. Thread-safe. */
+  void demand() {
+    isInDemand = true;
   }
 
   KindFormat<S> format() {

@@ -52,6 +52,11 @@ public interface RollupKind<S> {
     return Candidates.ALL;
   }
 
+  /** Whether the rollups are built only once a query has asked for them, because they cost much. */
+  default boolean isOnDemand() {
+    return false;
+  }
+
   /** The width of the narrowest slices: 10 s, 1 min, 5 min or 1 h. */
   default Duration resolution() {
     return Duration.ofSeconds(10);

@@ -157,6 +157,7 @@ public final class RollupReader implements AutoCloseable {
       Function<TimeSlice, Optional<T>> reader,
       Consumer<T> slices) {
     KindRollups<?> rollups = kinds.apply(kind);
+    rollups.demand();
     Map<Path, Rollup<Integer>> inMemory = growing.getOrDefault(rollups, Map.of());
     RestOfPages rest = new RestOfPages(candidates, range);
     for (PartitionPages partition : PartitionPages.of(snapshot)) {

@@ -84,7 +84,8 @@ public final class Rollups {
    * @throws StorageException likewise, and if the object store is unavailable
    */
   public boolean update(List<RollupKind<?>> wanted) throws IOException {
-    List<KindRollups<?>> rollups = wanted.stream().<KindRollups<?>>map(this::of).toList();
+    List<KindRollups<?>> rollups =
+        wanted.stream().<KindRollups<?>>map(this::of).filter(KindRollups::isInDemand).toList();
     if (!rollups.equals(kindUpdater.kinds())) {
       kindUpdater = new KindUpdater(rollups, kindsDirectory, times);
       lastPartitions = Optional.empty();
