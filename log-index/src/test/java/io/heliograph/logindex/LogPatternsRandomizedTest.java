@@ -132,7 +132,6 @@ class LogPatternsRandomizedTest {
     TimeRange after = new TimeRange(middle, LogIndexFixture.START_UNIX_NANOS + SPREAD);
     List<ModelRecord> texts =
         fixture.records.stream()
-            .filter(record -> record.record().getBody().hasStringValue())
             .filter(record ->
                 before.contains(record.orderUnixNanos()) || after.contains(record.orderUnixNanos()))
             .toList();
@@ -178,9 +177,7 @@ class LogPatternsRandomizedTest {
     return known;
   }
 
-  private static Map<String, Known> known(List<ModelRecord> records) {
-    List<ModelRecord> texts =
-        records.stream().filter(record -> record.record().getBody().hasStringValue()).toList();
+  private static Map<String, Known> known(List<ModelRecord> texts) {
     Map<String, String> patterns =
         ReferencePatterns.patterns(texts.stream().map(LogPatternsRandomizedTest::body).toList());
     Map<String, List<ModelRecord>> byPattern = new TreeMap<>();
@@ -215,6 +212,6 @@ class LogPatternsRandomizedTest {
   }
 
   private static String body(ModelRecord record) {
-    return record.record().getBody().getStringValue();
+    return ReferencePatterns.message(record.record());
   }
 }

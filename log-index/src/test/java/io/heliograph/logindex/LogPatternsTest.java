@@ -2,12 +2,15 @@ package io.heliograph.logindex;
 
 import static io.heliograph.logindex.Requests.at;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValueList;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -124,6 +127,43 @@ class LogPatternsTest {
             "cannot open /var/<*>.log: missing",
             "served /orders/<*> from cache",
             "served /login from cache");
+  }
+
+  @Test
+  void everyRecordHasAPattern_whateverItsBody() {
+    List<LogRecord> records = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      KeyValueList.Builder map = KeyValueList.newBuilder();
+      map.addValuesBuilder().setKey("message").getValueBuilder().setStringValue("order filled");
+      map.addValuesBuilder().setKey("order").getValueBuilder().setStringValue("ORD-" + i);
+      map.addValuesBuilder().setKey("final").getValueBuilder().setBoolValue(i == 0);
+      records.add(at(i, "").toBuilder().setBody(AnyValue.newBuilder().setKvlistValue(map)).build());
+    }
+    records.add(at(3, "").toBuilder().clearBody().setEventName("app.started").build());
+    records.add(at(4, "").toBuilder().setBody(AnyValue.newBuilder().setDoubleValue(1.5)).build());
+    fixture.send(Requests.of("gateway", records));
+
+    assertThat(patterns(10).patterns())
+        .extracting(MessagePattern::template, MessagePattern::count)
+        .containsExactly(
+            tuple("{\"message\":\"order filled\",\"order\":\"ORD-<*>\",\"final\":<*>}", 3L),
+            tuple("app.started", 1L),
+            tuple("<*>", 1L));
+  }
+
+  @Test
+  void stackTraces_doNotSplitAPattern_butOtherLinesDo() {
+    assertThat(
+            templates(
+                "order 1 failed\njava.io.IOException: closed\n\tat a.B.c(B.java:7)",
+                "order 2 failed\nTraceback (most recent call last):\n  File \"a.py\", line 7",
+                "order 3 failed\ngoroutine 1 [running]:\nmain.run()\n\t/app/main.go:7",
+                "order 4 failed\nat the venue",
+                "failed:\r\nError: closed\r\n    at run (a.js:7)"))
+        .containsExactly(
+            "order <*> failed…",
+            "failed:\r\nError: closed\r\n    at run (a.js:<*>)",
+            "order <*> failed\nat the venue");
   }
 
   @Test

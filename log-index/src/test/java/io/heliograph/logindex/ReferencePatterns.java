@@ -1,6 +1,9 @@
 package io.heliograph.logindex;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.common.base.Strings;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -48,6 +51,35 @@ final class ReferencePatterns {
     new Merge(Pattern.compile(COMPOUND), 2).apply(patterns);
     patterns.replaceAll((_, template) -> template.replace(WILDCARD, "<*>"));
     return patterns;
+  }
+
+  /** The text that determines a record's pattern. */
+  static String message(LogRecord record) {
+    AnyValue body = record.getBody();
+    return switch (body.getValueCase()) {
+      case STRING_VALUE -> body.getStringValue();
+      case VALUE_NOT_SET -> record.getEventName();
+      case ARRAY_VALUE ->
+          body.getArrayValue().getValuesList().stream()
+              .map(ReferencePatterns::json)
+              .collect(Collectors.joining(",", "[", "]"));
+      default -> json(body);
+    };
+  }
+
+  private static String json(AnyValue value) {
+    return switch (value.getValueCase()) {
+      case STRING_VALUE -> quoted(value.getStringValue());
+      case KVLIST_VALUE ->
+          value.getKvlistValue().getValuesList().stream()
+              .map(entry -> quoted(entry.getKey()) + ":" + json(entry.getValue()))
+              .collect(Collectors.joining(",", "{", "}"));
+      default -> "0";
+    };
+  }
+
+  private static String quoted(String text) {
+    return '"' + String.valueOf(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
   }
 
   private static String template(String text) {
@@ -130,7 +162,9 @@ final class ReferencePatterns {
           IntStream.range(0, places.size())
               .filter(i -> places.get(i).size() > 1)
               .boxed()
-              .sorted(Comparator.comparingInt(i -> places.get(i).size()))
+              .sorted(
+                  Comparator.comparing((Integer i) -> places.get(i).contains(WILDCARD))
+                      .thenComparingInt(i -> places.get(i).size()))
               .toList();
       long same =
           places.stream().filter(words -> words.size() == 1 && !words.contains(WILDCARD)).count();

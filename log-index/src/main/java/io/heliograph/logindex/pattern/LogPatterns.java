@@ -12,7 +12,7 @@ import java.util.List;
  * @param buckets contiguous time buckets
  * @param examples the latest record of each pattern; fewer if the search ended early
  * @param kinds total number of patterns, including those beyond the limit
- * @param total records that matched, including those whose body is not a string
+ * @param total records that matched
  * @param sampledRecords the records that were read if pages were sampled; else 0
  * @param statistics completeness and cost
  */

@@ -2,8 +2,8 @@ package io.heliograph.logindex.pattern;
 
 /** The part of a message that determines its pattern. */
 enum MessageScope {
-  /** The whole message, up to the length limit. */
+  /** The whole message, up to the length limit; only the first line if a stack trace follows it. */
   WHOLE,
-  /** Only the first line, because a stack trace below it differs for each caller. */
+  /** Only the first line, because details below it vary more than the message. */
   FIRST_LINES
 }

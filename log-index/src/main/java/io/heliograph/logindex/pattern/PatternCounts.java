@@ -1,6 +1,5 @@
 package io.heliograph.logindex.pattern;
 
-import io.heliograph.logindex.record.TypedBodies;
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.SampleWeight;
@@ -8,15 +7,12 @@ import io.heliograph.logindex.search.ScalableCounts;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
-import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 
-/**
- * Finds the patterns of matching records. A body that several records of a page share is processed
- * once. Confined to one thread at a time.
- */
+/** Counts matching records by template. Confined to one thread at a time. */
 final class PatternCounts implements ScalableCounts<PatternCounts> {
 
   /** How the records contribute to the result. */
@@ -31,7 +27,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
   private static final int TEMPLATES_MAX = 8_192;
 
   private final TimeBuckets buckets;
-  private final TemplateBuilder builder;
+  private final MessageScope scope;
   private final RecordSampler sampler;
   private final Role role;
   private final SearchBudget budget;
@@ -49,7 +45,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
       Role role,
       SearchBudget budget) {
     this.buckets = buckets;
-    this.builder = new TemplateBuilder(scope);
+    this.scope = scope;
     this.sampler = sampler;
     this.role = role;
     this.budget = budget;
@@ -59,48 +55,29 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
   @Override
   public void add(MatchedPage matched) {
     RowSet rows = matched.rows();
-    TypedBodies bodies = matched.page().bodyTexts();
-    BytesColumn column = bodies.column();
-    int[] entries = column.entryCodes();
+    IntUnaryOperator templateOf = new PageTemplates(matched.page(), scope).into(all.texts);
     int[] severities = matched.page().severities().toInts();
     LongColumn times = matched.page().orderTimes();
     int[] bucketByRow = buckets.bucketsOf(matched);
-    // Decodes the columns of record keys before anything is counted.
+    // Decodes all columns, which can fail, before anything is counted.
     var _ = matched.key(rows.next(0));
-    @Nullable TemplateCounts[] byEntry = new TemplateCounts[column.entryCount()];
-    for (int i = 0; i < entries.length; i++) {
-      int row = bodies.row(i);
-      int weight = rows.contains(row) ? sampler.weight(row, times.at(row), severities[row]) : 0;
-      if (weight > 0) {
-        TemplateCounts tally = tally(column, entries[i], byEntry);
-        if (role == Role.BASELINE) {
-          tally.addBaseline(weight);
-        } else {
-          int severity = SeverityRange.numberOf(severities[row]);
-          tally.add(row, times.at(row), severity, bucketByRow[row], weight);
-        }
+    int[] sampled =
+        rows.where(row -> sampler.weight(row, times.at(row), severities[row]) > 0).toArray();
+    TemplateCounts[] tallies = new TemplateCounts[sampled.length];
+    Arrays.setAll(tallies, i -> all.tally(templateOf.applyAsInt(sampled[i]), buckets.count()));
+    for (int i = 0; i < sampled.length; i++) {
+      int row = sampled[i];
+      int weight = sampler.weight(row, times.at(row), severities[row]);
+      if (role == Role.BASELINE) {
+        tallies[i].addBaseline(weight);
+      } else {
+        int severity = SeverityRange.numberOf(severities[row]);
+        tallies[i].add(row, times.at(row), severity, bucketByRow[row], weight);
       }
     }
     all.tallies.forEach(tally -> tally.end(matched));
     all.records += role == Role.BASELINE ? 0 : rows.count();
     enforceLimits(budget::checkTime);
-  }
-
-  /**
-   * @param byEntry caches the tallies of the column's entries
-   */
-  private TemplateCounts tally(BytesColumn column, int entry, @Nullable TemplateCounts[] byEntry) {
-    TemplateCounts tally = byEntry[entry];
-    if (tally == null) {
-      builder.make(column.dataOf(entry), column.start(entry), column.length(entry));
-      int template = all.texts.add(builder.template(), 0, builder.length());
-      if (template == all.tallies.size()) {
-        all.tallies.add(new TemplateCounts(buckets.count()));
-      }
-      tally = all.tallies.get(template);
-      byEntry[entry] = tally;
-    }
-    return tally;
   }
 
   @Override

@@ -45,13 +45,18 @@ final class TemplateBuilder {
     dateEnd = 0;
     boolean isTruncated = textLength > LENGTH_MAX;
     int end = offset + Math.min(textLength, LENGTH_MAX);
+    boolean isFirstLine = true;
     int at = offset;
     while (at < end) {
       int kind = TextRuns.kind(text[at]);
       if (kind == 0) {
-        if (text[at] == '\n' && scope == MessageScope.FIRST_LINES) {
-          isTruncated = true;
-          break;
+        if (text[at] == '\n' && isFirstLine) {
+          if (scope == MessageScope.FIRST_LINES
+              || StackFrames.follow(text, offset, at, offset + textLength)) {
+            isTruncated = true;
+            break;
+          }
+          isFirstLine = false;
         }
         template[length++] = text[at++];
       } else if (isUuid(text, at, end)) {

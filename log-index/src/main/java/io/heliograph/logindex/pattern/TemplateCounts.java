@@ -8,7 +8,6 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.table.Counts;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The counts and times of the records of one template. Confined to one thread at a time. */
@@ -46,6 +45,10 @@ final class TemplateCounts {
 
   TemplateCounts(int buckets) {
     this.buckets = buckets;
+  }
+
+  int buckets() {
+    return buckets;
   }
 
   /** Counts per time bucket. */
@@ -89,13 +92,6 @@ final class TemplateCounts {
     for (int bucket = 0; bucket < buckets; bucket++) {
       byTime.add(bucket, estimates[bucket]);
     }
-  }
-
-  /** The sum of the tallies. */
-  static TemplateCounts sum(List<TemplateCounts> tallies) {
-    TemplateCounts sum = new TemplateCounts(tallies.getFirst().buckets);
-    tallies.forEach(sum::add);
-    return sum;
   }
 
   /** Adds a record of the baseline range. */

@@ -2,15 +2,11 @@ package io.heliograph.logindex.pattern;
 
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
  * Merges templates that differ only in variable words. Confined to one thread.
@@ -21,6 +17,9 @@ import java.util.stream.Stream;
  * variables (names, symbols), and the group becomes one template. If too few positions are
  * constant, however, the templates have too little in common and the group is split again. These
  * steps run once for each {@link MergePass}.
+ *
+ * <p>Templates are identified by their numbers in the dictionary that the constructor is given.
+ * Merged templates get further numbers; see {@link #texts}.
  */
 final class TemplateMerge {
 
@@ -30,195 +29,161 @@ final class TemplateMerge {
   private static final Pattern UNIT =
       Pattern.compile("(?i)([kmgt]i?)?b|bytes?|[num]?s|secs?|seconds?|min|minutes?|h|hours?");
 
-  /** The placeholder for a word in a group's key. Never occurs in UTF-8. */
-  private static final byte WORD = (byte) 0xfe;
+  private static final int NONE = -1;
 
-  /** A template with the numbers of its words. */
-  // Never compared.
-  @SuppressWarnings("ArrayRecordComponent")
-  private record TemplateWords(PatternTemplate template, int[] words) {}
-
-  /**
-   * Statistics of a group's word positions.
-   *
-   * @param fewest the position with the fewest words among those that distinguish patterns; -1 if
-   *     none does
-   * @param fewestOfAll the varying position with the fewest words
-   */
-  private record PositionStats(int fewest, int fewestOfAll, int same, int varying) {}
-
-  private final BytesDictionary words = new BytesDictionary();
-  private final int wildcard = words.add(new byte[] {TextRuns.WILDCARD}, 0, 1);
-  private final Map<Bytes, PatternTemplate> merged = new HashMap<>();
-  private byte[] groupKey = new byte[TemplateBuilder.LENGTH_MAX * 2];
-  private int[] wordIds = new int[TemplateBuilder.LENGTH_MAX * 2];
-
-  /** For each word, the last position scan in which it was seen. */
-  private int[] seenAt = new int[0];
-
-  private int scanNumber;
-
-  private final MergePass pass;
+  private final BytesDictionary texts = new BytesDictionary();
+  private final TemplateWords words = new TemplateWords(texts, MergePass.WORDS);
+  private final TemplateWords compounds = new TemplateWords(texts, MergePass.COMPOUNDS);
   private final Runnable timeoutCheck;
 
-  private TemplateMerge(MergePass pass, Runnable timeoutCheck) {
-    this.pass = pass;
+  /**
+   * @param timeoutCheck called periodically; may throw to abort
+   */
+  TemplateMerge(BytesDictionary templates, Runnable timeoutCheck) {
+    for (int i = 0; i < templates.size(); i++) {
+      texts.add(templates.data(), templates.start(i), templates.length(i));
+    }
     this.timeoutCheck = timeoutCheck;
   }
 
+  /** The given templates and the merged ones; read-only. */
+  BytesDictionary texts() {
+    return texts;
+  }
+
+  /** Returns the pattern of each template. */
+  int[] patterns(int[] templates) {
+    return new Run(compounds, true, new Run(words, true, templates).merged()).merged();
+  }
+
   /**
-   * Returns the merged templates. The inputs and their tallies are not modified.
-   *
-   * @param timeoutCheck called periodically; may throw to abort
+   * Masks only the words that further templates cannot turn into distinguishing ones, and keeps the
+   * number of words. The results can therefore be merged with other templates later.
    */
-  static List<PatternTemplate> merge(Collection<PatternTemplate> templates, Runnable timeoutCheck) {
-    Collection<PatternTemplate> merged = templates;
-    for (MergePass pass : MergePass.values()) {
-      merged = new TemplateMerge(pass, timeoutCheck).run(merged);
-    }
-    return new ArrayList<>(merged);
+  int[] generalize(int[] templates) {
+    return new Run(words, false, templates).merged();
   }
 
-  private Collection<PatternTemplate> run(Collection<PatternTemplate> templates) {
-    Map<Bytes, List<TemplateWords>> groups = new HashMap<>();
-    for (PatternTemplate template : templates) {
-      addTo(groups, template);
-    }
-    seenAt = new int[words.size()];
-    groups.values().forEach(this::split);
-    return merged.values();
-  }
+  /** One pass over some templates. A group is an array of indexes of these templates. */
+  private final class Run {
 
-  private void addTo(Map<Bytes, List<TemplateWords>> groups, PatternTemplate template) {
-    byte[] text = template.text().unsafeArray();
-    int count = 0;
-    int length = 0;
-    for (int at = 0; at < text.length; ) {
-      int end = pass.wordEnd(text, at);
-      if (end == at) {
-        groupKey[length++] = text[at++];
+    private final TemplateWords parser;
+    private final boolean isFinal;
+    private final int[] templates;
+    private final int[][] wordsOf;
+    private final int[] merged;
+
+    Run(TemplateWords parser, boolean isFinal, int[] templates) {
+      this.parser = parser;
+      this.isFinal = isFinal;
+      this.templates = templates;
+      this.wordsOf = new int[templates.length][];
+      Arrays.setAll(wordsOf, i -> parser.words(templates[i]));
+      this.merged = templates.clone();
+    }
+
+    int[] merged() {
+      split(IntStream.range(0, templates.length).toArray(), i -> parser.shape(templates[i]));
+      return merged;
+    }
+
+    private void split(int[] group, IntUnaryOperator key) {
+      timeoutCheck.run();
+      long[] sorted = new long[group.length];
+      Arrays.setAll(sorted, i -> (long) key.applyAsInt(group[i]) << Integer.SIZE | group[i]);
+      Arrays.sort(sorted);
+      for (int from = 0, to = 0; from < sorted.length; from = to) {
+        while (to < sorted.length && sorted[to] >> Integer.SIZE == sorted[from] >> Integer.SIZE) {
+          to++;
+        }
+        int[] part = new int[to - from];
+        for (int i = 0; i < part.length; i++) {
+          part[i] = (int) sorted[from + i];
+        }
+        // A final result combines the adjacent wildcards of a generalized template.
+        if (isFinal || part.length > 1) {
+          merge(part);
+        }
+      }
+    }
+
+    private void merge(int[] group) {
+      int position = splitPosition(group);
+      if (position == NONE) {
+        int joined = join(group);
+        for (int member : group) {
+          merged[member] = joined;
+        }
       } else {
-        groupKey[length++] = WORD;
-        wordIds[count++] = words.add(text, at, end - at);
-        at = end;
+        split(group, member -> wordsOf[member][position]);
       }
     }
-    groups
-        .computeIfAbsent(Bytes.copyOf(groupKey, 0, length), ignored -> new ArrayList<>())
-        .add(new TemplateWords(template, Arrays.copyOf(wordIds, count)));
-  }
 
-  private void split(List<TemplateWords> group) {
-    timeoutCheck.run();
-    if (group.size() == 1) {
-      keep(group.getFirst().template());
-      return;
-    }
-    PositionStats positionStats = positionStats(group);
-    if (positionStats.fewest() >= 0) {
-      split(group, positionStats.fewest());
-    } else if (positionStats.same() >= pass.constantsPerVariable * positionStats.varying()) {
-      keep(join(group));
-    } else {
-      split(group, positionStats.fewestOfAll());
-    }
-  }
-
-  private void split(List<TemplateWords> group, int by) {
-    Map<Integer, List<TemplateWords>> parts = new HashMap<>();
-    for (TemplateWords template : group) {
-      parts.computeIfAbsent(template.words()[by], ignored -> new ArrayList<>()).add(template);
-    }
-    parts.values().forEach(this::split);
-  }
-
-  /*
-   * Analyzes the word positions. One with a wildcard is already a variable, not a discriminator.
-   */
-  private PositionStats positionStats(List<TemplateWords> group) {
-    int fewest = -1;
-    int fewestWords = Integer.MAX_VALUE;
-    int fewestOfAll = -1;
-    int fewestWordsOfAll = Integer.MAX_VALUE;
-    int same = 0;
-    int varying = 0;
-    for (int i = 0; i < group.getFirst().words().length; i++) {
-      int count = distinctWords(group, i);
-      boolean hasWildcard = seenAt[wildcard] == scanNumber;
-      if (count == 1) {
-        same += hasWildcard ? 0 : 1;
-        continue;
+    /** The position by which a group must be split, or {@link #NONE} if it is one template. */
+    private int splitPosition(int[] group) {
+      int distinguishing = NONE;
+      int distinguishingWords = DISTINGUISHING_WORDS_MAX + 1;
+      int leastVarying = NONE;
+      long leastVaryingWords = Long.MAX_VALUE;
+      int same = 0;
+      int varying = 0;
+      for (int position = 0; position < wordsOf[group[0]].length; position++) {
+        int[] distinct = parser.distinct(wordsOf, group, position);
+        boolean hasWildcard = parser.hasWildcard(distinct);
+        if (distinct.length == 1) {
+          same += hasWildcard ? 0 : 1;
+          continue;
+        }
+        varying++;
+        // A wildcard stands for any number of words.
+        long count = distinct.length + (hasWildcard ? (long) Integer.MAX_VALUE : 0);
+        if (count < leastVaryingWords) {
+          leastVaryingWords = count;
+          leastVarying = position;
+        }
+        if (count < distinguishingWords && !(isFinal && areUnitsOrDates(group, position))) {
+          distinguishingWords = distinct.length;
+          distinguishing = position;
+        }
       }
-      varying++;
-      if (count < fewestWordsOfAll) {
-        fewestWordsOfAll = count;
-        fewestOfAll = i;
-      }
-      if (!hasWildcard
-          && count <= DISTINGUISHING_WORDS_MAX
-          && count < fewestWords
-          && !holdsUnitsOrDates(group, i)) {
-        fewestWords = count;
-        fewest = i;
-      }
+      boolean isSimilar = same >= parser.pass().constantsPerVariable * varying;
+      return distinguishing != NONE || isSimilar ? distinguishing : leastVarying;
     }
-    return new PositionStats(fewest, fewestOfAll, same, varying);
-  }
 
-  private int distinctWords(List<TemplateWords> group, int at) {
-    scanNumber++;
-    int count = 0;
-    for (TemplateWords template : group) {
-      int word = template.words()[at];
-      if (seenAt[word] != scanNumber) {
-        seenAt[word] = scanNumber;
-        count++;
-      }
+    /** Units and date names never distinguish patterns. */
+    private boolean areUnitsOrDates(int[] group, int position) {
+      List<Bytes> texts = wordsAt(group, position);
+      return texts.stream()
+              .allMatch(word -> DateNames.isAtInAnyCase(word.unsafeArray(), 0, word.length()))
+          || (position > 0
+              && parser.isOnlyWildcard(parser.distinct(wordsOf, group, position - 1))
+              && texts.stream().allMatch(word -> UNIT.matcher(word.utf8()).matches()));
     }
-    return count;
-  }
 
-  /** Whether a position holds only units or only date names, which never distinguish patterns. */
-  private boolean holdsUnitsOrDates(List<TemplateWords> group, int at) {
-    return all(group, at, word -> DateNames.isAtInAnyCase(word.unsafeArray(), 0, word.length()))
-        || (at > 0
-            && group.stream().allMatch(template -> template.words()[at - 1] == wildcard)
-            && all(group, at, word -> UNIT.matcher(word.utf8()).matches()));
-  }
-
-  private boolean all(List<TemplateWords> group, int at, Predicate<Bytes> test) {
-    return wordsAt(group, at).allMatch(test);
-  }
-
-  private Stream<Bytes> wordsAt(List<TemplateWords> group, int at) {
-    return group.stream().map(template -> template.words()[at]).distinct().map(words::entry);
-  }
-
-  private PatternTemplate join(List<TemplateWords> group) {
-    byte[] text = group.getFirst().template().text().unsafeArray();
-    TemplateWriter joined = new TemplateWriter(text.length);
-    int word = 0;
-    for (int at = 0; at < text.length; ) {
-      int end = pass.wordEnd(text, at);
-      if (end == at) {
-        joined.append(text[at++]);
-      } else {
-        joined.appendCovering(wordsAt(group, word++).toList());
-        at = end;
-      }
+    private List<Bytes> wordsAt(int[] group, int position) {
+      return parser.texts(parser.distinct(wordsOf, group, position));
     }
-    return new PatternTemplate(
-        joined.toBytes(),
-        TemplateCounts.sum(group.stream().map(template -> template.template().tally()).toList()));
-  }
 
-  /** Adds a result. Different groups can give the same text, because wildcards are combined. */
-  private void keep(PatternTemplate template) {
-    merged.merge(
-        template.text(),
-        template,
-        (one, other) ->
-            new PatternTemplate(
-                one.text(), TemplateCounts.sum(List.of(one.tally(), other.tally()))));
+    private int join(int[] group) {
+      byte[] text = texts.entry(templates[group[0]]).unsafeArray();
+      TemplateWriter joined = new TemplateWriter(text.length, isFinal);
+      int position = 0;
+      for (int at = 0; at < text.length; position++) {
+        while (at < text.length && parser.pass().wordEnd(text, at) == at) {
+          joined.append(text[at++]);
+        }
+        if (at < text.length) {
+          int end = parser.pass().wordEnd(text, at);
+          int[] distinct = parser.distinct(wordsOf, group, position);
+          if (distinct.length == 1) {
+            joined.append(text, at, end);
+          } else {
+            joined.appendCovering(parser.texts(distinct));
+          }
+          at = end;
+        }
+      }
+      return texts.add(joined.toBytes());
+    }
   }
 }

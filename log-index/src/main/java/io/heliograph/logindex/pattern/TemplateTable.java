@@ -1,7 +1,5 @@
 package io.heliograph.logindex.pattern;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.primitives.Longs;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -11,6 +9,8 @@ import io.heliograph.storage.page.BytesDictionary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /** The templates of some records. Confined to one thread at a time. */
 public final class TemplateTable {
@@ -26,7 +26,7 @@ public final class TemplateTable {
   /** The tally of each template. */
   final List<TemplateCounts> tallies = new ArrayList<>();
 
-  /** Number of records, including those without a string body. */
+  /** Number of records, including those of evicted patterns. */
   long records;
 
   /** Whether rare patterns were evicted because there were too many. */
@@ -63,13 +63,31 @@ public final class TemplateTable {
         + (tallies.isEmpty() ? 0 : tallies.size() * tallies.getFirst().sizeBytes());
   }
 
+  /** The tally of a template, which is added if it is new. */
+  TemplateCounts tally(Bytes text, int buckets) {
+    return tally(texts.add(text), buckets);
+  }
+
+  /** The tally of a template that is in {@link #texts} and may be the newest there. */
+  TemplateCounts tally(int template, int buckets) {
+    if (template == tallies.size()) {
+      tallies.add(new TemplateCounts(buckets));
+    }
+    return tallies.get(template);
+  }
+
   /**
-   * Returns a table with the most frequent of the merged templates.
+   * Returns a table with at most {@code max} templates. It generalizes them; if that is not enough,
+   * it merges them into patterns and keeps the most frequent.
    *
    * @param timeoutCheck called periodically; may throw to abort
    */
   TemplateTable reduced(int max, Runnable timeoutCheck) {
-    List<PatternTemplate> merged = merged(timeoutCheck);
+    TemplateTable general = merged(TemplateMerge::generalize, timeoutCheck);
+    if (general.tallies.size() <= max) {
+      return general;
+    }
+    List<PatternTemplate> merged = general.merged(TemplateMerge::patterns, timeoutCheck).sorted();
     TemplateTable kept = new TemplateTable();
     kept.records = records;
     kept.hasForgotten = hasForgotten || merged.size() > max;
@@ -80,25 +98,36 @@ public final class TemplateTable {
     return kept;
   }
 
-  private List<PatternTemplate> merged(Runnable timeoutCheck) {
-    List<PatternTemplate> templates = new ArrayList<>(tallies.size());
-    for (int i = 0; i < tallies.size(); i++) {
-      templates.add(new PatternTemplate(texts.entry(i), tallies.get(i)));
+  private TemplateTable merged(
+      BiFunction<TemplateMerge, int[], int[]> method, Runnable timeoutCheck) {
+    TemplateMerge merge = new TemplateMerge(texts, timeoutCheck);
+    int[] results = method.apply(merge, IntStream.range(0, tallies.size()).toArray());
+    TemplateTable merged = new TemplateTable();
+    merged.records = records;
+    merged.hasForgotten = hasForgotten;
+    for (int i = 0; i < results.length; i++) {
+      TemplateCounts tally = tallies.get(i);
+      merged.tally(merge.texts().entry(results[i]), tally.buckets()).add(tally);
     }
-    List<PatternTemplate> merged = TemplateMerge.merge(templates, timeoutCheck);
-    merged.sort(MAX_RECORDS_FIRST);
     return merged;
+  }
+
+  private List<PatternTemplate> sorted() {
+    return IntStream.range(0, tallies.size())
+        .mapToObj(i -> new PatternTemplate(texts.entry(i), tallies.get(i)))
+        .sorted(MAX_RECORDS_FIRST)
+        .toList();
   }
 
   /** Returns the patterns, most frequent first, even if the budget is exhausted. */
   List<MessagePattern> patterns() {
     List<MessagePattern> patterns = new ArrayList<>();
-    for (PatternTemplate template : merged(() -> {})) {
+    for (PatternTemplate template : merged(TemplateMerge::patterns, () -> {}).sorted()) {
       TemplateCounts tally = template.tally();
       if (tally.last != null) {
         patterns.add(
             new MessagePattern(
-                readable(template.text()),
+                MessageTemplates.text(template.text()),
                 tally.count,
                 Longs.asList(tally.bySeverity),
                 Longs.asList(tally.byTime()),
@@ -108,20 +137,6 @@ public final class TemplateTable {
       }
     }
     return patterns;
-  }
-
-  private static String readable(Bytes template) {
-    StringBuilder text = new StringBuilder();
-    byte[] bytes = template.unsafeArray();
-    int from = 0;
-    for (int at = 0; at <= bytes.length; at++) {
-      if (at == bytes.length || bytes[at] == TextRuns.WILDCARD) {
-        text.append(new String(bytes, from, at - from, UTF_8));
-        text.append(at < bytes.length ? MessagePattern.WILDCARD : "");
-        from = at + 1;
-      }
-    }
-    return text.toString();
   }
 
   /** Encodes the table for another server. */

@@ -9,18 +9,20 @@ import java.util.List;
 final class TemplateWriter {
 
   private final byte[] text;
+  private final boolean combinesWildcards;
   private int length;
 
   /**
    * @param capacity the length of any of the merged templates; the result is never longer
+   * @param combinesWildcards whether to combine wildcards as {@link TemplateBuilder} does
    */
-  TemplateWriter(int capacity) {
-    text = new byte[capacity];
+  TemplateWriter(int capacity, boolean combinesWildcards) {
+    this.text = new byte[capacity];
+    this.combinesWildcards = combinesWildcards;
   }
 
-  /** Appends a byte. Wildcards are combined as in {@link TemplateBuilder}. */
   void append(byte character) {
-    if (character == WILDCARD && TextRuns.extendsWildcard(text, length)) {
+    if (character == WILDCARD && combinesWildcards && TextRuns.extendsWildcard(text, length)) {
       length--;
     } else {
       text[length++] = character;
@@ -28,26 +30,22 @@ final class TemplateWriter {
   }
 
   /**
-   * Appends a word that covers all the given distinct words. It keeps their common start and end up
-   * to a separator: /var/a.log and /var/b/c.log become /var/*.log.
+   * Appends a word that covers several distinct words. It keeps their common start and end up to a
+   * separator: /var/a.log and /var/b/c.log become /var/*.log.
    */
   void appendCovering(List<Bytes> words) {
     Bytes first = words.getFirst();
-    if (words.size() == 1) {
-      append(first, 0, first.length());
-      return;
-    }
     int keptMax = words.stream().mapToInt(Bytes::length).min().orElseThrow() - 1;
     int prefix = commonLength(words, keptMax, false);
     int suffix = commonLength(words, keptMax - prefix, true);
-    append(first, 0, prefix);
+    append(first.unsafeArray(), 0, prefix);
     append(WILDCARD);
-    append(first, first.length() - suffix, first.length());
+    append(first.unsafeArray(), first.length() - suffix, first.length());
   }
 
-  private void append(Bytes word, int from, int to) {
+  void append(byte[] source, int from, int to) {
     for (int at = from; at < to; at++) {
-      append(word.at(at));
+      append(source[at]);
     }
   }
 

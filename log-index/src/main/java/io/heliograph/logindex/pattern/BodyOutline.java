@@ -1,0 +1,109 @@
+package io.heliograph.logindex.pattern;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.wire.AnyValueView;
+import io.heliograph.wire.ArrayView;
+import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.KeyValueView;
+import io.heliograph.wire.Slice;
+
+/**
+ * Writes the message of a body that is not a string: its JSON text, with a wildcard for each
+ * number, boolean, byte string and nested array. The validator bounds the nesting depth. Reusable;
+ * confined to one thread.
+ */
+final class BodyOutline {
+
+  /** Control characters, and the letters of their short escapes in JSON. */
+  private static final String CONTROLS = "\b\t\n\f\r";
+
+  private static final String ESCAPES = "btnfr";
+
+  private final ByteOutput text = new ByteOutput(TemplateBuilder.LENGTH_MAX);
+  private final Slice message = new Slice();
+  private final AttributesView map = new AttributesView();
+  private final AnyValueView value = new AnyValueView();
+
+  /** The message of an encoded KeyValueList, valid until the next call. */
+  ByteOutput ofMap(byte[] source, int offset, int length) {
+    text.clear();
+    map(map.wrapValues(message.wrap(source, offset, length)));
+    return text;
+  }
+
+  /** The message of an encoded AnyValue, valid until the next call. Empty if it has no value. */
+  ByteOutput ofValue(byte[] source) {
+    text.clear();
+    value.wrap(message.wrap(source, 0, source.length));
+    switch (value.type()) {
+      case EMPTY -> {}
+      case ARRAY -> array(value.array());
+      default -> value(value);
+    }
+    return text;
+  }
+
+  private void value(AnyValueView value) {
+    switch (value.type()) {
+      case STRING -> quoted(value.content());
+      case KVLIST -> map(value.kvlist());
+      case EMPTY, BOOL, INT, DOUBLE, BYTES, ARRAY, STRING_INDEX -> text.u8(TextRuns.WILDCARD);
+    }
+  }
+
+  private void map(AttributesView entries) {
+    text.u8('{');
+    for (int i = 0; i < entries.size() && !isFull(); i++) {
+      if (i > 0) {
+        text.u8(',');
+      }
+      KeyValueView entry = entries.at(i);
+      quoted(entry.key());
+      text.u8(':');
+      value(entry.value());
+    }
+    text.u8('}');
+  }
+
+  private void array(ArrayView values) {
+    text.u8('[');
+    for (int i = 0; i < values.size() && !isFull(); i++) {
+      if (i > 0) {
+        text.u8(',');
+      }
+      value(values.at(i));
+    }
+    text.u8(']');
+  }
+
+  private void quoted(Slice string) {
+    text.u8('"');
+    byte[] source = string.array();
+    for (int at = string.offset(); at < string.end() && !isFull(); at++) {
+      byte next = source[at];
+      if (next == '"' || next == '\\') {
+        text.u8('\\');
+        text.u8(next);
+      } else if (next >= 0 && next < ' ') {
+        control(next);
+      } else {
+        text.u8(next);
+      }
+    }
+    text.u8('"');
+  }
+
+  private void control(int character) {
+    int index = CONTROLS.indexOf(character);
+    String escape = index < 0 ? "u%04X".formatted(character) : ESCAPES.substring(index, index + 1);
+    text.u8('\\');
+    text.bytes(escape.getBytes(UTF_8));
+  }
+
+  /** Whether a template would ignore further text. */
+  private boolean isFull() {
+    return text.length() > TemplateBuilder.LENGTH_MAX;
+  }
+}
