@@ -42,6 +42,7 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.paging.SearchableFrames;
+import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.Rollups;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.ScanOrder;
@@ -291,24 +292,29 @@ public final class LogIndex implements AutoCloseable {
       RecordPredicate test,
       Sampling sampling,
       SearchBudget budget) {
-    RecordQuery query = RecordQuery.of(filter, buckets.range(), ScanOrder.NEWEST_FIRST).where(test);
-    return count(
-        tenant, budget, source -> new PatternReadScan(source, query, buckets).count(sampling));
+    try (RollupReader reader = rollups.reader(tenant, budget)) {
+      return new PatternReadScan(reader, filter, buckets, sampling, budget).count(test);
+    }
   }
 
   /**
-   * Counts matching records in two time ranges by the template of their message's first line. Above
-   * several hundred thousand records, those below warning level are sampled.
+   * Counts matching records in two time ranges by the template of their message's first line.
    *
+   * @param sampling whether and when counts below warning level may be estimates
    * @throws IllegalArgumentException as {@link #search}
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time or byte limit is
    *     exceeded before anything was found
    */
   public PartialPatterns comparePatterns(
-      String tenant, TimeBuckets buckets, TimeRange baseline, Filter filter, SearchBudget budget) {
-    RecordQuery query = RecordQuery.of(filter, buckets.range(), ScanOrder.NEWEST_FIRST);
-    return count(
-        tenant, budget, source -> new PatternReadScan(source, query, buckets).compare(baseline));
+      String tenant,
+      TimeBuckets buckets,
+      TimeRange baseline,
+      Filter filter,
+      Sampling sampling,
+      SearchBudget budget) {
+    try (RollupReader reader = rollups.reader(tenant, budget)) {
+      return new PatternReadScan(reader, filter, buckets, sampling, budget).compare(baseline);
+    }
   }
 
   /** The attribute keys of the pages that have a record in the range. */

@@ -52,9 +52,14 @@ record IndexReads(LogIndex index, SearchBudget budget) {
   }
 
   LogPatterns comparedPatterns(TimeRange range, TimeRange baseline) {
-    TimeBuckets buckets = buckets(range, Filter.ALL, 1).orElseThrow();
+    return comparedPatterns(range, baseline, Filter.ALL, Sampling.DEFAULT);
+  }
+
+  LogPatterns comparedPatterns(
+      TimeRange range, TimeRange baseline, Filter filter, Sampling sampling) {
+    TimeBuckets buckets = buckets(range, filter, 1).orElseThrow();
     return top(
-        index.comparePatterns(TENANT, buckets, baseline, Filter.ALL, budget),
+        index.comparePatterns(TENANT, buckets, baseline, filter, sampling, budget),
         buckets,
         Integer.MAX_VALUE);
   }

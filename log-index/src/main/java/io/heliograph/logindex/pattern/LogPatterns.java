@@ -2,6 +2,7 @@ package io.heliograph.logindex.pattern;
 
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.result.ResultStatistics;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -39,6 +40,13 @@ public record LogPatterns(
   /** The result for an open range without records. */
   public static LogPatterns none(ResultStatistics statistics) {
     return new LogPatterns(List.of(), List.of(), LogBatch.EMPTY, 0, 0, 0, statistics);
+  }
+
+  /** Returns a copy whose first bucket starts at a time within it. */
+  public LogPatterns startingAt(long unixNanos) {
+    List<Bucket> cut = new ArrayList<>(buckets);
+    cut.set(0, new Bucket(unixNanos, cut.getFirst().endUnixNanos));
+    return new LogPatterns(patterns, cut, examples, kinds, total, sampledRecords, statistics);
   }
 
   /** Returns a copy with other statistics. */

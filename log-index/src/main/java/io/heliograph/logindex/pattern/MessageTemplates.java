@@ -32,7 +32,7 @@ public final class MessageTemplates {
     int[] merged = merge.patterns(IntStream.range(0, texts.size()).toArray());
     Map<Bytes, String> patterns = new HashMap<>();
     for (int template = 0; template < merged.length; template++) {
-      patterns.put(texts.entry(template), text(merge.texts().entry(merged[template])));
+      patterns.put(texts.entry(template), text(texts.entry(merged[template])));
     }
     return patterns;
   }

@@ -7,6 +7,7 @@ import io.heliograph.logindex.search.ScalableCounts;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import java.util.Arrays;
@@ -77,6 +78,31 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
     }
     all.tallies.forEach(tally -> tally.end(matched));
     all.records += role == Role.BASELINE ? 0 : rows.count();
+    enforceLimits(budget::checkTime);
+  }
+
+  /** Adds a summary of records that lie within one bucket. */
+  void add(PatternSummary summary, int bucket) {
+    TemplateCounts[] tallies = new TemplateCounts[summary.templates().size()];
+    for (int template = 0; template < tallies.length; template++) {
+      Bytes whole = summary.templates().entry(template);
+      Bytes text = scope == MessageScope.WHOLE ? whole : TemplateBuilder.firstLine(whole);
+      tallies[template] = all.tally(text, buckets.count());
+    }
+    summary
+        .groups()
+        .forEach((group, counts) -> {
+          all.hasForgotten |= counts.omitted > 0;
+          all.records += role == Role.BASELINE ? 0 : counts.records();
+          int severity = SeverityRange.numberOf(group.severity());
+          for (int cell = 0; cell < counts.size(); cell++) {
+            if (role == Role.BASELINE) {
+              tallies[counts.template(cell)].addBaseline(counts, cell);
+            } else {
+              tallies[counts.template(cell)].add(counts, cell, severity, bucket);
+            }
+          }
+        });
     enforceLimits(budget::checkTime);
   }
 

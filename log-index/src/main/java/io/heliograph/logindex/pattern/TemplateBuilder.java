@@ -3,7 +3,9 @@ package io.heliograph.logindex.pattern;
 import static io.heliograph.logindex.pattern.TextRuns.WILDCARD;
 
 import io.heliograph.storage.filter.UuidText;
+import io.heliograph.storage.page.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Builds a message's template by replacing each number, date, time, address and ID with a wildcard.
@@ -16,6 +18,8 @@ final class TemplateBuilder {
 
   private static final byte[] ELLIPSIS = "…".getBytes(StandardCharsets.UTF_8);
 
+  static final int TEMPLATE_BYTES_MAX = LENGTH_MAX + ELLIPSIS.length;
+
   /** A word that starts with a letter is an ID if it has this many digits; utf8 and k8s are not. */
   private static final int ID_DIGITS = 3;
 
@@ -23,7 +27,7 @@ final class TemplateBuilder {
   private static final int HEX_ID_LENGTH = 8;
 
   private final MessageScope scope;
-  private final byte[] template = new byte[LENGTH_MAX + ELLIPSIS.length];
+  private final byte[] template = new byte[TEMPLATE_BYTES_MAX];
   private int length;
 
   /** The length of the template after the last wildcard that stands for a date. */
@@ -85,6 +89,18 @@ final class TemplateBuilder {
       System.arraycopy(ELLIPSIS, 0, template, length, ELLIPSIS.length);
       length += ELLIPSIS.length;
     }
+  }
+
+  /** Derives the template of a message's first line from that of the whole message. */
+  static Bytes firstLine(Bytes template) {
+    for (int at = 0; at < template.length(); at++) {
+      if (template.at(at) == '\n') {
+        byte[] line = Arrays.copyOf(template.unsafeArray(), at + ELLIPSIS.length);
+        System.arraycopy(ELLIPSIS, 0, line, at, ELLIPSIS.length);
+        return Bytes.copyOf(line);
+      }
+    }
+    return template;
   }
 
   private static boolean isUuid(byte[] text, int from, int end) {

@@ -20,7 +20,7 @@ final class TemplateCounts {
   final long[] bySeverity = new long[SEVERITIES];
 
   /** Number of time buckets. */
-  private final int buckets;
+  private int buckets;
 
   /** Not tracked separately: {@link #sizeBytes} includes its memory. */
   private Counts byTime = new Counts(bytes -> {});
@@ -75,6 +75,27 @@ final class TemplateCounts {
     }
   }
 
+  /** Adds the records of a summary's cell. */
+  void add(SummaryCounts counts, int cell, int severity, int bucket) {
+    long records = counts.count(cell);
+    lookedAt += records;
+    count += records;
+    bySeverity[severity] += records;
+    byTime.add(bucket, records);
+    firstUnixNanos = Math.min(firstUnixNanos, counts.firstUnixNanos(cell));
+    last = later(last, counts.last(cell));
+  }
+
+  /** See {@link TemplateTable#moveBuckets}. */
+  void moveBuckets(int first, int total) {
+    long[] counts = byTime();
+    byTime = new Counts(bytes -> {});
+    buckets = total;
+    for (int bucket = 0; bucket < counts.length; bucket++) {
+      byTime.add(first + bucket, counts[bucket]);
+    }
+  }
+
   /** Finishes the current page. */
   void end(MatchedPage page) {
     if (lastRow != NONE) {
@@ -98,6 +119,12 @@ final class TemplateCounts {
   void addBaseline(int weight) {
     lookedAt++;
     baselineCount += weight;
+  }
+
+  /** Adds the records of a summary's cell in the baseline range. */
+  void addBaseline(SummaryCounts counts, int cell) {
+    lookedAt += counts.count(cell);
+    baselineCount += counts.count(cell);
   }
 
   void add(TemplateCounts other) {

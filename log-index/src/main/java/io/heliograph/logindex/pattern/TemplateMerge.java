@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
  * constant, however, the templates have too little in common and the group is split again. These
  * steps run once for each {@link MergePass}.
  *
- * <p>Templates are identified by their numbers in the dictionary that the constructor is given.
- * Merged templates get further numbers; see {@link #texts}.
+ * <p>Templates are identified by their numbers in a dictionary, to which merged templates are
+ * added.
  */
 final class TemplateMerge {
 
@@ -31,24 +31,19 @@ final class TemplateMerge {
 
   private static final int NONE = -1;
 
-  private final BytesDictionary texts = new BytesDictionary();
-  private final TemplateWords words = new TemplateWords(texts, MergePass.WORDS);
-  private final TemplateWords compounds = new TemplateWords(texts, MergePass.COMPOUNDS);
+  private final BytesDictionary texts;
+  private final TemplateWords words;
+  private final TemplateWords compounds;
   private final Runnable timeoutCheck;
 
   /**
    * @param timeoutCheck called periodically; may throw to abort
    */
-  TemplateMerge(BytesDictionary templates, Runnable timeoutCheck) {
-    for (int i = 0; i < templates.size(); i++) {
-      texts.add(templates.data(), templates.start(i), templates.length(i));
-    }
+  TemplateMerge(BytesDictionary texts, Runnable timeoutCheck) {
+    this.texts = texts;
+    this.words = new TemplateWords(texts, MergePass.WORDS);
+    this.compounds = new TemplateWords(texts, MergePass.COMPOUNDS);
     this.timeoutCheck = timeoutCheck;
-  }
-
-  /** The given templates and the merged ones; read-only. */
-  BytesDictionary texts() {
-    return texts;
   }
 
   /** Returns the pattern of each template. */

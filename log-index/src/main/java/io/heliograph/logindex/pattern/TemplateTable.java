@@ -7,6 +7,7 @@ import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -57,6 +58,11 @@ public final class TemplateTable {
     }
   }
 
+  /** Makes the time buckets part of a longer series, in which they start at {@code first}. */
+  void moveBuckets(int first, int total) {
+    tallies.forEach(tally -> tally.moveBuckets(first, total));
+  }
+
   /** Approximate memory use. */
   long sizeBytes() {
     return texts.sizeBytes()
@@ -100,14 +106,16 @@ public final class TemplateTable {
 
   private TemplateTable merged(
       BiFunction<TemplateMerge, int[], int[]> method, Runnable timeoutCheck) {
-    TemplateMerge merge = new TemplateMerge(texts, timeoutCheck);
-    int[] results = method.apply(merge, IntStream.range(0, tallies.size()).toArray());
+    BytesDictionary all = new BytesDictionary();
+    int[] templates = new int[tallies.size()];
+    Arrays.setAll(templates, i -> all.add(texts.data(), texts.start(i), texts.length(i)));
+    int[] results = method.apply(new TemplateMerge(all, timeoutCheck), templates);
     TemplateTable merged = new TemplateTable();
     merged.records = records;
     merged.hasForgotten = hasForgotten;
     for (int i = 0; i < results.length; i++) {
       TemplateCounts tally = tallies.get(i);
-      merged.tally(merge.texts().entry(results[i]), tally.buckets()).add(tally);
+      merged.tally(all.entry(results[i]), tally.buckets()).add(tally);
     }
     return merged;
   }

@@ -9,7 +9,8 @@
  * <p>Entry point: {@link io.heliograph.logindex.pattern.PatternReadScan}. Each worker of a query
  * has its own {@code PatternCounts}. They are added to a {@link
  * io.heliograph.logindex.pattern.PartialPatterns}, which may be added to those of other indexes
- * before the second step.
+ * before the second step. {@link io.heliograph.logindex.pattern.PatternRollup} stores the result of
+ * the first step for time slices, which large queries read instead of the records.
  */
 @NullMarked
 package io.heliograph.logindex.pattern;

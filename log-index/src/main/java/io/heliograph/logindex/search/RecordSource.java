@@ -15,6 +15,7 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import io.heliograph.storage.search.ScanOrder;
@@ -32,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The context of one read: a snapshot, its visible frames, the budget, and whether the budget was
@@ -43,7 +45,11 @@ public final class RecordSource {
   private final SearchBudget budget;
   private final LogEnds seen;
   private final LogEnds visible;
-  private final Set<String> exhausted = new LinkedHashSet<>();
+  private final Set<String> exhausted;
+
+  /** The records that the read did not get from summaries; null for all. */
+  private final @Nullable RestOfPages rest;
+
   private final Map<Filter, Candidates> candidatesOfParts = new ConcurrentHashMap<>();
 
   /** Reads all frames of the snapshot. */
@@ -57,6 +63,36 @@ public final class RecordSource {
     this.budget = budget;
     this.seen = seen;
     this.visible = visible;
+    this.exhausted = new LinkedHashSet<>();
+    this.rest = null;
+  }
+
+  private RecordSource(RecordSource all, RestOfPages rest) {
+    this.snapshot = all.snapshot;
+    this.budget = all.budget;
+    this.seen = all.seen;
+    this.visible = all.visible;
+    this.exhausted = all.exhausted;
+    this.rest = rest;
+  }
+
+  /**
+   * Reads summaries as a phase of this read, and returns the source of the records that they do not
+   * cover. It has no records if the summaries exhausted the budget.
+   */
+  public RecordSource except(Supplier<RestOfPages> summaries) {
+    try {
+      RestOfPages uncovered = summaries.get();
+      return uncovered.hasRollups() ? new RecordSource(this, uncovered) : this;
+    } catch (SearchBudgetExceededException e) {
+      exhausted.add(String.valueOf(e.getMessage()));
+      return new RecordSource(this, new RestOfPages(Candidates.NONE, TimeRange.ALL));
+    }
+  }
+
+  /** Whether this source lacks the records that were read from summaries. */
+  public boolean isRest() {
+    return rest != null;
   }
 
   public SearchBudget budget() {
@@ -106,16 +142,29 @@ public final class RecordSource {
 
   /** Counts the rows of the candidate pages using only the index, as an estimate of the work. */
   public long countCandidates(RecordQuery query) {
+    return countCandidates(query, Long.MAX_VALUE);
+  }
+
+  /** Whether the candidate pages have more than a number of rows. */
+  public boolean hasMoreCandidates(RecordQuery query, long rows) {
+    return countCandidates(query, rows) > rows;
+  }
+
+  private long countCandidates(RecordQuery query, long enough) {
     PageScan pages = pages(query, query.order());
     long rows = 0;
-    for (Optional<ScannedPage> page = pages.next(); page.isPresent(); page = pages.next()) {
+    for (Optional<ScannedPage> page = pages.next();
+        page.isPresent() && rows <= enough;
+        page = pages.next()) {
       rows += page.get().summary().rowCount();
     }
     return rows;
   }
 
   PageScan pages(RecordQuery query, ScanOrder order) {
-    return snapshot.scan(query.candidates(), query.range(), order, budget);
+    return rest == null
+        ? snapshot.scan(query.candidates(), query.range(), order, budget)
+        : snapshot.scan(rest.among(query.candidates()), query.range(), order, budget);
   }
 
   /** Starts a scan of the pages with a match. */
@@ -182,7 +231,8 @@ public final class RecordSource {
       @Override
       public boolean isWhole(ScannedPage page) {
         PageSummary summary = page.summary();
-        return query.range().covers(summary)
+        return rest == null
+            && query.range().covers(summary)
             && summary.minLogOffset() >= seen.end(page.logPartition())
             && summary.maxLogOffset() < visible.end(page.logPartition());
       }
@@ -217,7 +267,8 @@ public final class RecordSource {
       return Optional.empty();
     }
     RecordPage page = new RecordPage(scanned.open(), part -> scanned.canMatch(candidates(part)));
-    RowSet rows = RowSet.all(page.rowCount());
+    RowSet rows =
+        rest == null ? RowSet.all(page.rowCount()) : rest.rows(scanned, page.orderTimes());
     if (summary.minLogOffset() < start) {
       remove(rows, 0, page.firstRow(start));
     }

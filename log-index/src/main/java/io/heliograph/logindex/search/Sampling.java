@@ -2,6 +2,8 @@ package io.heliograph.logindex.search;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.math.LongMath;
+
 /**
  * Bounds the work of an aggregation whose counts may be estimates. Immutable.
  *
@@ -20,7 +22,12 @@ public record Sampling(long records) {
     checkArgument(records > 0, "invalid number of sampled records: %s (expected: > 0)", records);
   }
 
+  /** The most rows of candidate pages that are read without sampling. */
+  public long exactRowsMax() {
+    return LongMath.saturatedMultiply(records, 4);
+  }
+
   boolean isExactFor(long candidateRows) {
-    return candidateRows / 4 <= records;
+    return candidateRows <= exactRowsMax();
   }
 }

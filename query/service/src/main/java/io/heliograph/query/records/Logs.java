@@ -46,7 +46,7 @@ public final class Logs {
   public Logs(Shards shards) {
     this.shards = shards;
     this.catalogue = new LogCatalogue(shards);
-    this.counts = new RecordCounts(shards);
+    this.counts = new RecordCounts(shards, catalogue);
   }
 
   /**

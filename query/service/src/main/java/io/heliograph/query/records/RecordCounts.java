@@ -4,9 +4,11 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.heliograph.logindex.facet.FacetCounts;
 import io.heliograph.logindex.facet.PartialFacets;
+import io.heliograph.logindex.pattern.AlignedBuckets;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.pattern.PartialPatterns;
+import io.heliograph.logindex.pattern.SummaryFilter;
 import io.heliograph.logindex.result.LogExtent;
 import io.heliograph.logindex.result.LogHistogram;
 import io.heliograph.logindex.result.ResultStatistics;
@@ -141,9 +143,11 @@ final class RecordCounts {
       List.of(EXTENT, HISTOGRAM, FACETS, TEMPLATES, COMPARED_TEMPLATES, EXAMPLES);
 
   private final Shards shards;
+  private final LogCatalogue catalogue;
 
-  RecordCounts(Shards shards) {
+  RecordCounts(Shards shards, LogCatalogue catalogue) {
     this.shards = shards;
+    this.catalogue = catalogue;
   }
 
   private static PartialFacets facetsOf(LocalShard shard, Call call, Facets request) {
@@ -172,7 +176,12 @@ final class RecordCounts {
     return shard
         .logs()
         .comparePatterns(
-            call.tenant(), request.buckets, request.baseline, request.filter, call.budget())
+            call.tenant(),
+            request.buckets,
+            request.baseline,
+            request.filter,
+            Sampling.DEFAULT,
+            call.budget())
         .shift(shard.number());
   }
 
@@ -206,44 +215,67 @@ final class RecordCounts {
 
   LogPatterns patterns(Call call, PatternSearch search) {
     Selection records = new Selection(search.range(), search.filter(), search.lines());
-    return patterns(
+    Function<TimeBuckets, PartialPatterns> counter =
+        buckets ->
+            sum(
+                call,
+                shards.all(call, TEMPLATES, new Templates(buckets, records, search.sampling())));
+    UnaryOperator<List<MessagePattern>> choice =
+        all -> all.subList(0, Math.min(search.limit(), all.size()));
+    return inBuckets(
         call,
         records,
         search.buckets(),
-        buckets -> shards.all(call, TEMPLATES, new Templates(buckets, records, search.sampling())),
-        all -> all.subList(0, Math.min(search.limit(), all.size())));
+        equal ->
+            AlignedBuckets.of(equal)
+                .filter(_ -> mayReadSummaries(call, search))
+                .map(aligned ->
+                    patterns(call, aligned.count(counter, call.budget()), aligned.grid(), choice)
+                        .startingAt(aligned.startUnixNanos()))
+                .orElseGet(() -> patterns(call, counter.apply(equal), equal, choice)));
+  }
+
+  private boolean mayReadSummaries(Call call, PatternSearch search) {
+    return !search.sampling().equals(Sampling.NONE)
+        && search.lines().isEmpty()
+        && SummaryFilter.isDecidable(search.filter())
+        && catalogue.storageTotals(call).rows() > search.sampling().exactRowsMax();
   }
 
   LogPatterns patterns(Call call, PatternComparison comparison) {
-    return patterns(
+    return inBuckets(
         call,
         new Selection(comparison.range(), comparison.filter(), Optional.empty()),
         1,
-        singleBucket ->
-            shards.all(
-                call,
-                COMPARED_TEMPLATES,
-                new ComparedTemplates(singleBucket, comparison.baseline(), comparison.filter())),
-        comparison.choice());
+        bucket -> {
+          ComparedTemplates request =
+              new ComparedTemplates(bucket, comparison.baseline(), comparison.filter());
+          PartialPatterns templates = sum(call, shards.all(call, COMPARED_TEMPLATES, request));
+          return patterns(call, templates, bucket, comparison.choice());
+        });
   }
 
-  private LogPatterns patterns(
-      Call call,
-      Selection records,
-      int maxBuckets,
-      Function<TimeBuckets, Partials<PartialPatterns>> count,
-      UnaryOperator<List<MessagePattern>> choice) {
+  private LogPatterns inBuckets(
+      Call call, Selection records, int maxBuckets, Function<TimeBuckets, LogPatterns> find) {
     LogExtent extent = extent(call, records);
     if (extent.times().isEmpty()) {
       return LogPatterns.none(extent.statistics());
     }
-    TimeBuckets buckets = TimeBuckets.of(records.range, extent.times().get(), maxBuckets);
     LogPatterns patterns =
-        count
-            .apply(buckets)
-            .merge(parts -> PartialPatterns.sum(parts, call.budget()))
-            .patterns(buckets, choice, keys -> examples(call, keys, buckets.range()));
+        find.apply(TimeBuckets.of(records.range, extent.times().get(), maxBuckets));
     return patterns.with(extent.statistics().followedBy(patterns.statistics()));
+  }
+
+  private static PartialPatterns sum(Call call, Partials<PartialPatterns> ofShards) {
+    return ofShards.merge(parts -> PartialPatterns.sum(parts, call.budget()));
+  }
+
+  private LogPatterns patterns(
+      Call call,
+      PartialPatterns templates,
+      TimeBuckets buckets,
+      UnaryOperator<List<MessagePattern>> choice) {
+    return templates.patterns(buckets, choice, keys -> examples(call, keys, buckets.range()));
   }
 
   private FoundRecords examples(Call call, Set<RecordKey> keys, TimeRange range) {

@@ -23,6 +23,8 @@ import java.util.List;
  */
 public final class RestOfPages implements PageSelector {
 
+  private final Candidates wanted;
+  private final TimeRange range;
   private final PageSelector candidates;
 
   /** By page file, which is all that a scanned page knows of its partition. */
@@ -32,7 +34,16 @@ public final class RestOfPages implements PageSelector {
    * @param candidates the pages that the query would read without rollups
    */
   public RestOfPages(Candidates candidates, TimeRange range) {
+    this.wanted = candidates;
+    this.range = range;
     this.candidates = new CandidatePages(new TermProbe(candidates), range);
+  }
+
+  /** The same rows, restricted to the pages that are also among other candidates. */
+  public RestOfPages among(Candidates other) {
+    RestOfPages fewer = new RestOfPages(Candidates.allOf(List.of(wanted, other)), range);
+    fewer.rests.putAll(rests);
+    return fewer;
   }
 
   /** Leaves out the rows of the slices that the query has counted by a plan. */
