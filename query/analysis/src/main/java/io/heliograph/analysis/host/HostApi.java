@@ -46,13 +46,13 @@ public final class HostApi implements BindableService {
 
   private HostApi(QueryContext context) {
     this.queries = new AlertQueries(context.shards(), context.clock());
-    this.placements = new Placements(context.traceql(), context.logs());
+    this.placements = new Placements(context);
     this.calls = context.calls();
     this.clock = context.clock();
   }
 
   public static QueryFeature feature() {
-    return new QueryFeature(HostApi::new);
+    return new QueryFeature(HostApi::new, () -> List.of(Placements.READ));
   }
 
   @Override

@@ -1,7 +1,13 @@
 package io.heliograph.analysis.host;
 
+import io.heliograph.promql.series.Labels;
+import io.heliograph.query.promql.AttributeNaming;
+import io.heliograph.query.records.line.RecordLabels;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.wire.trace.EnvironmentKeys;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Where a service runs, according to its resource. An absent attribute is an empty string. */
@@ -25,5 +31,19 @@ record Placement(String service, String host, String node, String namespace, Str
   static Placement of(UnaryOperator<String> attribute) {
     List<String> values = KEYS.stream().map(attribute).toList();
     return new Placement(values.get(0), values.get(1), values.get(2), values.get(3), values.get(4));
+  }
+
+  /**
+   * The placement of an encoded OTLP Resource; empty if it is not in the environment.
+   *
+   * @param environment empty for all
+   */
+  static Optional<Placement> of(Bytes resource, String environment) {
+    Labels labels = RecordLabels.stream(resource);
+    UnaryOperator<String> attribute = key -> labels.get(AttributeNaming.label(key));
+    return environment.isEmpty()
+            || EnvironmentKeys.ALL.stream().map(attribute).anyMatch(environment::equals)
+        ? Optional.of(of(attribute))
+        : Optional.empty();
   }
 }

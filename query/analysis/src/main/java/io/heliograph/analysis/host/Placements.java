@@ -1,42 +1,53 @@
 package io.heliograph.analysis.host;
 
-import io.heliograph.api.v1.QueryTraceMetricsRequest;
-import io.heliograph.api.v1.QueryTraceMetricsResponse;
-import io.heliograph.api.v1.TraceMetricSeries;
-import io.heliograph.logindex.result.LogStream;
-import io.heliograph.logindex.result.LogStreams;
-import io.heliograph.promql.series.Labels;
-import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.promql.AttributeNaming;
-import io.heliograph.query.records.Logs;
+import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.records.line.RecordLabels;
-import io.heliograph.storage.filter.Filter;
+import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.shard.Partials;
+import io.heliograph.query.shard.ShardCall;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.rollup.RollupResult;
+import io.heliograph.storage.rollup.Rollups;
+import io.heliograph.storage.rollup.TimeSteps;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.syntax.Literals;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** Finds where services run, from the resources of their spans and log records. Thread-safe. */
 final class Placements {
 
-  /** Whole minutes let the result cache reuse all but the newest step. */
-  private static final long STEP_NANOS = TimeUnit.MINUTES.toNanos(1);
+  /**
+   * @param environment empty for all
+   */
+  record Request(TimeRange range, String environment) {}
 
-  private static final long WINDOW_NANOS = 15 * STEP_NANOS;
-  private static final String RESOURCE = "resource.";
+  /**
+   * @param warnings the reasons why the result is incomplete
+   */
+  record Found(List<Placement> placements, List<String> warnings) {}
 
-  private final CachedTraceql spans;
-  private final Logs logs;
+  static final ShardCall<Request, Found> READ =
+      ShardCall.of("hosts.placements", Request.class, Found.class, Placements::read);
 
-  Placements(CachedTraceql spans, Logs logs) {
-    this.spans = spans;
-    this.logs = logs;
+  /** Whole minutes are the slices of {@link PlacementRollup}. */
+  static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private static final long WINDOW_NANOS = 15 * MINUTE_NANOS;
+
+  private final Shards shards;
+  private final ScannedPlacements scanned;
+
+  Placements(QueryContext context) {
+    this.shards = context.shards();
+    this.scanned = new ScannedPlacements(context.traceql(), context.logs());
   }
 
   /**
@@ -47,54 +58,42 @@ final class Placements {
    */
   NavigableSet<Placement> at(
       Call call, long unixMillis, String environment, Collection<String> warnings) {
-    long minute = TimeUnit.MILLISECONDS.toNanos(unixMillis) / STEP_NANOS * STEP_NANOS;
-    TimeRange range = new TimeRange(Math.max(1, minute - WINDOW_NANOS), minute + STEP_NANOS);
+    long minute = TimeUnit.MILLISECONDS.toNanos(unixMillis) / MINUTE_NANOS * MINUTE_NANOS;
+    TimeRange range = new TimeRange(Math.max(1, minute - WINDOW_NANOS), minute + MINUTE_NANOS);
+    Request request = new Request(range, environment);
+    List<Found> parts =
+        shards
+            .allIfKnown(call, READ, request)
+            .map(Partials::values)
+            .orElseGet(() -> List.of(scanned.find(call, request)));
     NavigableSet<Placement> found = new TreeSet<>(Placement.ORDER);
-
-    QueryTraceMetricsResponse counts = spans.execute(call, spanCounts(range, environment));
-    warnings.addAll(counts.getStatistics().getWarningsList());
-    counts.getSeriesList().forEach(series -> found.add(placement(series)));
-
-    LogStreams streams = logs.streams(call, range, Filter.ALL, Filter.ALL);
-    warnings.addAll(streams.statistics().warnings());
-    for (LogStream stream : streams.streams()) {
-      Labels labels = RecordLabels.stream(stream.resource().message());
-      if (environment.isEmpty() || isIn(environment, labels)) {
-        found.add(Placement.of(key -> labels.get(AttributeNaming.label(key))));
-      }
+    for (Found part : parts) {
+      found.addAll(part.placements);
+      warnings.addAll(part.warnings);
     }
     found.removeIf(
         one -> one.service().isEmpty() || one.service().equals(RecordLabels.UNKNOWN_SERVICE));
     return found;
   }
 
-  private static QueryTraceMetricsRequest spanCounts(TimeRange range, String environment) {
-    String condition =
-        environment.isEmpty()
-            ? ""
-            : "resource.deployment.environment.name = %1$s || resource.deployment.environment = %1$s"
-                .formatted(Literals.quoted(environment));
-    String fields = Placement.KEYS.stream().map(RESOURCE::concat).collect(Collectors.joining(", "));
-    return QueryTraceMetricsRequest.newBuilder()
-        .setQuery("{ %s } | count_over_time() by (%s)".formatted(condition, fields))
-        .setRange(
-            io.heliograph.api.v1.TimeRange.newBuilder()
-                .setStartUnixNano(range.startUnixNanos())
-                .setEndUnixNano(range.endUnixNanos()))
-        .setStepNanos(STEP_NANOS)
-        .build();
-  }
-
-  private static Placement placement(TraceMetricSeries series) {
-    Map<String, String> values = new HashMap<>();
-    series
-        .getLabelsList()
-        .forEach(label -> values.put(label.getKey(), AttributeNaming.text(label.getValue())));
-    return Placement.of(key -> values.getOrDefault(RESOURCE + key, ""));
-  }
-
-  private static boolean isIn(String environment, Labels stream) {
-    return environment.equals(stream.get("deployment_environment_name"))
-        || environment.equals(stream.get("deployment_environment"));
+  private static Found read(LocalShard shard, Call call, Request request) {
+    Set<Bytes> resources = new HashSet<>();
+    List<String> warnings = new ArrayList<>();
+    for (Rollups rollups : List.of(shard.traces().rollups(), shard.logs().rollups())) {
+      RollupResult<Set<Bytes>> result =
+          rollups.read(
+              call.tenant(),
+              PlacementRollup.INSTANCE,
+              TimeSteps.whole(request.range),
+              call.budget());
+      result.steps().values().forEach(resources::addAll);
+      warnings.addAll(result.warnings());
+    }
+    call.budget().reserve(resources.stream().mapToLong(Bytes::length).sum());
+    return new Found(
+        resources.stream()
+            .flatMap(resource -> Placement.of(resource, request.environment).stream())
+            .toList(),
+        warnings);
   }
 }

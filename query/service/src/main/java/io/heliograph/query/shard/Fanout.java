@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -46,6 +47,8 @@ final class Fanout<Q, R> {
   private final List<Integer> missing = new ArrayList<>();
   private final AtomicLong reservedBytes = new AtomicLong();
   private volatile boolean isStopped;
+  private boolean toleratesUnknownMethod;
+  private boolean isUnknownMethod;
 
   Fanout(Shards shards, Call call, Signature<Q, R> signature, IntFunction<Q> requests) {
     this.shards = shards;
@@ -57,6 +60,13 @@ final class Fanout<Q, R> {
   /** Whether the outcome is decided, so that outstanding requests can be cancelled. */
   boolean isStopped() {
     return isStopped;
+  }
+
+  /** As {@link #run}, but empty, and without a warning, if a shard lacks the method. */
+  Optional<Partials<R>> runIfKnown(Collection<Integer> targets, Local<Q, R> local, Remote remote) {
+    toleratesUnknownMethod = true;
+    Partials<R> partials = run(targets, local, remote);
+    return isUnknownMethod ? Optional.empty() : Optional.of(partials);
   }
 
   /** Runs a query. The first failure cancels the other shards. */
@@ -73,8 +83,12 @@ final class Fanout<Q, R> {
         try {
           results.put(shard, result(task));
         } catch (ShardUnavailableException e) {
-          missing.add(shard);
-          call.shards().missing(shard, e.reason());
+          if (toleratesUnknownMethod && e.isUnknownMethod()) {
+            isUnknownMethod = true;
+          } else {
+            missing.add(shard);
+            call.shards().missing(shard, e.reason());
+          }
         }
       });
       return partials(results);

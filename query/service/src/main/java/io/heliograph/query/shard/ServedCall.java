@@ -12,6 +12,7 @@ import io.heliograph.query.shard.ShardSession.Opened;
 import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardRequest;
 import io.heliograph.query.shard.transport.ShardResponse;
+import io.heliograph.query.shard.transport.ShardUnavailableException;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.budget.SearchBudget;
@@ -93,7 +94,8 @@ final class ServedCall {
   private ShardMethod method(ShardRequest request) {
     ShardMethod method = methods.get(request.method());
     if (method == null) {
-      throw unavailable("unknown method " + request.method() + "; upgrade this server");
+      throw unavailable(
+          ShardUnavailableException.UNKNOWN_METHOD + request.method() + "; upgrade this server");
     }
     return method;
   }

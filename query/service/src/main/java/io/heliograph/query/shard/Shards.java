@@ -100,6 +100,15 @@ public final class Shards {
     return on(call, numbers(), method, _ -> request);
   }
 
+  /**
+   * Runs a call that a release lacks on all shards. The result is empty during an upgrade, while a
+   * shard does not know the method; the caller must then use the release's methods.
+   */
+  public <Q, R> Optional<Partials<R>> allIfKnown(Call call, ShardCall<Q, R> method, Q request) {
+    Fanout<Q, R> fanout = new Fanout<>(this, call, method.signature(), _ -> request);
+    return fanout.runIfKnown(numbers(), localPart(call, method), remotePart(call, method, fanout));
+  }
+
   /** Runs a call on one shard; empty if the shard is missing. */
   public <Q, R> Optional<R> one(Call call, int shard, ShardCall<Q, R> method, Q request) {
     return on(call, List.of(shard), method, _ -> request).of(shard);
@@ -113,17 +122,24 @@ public final class Shards {
   public <Q, R> Partials<R> on(
       Call call, Collection<Integer> shards, ShardCall<Q, R> method, IntFunction<Q> requests) {
     Fanout<Q, R> fanout = new Fanout<>(this, call, method.signature(), requests);
-    Fanout.Local<Q, R> localPart = request -> method.part().run(local, call, request);
-    Fanout.Remote remotePart =
-        (shard, body) -> {
-          try (ShardConnection connection =
-              client.connect(call, shard, method.delivery(), fanout::isStopped)) {
-            return connection.open(method.signature().name(), body);
-          }
-        };
+    Fanout.Local<Q, R> localPart = localPart(call, method);
+    Fanout.Remote remotePart = remotePart(call, method, fanout);
     return method.delivery() == Delivery.ONCE
         ? fanout.runToEnd(shards, localPart, remotePart)
         : fanout.run(shards, localPart, remotePart);
+  }
+
+  private <Q, R> Fanout.Local<Q, R> localPart(Call call, ShardCall<Q, R> method) {
+    return request -> method.part().run(local, call, request);
+  }
+
+  private Fanout.Remote remotePart(Call call, ShardCall<?, ?> method, Fanout<?, ?> fanout) {
+    return (shard, body) -> {
+      try (ShardConnection connection =
+          client.connect(call, shard, method.delivery(), fanout::isStopped)) {
+        return connection.open(method.signature().name(), body);
+      }
+    };
   }
 
   /** Opens a session on all shards. */

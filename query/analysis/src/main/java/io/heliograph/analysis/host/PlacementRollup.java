@@ -1,0 +1,92 @@
+package io.heliograph.analysis.host;
+
+import io.heliograph.query.promql.AttributeNaming;
+import io.heliograph.storage.attribute.AttributeColumns;
+import io.heliograph.storage.attribute.AttributeSubset;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.origin.OriginColumns;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.rollup.PageSlices;
+import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.wire.trace.EnvironmentKeys;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The stored summaries of where services run, for spans and for log records. A summary is a set of
+ * OTLP Resources that have only the attributes of a {@link Placement} and the environment.
+ */
+public enum PlacementRollup implements RollupKind<Set<Bytes>> {
+  INSTANCE;
+
+  /** Records that were pushed through Loki's API have these names as their keys. */
+  private static final Set<String> LABELS =
+      Stream.concat(Placement.KEYS.stream(), EnvironmentKeys.ALL.stream())
+          .map(AttributeNaming::label)
+          .collect(Collectors.toUnmodifiableSet());
+
+  @Override
+  public String id() {
+    return "placements";
+  }
+
+  @Override
+  public int version() {
+    return 1;
+  }
+
+  @Override
+  public Duration resolution() {
+    return Duration.ofMinutes(1);
+  }
+
+  @Override
+  public Set<Bytes> newSummary() {
+    return new HashSet<>();
+  }
+
+  @Override
+  public void summarize(PageReader page, PageSlices<Set<Bytes>> slices) {
+    List<Bytes> resources =
+        AttributeSubset.ofResources(
+            AttributeColumns.of(page, Level.RESOURCE),
+            key -> LABELS.contains(AttributeNaming.label(key)));
+    int[] resourceOfRow = page.longs(OriginColumns.RESOURCE).toInts();
+    slices.forEach((rows, summary) -> {
+      RowSet used = RowSet.none(resources.size());
+      for (int row : rows.toArray()) {
+        used.add(resourceOfRow[row]);
+      }
+      for (int resource : used.toArray()) {
+        summary.add(resources.get(resource));
+      }
+    });
+  }
+
+  @Override
+  public void merge(Set<Bytes> summary, Set<Bytes> other) {
+    summary.addAll(other);
+  }
+
+  @Override
+  public void encode(Set<Bytes> summary, ByteOutput out) {
+    out.varint(summary.size());
+    summary.forEach(resource -> out.byteString(resource.unsafeArray()));
+  }
+
+  @Override
+  public void decode(ByteInput in, Set<Bytes> summary) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
+      int length = in.size();
+      summary.add(Bytes.copyOf(in.array(), in.skip(length), length));
+    }
+  }
+}
