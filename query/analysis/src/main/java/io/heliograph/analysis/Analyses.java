@@ -1,5 +1,7 @@
 package io.heliograph.analysis;
 
+import io.heliograph.analysis.host.PlacementRollup;
+import io.heliograph.logindex.pattern.PatternRollup;
 import com.google.common.collect.ImmutableList;
 import io.heliograph.analysis.correlate.CorrelationApi;
 import io.heliograph.analysis.dependency.DependencyApi;
@@ -23,12 +25,17 @@ public final class Analyses {
     return ImmutableList.<RollupKind<?>>builder()
         .addAll(ExceptionReads.spanRollups())
         .add(StatementRollup.KIND)
+        .add(PlacementRollup.INSTANCE)
         .build();
   }
 
   /** The summaries of log records that the features read, for the server to build. */
   public static List<RollupKind<?>> logRollups() {
-    return ImmutableList.<RollupKind<?>>builder().addAll(ExceptionReads.logRollups()).build();
+    return ImmutableList.<RollupKind<?>>builder()
+        .addAll(ExceptionReads.logRollups())
+        .add(PatternRollup.INSTANCE)
+        .add(PlacementRollup.INSTANCE)
+        .build();
   }
 
   /** Returns the features of a server that reads exceptions only for the API. */
