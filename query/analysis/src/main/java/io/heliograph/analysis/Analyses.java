@@ -1,14 +1,14 @@
 package io.heliograph.analysis;
 
-import io.heliograph.analysis.host.PlacementRollup;
-import io.heliograph.logindex.pattern.PatternRollup;
 import com.google.common.collect.ImmutableList;
 import io.heliograph.analysis.correlate.CorrelationApi;
 import io.heliograph.analysis.dependency.DependencyApi;
 import io.heliograph.analysis.errors.ErrorApi;
 import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.analysis.host.HostApi;
+import io.heliograph.analysis.host.PlacementRollup;
 import io.heliograph.analysis.slo.SloApi;
+import io.heliograph.logindex.pattern.PatternRollup;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.rollup.RollupKind;
