@@ -133,6 +133,21 @@ public sealed class StoredMetrics permits MetricStore {
   }
 
   /**
+   * Counts the matching series that may have points in {@code [startUnixNanos, endUnixNanos)}, by
+   * the name of their metric. Reads only indexes, and skips corrupt ones.
+   *
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
+   */
+  public Map<String, Long> countSeriesByMetric(
+      String tenant, Filter filter, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
+    try (ReadSession session =
+        ReadSession.openWithoutPoints(
+            tenants.apply(tenant), startUnixNanos, endUnixNanos, budget, environment)) {
+      return session.countByMetric(filter);
+    }
+  }
+
+  /**
    * The storage used by a tenant's points in {@code [startUnixNanos, endUnixNanos)}, computed from
    * the indexes and the points in memory.
    *

@@ -28,12 +28,25 @@ public final class DistinctSeries {
 
   /** Adds a series. Returns false if it was already present. */
   public boolean add(SeriesIndex index, int series) {
-    long hash = SEED;
-    for (PartKind kind : PartKind.all()) {
-      hash = ByteHash.hash(index.partHash(kind, index.ordinal(kind, series))[0], hash);
-    }
-    boolean isNew = hashes.putIfAbsent(hash, 0) == LongMap.ABSENT;
+    boolean isNew = hashes.putIfAbsent(hash(index, series), 0) == LongMap.ABSENT;
     memory.growTo(hashes.sizeBytes());
     return isNew;
+  }
+
+  /** A hash of a series' identity. It is equal in all indexes, and on all servers. */
+  static long hash(SeriesIndex index, int series) {
+    long hash = mix(index, PartKind.METRIC, series, SEED);
+    hash = mix(index, PartKind.RESOURCE, series, hash);
+    hash = mix(index, PartKind.SCOPE, series, hash);
+    return mix(index, PartKind.ATTRIBUTES, series, hash);
+  }
+
+  private static long mix(SeriesIndex index, PartKind kind, int series, long hash) {
+    return ByteHash.hash(index.partHash(kind, index.ordinal(kind, series))[0], hash);
+  }
+
+  /** Releases the memory reservation. */
+  void release() {
+    memory.release();
   }
 }

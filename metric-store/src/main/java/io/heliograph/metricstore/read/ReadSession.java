@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.read;
 
+import com.google.common.collect.Maps;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.PointScan;
 import io.heliograph.metricstore.copy.SeriesCopies;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -374,10 +377,36 @@ public final class ReadSession implements AutoCloseable {
 
   /** The distinct matching series, in source order. */
   public Collection<SelectedSeries> select(Filter filter) {
+    return select(filter, (_, _) -> true);
+  }
+
+  /** See {@link SeriesScan#sample}. */
+  Collection<SelectedSeries> sample(Filter filter, ToDoubleFunction<String> ratioOfMetric) {
+    ByMetricName<Double> ratios = new ByMetricName<>(ratioOfMetric::applyAsDouble);
+    return select(
+        filter,
+        (index, series) ->
+            (DistinctSeries.hash(index, series) >>> 11) * 0x1p-53 < ratios.of(index, series));
+  }
+
+  @FunctionalInterface
+  private interface SeriesPredicate {
+    boolean test(SeriesIndex index, int series);
+  }
+
+  private Collection<SelectedSeries> select(Filter filter, SeriesPredicate isWanted) {
     Map<SeriesId, SelectedSeries> selected = new LinkedHashMap<>();
     for (int i = 0; i < sources.size(); i++) {
       int number = i;
-      sources.get(i).forEachSeries(filter, (index, series) -> add(selected, number, index, series));
+      sources
+          .get(i)
+          .forEachSeries(
+              filter,
+              (index, series) -> {
+                if (isWanted.test(index, series)) {
+                  add(selected, number, index, series);
+                }
+              });
       budget.checkTime();
     }
     return selected.values();
@@ -422,6 +451,24 @@ public final class ReadSession implements AutoCloseable {
     DistinctSeries distinct = new DistinctSeries(budget);
     forEachSource(source -> source.forEachSeries(filter, distinct::add));
     return distinct.count();
+  }
+
+  /** The number of series that match, by the name of their metric. */
+  public Map<String, Long> countByMetric(Filter filter) {
+    Map<String, long[]> counts = new HashMap<>();
+    ByMetricName<long[]> ofSeries =
+        new ByMetricName<>(name -> counts.computeIfAbsent(name, _ -> new long[1]));
+    DistinctSeries distinct = new DistinctSeries(budget);
+    forEachSource(source ->
+        source.forEachSeries(
+            filter,
+            (index, series) -> {
+              if (sources.size() == 1 || distinct.add(index, series)) {
+                ofSeries.of(index, series)[0]++;
+              }
+            }));
+    distinct.release();
+    return Map.copyOf(Maps.transformValues(counts, count -> count[0]));
   }
 
   /** Selects the series for each resource filter in one pass, and returns them in filter order. */

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 
 /**
  * A snapshot of a tenant's metrics in a time range. Series are selected from the indexes and then
@@ -87,8 +89,22 @@ public final class SeriesScan implements AutoCloseable {
    * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public List<SelectedSeries> select(Filter filter) {
+    return sorted(() -> session.select(filter));
+  }
+
+  /**
+   * As {@link #select}, but returns a sample of each metric's series. A hash of its identity
+   * decides whether a series is included, so all ranges and servers sample the same series.
+   *
+   * @param ratioOfMetric returns the sampling ratio for the name of a metric, 0 to 1
+   */
+  public List<SelectedSeries> sample(Filter filter, ToDoubleFunction<String> ratioOfMetric) {
+    return sorted(() -> session.sample(filter, ratioOfMetric));
+  }
+
+  private List<SelectedSeries> sorted(Supplier<Collection<SelectedSeries>> selection) {
     List<SelectedSeries> selected = new ArrayList<>();
-    session.untilBudgetEnds(() -> selected.addAll(session.select(filter)));
+    session.untilBudgetEnds(() -> selected.addAll(selection.get()));
     selected.sort(SelectedSeries.ORDER);
     return selected;
   }
