@@ -67,6 +67,8 @@ export interface Changes {
   readonly failed: readonly TraceSummary[];
   readonly patterns: readonly PatternChange[];
   readonly series: readonly SeriesChange[];
+  /** The fraction of the series that was compared; undefined if all were. */
+  readonly seriesSamplingRatio: number | undefined;
   readonly statistics: Statistics;
 }
 
@@ -170,5 +172,6 @@ export async function getChanges(
       meanBefore: Number(one.baselineMean ?? 0),
       score: Number(one.score ?? 0),
     })),
+    seriesSamplingRatio: Number(json.seriesSamplingRatio ?? 0) || undefined,
   };
 }

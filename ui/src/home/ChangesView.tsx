@@ -115,6 +115,11 @@ export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
           {changes.series.length > 0 && (
             <section>
               <h2>Changed metrics</h2>
+              {changes.seriesSamplingRatio !== undefined && (
+                <p className="text3">
+                  In a sample of {formatPercent(changes.seriesSamplingRatio, 1)} of the series
+                </p>
+              )}
               {changes.series.map((one, index) => (
                 <SeriesLine
                   key={index}

@@ -138,7 +138,12 @@ public final class ChangesView {
     if (changes.getSeriesCount() == 0) {
       return;
     }
-    page.title("metrics");
+    double ratio = changes.getSeriesSamplingRatio();
+    page.title(
+        ratio == 0
+            ? "metrics"
+            : String.format(
+                Locale.ROOT, "metrics, in a sample of %.1f%% of the series", 100 * ratio));
     Table table = new Table("~METRIC", "~OF", ">MEAN", ">BEFORE", ">DEVIATIONS");
     for (SeriesChange change : changes.getSeriesList()) {
       String service = Formats.find(change.getResource().getAttributesList(), "service.name");

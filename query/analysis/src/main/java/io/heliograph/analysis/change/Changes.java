@@ -17,7 +17,6 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.OperationSeries;
 import io.heliograph.tracestore.search.TraceOrder;
 import io.heliograph.tracestore.search.TraceSearch;
@@ -37,12 +36,12 @@ public final class Changes {
 
   private final Traces traces;
   private final Logs logs;
-  private final Metrics metrics;
+  private final SeriesChanges series;
 
   public Changes(Traces traces, Logs logs, Metrics metrics) {
     this.traces = traces;
     this.logs = logs;
-    this.metrics = metrics;
+    this.series = new SeriesChanges(metrics);
   }
 
   /** Handles a GetChanges request. */
@@ -52,30 +51,32 @@ public final class Changes {
       if (request.getOnlyTraces()) {
         return onlyTraces(parts, requested);
       }
+      OperationReads reads = new OperationReads(traces, requested);
       Part<List<OperationSeries>> now =
-          parts.begin(
-              "operations", List.of(), () -> operations(requested, requested.ranges().range()));
+          parts.begin("operations", List.of(), () -> reads.exact(requested.ranges().range()));
       List<PendingPart> others = new ArrayList<>();
       if (!request.getWithoutTraces()) {
         others.add(beginTraces(parts, requested));
       }
       boolean needsHealthyBaseline = request.getHealthyBaseline() && !request.hasBaseline();
       Optional<DegradedOperations> degraded =
-          needsHealthyBaseline ? Optional.of(degraded(parts, requested, now)) : Optional.empty();
+          needsHealthyBaseline
+              ? Optional.of(degraded(parts, reads, requested, now))
+              : Optional.empty();
       Map<Operation, Long> since =
-          degraded.map(operations -> since(parts, requested, operations)).orElse(Map.of());
+          degraded.map(operations -> since(parts, reads, requested, operations)).orElse(Map.of());
+      TimeRange baseline =
+          degraded.map(found -> found.baseline(since)).orElse(requested.ranges().baseline());
       ChangeQuery compared =
-          degraded.map(found -> requested.against(found.baseline(since))).orElse(requested);
+          request.hasBaseline() ? requested : requested.against(reads.shifted(baseline));
       Part<List<OperationSeries>> before =
           parts.begin(
-              "baseline operations",
-              List.of(),
-              () -> operations(compared, compared.ranges().baseline()));
+              "baseline operations", List.of(), () -> reads.exact(compared.ranges().baseline()));
       ChangeQuery query = withServices(compared, now, before);
       if (!request.getWithoutMetrics()) {
         others.add(beginSeries(parts, query));
       }
-      BaselineCoverage coverage = coverage(parts, compared);
+      BaselineCoverage coverage = coverage(parts, reads, compared.ranges().baseline());
       boolean isCovered = coverage.isCompleteFor(now.value());
       OperationChanges operations = operationChanges(call, now, before);
       if (!request.getWithoutLogs()) {
@@ -101,20 +102,24 @@ public final class Changes {
       Call call, TimeRange range, TimeRange baseline, Filter filter) {
     ChangeScope scope =
         new ChangeScope(Optional.empty(), Optional.empty(), Optional.empty(), filter);
-    return SeriesChanges.find(
-        metrics,
-        new ChangeQuery(call, new ComparedRanges(range, baseline), scope, ChangeQuery.MAX_LIMIT));
+    Found<SeriesChanges.Ranking> found =
+        series.find(
+            new ChangeQuery(
+                call, new ComparedRanges(range, baseline), scope, ChangeQuery.MAX_LIMIT));
+    return Found.of(found.value().series(), found.warnings());
   }
 
   /** Reads earlier ranges concurrently and finds the operations that have degraded since. */
-  private DegradedOperations degraded(
-      ParallelParts parts, ChangeQuery query, Part<List<OperationSeries>> now) {
+  private static DegradedOperations degraded(
+      ParallelParts parts,
+      OperationReads reads,
+      ChangeQuery query,
+      Part<List<OperationSeries>> now) {
     List<TimeRange> times = EarlierRange.before(query.ranges().range());
     List<Part<List<OperationSeries>>> found =
         times.stream()
             .map(time ->
-                parts.begin(
-                    "operations in earlier periods", List.of(), () -> operations(query, time)))
+                parts.begin("operations in earlier periods", List.of(), () -> reads.probe(time)))
             .toList();
     return new DegradedOperations(
         OperationChanges.byOperation(now.value()),
@@ -123,24 +128,20 @@ public final class Changes {
             .toList());
   }
 
-  private BaselineCoverage coverage(ParallelParts parts, ChangeQuery query) {
-    TimeRange baseline = query.ranges().baseline();
+  private static BaselineCoverage coverage(
+      ParallelParts parts, OperationReads reads, TimeRange baseline) {
     Part<List<OperationSeries>> head =
         parts.begin(
-            "baseline operations",
-            List.of(),
-            () -> operations(query, BaselineCoverage.head(baseline)));
+            "baseline operations", List.of(), () -> reads.probe(BaselineCoverage.head(baseline)));
     Part<List<OperationSeries>> tail =
         parts.begin(
-            "baseline operations",
-            List.of(),
-            () -> operations(query, BaselineCoverage.tail(baseline)));
+            "baseline operations", List.of(), () -> reads.probe(BaselineCoverage.tail(baseline)));
     return BaselineCoverage.of(head.value(), tail.value());
   }
 
   /** Returns the onset time of each operation that is still degraded. */
-  private Map<Operation, Long> since(
-      ParallelParts parts, ChangeQuery query, DegradedOperations operations) {
+  private static Map<Operation, Long> since(
+      ParallelParts parts, OperationReads reads, ChangeQuery query, DegradedOperations operations) {
     return parts
         .begin(
             "change start times",
@@ -151,7 +152,7 @@ public final class Changes {
                   new OnsetSearch(
                       query.ranges().range(),
                       time -> {
-                        Found<List<OperationSeries>> found = operations(query, time);
+                        Found<List<OperationSeries>> found = reads.probe(time);
                         warnings.addAll(found.warnings());
                         return OperationChanges.byOperation(found.value());
                       });
@@ -189,9 +190,12 @@ public final class Changes {
   }
 
   private PendingPart beginSeries(ParallelParts parts, ChangeQuery query) {
-    Part<List<SeriesChange>> series =
-        parts.begin("series", List.of(), () -> SeriesChanges.find(metrics, query));
-    return response -> response.addAllSeries(series.value());
+    Part<SeriesChanges.Ranking> ranking =
+        parts.begin("series", SeriesChanges.Ranking.NONE, () -> series.find(query));
+    return response ->
+        response
+            .addAllSeries(ranking.value().series())
+            .setSeriesSamplingRatio(ranking.value().samplingRatio());
   }
 
   /** An operation's log records and series are taken from the services that have it. */
@@ -226,12 +230,6 @@ public final class Changes {
                 .toList())
         .addAllOperations(
             operations.changes(ranges.baselineLengths(), coverage, compared.limit(), since));
-  }
-
-  private Found<List<OperationSeries>> operations(ChangeQuery query, TimeRange range) {
-    Listing<OperationSeries> found =
-        traces.red(query.call()).operationTotals(query.scope().spans(), range);
-    return Found.of(found.entries(), found.outcome().warnings());
   }
 
   private Found<List<TraceSummary>> slowest(ChangeQuery query) {

@@ -3,6 +3,7 @@ package io.heliograph.analysis.change;
 import io.heliograph.analysis.change.Baselines.Siblings;
 import io.heliograph.analysis.change.SeriesLevels.Measured;
 import io.heliograph.api.v1.SeriesChange;
+import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.query.call.Call;
@@ -34,6 +35,9 @@ import java.util.Optional;
  *
  * <p>The ranking starts with the most changed series of each metric and service, then the second of
  * each, and so on, because one cause changes the same metric on many instances.
+ *
+ * <p>The shards first count their series, from which the front server chooses a {@link
+ * SeriesSample} for all of them. Thread-safe.
  */
 public final class SeriesChanges {
 
@@ -43,10 +47,32 @@ public final class SeriesChanges {
   /** As a fraction of the level: a change below 10% is never reported. */
   private static final double MIN_DEVIATION = 0.1 / MIN_SCORE;
 
+  /** The size of a sample. A series counts once for each range in which it has points. */
+  private static final int SAMPLE_SERIES = 30_000;
+
+  /** With fewer siblings in a sample, the variation between instances is unknown. */
+  private static final int SAMPLED_SIBLINGS_MIN = 3;
+
+  /**
+   * @param samplingRatio the fraction of the series that was compared; 0 if all were
+   */
+  record Ranking(List<SeriesChange> series, double samplingRatio) {
+    static final Ranking NONE = new Ranking(List.of(), 0);
+  }
+
+  private record CountRequest(SeriesOwners owners, Filter filter, List<TimeRange> ranges) {}
+
+  private record Counts(Map<String, Long> byMetric) {}
+
   private record ChangedSeries(Measured now, SeriesKind kind, MetricLevel before, double score) {}
 
   private record Request(
-      SeriesOwners owners, Filter filter, TimeRange baseline, TimeRange range, int limit) {}
+      SeriesOwners owners,
+      Filter filter,
+      TimeRange baseline,
+      TimeRange range,
+      int limit,
+      SeriesSample sample) {}
 
   /**
    * @param moved the highest-ranked series that have a baseline of their own
@@ -58,14 +84,28 @@ public final class SeriesChanges {
       Map<SeriesKind, Siblings> siblings,
       List<String> warnings) {}
 
+  private static final ShardCall<CountRequest, Counts> COUNT =
+      ShardCall.of("changes.series-counts", CountRequest.class, Counts.class, SeriesChanges::count);
+
   private static final ShardCall<Request, Scores> SCORE =
       ShardCall.of("changes.series", Request.class, Scores.class, SeriesChanges::onShard);
 
-  public static final List<ShardMethod> SHARD_METHODS = List.of(SCORE);
+  public static final List<ShardMethod> SHARD_METHODS = List.of(COUNT, SCORE);
 
-  private SeriesChanges() {}
+  private final Metrics metrics;
+  private final int sampleSeries;
 
-  static Found<List<SeriesChange>> find(Metrics metrics, ChangeQuery query) {
+  SeriesChanges(Metrics metrics) {
+    this(metrics, SAMPLE_SERIES);
+  }
+
+  /** Uses a sample of another size. */
+  SeriesChanges(Metrics metrics, int sampleSeries) {
+    this.metrics = metrics;
+    this.sampleSeries = sampleSeries;
+  }
+
+  Found<Ranking> find(ChangeQuery query) {
     TimeRange baseline = query.ranges().baseline();
     TimeRange range = query.ranges().range();
     // A series is compared with itself, so it needs the same owner in both ranges.
@@ -74,24 +114,60 @@ public final class SeriesChanges {
             Math.min(baseline.startUnixNanos(), range.startUnixNanos()),
             Math.max(baseline.endUnixNanos(), range.endUnixNanos()));
     SeriesOwners owners = metrics.owners(query.call()).withUnmergedSpanMetrics().in(both);
-    Request request =
-        new Request(owners, query.scope().ofResources(), baseline, range, query.limit());
+    Filter filter = query.scope().ofResources();
+    Map<String, Long> counts =
+        counts(query.call(), new CountRequest(owners, filter, List.of(baseline, range)));
+    SeriesSample sample = SeriesSample.of(counts, sampleSeries);
+    Request request = new Request(owners, filter, baseline, range, query.limit(), sample);
     Scores all = metrics.shards().all(query.call(), SCORE, request).merge(SeriesChanges::merge);
     List<ChangedSeries> moved = new ArrayList<>(all.moved);
     SeriesKind.Finder kinds = new SeriesKind.Finder();
     for (Measured now : all.newcomers) {
       Siblings siblings = all.siblings.get(kinds.of(now.parts()));
-      if (siblings != null) {
+      int siblingsMin =
+          sample.isSampled(now.parts().metricMessage().name()) ? SAMPLED_SIBLINGS_MIN : 1;
+      if (siblings != null && siblings.count() >= siblingsMin) {
         compare(now, kinds, siblings.level()).ifPresent(moved::add);
       }
     }
+    long total = counts.values().stream().mapToLong(Long::longValue).sum();
     return Found.of(
-        best(moved, query.limit()).stream().map(SeriesChanges::message).toList(), all.warnings);
+        new Ranking(
+            best(moved, query.limit()).stream().map(SeriesChanges::message).toList(),
+            total > sampleSeries ? (double) sampleSeries / total : 0),
+        all.warnings);
+  }
+
+  private Map<String, Long> counts(Call call, CountRequest request) {
+    Map<String, Long> sums = new HashMap<>();
+    for (Counts shard : metrics.shards().all(call, COUNT, request).values()) {
+      shard.byMetric.forEach((metric, count) -> sums.merge(metric, count, Long::sum));
+    }
+    sums.keySet().removeIf(SeriesLevels::isSpanMetric);
+    return sums;
+  }
+
+  private static Counts count(LocalShard shard, Call call, CountRequest request) {
+    OwnedSeries owned = new OwnedSeries(shard, call, request.owners);
+    Map<String, Long> sums = new HashMap<>();
+    for (TimeRange range : request.ranges) {
+      owned
+          .open(range, CopyDetail.IDENTITY, request.filter)
+          .countSeriesByMetric(
+              call.tenant(),
+              request.filter,
+              range.startUnixNanos(),
+              range.endUnixNanos(),
+              call.budget())
+          .forEach((metric, count) -> sums.merge(metric, count, Long::sum));
+    }
+    return new Counts(sums);
   }
 
   private static Scores onShard(LocalShard shard, Call call, Request request) {
     SeriesLevels levels =
-        new SeriesLevels(new OwnedSeries(shard, call, request.owners), request.filter);
+        new SeriesLevels(
+            new OwnedSeries(shard, call, request.owners), request.filter, request.sample);
     SeriesKind.Finder kinds = new SeriesKind.Finder();
     Baselines baselines = new Baselines(call.budget());
     levels.read(

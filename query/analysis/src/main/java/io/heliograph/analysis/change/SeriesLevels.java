@@ -31,13 +31,15 @@ final class SeriesLevels {
 
   private final OwnedSeries owned;
   private final Filter filter;
+  private final SeriesSample sample;
   private final Set<String> warnings = new LinkedHashSet<>();
 
   /**
    * @param filter selects the series
    */
-  SeriesLevels(OwnedSeries owned, Filter filter) {
+  SeriesLevels(OwnedSeries owned, Filter filter, SeriesSample sample) {
     this.owned = owned;
+    this.sample = sample;
     this.filter = filter;
   }
 
@@ -68,7 +70,8 @@ final class SeriesLevels {
   private void read(
       SeriesScan scan, TimeParts parts, Queue<LevelReader> idle, Consumer<Measured> sink) {
 
-    List<SelectedSeries> selected = scan.select(filter);
+    List<SelectedSeries> selected =
+        scan.sample(filter, metric -> isSpanMetric(metric) ? 0 : sample.ratio(metric));
     IdentityHashMap<byte[], Metric> metrics = metrics(selected);
     OrderedParallelEvaluator<List<SelectedSeries>, List<Measured>> levels =
         new OrderedParallelEvaluator<>(
@@ -90,19 +93,16 @@ final class SeriesLevels {
     List<Measured> measured = new ArrayList<>();
     for (SelectedSeries series : batch) {
       Metric metric = requireNonNull(metrics.get(series.parts().metric()), "metric");
-      if (!isSpanMetric(metric)) {
-        reader
-            .read(series, metric)
-            .ifPresent(level -> measured.add(new Measured(series.id(), series.parts(), level)));
-      }
+      reader
+          .read(series, metric)
+          .ifPresent(level -> measured.add(new Measured(series.id(), series.parts(), level)));
     }
     return measured;
   }
 
   /** Changes in spans are reported by operation instead. */
-  private static boolean isSpanMetric(Metric metric) {
-    return metric.name().startsWith("traces_spanmetrics_")
-        || metric.name().startsWith("traces_service_graph_");
+  static boolean isSpanMetric(String metric) {
+    return metric.startsWith("traces_spanmetrics_") || metric.startsWith("traces_service_graph_");
   }
 
   /** Decodes each metric once, keyed by the byte array that its series share. */
