@@ -113,6 +113,9 @@ final class CauseStory {
   /** Whether log records have trace and span IDs. */
   boolean hasLogContext = true;
 
+  /** The time over which the traces of a period are spread. */
+  long sendNanos = LENGTH_NANOS;
+
   private ByteString traceId = ByteString.EMPTY;
   private long now;
 
@@ -169,7 +172,7 @@ final class CauseStory {
               : new Request("gateway", random, new Request("orders", random, risk, ledger));
       apply(change, root);
       traceId = newId().concat(newId());
-      now = startUnixNanos + LENGTH_NANOS / traces * i;
+      now = startUnixNanos + sendNanos / traces * i;
       if (!root.isDown) {
         serve(root, ByteString.EMPTY);
       }

@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.analysis.cause.RootCauses;
+import io.heliograph.analysis.cause.sample.LogSample;
 import io.heliograph.analysis.cause.sample.LogSampler;
 import io.heliograph.analysis.cause.sample.SpanSample;
 import io.heliograph.analysis.cause.sample.SpanSampler;
+import io.heliograph.analysis.change.ComparedRanges;
 import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
+import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.documentstore.DocumentStore;
@@ -30,6 +33,8 @@ import io.heliograph.testkit.Seeds;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
@@ -85,15 +90,21 @@ class RootCauseSampleTest {
     }
   }
 
+  private static LogSampler logs(ShardedFixture fixture) {
+    return new LogSampler(fixture.front().shards(), SLICE_RECORDS);
+  }
+
   private static SpanSampler spans(ShardedFixture fixture) {
     return new SpanSampler(fixture.front().shards(), SLICE_SPANS, SAMPLE_SPANS);
   }
 
   private RootCause analyse(ShardedFixture fixture) {
-    LogSampler logs = new LogSampler(fixture.front().shards(), SLICE_RECORDS);
-    RootCauses causes = new RootCauses(spans(fixture), logs, new Notes(documents));
-    return read(fixture, call -> causes.find(call, CauseStory.request().setLimit(20).build()))
-        .getRootCause();
+    return analyse(fixture, CauseStory.request());
+  }
+
+  private RootCause analyse(ShardedFixture fixture, FindRootCauseRequest.Builder request) {
+    RootCauses causes = new RootCauses(spans(fixture), logs(fixture), new Notes(documents));
+    return read(fixture, call -> causes.find(call, request.setLimit(20).build())).getRootCause();
   }
 
   @Test
@@ -121,6 +132,34 @@ class RootCauseSampleTest {
     assertThat(cause.getSuspects(0).getDetailsList())
         .anyMatch(one -> one.getText().contains("XLON"));
     assertThat(analyse(sharded)).isEqualTo(cause);
+  }
+
+  @Test
+  void highTraffic_isSampledInThreeSlices_whichFindTheCause() {
+    story.sendNanos = Duration.ofSeconds(2).toNanos();
+    TimeRange range = new TimeRange(FAULT_UNIX_NANOS, FAULT_UNIX_NANOS + story.sendNanos);
+    TimeRange baseline = new TimeRange(FAULT_UNIX_NANOS - story.sendNanos, FAULT_UNIX_NANOS);
+    story.send(baseline.startUnixNanos(), 700, _ -> {});
+    sharded.checkpoint();
+    story.after(700, in("risk", risk -> risk.steps.remove("apply")));
+    FindRootCauseRequest.Builder request =
+        FindRootCauseRequest.newBuilder()
+            .setRange(ComparedRanges.message(range))
+            .setBaseline(ComparedRanges.message(baseline));
+
+    SpanSample sample = read(single, call -> spans(single).sample(call, range, Filter.ALL));
+    LogSample logs = read(single, call -> logs(single).sample(call, range, Filter.ALL));
+    RootCause cause = analyse(single, request);
+
+    assertThat(List.of(sample.slices(), logs.all().slices()))
+        .allSatisfy(slices ->
+            assertThat(slices.all())
+                .filteredOn(slice -> slice.startUnixNanos() < slice.endUnixNanos())
+                .hasSize(3));
+    assertThat(sample.tracesPerSecond()).isBetween(300.0, 400.0);
+    assertThat(logs.all().records()).hasSize(3 * (SLICE_RECORDS - 1));
+    assertThat(cause.getSummary()).startsWith("Likely root cause: risk.").contains("apply");
+    assertThat(analyse(sharded, request)).isEqualTo(cause);
   }
 
   @Test

@@ -36,7 +36,11 @@ public record SliceScan(List<TimeRange> slices, IntToLongFunction bounds) {
   public void forEachPage(Function<TimeRange, PageScan> scans, Consumer<ScannedPage> visitor) {
     Set<PageKey> visited = new HashSet<>();
     for (int i = 0; i < slices.size(); i++) {
-      PageScan pages = scans.apply(slices.get(i));
+      TimeRange slice = slices.get(i);
+      if (slice.startUnixNanos() == slice.endUnixNanos()) {
+        continue;
+      }
+      PageScan pages = scans.apply(slice);
       Optional<ScannedPage> next = pages.next(bounds.applyAsLong(i));
       while (next.isPresent()) {
         ScannedPage page = next.get();

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.analysis.cause.sample.RangeSample;
 import io.heliograph.analysis.cause.sample.SampledRecord;
+import io.heliograph.analysis.cause.sample.Slices;
 import io.heliograph.analysis.cause.sample.SpanSample;
 import io.heliograph.api.v1.Note;
 import io.heliograph.api.v1.SeriesChange;
@@ -83,7 +84,9 @@ public final class Clues {
   private long settledUnixNanos() {
     LongSummaryStatistics starts =
         requests.now().stream().mapToLong(ServiceRequest::startUnixNanos).summaryStatistics();
-    return starts.getMax() - Math.min(EXPORT_DELAY_NANOS, (starts.getMax() - starts.getMin()) / 4);
+    Slices slices = now.spans().slices();
+    long newest = slices.isThinned() ? slices.range().endUnixNanos() : starts.getMax();
+    return newest - Math.min(EXPORT_DELAY_NANOS, (newest - starts.getMin()) / 4);
   }
 
   private Compared<Execution> logged(Compared<ServiceRequest> selected) {

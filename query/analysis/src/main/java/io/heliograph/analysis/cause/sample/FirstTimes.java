@@ -4,6 +4,7 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.SliceScan;
+import io.heliograph.storage.search.TimeRange;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,11 +42,14 @@ final class FirstTimes {
   }
 
   void add(RowSet rows, LongColumn times) {
-    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-      long time = times.at(row);
-      int slice = slices.indexOf(time);
-      if (slice >= 0) {
-        bySlice.get(slice).add(time);
+    for (int i = 0; i < bySlice.size(); i++) {
+      TimeRange slice = slices.all().get(i);
+      Smallest first = bySlice.get(i);
+      RowSet early =
+          times.between(slice.startUnixNanos(), Math.min(slice.lastUnixNanos(), first.bound()));
+      early.and(rows);
+      for (int row = early.next(0); row >= 0; row = early.next(row + 1)) {
+        first.add(times.at(row));
       }
     }
   }

@@ -12,6 +12,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -32,6 +33,9 @@ public record LogSampler(Shards shards, int sliceRecords) {
 
   /** The approximate memory per sampled record, including its share of the analysis. */
   private static final long RECORD_BYTES = 200;
+
+  /** See {@link Slices#cutAndThin}. */
+  private static final long DENSE_NANOS = Duration.ofMillis(250).toNanos();
 
   private static final Comparator<SampledRecord> ORDER =
       Comparator.comparingLong(SampledRecord::unixNanos)
@@ -61,9 +65,14 @@ public record LogSampler(Shards shards, int sliceRecords) {
 
   /** A slice ends before the time of its last record, because that time may have more records. */
   private Sliced first(Call call, Slices slices, Filter filter, int limit) {
-    TimesRequest request = new TimesRequest(slices, filter, limit);
-    List<Times> times = shards.all(call, RecordReads.TIMES, request).values();
-    Slices cut = slices.cut(slice -> request.lastUnixNanos(times, slice));
+    Slices cut =
+        slices.cutAndThin(
+            DENSE_NANOS,
+            some -> {
+              TimesRequest request = new TimesRequest(some, filter, limit);
+              List<Times> times = shards.all(call, RecordReads.TIMES, request).values();
+              return some.cut(slice -> request.lastUnixNanos(times, slice));
+            });
     List<SampledRecord> records =
         shards.all(call, RecordReads.RECORDS, new RecordsRequest(cut, filter)).values().stream()
             .flatMap(part -> part.all().stream())

@@ -14,7 +14,6 @@ import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
-import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.SliceScan;
 import io.heliograph.tracestore.span.SpanId;
@@ -90,8 +89,7 @@ final class RecordReads {
 
   private void add(MatchedPage matches, Slices slices) {
     RecordPage page = matches.page();
-    LongColumn times = page.orderTimes();
-    RowSet rows = matches.rows().where(row -> slices.contains(times.at(row)));
+    RowSet rows = slices.select(matches.rows(), page.orderTimes());
     if (!rows.isEmpty()) {
       Columns columns = Columns.of(page);
       for (int row : rows.toArray()) {

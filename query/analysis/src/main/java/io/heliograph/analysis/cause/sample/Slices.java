@@ -1,14 +1,20 @@
 package io.heliograph.analysis.cause.sample;
 
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
  * The parts of a time range that a sample covers. The range is divided into equal strata. A slice
- * starts with its stratum and ends when it has enough items, so the cost of reading it does not
- * depend on the traffic. At low traffic, the slices cover the whole range.
+ * starts with its stratum and ends when it has enough items. At low traffic, the slices cover the
+ * whole range. At high traffic, a slice's items are spread over many pages, which cost more to read
+ * than the items do. The slices are then <i>thinned</i>: all but three are empty.
  *
  * @param all one slice per stratum
  */
@@ -16,6 +22,9 @@ public record Slices(TimeRange range, List<TimeRange> all) {
 
   /** A prime, so that strata do not align with jobs that run every minute or hour. */
   static final int STRATA = 11;
+
+  /** The strata that thinning retains, evenly spaced. */
+  private static final Set<Integer> RETAINED = Set.of(1, 5, 9);
 
   /** The slices that cover a range: its strata. */
   public static Slices whole(TimeRange range) {
@@ -31,17 +40,27 @@ public record Slices(TimeRange range, List<TimeRange> all) {
   }
 
   public boolean contains(long unixNanos) {
-    return indexOf(unixNanos) >= 0;
-  }
-
-  /** The index of the slice that contains a time, or -1. */
-  int indexOf(long unixNanos) {
-    for (int i = 0; i < all.size(); i++) {
-      if (all.get(i).contains(unixNanos)) {
-        return i;
+    for (TimeRange slice : all) {
+      if (slice.contains(unixNanos)) {
+        return true;
       }
     }
-    return -1;
+    return false;
+  }
+
+  /** Those of a page's rows whose times are in the slices. */
+  RowSet select(RowSet rows, LongColumn times) {
+    RowSet selected = RowSet.none(rows.size());
+    for (TimeRange slice : all) {
+      selected.or(times.between(slice.startUnixNanos(), slice.lastUnixNanos()));
+    }
+    selected.and(rows);
+    return selected;
+  }
+
+  /** Whether the slices omit strata, among them the last. */
+  public boolean isThinned() {
+    return nanos(all.getLast()) == 0;
   }
 
   /** Whether the slices contain two times and all times between them. */
@@ -69,6 +88,27 @@ public record Slices(TimeRange range, List<TimeRange> all) {
    */
   Slices cut(IntToLongFunction ends) {
     return withEnds(i -> Math.min(all.get(i).endUnixNanos(), ends.applyAsLong(i)));
+  }
+
+  /**
+   * Shortens the slices, and thins them if the traffic is high in most of the retained strata.
+   *
+   * @param denseNanos the traffic is high if a slice is cut to less than this
+   * @param cut ends each slice when it has enough items
+   */
+  Slices cutAndThin(long denseNanos, UnaryOperator<Slices> cut) {
+    Slices retained = cut.apply(only(RETAINED::contains));
+    long dense =
+        RETAINED.stream()
+            .filter(i -> nanos(retained.all.get(i)) < Math.min(denseNanos, nanos(all.get(i))))
+            .count();
+    return 2 * dense > RETAINED.size()
+        ? retained
+        : retained.union(cut.apply(only(i -> !RETAINED.contains(i))));
+  }
+
+  private Slices only(IntPredicate strata) {
+    return cut(i -> strata.test(i) ? Long.MAX_VALUE : all.get(i).startUnixNanos());
   }
 
   /** The longer slice of each stratum. */

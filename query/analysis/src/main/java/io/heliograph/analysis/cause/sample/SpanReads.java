@@ -9,7 +9,6 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.SliceScan;
 import io.heliograph.storage.search.TimeRange;
@@ -78,8 +77,7 @@ final class SpanReads {
     TreeSet<TraceId> lowest = new TreeSet<>(TraceCollector.HASH_ORDER);
     Consumer<SpanRows> add =
         rows -> {
-          LongColumn starts = rows.page().starts();
-          RowSet sliced = rows.inRange().where(row -> request.slices.contains(starts.at(row)));
+          RowSet sliced = request.slices.select(rows.inRange(), rows.page().starts());
           TraceRows traces = rows.page().traces();
           for (int trace = 0; trace < traces.count(); trace++) {
             if (hasAny(sliced, traces.rows(trace))) {

@@ -24,7 +24,7 @@ import java.util.Set;
  * that have the lowest ID hashes, and reads those traces. Thread-safe.
  *
  * @param sliceSpans the number of spans after which a slice ends
- * @param spansMax the maximum number of spans in a sample
+ * @param spansMax the maximum number of spans in a sample; half as many if its slices are thinned
  */
 public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
 
@@ -38,6 +38,9 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
 
   /** Children may start this long outside the range, because of long requests or clock offsets. */
   private static final long MARGIN_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** See {@link Slices#cutAndThin}. */
+  private static final long DENSE_NANOS = Duration.ofMillis(500).toNanos();
 
   public SpanSampler(Shards shards) {
     this(shards, 15_000, 70_000);
@@ -55,14 +58,14 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
             .distinct()
             .sorted(TraceCollector.HASH_ORDER)
             .toList();
-    TraceCollector collector = new TraceCollector(spansMax);
+    int limit = slices.isThinned() ? spansMax / 2 : spansMax;
+    TraceCollector collector = new TraceCollector(limit);
     if (ids.size() > TRACES_MAX) {
       collector.add(new Collected(List.of(), TraceCollector.hash(ids.get(TRACES_MAX))));
     }
     if (!ids.isEmpty()) {
       TracesRequest request =
-          new TracesRequest(
-              ids.stream().filter(collector::wants).toList(), widened(range), spansMax);
+          new TracesRequest(ids.stream().filter(collector::wants).toList(), widened(range), limit);
       shards.all(call, SpanReads.TRACES, request).values().forEach(collector::add);
     }
     Collected collected = collector.collected();
@@ -84,9 +87,13 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
   }
 
   private Slices cut(Call call, Slices slices, Filter filter, int spans) {
-    TimesRequest request = new TimesRequest(slices, filter, spans);
-    List<Times> parts = shards.all(call, SpanReads.STARTS, request).values();
-    return slices.cut(slice -> LongMath.saturatedAdd(request.lastUnixNanos(parts, slice), 1));
+    return slices.cutAndThin(
+        DENSE_NANOS,
+        some -> {
+          TimesRequest request = new TimesRequest(some, filter, spans);
+          List<Times> parts = shards.all(call, SpanReads.STARTS, request).values();
+          return some.cut(slice -> LongMath.saturatedAdd(request.lastUnixNanos(parts, slice), 1));
+        });
   }
 
   private static TimeRange widened(TimeRange range) {
