@@ -2,7 +2,6 @@ package io.heliograph.tracestore.page;
 
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.page.BytesColumn;
-import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
@@ -27,10 +26,10 @@ public final class TraceRows implements ValueRows {
 
   static TraceRows of(PageReader page) {
     BytesColumn ids = page.bytes(SpanColumns.TRACE_ID);
-    LongColumn sizes = page.longs(SpanColumns.TRACE_SPANS);
+    long[] sizes = page.longs(SpanColumns.TRACE_SPANS).toArray();
     int[] firstRows = new int[ids.count() + 1];
     for (int trace = 0; trace < ids.count(); trace++) {
-      firstRows[trace + 1] = Math.addExact(firstRows[trace], Math.toIntExact(sizes.at(trace)));
+      firstRows[trace + 1] = Math.addExact(firstRows[trace], Math.toIntExact(sizes[trace]));
     }
     return new TraceRows(ids, firstRows);
   }

@@ -7,7 +7,6 @@ import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.gateway.bridge.JsonResponseWriter;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,7 @@ final class LineStreams {
   }
 
   private static Map<String, String> allLabels(Map<String, String> stream, QueriedLine line) {
-    Map<String, String> labels = new HashMap<>(stream);
+    Map<String, String> labels = new TreeMap<>(stream);
     labels.putAll(line.getMetadataMap());
     labels.putAll(line.getParsedMap());
     return labels;

@@ -189,13 +189,14 @@ public final class LogqlQueries {
         streams.put(entry.stream(), stream);
         response.addStreams(LogLabels.newBuilder().putAllLabels(entry.stream().toMap()));
       }
-      response.addLines(
+      QueriedLine.Builder line =
           QueriedLine.newBuilder()
               .setTimeUnixNano(entry.unixNanos())
               .setLine(entry.line())
               .setStreamIndex(stream)
-              .putAllMetadata(entry.metadata().toMap())
-              .putAllParsed(entry.parsed()));
+              .putAllParsed(entry.parsed());
+      entry.metadata().forEach(line::putMetadata);
+      response.addLines(line);
     }
     return response;
   }

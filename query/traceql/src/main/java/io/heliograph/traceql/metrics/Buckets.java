@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Buckets {
 
+  /** Stands for the bucket of NaN. */
+  static final int NONE = Integer.MIN_VALUE;
+
   private static final int PER_DOUBLING = 8;
   private static final int MANTISSA_BITS = 52;
   private static final long MANTISSA = (1L << MANTISSA_BITS) - 1;
@@ -58,6 +61,14 @@ final class Buckets {
     }
     int bucket = ofPositive(Math.abs(number));
     return number > 0 ? bucket : -bucket;
+  }
+
+  /** Writes the bucket of each number, or {@link #NONE}. */
+  static void of(double[] numbers, int count, int[] buckets) {
+    for (int i = 0; i < count; i++) {
+      double number = numbers[i];
+      buckets[i] = number > 0 ? ofPositive(number) : Double.isNaN(number) ? NONE : of(number);
+    }
   }
 
   /* Branch-free. The next smaller double is in the same bucket, with the lower bound included. */

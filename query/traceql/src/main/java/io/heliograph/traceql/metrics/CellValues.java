@@ -286,6 +286,9 @@ sealed interface CellValues {
     private final MemoryTracker memory;
     private @Nullable Counts[] histograms = {};
 
+    /** Reused for each table: the bucket of each span. */
+    private int[] buckets = {};
+
     private Histograms(boolean isByDoubling, MemoryTracker memory) {
       this.isByDoubling = isByDoubling;
       this.memory = memory;
@@ -302,10 +305,16 @@ sealed interface CellValues {
     @Override
     public void add(GroupNumbers groups, int[] cells, double[] values) {
       int[] groupOfSpan = groups.groups();
-      for (int span = 0; span < groups.size(); span++) {
+      int count = groups.size();
+      if (buckets.length < count) {
+        buckets = new int[memory.grow(buckets.length, count, Integer.BYTES)];
+      }
+      // Two short loops run faster than one with a long chain of dependent steps.
+      Buckets.of(values, count, buckets);
+      for (int span = 0; span < count; span++) {
         int cell = cells[groupOfSpan[span]];
-        if (cell != NO_CELL && !Double.isNaN(values[span])) {
-          int bucket = Buckets.of(values[span]);
+        int bucket = buckets[span];
+        if (bucket != Buckets.NONE && cell != NO_CELL) {
           getOrCreate(cell).add(isByDoubling ? Buckets.doubling(bucket) : bucket, 1);
         }
       }

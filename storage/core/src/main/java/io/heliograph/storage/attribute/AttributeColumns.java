@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the attributes of one level from a page. Confined to the thread of the page reader. */
 public final class AttributeColumns {
 
+  /** A longer move decodes the shapes of all rows. */
+  private static final int SHORT_MOVE_ROWS = 64;
+
   private final PageReader page;
   private final Level level;
   private final BytesColumn shapeColumn;
@@ -44,6 +47,9 @@ public final class AttributeColumns {
 
   /** Indexed by shape: the number of rows being skipped. All zero between moves. */
   private final int[] skippedRows;
+
+  /** Decoded at the first long move. */
+  private int @Nullable [] shapeOfRow;
 
   /** Passes one value of an attribute, selected by index, to a visitor. */
   @FunctionalInterface
@@ -190,9 +196,7 @@ public final class AttributeColumns {
   private void moveTo(int row) {
     int from = Math.min(row, position);
     int to = Math.max(row, position);
-    for (int i = from; i < to; i++) {
-      skippedRows[shapeColumn.entryOf(i)]++;
-    }
+    countShapes(from, to);
     int direction = row < position ? -1 : 1;
     if (to - from > skippedRows.length) {
       for (int entry = 0; entry < skippedRows.length; entry++) {
@@ -204,6 +208,21 @@ public final class AttributeColumns {
       }
     }
     position = row;
+  }
+
+  /** Adds the rows {@code [from, to)} to {@link #skippedRows}. */
+  private void countShapes(int from, int to) {
+    if (shapeOfRow == null && to - from <= SHORT_MOVE_ROWS) {
+      for (int row = from; row < to; row++) {
+        skippedRows[shapeColumn.entryOf(row)]++;
+      }
+      return;
+    }
+    int[] entries = shapeOfRow == null ? shapeColumn.entryCodes() : shapeOfRow;
+    shapeOfRow = entries;
+    for (int row = from; row < to; row++) {
+      skippedRows[entries[row]]++;
+    }
   }
 
   private void skipRows(int entry, int direction) {
@@ -330,11 +349,10 @@ public final class AttributeColumns {
   /** Visits every key in the page, once per value type. */
   public void visitKeys(BiConsumer<Bytes, ValueType> visitor) {
     BitSet seen = new BitSet();
-    for (int entry = 0; entry < shapes.length; entry++) {
-      Shape shape = shape(entry);
-      for (int ordinal = 0; ordinal < shape.size(); ordinal++) {
-        seen.set(shape.attribute(ordinal));
-      }
+    byte[] data = shapeColumn.data();
+    int end = shapes.length == 0 ? 0 : shapeColumn.end(shapes.length - 1);
+    for (int at = 0; at < end; at = Shape.next(data, at)) {
+      seen.set(Shape.attributeAt(data, at));
     }
     BytesColumn keys = page.bytes(AttributeLayout.keys(level));
     seen.stream()

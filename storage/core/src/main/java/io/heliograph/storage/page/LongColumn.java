@@ -156,6 +156,10 @@ public final class LongColumn {
   /** Writes the values at some positions to the start of an array, and decodes no others. */
   public void read(RowSet positions, long[] target) {
     long[] words = wordsOf(positions);
+    if (positions.isFull()) {
+      stored.unpack(target, 0);
+      return;
+    }
     int at = 0;
     for (int index = 0; index < words.length; index++) {
       if (words[index] != 0) {
@@ -189,6 +193,10 @@ public final class LongColumn {
   /** Like {@link #read(RowSet, long[])}, but writes {@code table[value]} for each value. */
   void lookUp(RowSet positions, int[] table, int[] target) {
     long[] words = wordsOf(positions);
+    if (positions.isFull()) {
+      lookUpAll(table, target);
+      return;
+    }
     long[] indexes = new long[Long.SIZE];
     int at = 0;
     for (int index = 0; index < words.length; index++) {
@@ -197,6 +205,21 @@ public final class LongColumn {
         at = lookUp(indexes, Long.bitCount(words[index]), table, target, at);
       }
     }
+  }
+
+  private void lookUpAll(int[] table, int[] target) {
+    stored.scan(
+        new StoredIntegers.Visitor() {
+          @Override
+          public void run(long value, int from, int to) {
+            Arrays.fill(target, from, to, table[(int) value]);
+          }
+
+          @Override
+          public void block(long[] block, int size, int first) {
+            var _ = lookUp(block, size, table, target, first);
+          }
+        });
   }
 
   /** Returns the index after the last element written. */

@@ -1,6 +1,5 @@
 package io.heliograph.storage.table;
 
-import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
@@ -64,7 +63,11 @@ public final class Counts {
   }
 
   public long total() {
-    return Arrays.stream(counts).sum();
+    long total = 0;
+    for (long count : counts) {
+      total += count;
+    }
+    return total;
   }
 
   /** The least number that may have a count. */

@@ -64,7 +64,10 @@ class RowCodesRandomizedTest {
       int[] table = random.ints(LongStream.of(indexes).max().orElseThrow() + 1, 0, 70).toArray();
       int[] byValue = LongStream.of(indexes).mapToInt(index -> table[(int) index]).toArray();
       RowCodes ofValues = RowCodes.lookUp(column(indexes), table);
-      check(ofValues, byValue);
+      // A column that is filtered repeatedly gets an index of its positions.
+      for (int repetition = 0; repetition < 6; repetition++) {
+        check(ofValues, byValue);
+      }
       check(RowCodes.of(byValue), byValue);
 
       RowSet having = RowSet.all(indexes.length + random.nextInt(3) * random.nextInt(500));

@@ -55,6 +55,7 @@ public final class RecordLabels {
     final Map<Integer, Labels> streams = new HashMap<>();
     final Map<Integer, Map<String, String>> scopes = new HashMap<>();
     final AttributeTexts attributes = new AttributeTexts();
+    final AttributeTexts resourceAttributes = new AttributeTexts();
 
     Shared(RecordPage page) {
       origins = page.origins();
@@ -62,7 +63,7 @@ public final class RecordLabels {
   }
 
   private final Map<RecordPage, Shared> pages = new WeakHashMap<>();
-  private final Map<Bytes, Labels> streams = new HashMap<>();
+
   private final Map<Bytes, String> names = new HashMap<>();
 
   /** The label that an attribute key becomes. */
@@ -78,14 +79,16 @@ public final class RecordLabels {
     return HEX.formatHex(id.toArray());
   }
 
-  /** The labels of the record's stream: the same object for all records of a resource. */
+  /** The labels of the record's stream: the same object for all records of a resource in a page. */
   Labels stream(RecordPage page, int row) {
     Shared shared = shared(page);
     return shared.streams.computeIfAbsent(
         page.resourceRow(row),
         resource -> {
-          Bytes message = SharedMessage.of(shared.origins.resource(resource)).message();
-          return streams.computeIfAbsent(message, RecordLabels::stream);
+          Map<String, String> labels = new HashMap<>();
+          labels.put(SERVICE, UNKNOWN_SERVICE);
+          page.attributes(Level.RESOURCE).visit(resource, shared.resourceAttributes.into(labels));
+          return Labels.of(labels);
         });
   }
 

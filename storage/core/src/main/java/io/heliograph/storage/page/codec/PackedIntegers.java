@@ -3,12 +3,19 @@ package io.heliograph.storage.page.codec;
 import io.heliograph.storage.encoding.BitPacking;
 import io.heliograph.storage.encoding.ByteInput;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
-/** Frame-of-reference encoded integers, as written by {@link IntegerCodec}. Immutable. */
+/**
+ * Frame-of-reference encoded integers, as written by {@link IntegerCodec}. The values are
+ * immutable. Thread-safe: threads that race build equal indexes.
+ */
 final class PackedIntegers implements StoredIntegers {
 
   /** A table of all possible values pays off if it has at most one entry for this many values. */
-  private static final int VALUES_PER_TABLE_ENTRY = 4;
+  private static final int VALUES_PER_TABLE_ENTRY = 2;
+
+  /** A column gets an index after this many filters, which in practice means that it is cached. */
+  private static final int SCANS_BEFORE_INDEX = 2;
 
   private final byte[] source;
   private final int count;
@@ -20,6 +27,9 @@ final class PackedIntegers implements StoredIntegers {
 
   private final long[] bases;
   private final byte[] widths;
+
+  private int scans;
+  private @Nullable PositionIndex index;
 
   private PackedIntegers(byte[] source, int count, long minimum, long step, int[] starts) {
     this.source = source;
@@ -56,7 +66,12 @@ final class PackedIntegers implements StoredIntegers {
 
   @Override
   public long sizeBytes() {
-    return source.length + (long) (Integer.BYTES + Long.BYTES + 1) * starts.length;
+    int limit = tableSize();
+    boolean mayBeIndexed =
+        limit <= count / VALUES_PER_TABLE_ENTRY && count <= PositionIndex.COUNT_MAX;
+    return source.length
+        + (long) (Integer.BYTES + Long.BYTES + 1) * starts.length
+        + (mayBeIndexed ? PositionIndex.sizeBytes(count, limit) : 0);
   }
 
   @Override
@@ -121,6 +136,35 @@ final class PackedIntegers implements StoredIntegers {
     for (int number = 0; number < size; number++) {
       flags[number] = (byte) (test.test(number * step + minimum) ? 1 : 0);
     }
+    PositionIndex known = index;
+    if (known == null && count <= PositionIndex.COUNT_MAX && scans++ >= SCANS_BEFORE_INDEX) {
+      known = new PositionIndex(unscaledNumbers(), size);
+      index = known;
+    }
+    if (known == null) {
+      scanFlags(flags, positions);
+    } else {
+      known.find(flags, positions);
+    }
+    return true;
+  }
+
+  private long[] unscaledNumbers() {
+    long[] numbers = new long[count];
+    for (int block = 0; block < starts.length; block++) {
+      BitPacking.unpack(
+          source,
+          starts[block],
+          numbers,
+          block * IntegerCodec.BLOCK,
+          size(block),
+          widths[block],
+          bases[block]);
+    }
+    return numbers;
+  }
+
+  private void scanFlags(byte[] flags, long[] positions) {
     for (int first = 0; first < count; first += Long.SIZE) {
       int block = first / IntegerCodec.BLOCK;
       positions[first / Long.SIZE] =
@@ -132,7 +176,6 @@ final class PackedIntegers implements StoredIntegers {
               flags,
               (int) bases[block]);
     }
-    return true;
   }
 
   /** A bound above all unscaled numbers; {@link Integer#MAX_VALUE} if a table cannot hold them. */
