@@ -3,12 +3,14 @@ package io.heliograph.analysis.errors;
 import static io.heliograph.analysis.errors.scan.ExceptionReads.PROPAGATION_NANOS;
 
 import com.google.common.math.LongMath;
+import com.google.common.primitives.Ints;
 import io.heliograph.analysis.errors.fingerprint.Fingerprint;
 import io.heliograph.analysis.errors.scan.GroupSample;
 import io.heliograph.analysis.errors.scan.Recording;
 import io.heliograph.analysis.errors.scan.Recordings;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +22,8 @@ final class Occurrences {
 
   /** Estimated memory per recording. */
   private static final int RECORDING_BYTES = 250;
+
+  private static final int BITS_PER_KEY = 16;
 
   /** In a sample, a pair can be this many spans apart. Then about 3 % of the pairs are missed. */
   private static final int SAMPLED_PAIR_GAPS = 16;
@@ -34,24 +38,20 @@ final class Occurrences {
 
   /** Returns the occurrences by group ID, in any order. */
   static Map<String, List<Occurrence>> of(Collection<GroupSample> samples, SearchBudget budget) {
-    Map<Recording.Key, List<Occurrence>> byKey = new HashMap<>();
+    List<Occurrence> all = new ArrayList<>();
     List<GroupSample> thinned = samples.stream().filter(sample -> sample.level() > 0).toList();
     for (GroupSample sample : samples) {
       int level = level(sample, thinned);
       for (Recordings each : sample.at(level).sources()) {
         budget.reserve((long) RECORDING_BYTES * each.list().size());
         for (Recording recording : each.list()) {
-          byKey
-              .computeIfAbsent(recording.key(), _ -> new ArrayList<>(1))
-              .add(new Occurrence(each.source(), recording, level));
+          all.add(new Occurrence(each.source(), recording, level));
         }
       }
     }
-    List<Occurrence> all = new ArrayList<>();
-    byKey.forEach((key, sameKey) ->
-        all.addAll(key.hasTrace() && sameKey.size() > 1 ? withoutShorter(sameKey) : sameKey));
+
     Map<String, List<Occurrence>> byGroup = new HashMap<>();
-    for (Occurrence one : withoutUntracedCopies(all)) {
+    for (Occurrence one : withoutUntracedCopies(withoutTracedCopies(all))) {
       byGroup.computeIfAbsent(one.source().groupId(), _ -> new ArrayList<>()).add(one);
     }
     return byGroup;
@@ -72,6 +72,29 @@ final class Occurrences {
 
   private static Fingerprint fingerprint(GroupSample sample) {
     return sample.sources().getFirst().source().fingerprint();
+  }
+
+  /** Most keys occur once. A bit per hash finds those far more cheaply than a map of all keys. */
+  private static List<Occurrence> withoutTracedCopies(List<Occurrence> all) {
+    int bits = Ints.saturatedCast((long) BITS_PER_KEY * all.size() + 1);
+    BitSet seen = new BitSet(bits);
+    BitSet repeated = new BitSet(bits);
+    for (Occurrence one : all) {
+      int bit = Math.floorMod(one.recording().key().hashCode(), bits);
+      (seen.get(bit) ? repeated : seen).set(bit);
+    }
+    List<Occurrence> result = new ArrayList<>(all.size());
+    Map<Recording.Key, List<Occurrence>> byKey = new HashMap<>();
+    for (Occurrence one : all) {
+      Recording.Key key = one.recording().key();
+      if (key.hasTrace() && repeated.get(Math.floorMod(key.hashCode(), bits))) {
+        byKey.computeIfAbsent(key, _ -> new ArrayList<>(2)).add(one);
+      } else {
+        result.add(one);
+      }
+    }
+    byKey.values().forEach(sameKey -> result.addAll(withoutShorter(sameKey)));
+    return result;
   }
 
   /** Adds each recording of one trace to the one with the most frames that covers it. */
