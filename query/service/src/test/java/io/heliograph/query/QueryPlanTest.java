@@ -132,7 +132,8 @@ class QueryPlanTest {
     assertThat(read.getDetail())
         .startsWith("service.name = \"shop1\" and (body contains \"day2\" or ");
     assertThat(read.getUnits()).isEqualTo(PAGES);
-    assertThat(read.getUnitsCandidate()).isEqualTo(2);
+    // The service's page lacks the text. The rows in memory are always a candidate.
+    assertThat(read.getUnitsCandidate()).isEqualTo(1);
   }
 
   @Test
