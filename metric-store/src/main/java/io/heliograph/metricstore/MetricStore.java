@@ -9,6 +9,7 @@ import io.heliograph.metricstore.read.SelectionCache;
 import io.heliograph.metricstore.read.SeriesOwnership;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.state.GenerationView;
+import io.heliograph.metricstore.state.OpenBlock;
 import io.heliograph.metricstore.state.SealedBlocks;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.write.DeletedSeries;
@@ -23,6 +24,7 @@ import io.heliograph.storage.remote.RemoteReadException;
 import io.heliograph.storage.remote.SealedStore;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +50,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
 
   private final @Nullable ExecutorService ownedBackground;
   private final BlockCatalog catalog;
+  private final IndexCache indexes;
   private final PointIngest ingest;
   private final Consumer<CorruptFileException> corruption;
 
@@ -57,10 +60,11 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
       BlockCatalog catalog,
       PointIngest ingest) {
     Consumer<CorruptFileException> corruption = quarantineHandler(ingest);
+    IndexCache indexes = new IndexCache(config.indexCacheBytes());
     super(
         catalog::tenant,
         new ReadSession.Environment(
-            new IndexCache(config.indexCacheBytes()),
+            indexes,
             new SelectionCache(config.indexCacheBytes() / 4),
             corruption,
             ingest::gapWarnings,
@@ -69,6 +73,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
         new ConcurrentHashMap<>());
     this.ownedBackground = ownedBackground;
     this.catalog = catalog;
+    this.indexes = indexes;
     this.ingest = ingest;
     this.corruption = corruption;
   }
@@ -157,6 +162,23 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
   /** The times at which points were added or removed. */
   public ChangeTracker changes() {
     return catalog.changes();
+  }
+
+  /**
+   * Loads the indexes of the newest local blocks, which the first query would have to load, until
+   * they take {@code bytesMax}.
+   *
+   * @return the memory of these indexes
+   */
+  public long loadNewestIndexes(long bytesMax) {
+    return indexes.load(
+        catalog.tenants().stream()
+            .flatMap(tenant -> tenant.view().blocks())
+            .filter(block -> !block.isEvicted())
+            .sorted(Comparator.comparingLong(block -> -block.entry().greatestTimeUnixNanos()))
+            .map(OpenBlock::reader)
+            .toList(),
+        bytesMax);
   }
 
   /** The sealed blocks, for upload to an object store. */

@@ -70,6 +70,16 @@ class SeriesScanTest {
   }
 
   @Test
+  void indexesThatAreLoadedAhead_areBounded() {
+    harness.restart();
+
+    long ofOneBlock = harness.store().loadNewestIndexes(1);
+
+    assertThat(ofOneBlock).isPositive();
+    assertThat(harness.store().loadNewestIndexes(Long.MAX_VALUE)).isGreaterThan(2 * ofOneBlock);
+  }
+
+  @Test
   void counterReset_isDecoded_onlyWhereNeeded() {
     long[] cuts = {begin + MILLI, begin + HOURS * HOUR + MILLI};
     try (SeriesScan scan = scan(cuts)) {

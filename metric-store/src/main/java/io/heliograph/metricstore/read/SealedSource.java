@@ -19,6 +19,11 @@ final class SealedSource implements ReadSource {
   private final ReadSession session;
   private final PointScan scan;
 
+  /** The ordinal of the metric that has {@link #lastShape}. Series are ordered by metric. */
+  private int lastMetric = -1;
+
+  private PointShape lastShape = PointShape.NUMBER;
+
   SealedSource(ReadSession session, PointScan scan) {
     this.session = session;
     this.scan = scan;
@@ -26,9 +31,12 @@ final class SealedSource implements ReadSource {
 
   @Override
   public PointShape shape(int series) {
-    byte[] metric =
-        scan.index().part(PartKind.METRIC, scan.index().ordinal(PartKind.METRIC, series));
-    return PointShape.of(SeriesParts.type(metric));
+    int metric = scan.index().ordinal(PartKind.METRIC, series);
+    if (metric != lastMetric) {
+      lastShape = PointShape.of(SeriesParts.type(scan.index().part(PartKind.METRIC, metric)));
+      lastMetric = metric;
+    }
+    return lastShape;
   }
 
   @Override

@@ -19,7 +19,7 @@ public final class SelectedSeries {
 
   /** Orders by metric, resource, scope and attributes. */
   public static final Comparator<SelectedSeries> ORDER =
-      Comparator.comparing(SelectedSeries::parts, SeriesParts.ORDER);
+      (a, b) -> SeriesParts.ORDER.compare(a.parts, b.parts);
 
   /**
    * A series, identified by its number in a source.

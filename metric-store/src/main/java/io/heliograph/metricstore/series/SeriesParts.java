@@ -24,13 +24,17 @@ import java.util.Comparator;
 public record SeriesParts(byte[] metric, byte[] resource, byte[] scope, byte[] attributes) {
 
   /** Orders by metric, resource, scope and attributes. */
-  public static final Comparator<SeriesParts> ORDER =
-      Comparator.<SeriesParts, byte[]>comparing(parts -> parts.metric, Arrays::compareUnsigned)
-          .thenComparing(parts -> parts.resource, Arrays::compareUnsigned)
-          .thenComparing(parts -> parts.scope, Arrays::compareUnsigned)
-          .thenComparing(parts -> parts.attributes, Arrays::compareUnsigned);
+  public static final Comparator<SeriesParts> ORDER = SeriesParts::compare;
 
   private static final byte[] OVERFLOW = CanonicalOtlp.overflowAttributes();
+
+  /* Chained comparators share their call sites with all others, so nothing would be inlined. */
+  private static int compare(SeriesParts a, SeriesParts b) {
+    int order = Arrays.compareUnsigned(a.metric, b.metric);
+    order = order != 0 ? order : Arrays.compareUnsigned(a.resource, b.resource);
+    order = order != 0 ? order : Arrays.compareUnsigned(a.scope, b.scope);
+    return order != 0 ? order : Arrays.compareUnsigned(a.attributes, b.attributes);
+  }
 
   /** The hash of one part. */
   public static long[] hash(byte[] part) {

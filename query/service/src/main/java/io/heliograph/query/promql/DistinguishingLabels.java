@@ -48,7 +48,7 @@ record DistinguishingLabels(Map<Owner, List<String>> names) {
   static Map<Owner, List<List<Member>>> collisions(Collection<List<Member>> groups) {
     Map<Owner, List<List<Member>>> collisions = new LinkedHashMap<>();
     for (List<Member> group : groups) {
-      if (group.size() > 1) {
+      if (group.size() > 1 && !SeriesGroups.areNumbersWithDifferentNames(group)) {
         Map<Owner, List<Member>> byOwner = new LinkedHashMap<>();
         for (Member member : group) {
           byOwner

@@ -75,19 +75,23 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
     if (members.size() == 1 && members.getFirst().metric().isOfNumbers()) {
       groups.add(SeriesGroup.ofNumbers(labels, members.getFirst()));
     } else if (areNumbersWithDifferentNames(members)) {
-      members.stream()
-          .map(member -> SeriesGroup.ofNumbers(labels, member))
-          .sorted(Comparator.comparing(SeriesGroup::numberLabels))
-          .forEach(groups::add);
+      int first = groups.size();
+      members.forEach(member -> groups.add(SeriesGroup.ofNumbers(labels, member)));
+      groups.subList(first, groups.size()).sort(Comparator.comparing(SeriesGroup::numberLabels));
     } else {
       groups.add(new SeriesGroup(labels, members, Labels.EMPTY));
     }
   }
 
-  private static boolean areNumbersWithDifferentNames(List<Member> members) {
+  /** Whether the series are gauges or sums that differ in their names, and so cannot collide. */
+  static boolean areNumbersWithDifferentNames(List<Member> members) {
     Set<String> names = new HashSet<>();
-    return members.stream()
-        .allMatch(member -> member.metric().isOfNumbers() && names.add(member.metric().name("")));
+    for (Member member : members) {
+      if (!member.metric().isOfNumbers() || !names.add(member.metric().name(""))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static Map<Labels, List<Member>> splitByDistinguishingLabels(

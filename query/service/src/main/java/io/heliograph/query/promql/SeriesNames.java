@@ -2,6 +2,7 @@ package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.series.SeriesParts;
+import io.heliograph.query.promql.SeriesNaming.PointNaming;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -15,8 +16,8 @@ final class SeriesNames {
 
   private final IdentityHashMap<byte[], ResourceNaming> resources = new IdentityHashMap<>();
   private final IdentityHashMap<byte[], Map<String, String>> scopes = new IdentityHashMap<>();
-  private final IdentityHashMap<byte[], AttributeNaming> attributes = new IdentityHashMap<>();
-  private final IdentityHashMap<byte[], AttributeNaming> labels = new IdentityHashMap<>();
+  private final IdentityHashMap<byte[], PointNaming> attributes = new IdentityHashMap<>();
+  private final IdentityHashMap<byte[], PointNaming> labels = new IdentityHashMap<>();
   private final IdentityHashMap<byte[], PrometheusOrigin> origins = new IdentityHashMap<>();
 
   SeriesNaming of(SelectedSeries selected) {
@@ -34,8 +35,7 @@ final class SeriesNames {
             part -> AttributeNaming.ofScope(parts.scopeMessage(), parts.scopeSchemaUrl())),
         (origin.isNamed() ? labels : attributes)
             .computeIfAbsent(
-                parts.attributes(),
-                part -> AttributeNaming.ofPoints(parts.attributeList(), origin)));
+                parts.attributes(), part -> PointNaming.of(parts.attributeList(), origin)));
   }
 
   /** The estimated size in bytes of the parts that were read and of their labels. */

@@ -1,5 +1,6 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.promql.series.Labels;
 import java.util.Map;
@@ -15,18 +16,27 @@ final class SeriesNaming {
   private final AttributeNaming attributes;
   private final Labels shown;
 
-  SeriesNaming(ResourceNaming resource, Map<String, String> scope, AttributeNaming attributes) {
+  /** The attributes of data points, with their labels. Many series share them. */
+  record PointNaming(AttributeNaming attributes, Labels labels) {
+
+    static PointNaming of(OtlpBytes list, PrometheusOrigin origin) {
+      AttributeNaming attributes = AttributeNaming.ofPoints(list, origin);
+      return new PointNaming(attributes, Labels.of(attributes.labels()));
+    }
+  }
+
+  SeriesNaming(ResourceNaming resource, Map<String, String> scope, PointNaming points) {
     this.resource = resource;
     this.scope = scope;
-    this.attributes = attributes;
-    this.shown = Labels.of(attributes.labels()).with(resource.target());
+    this.attributes = points.attributes();
+    this.shown = points.labels().with(resource.target());
   }
 
   static SeriesNaming of(Series series) {
     return new SeriesNaming(
         ResourceNaming.of(series.resource()),
         AttributeNaming.ofScope(series.scope(), series.scopeSchemaUrl()),
-        AttributeNaming.ofPoints(series.attributes(), PrometheusOrigin.of(series.metric())));
+        PointNaming.of(series.attributes(), PrometheusOrigin.of(series.metric())));
   }
 
   /** The labels that the series has in Prometheus, without the metric name. */
