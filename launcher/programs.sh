@@ -56,6 +56,7 @@ terminal_columns() {
 #
 # The server's heap may grow to half of the memory of the machine or its cgroup, which the JVM reads
 # itself; -Xmx overrides that. The cap of 28 GiB keeps compressed pointers, which the AOT cache needs.
+# A full collection shrinks the heap at once, so that an idle server returns its memory.
 # Netty's search for leaked buffers takes stack traces of those it watches; tests leave it on. Words of
 # HELIOGRAPH_JAVA_OPTS come last, so that they win. With print_only it prints the words of the
 # command, one a line, and does not exec.
@@ -71,7 +72,7 @@ exec_program() {
     server)
       # shellcheck disable=SC2046,SC2086 # options are separated by spaces
       set -- $(collector_options) $(initial_heap_options) -XX:MaxRAMPercentage=50 \
-        -XX:ErgoHeapSizeLimit=28g -XX:+ExitOnOutOfMemoryError \
+        -XX:ErgoHeapSizeLimit=28g -XX:-ShrinkHeapInSteps -XX:+ExitOnOutOfMemoryError \
         -Dio.netty.leakDetection.level=disabled -Dhttp.maxConnections=64 \
         "-Dheliograph.ui=$(ui_directory)" \
         "-XX:CompileCommandFile=$parts/compile-commands.txt" ${HELIOGRAPH_JAVA_OPTS:-} "$@"
@@ -90,7 +91,7 @@ exec_program() {
   if [ -n "${training:-}" ]; then
     set -- "-XX:AOTCacheOutput=$learnt" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining "$@"
   elif [ -e "$learnt" ]; then
-    set -- "-XX:AOTCache=$learnt" -Xlog:aot=off -Xlog:cds=off "$@"
+    set -- "-XX:AOTCache=$learnt" '-Xlog:aot*=off' -Xlog:cds=off "$@"
   fi
   # Libraries that still use Unsafe are known; the JDK's warning would be each program's first lines.
   set -- "$java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \

@@ -248,7 +248,8 @@ start_test_server() {
     build_java
     program_of run
     # shellcheck disable=SC2086 # options are separated by spaces
-    exec_program "$program" --data-dir "$server_data" $free_ports --set query.strong-read-timeout=30s
+    exec_program "$program" --data-dir "$server_data" $free_ports --set query.strong-read-timeout=30s \
+      --set warm-up=false
   ) >"$server_output" 2>&1 &
   server=$!
   trap end_test_server EXIT

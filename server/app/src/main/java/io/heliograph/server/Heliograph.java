@@ -2,6 +2,8 @@ package io.heliograph.server;
 
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
+import io.heliograph.server.config.Settings;
+import io.heliograph.server.warmup.WarmUp;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -71,18 +73,22 @@ public final class Heliograph implements Runnable {
   @Override
   public void run() {
     HeapGrowth.limit();
-    HeliographServer server = HeliographServer.start(options.resolve(commandLineKeys()));
+    Settings settings = options.resolve(commandLineKeys());
+    HeliographServer server = HeliographServer.start(settings);
+    WarmUp warmUp = server.newWarmUp(settings);
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime()
         .addShutdownHook(
             Thread.ofPlatform()
                 .name("stop")
                 .unstarted(() -> {
+                  warmUp.close();
                   int status = stop(server);
                   stopped.countDown();
                   // The JVM would report the signal that ended it; a clean stop is a success.
                   Runtime.getRuntime().halt(status);
                 }));
+    warmUp.start(IdleMemory.start()::release);
     try {
       stopped.await();
     } catch (InterruptedException e) {

@@ -38,6 +38,8 @@ import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.LoggedChanges;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StoreConfigs;
+import io.heliograph.server.warmup.RealServer;
+import io.heliograph.server.warmup.WarmUp;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.UnknownVersionException;
@@ -67,7 +69,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-public final class HeliographServer implements AutoCloseable {
+public final class HeliographServer implements WarmUp.ScratchServer {
 
   private static final Logger log = LoggerFactory.getLogger(HeliographServer.class);
 
@@ -75,19 +77,25 @@ public final class HeliographServer implements AutoCloseable {
   private static final String UI_PROPERTY = "heliograph.ui";
 
   private final Closeables open;
-  private final IngestLog ingestLog;
+  private final Storage storage;
   private final Optional<OtlpReceiver> receiver;
   private final QueryPort queryPort;
+  private final StatusReport status;
 
   /** The OTLP ports, and the listeners that track their requests. */
   private record Ingest(OtlpReceiver receiver, IngestFeedRing feed, TenantIngestUsage ledger) {}
 
   private HeliographServer(
-      Closeables open, IngestLog ingestLog, Optional<OtlpReceiver> receiver, QueryPort queryPort) {
-    this.ingestLog = ingestLog;
+      Closeables open,
+      Storage storage,
+      Optional<OtlpReceiver> receiver,
+      QueryPort queryPort,
+      StatusReport status) {
+    this.storage = storage;
     this.open = open;
     this.receiver = receiver;
     this.queryPort = queryPort;
+    this.status = status;
   }
 
   /**
@@ -162,7 +170,8 @@ public final class HeliographServer implements AutoCloseable {
     if (backend.role() == Role.FRONT) {
       open.add(dashboardFiles(settings, backend));
     }
-    HeliographServer server = new HeliographServer(open, backend.ingestLog(), receiver, queryPort);
+    HeliographServer server =
+        new HeliographServer(open, backend.storage(), receiver, queryPort, status);
     log.atInfo()
         .addKeyValue("otlp_grpc", server.otlpGrpcPort())
         .addKeyValue("otlp_http", server.otlpHttpPort())
@@ -257,6 +266,7 @@ public final class HeliographServer implements AutoCloseable {
                 ShardMaintenance.start(
                     settings, sharding, shards, queries.shard().quotas(), backend.documents())));
     QueryMetrics.register(backend.meter(), queries::load);
+    status.queryLoad(queries::load);
     QueryMetrics.registerCache(backend.meter(), queries::cacheStatistics);
     SeriesMetrics.register(backend.meter(), storage.metrics());
     Gateway gateway = new Gateway(queries.channel(), backend.clock());
@@ -305,6 +315,7 @@ public final class HeliographServer implements AutoCloseable {
                 Analyses.features(shards),
                 System::nanoTime));
     QueryMetrics.register(backend.meter(), queries::load);
+    status.queryLoad(queries::load);
     Consumer<ServerBuilder> routes =
         builder -> {
           backend.running().install(builder);
@@ -384,9 +395,17 @@ public final class HeliographServer implements AutoCloseable {
         .plusSeconds(5);
   }
 
+  /** A warm-up that yields to this server's work. The caller starts and closes it. */
+  WarmUp newWarmUp(Settings settings) {
+    return new WarmUp(
+        settings,
+        new RealServer(storage, status::isBusy),
+        (scratch, clock) -> start(scratch, UnaryOperator.identity(), clock));
+  }
+
   /** The log that this server's stores consume, for tests. */
   IngestLog ingestLog() {
-    return ingestLog;
+    return storage.ingestLog();
   }
 
   /** The port of OTLP/gRPC; 0 on a shard server. */
@@ -395,11 +414,13 @@ public final class HeliographServer implements AutoCloseable {
   }
 
   /** The port of OTLP/HTTP; 0 on a shard server. */
+  @Override
   public int otlpHttpPort() {
     return receiver.map(OtlpReceiver::httpPort).orElse(0);
   }
 
   /** The port of the UI and the query API. */
+  @Override
   public int queryPort() {
     return queryPort.port();
   }

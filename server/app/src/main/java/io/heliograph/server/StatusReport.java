@@ -12,6 +12,7 @@ import io.heliograph.ingestlog.LogStatistics;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.admin.ServerStatus;
+import io.heliograph.query.call.QueryLoad;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.server.archive.ArchiveReport;
 import io.heliograph.server.config.ConfigKey;
@@ -24,6 +25,7 @@ import io.heliograph.server.shard.Sharding;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.storage.DiskSpace;
+import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.file.HumanUnits;
 import io.heliograph.storage.view.StorageTotals;
 import java.net.InetSocketAddress;
@@ -32,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The server's status and readiness. Thread-safe. */
 final class StatusReport implements ServerStatus, Readiness {
@@ -52,6 +55,8 @@ final class StatusReport implements ServerStatus, Readiness {
   /** Set once the query port is open; opening that port requires this report. */
   private volatile int queryPort;
 
+  private volatile Supplier<QueryLoad> queryLoad = () -> new QueryLoad(0, 0, 0);
+
   StatusReport(
       Settings settings, long startUnixNanos, Backend backend, Optional<OtlpReceiver> receiver) {
     this.settings = settings;
@@ -70,6 +75,17 @@ final class StatusReport implements ServerStatus, Readiness {
 
   void queryPort(int port) {
     queryPort = port;
+  }
+
+  void queryLoad(Supplier<QueryLoad> load) {
+    queryLoad = load;
+  }
+
+  /** Whether a query is running, or a store has frames to apply, at this moment. */
+  boolean isBusy() {
+    LogEnds acknowledged = agents.acknowledged();
+    return queryLoad.get().running() > 0
+        || !agents.stores().stream().allMatch(store -> acknowledged.isWithin(store.applied()));
   }
 
   @Override

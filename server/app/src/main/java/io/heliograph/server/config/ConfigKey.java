@@ -415,6 +415,11 @@ public enum ConfigKey {
       Kind.SWITCH,
       "true",
       "Store the server's own telemetry in the tenant _self"),
+  WARM_UP(
+      "warm-up",
+      Kind.SWITCH,
+      "true",
+      "Run synthetic queries after a start, once there is data, so that the first real ones are fast"),
   DRAIN_TIMEOUT(
       "drain-timeout", Kind.DURATION, "10s", "Time allowed for requests in flight at shutdown");
 

@@ -14,9 +14,6 @@ final class ColumnCacheExpiry {
   /** Releasing less is not worth the garbage collection pauses. */
   private static final long RETURNED_BYTES_MIN = 64L << 20;
 
-  /** The serial collector shrinks the heap in steps: by 0, 10, 40 and 100 % of the excess. */
-  private static final int COLLECTIONS_TO_SHRINK = 4;
-
   /** The used heap, garbage included, may be this multiple of the released memory. */
   private static final int USED_PER_RELEASED_MAX = 4;
 
@@ -47,11 +44,7 @@ final class ColumnCacheExpiry {
   private static void shrinkHeap(long releasedBytes) {
     Runtime jvm = Runtime.getRuntime();
     // Pauses grow with the live data, so a heap that is mostly used for other things is left alone.
-    for (int i = 0; i < COLLECTIONS_TO_SHRINK; i++) {
-      long usedBytes = jvm.totalMemory() - jvm.freeMemory();
-      if (usedBytes > (i == 0 ? USED_PER_RELEASED_MAX : 1) * releasedBytes) {
-        return;
-      }
+    if (jvm.totalMemory() - jvm.freeMemory() <= USED_PER_RELEASED_MAX * releasedBytes) {
       System.gc();
     }
   }

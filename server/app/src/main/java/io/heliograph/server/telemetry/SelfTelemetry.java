@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The server's OpenTelemetry SDK. Its metrics can always be read at {@code /metrics}; traces, logs
@@ -34,6 +35,7 @@ public final class SelfTelemetry implements AutoCloseable {
 
   private static final Duration METRIC_INTERVAL = Duration.ofSeconds(15);
   private static final long STOP_TIMEOUT_SECONDS = 5;
+  private static final AtomicBoolean IS_APPENDER_INSTALLED = new AtomicBoolean();
 
   private final OpenTelemetrySdk sdk;
   private final RuntimeTelemetry runtime;
@@ -95,7 +97,10 @@ public final class SelfTelemetry implements AutoCloseable {
             .setTracerProvider(tracers.build())
             .setLoggerProvider(loggers.build())
             .build();
-    OpenTelemetryAppender.install(sdk);
+    // The process has one appender. A second server, as in the warm-up, must not disconnect it.
+    if (!IS_APPENDER_INSTALLED.getAndSet(true) || isExporting) {
+      OpenTelemetryAppender.install(sdk);
+    }
     return new SelfTelemetry(sdk, RuntimeTelemetry.create(sdk), currentMetrics);
   }
 
