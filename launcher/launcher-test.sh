@@ -216,7 +216,7 @@ initial_heap_on() (
 )
 
 young_generation_is_enlarged_where_safe() {
-  [ "$(initial_heap_on 0-1 8 '')" = "-Xms96m -XX:NewSize=64m" ] &&
+  [ "$(initial_heap_on 0-1 8 '')" = "-Xms96m -XX:NewSize=64m -XX:MaxNewSize=512m" ] &&
     [ "$(initial_heap_on 0-1 1 '')" = -Xms64m ] &&
     [ "$(initial_heap_on 0-1 8 -Xmx80m)" = -Xms64m ]
 }
@@ -561,6 +561,44 @@ failed_zones_are_removed() {
   ! soak_zones_only && grep -q 'the zones failed' "$work/stderr" && namespaces_are_removed
 }
 test_that "zones that fail are removed, too" failed_zones_are_removed
+
+# Runs train_later with a training that fails $1 times, and waits for it.
+train_failing() (
+  # shellcheck source=launcher/say.sh
+  . "$repository/launcher/say.sh"
+  # shellcheck source=launcher/train.sh
+  . "$repository/launcher/train.sh"
+  packaged=
+  train_after=0
+  failures=$1
+  : >"$work/trainings"
+  # shellcheck disable=SC2317,SC2329 # train.sh calls them
+  {
+    jars() { echo "$work/trained"; }
+    train_programs() {
+      echo attempt >>"$work/trainings"
+      [ "$(wc -l <"$work/trainings")" -gt "$failures" ] && echo cache | tee "$(jars)/server.aot" >"$(jars)/cli.aot"
+    }
+  }
+  train_later 2>"$work/stderr"
+  wait
+  wc -l <"$work/trainings" | tr -d ' '
+)
+
+failed_training_is_repeated() {
+  mkdir "$work/trained"
+  [ "$(train_failing 9)" = 3 ] && [ ! -e "$work/trained/server.aot" ] &&
+    [ "$(train_failing 1)" = 2 ] && grep -q 'the last training failed' "$work/stderr" && [ -e "$work/trained/server.aot" ] &&
+    [ "$(train_failing 0)" = 0 ] && [ ! -s "$work/stderr" ]
+}
+test_that "a failed training is reported and repeated until one succeeds" failed_training_is_repeated
+
+killed_training_is_repeated() {
+  rm -f "$work/trained"/*.aot
+  echo $$ >"$work/trained/training.pid"
+  [ "$(train_failing 0)" = 0 ] && sh -c 'echo $$' >"$work/trained/training.pid" && [ "$(train_failing 0)" = 1 ]
+}
+test_that "a killed training is repeated, and a running one is not" killed_training_is_repeated
 
 brokers_are_not_for_run() {
   stub_clone

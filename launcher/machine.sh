@@ -25,7 +25,8 @@ collector_options() {
 # Prints the initial size of the heap.
 #
 # The serial collector enlarges the young generation only in a full collection. With the 21 MB of a
-# 64 MB heap, one query causes several pauses and its temporary objects are promoted.
+# 64 MB heap, one query causes several pauses and its temporary objects are promoted. Without a
+# maximum it grows to half of the old generation, and all of it is resident.
 initial_heap_options() {
   for word in ${HELIOGRAPH_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}; do
     case $word in
@@ -34,7 +35,7 @@ initial_heap_options() {
   done
   read_machine
   if [ "$cpus" -lt 4 ] && [ "$memory_mib" -ge 3072 ]; then
-    echo -Xms96m -XX:NewSize=64m
+    echo -Xms96m -XX:NewSize=64m -XX:MaxNewSize=512m
   else
     echo -Xms64m
   fi
