@@ -158,6 +158,7 @@ class LogPatternsTest {
                 "order 1 failed\njava.io.IOException: closed\n\tat a.B.c(B.java:7)",
                 "order 2 failed\nTraceback (most recent call last):\n  File \"a.py\", line 7",
                 "order 3 failed\ngoroutine 1 [running]:\nmain.run()\n\t/app/main.go:7",
+                "order 5 failed\n#0 0x55d0 in firm::run() at main.cc:7",
                 "order 4 failed\nat the venue",
                 "failed:\r\nError: closed\r\n    at run (a.js:7)"))
         .containsExactly(

@@ -13,6 +13,9 @@ final class StackFrames {
   private static final List<byte[]> STARTS =
       Stream.of("at ", "File \"", "/").map(start -> start.getBytes(US_ASCII)).toList();
 
+  /** The first frame of a backtrace of C, C++ or PHP, which need not be indented. */
+  private static final byte[] FIRST_NUMBERED = "#0 ".getBytes(US_ASCII);
+
   private StackFrames() {}
 
   /**
@@ -43,11 +46,15 @@ final class StackFrames {
       at++;
     }
     for (byte[] start : STARTS) {
-      if (Arrays.equals(text, at, Math.min(end, at + start.length), start, 0, start.length)) {
+      if (startsWith(text, at, end, start)) {
         return at > line;
       }
     }
-    return false;
+    return startsWith(text, at, end, FIRST_NUMBERED);
+  }
+
+  private static boolean startsWith(byte[] text, int from, int end, byte[] start) {
+    return Arrays.equals(text, from, Math.min(end, from + start.length), start, 0, start.length);
   }
 
   private static boolean isBlank(byte character) {
