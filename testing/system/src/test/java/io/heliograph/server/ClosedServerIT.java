@@ -26,8 +26,6 @@ class ClosedServerIT {
   @Test
   void stores_of_a_closed_server_are_garbage_collected() throws Exception {
     serveAndClose();
-    // The static log appender refers to the latest server.
-    RunningServer.start(directory.resolve("next")).close();
 
     assertThat(stores).isNotEmpty();
     await()

@@ -99,7 +99,7 @@ public final class SelfTelemetry implements AutoCloseable {
             .build();
     // The process has one appender. A second server, as in the warm-up, must not disconnect it.
     if (!IS_APPENDER_INSTALLED.getAndSet(true) || isExporting) {
-      OpenTelemetryAppender.install(sdk);
+      OpenTelemetryAppender.install(isExporting ? sdk : OpenTelemetry.noop());
     }
     return new SelfTelemetry(sdk, RuntimeTelemetry.create(sdk), currentMetrics);
   }
