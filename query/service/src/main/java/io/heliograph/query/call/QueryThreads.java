@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.base.Throwables;
 import io.grpc.Status;
 import io.heliograph.storage.budget.LowPriorityThreads;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -64,9 +65,9 @@ public final class QueryThreads implements AutoCloseable {
     }
   }
 
-  QueryThreads(int cores, LongSupplier nanoTime) {
+  QueryThreads(int cores, LongSupplier nanoTime, LongSupplier threadCpuNanos) {
     this.callsAtOnce = CALLS_PER_CORE * cores;
-    this.credit = new QueryCredit(nanoTime);
+    this.credit = new QueryCredit(cores, nanoTime, threadCpuNanos);
     this.calls = new Pools("query-", Integer.MAX_VALUE);
     this.parts = new Pools("query-part-", cores);
     var _ = starter.prestartCoreThread();
@@ -77,7 +78,10 @@ public final class QueryThreads implements AutoCloseable {
    * the calling thread.
    */
   public static QueryThreads open() {
-    return new QueryThreads(Runtime.getRuntime().availableProcessors(), System::nanoTime);
+    return new QueryThreads(
+        Runtime.getRuntime().availableProcessors(),
+        System::nanoTime,
+        () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
   }
 
   /** How many queries may run at a time; the caller enforces it. */
@@ -98,7 +102,11 @@ public final class QueryThreads implements AutoCloseable {
   void run(Work work) throws InterruptedException {
     FutureTask<?> done =
         new FutureTask<>(() -> {
-          work.run();
+          try {
+            work.run();
+          } finally {
+            credit.charge();
+          }
           return null;
         });
     credit.started();
@@ -132,6 +140,7 @@ public final class QueryThreads implements AutoCloseable {
     try {
       part.run();
     } finally {
+      credit.charge();
       credit.ended();
     }
   }

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,7 +26,9 @@ import org.junit.jupiter.api.condition.OS;
 class QueryThreadsTest {
 
   private final AtomicLong nanos = new AtomicLong();
-  private final QueryThreads threads = new QueryThreads(1, nanos::get);
+  private final Map<Thread, Long> cpuNanos = new ConcurrentHashMap<>();
+  private final QueryThreads threads =
+      new QueryThreads(1, nanos::get, () -> cpuNanos.getOrDefault(Thread.currentThread(), 0L));
 
   @AfterEach
   void close() {
@@ -49,12 +53,18 @@ class QueryThreadsTest {
     nanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
   }
 
+  /** Passes time in which the calling thread has a core. */
+  private void work(int seconds) {
+    pass(seconds);
+    cpuNanos.merge(Thread.currentThread(), Duration.ofSeconds(seconds).toNanos(), Long::sum);
+  }
+
   /** Runs a long query, and returns its nice values at the start and at the end. */
   private List<Integer> query(int seconds) throws InterruptedException {
     List<Integer> seen = new ArrayList<>();
     threads.run(() -> {
       seen.add(niceness());
-      pass(seconds);
+      work(seconds);
       LowPriorityThreads.dropForLongWork();
       seen.add(niceness());
     });
@@ -85,6 +95,22 @@ class QueryThreadsTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  void query_waitingForACpu_keepsNormalPriority() throws InterruptedException {
+    threads.run(() -> pass(60));
+    assertThat(query(9)).containsExactly(niceness(), niceness());
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void queries_tooShortToDrop_useUpTheCredit() throws InterruptedException {
+    for (int i = 0; i < 10; i++) {
+      threads.run(() -> work(1));
+    }
+    assertThat(query(1)).startsWith(nicer(10));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
   void part_ofQueryWithLowestPriority_doesNotPassThatOn() throws InterruptedException {
     query(10);
     CompletableFuture<Integer> part = new CompletableFuture<>();
@@ -97,7 +123,7 @@ class QueryThreadsTest {
 
   @Test
   void parts_queuedBehindThreadsThatDrop_allRun() throws InterruptedException {
-    threads.run(() -> pass(10));
+    threads.run(() -> work(10));
     CountDownLatch left = new CountDownLatch(200);
     for (int i = 0; i < 200; i++) {
       threads.part(() -> {
