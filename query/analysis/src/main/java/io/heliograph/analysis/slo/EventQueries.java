@@ -23,6 +23,11 @@ final class EventQueries {
   /** Evaluates an indicator's expressions at steps. */
   interface Engine {
     QueryResponse query(Call call, QueryRequest request);
+
+    /** Whether retention rules have removed rows that a call's queries needed in a range. */
+    default boolean lacksRows(Call call, long startUnixNanos, long endUnixNanos) {
+      return false;
+    }
   }
 
   private final Engine engine;
@@ -65,11 +70,7 @@ final class EventQueries {
 
   /** Whether retention rules have removed spans that the queries would have read in a range. */
   boolean lacksSpans(long start, long end) {
-    return engine instanceof IntervalCounter
-        && call.budget().thinned().stream()
-            .filter(range -> range.signal().equals("traces"))
-            .anyMatch(
-                range -> range.within(start * NANOS_PER_MILLI, end * NANOS_PER_MILLI).isPresent());
+    return engine.lacksRows(call, start * NANOS_PER_MILLI, end * NANOS_PER_MILLI);
   }
 
   /** The events after {@code start} and up to {@code end}. */
