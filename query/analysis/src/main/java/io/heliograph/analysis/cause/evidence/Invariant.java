@@ -2,6 +2,7 @@ package io.heliograph.analysis.cause.evidence;
 
 import io.heliograph.analysis.cause.evidence.StepCounts.Row;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,25 +26,32 @@ record Invariant(int step, int reference, double ratio, int referenceMax) {
   /** A count must fall below this fraction of its minimum to break the rule. */
   private static final double TOLERANCE = 0.75;
 
-  /** Empty if the step does not depend on the reference in the baseline. */
-  static Optional<Invariant> learn(int step, int reference, List<Row> baseline) {
-    double[] ratios = new double[baseline.size()];
-    int size = 0;
-    int lacking = 0;
-    int referenceMax = 0;
-    for (Row row : baseline) {
-      int count = count(row, reference);
-      if (count > 0) {
-        ratios[size++] = (double) row.counts()[step] / count;
-        lacking += row.has(step) ? 0 : 1;
-        referenceMax = Math.max(referenceMax, count);
-      }
+  /**
+   * Empty if the step does not depend on the reference in the baseline.
+   *
+   * @param having the numbers of the baseline's rows that have each step
+   */
+  static Optional<Invariant> learn(int step, int reference, List<Row> baseline, BitSet[] having) {
+    BitSet applicable = new BitSet();
+    applicable.set(0, baseline.size());
+    if (reference != EXECUTION) {
+      applicable.and(having[reference]);
     }
-    int allowedViolations = (int) (VIOLATION_SHARE_MAX * size);
-    if (size == 0 || lacking > allowedViolations) {
+    BitSet lacking = (BitSet) applicable.clone();
+    lacking.andNot(having[step]);
+    int allowedViolations = (int) (VIOLATION_SHARE_MAX * applicable.cardinality());
+    if (applicable.isEmpty() || lacking.cardinality() > allowedViolations) {
       return Optional.empty();
     }
-    Arrays.sort(ratios, 0, size);
+    double[] ratios = new double[applicable.cardinality()];
+    int size = 0;
+    int referenceMax = 0;
+    for (int i = applicable.nextSetBit(0); i >= 0; i = applicable.nextSetBit(i + 1)) {
+      Row row = baseline.get(i);
+      ratios[size++] = (double) row.counts()[step] / count(row, reference);
+      referenceMax = Math.max(referenceMax, count(row, reference));
+    }
+    Arrays.sort(ratios);
     return Optional.of(new Invariant(step, reference, ratios[allowedViolations], referenceMax));
   }
 

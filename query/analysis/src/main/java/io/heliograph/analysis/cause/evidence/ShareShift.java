@@ -40,11 +40,22 @@ record ShareShift(Share now, Share before) {
   }
 
   private static <T> Share share(List<T> items, Function<T, SpanNode> span, Predicate<T> isHit) {
+    return new Share(hits(items, isHit), items.size(), traceCount(items, span));
+  }
+
+  /** Compares another property of the same items, without counting their traces again. */
+  <T> ShareShift withHits(Compared<T> items, Predicate<T> isHit) {
+    return new ShareShift(
+        new Share(hits(items.now(), isHit), now.count, now.independent),
+        new Share(hits(items.before(), isHit), before.count, before.independent));
+  }
+
+  private static <T> int hits(List<T> items, Predicate<T> isHit) {
     int hits = 0;
     for (T item : items) {
       hits += isHit.test(item) ? 1 : 0;
     }
-    return new Share(hits, items.size(), traceCount(items, span));
+    return hits;
   }
 
   static <T> int traceCount(List<T> items, Function<T, SpanNode> span) {

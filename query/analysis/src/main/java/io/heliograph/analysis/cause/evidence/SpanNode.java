@@ -32,6 +32,10 @@ final class SpanNode {
   final SampledSpan span;
   final List<SpanNode> children = new ArrayList<>(0);
 
+  /* Copied from the span: each clue reads them in an order that misses the CPU's caches. */
+  private final SpanType type;
+  private final String service;
+
   /** Whether the span starts a request: its service received a call or started work itself. */
   private boolean isEntry = true;
 
@@ -45,6 +49,8 @@ final class SpanNode {
     this.traceNumber = traceNumber;
     this.trace = trace;
     this.span = span;
+    this.type = span.type();
+    this.service = type.service();
   }
 
   /** Links the spans of a trace. Spans whose parents form a cycle are below no root. */
@@ -73,11 +79,11 @@ final class SpanNode {
   }
 
   SpanType type() {
-    return span.type();
+    return type;
   }
 
   String service() {
-    return type().service();
+    return service;
   }
 
   SpanKey key() {

@@ -3,6 +3,8 @@ package io.heliograph.analysis.cause.evidence;
 import io.heliograph.analysis.cause.evidence.ShareShift.Share;
 import io.heliograph.analysis.cause.evidence.StepCounts.Row;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -78,13 +80,21 @@ final class StepClues {
   }
 
   private void compareSteps() {
+    BitSet[] having = new BitSet[steps.size()];
+    Arrays.setAll(having, _ -> new BitSet());
+    for (int i = 0; i < rows.before().size(); i++) {
+      for (int step = 0; step < having.length; step++) {
+        having[step].set(i, rows.before().get(i).has(step));
+      }
+    }
+    ShareShift all = ShareShift.of(rows, Row::span, _ -> true);
     for (int step = 0; step < steps.size(); step++) {
       for (int reference = Invariant.EXECUTION; reference < steps.size(); reference++) {
         if (reference != step) {
-          Invariant.learn(step, reference, rows.before()).ifPresent(this::check);
+          Invariant.learn(step, reference, rows.before(), having).ifPresent(this::check);
         }
       }
-      compareShares(step);
+      compareShares(step, all);
       compareRepetitions(step);
     }
   }
@@ -151,9 +161,9 @@ final class StepClues {
         "");
   }
 
-  private void compareShares(int step) {
+  private void compareShares(int step, ShareShift all) {
     Predicate<Row> hasStep = row -> row.has(step);
-    ShareShift shift = ShareShift.of(rows, Row::span, hasStep);
+    ShareShift shift = all.withHits(rows, hasStep);
     double now = shift.now().value();
     double before = shift.before().value();
     double strength =

@@ -12,10 +12,11 @@ import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.trace.SpanPeer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the rows of a page to sampled spans. Confined to the thread that reads the page. */
 final class PageSpans {
@@ -29,43 +30,54 @@ final class PageSpans {
   private record TypeKey(
       int resource, int name, int kind, GraphNode peer, boolean isFailed, String exception) {}
 
+  /**
+   * The values of earlier pages. The analysis compares them for every span, which is fastest if
+   * equal ones are one object.
+   */
+  static final class Shared {
+    private final Map<Object, Object> values = new HashMap<>();
+
+    @SuppressWarnings("unchecked") // Equal values have the same class.
+    private <T> T of(T value) {
+      return (T) values.computeIfAbsent(value, _ -> value);
+    }
+  }
+
   private final SpanPage page;
   private final BytesColumn names;
-  private final List<Instance> instances;
+  private final @Nullable String[] nameOfEntry;
+  private final IntFunction<Instance> instances;
   private final String[] exceptions;
   private final Supplier<PagePeerAttributes> peerAttributes;
   private final SpanPeer peer = new SpanPeer();
   private final Map<TypeKey, SpanType> types = new HashMap<>();
-  private final Map<SpanType, SpanType> shared;
+  private final Shared shared;
 
-  /**
-   * @param shared the types of earlier pages, so that equal types are one object
-   */
-  PageSpans(SpanPage page, Map<SpanType, SpanType> shared) {
+  PageSpans(SpanPage page, Shared shared) {
     this.page = page;
     this.shared = shared;
     this.names = page.names();
-    this.instances = instances(page);
+    this.nameOfEntry = new String[names.entryCount()];
+    this.instances = instances(page, shared);
     this.exceptions = exceptions(page);
     this.peerAttributes = Suppliers.memoize(() -> new PagePeerAttributes(page));
   }
 
-  private static List<Instance> instances(SpanPage page) {
+  /** Maps the rows of the resources to their instances, each of which is read on first use. */
+  private static IntFunction<Instance> instances(SpanPage page, Shared shared) {
     AttributeColumns resources = page.attributes(Level.RESOURCE);
     String[] ids = AttributeStrings.byRow(resources, Instance.ID_KEY);
     String[] pods = AttributeStrings.byRow(resources, Instance.POD_KEY);
     String[] hosts = AttributeStrings.byRow(resources, Instance.HOST_KEY);
     String[] versions = AttributeStrings.byRow(resources, Instance.VERSION_KEY);
     BytesColumn services = page.services();
-    return IntStream.range(0, services.count())
-        .mapToObj(i ->
-            new Instance(
-                AttributeStrings.of(services, services.entryOf(i)),
-                ids[i],
-                pods[i],
-                hosts[i],
-                versions[i]))
-        .toList();
+    Map<Integer, Instance> known = new HashMap<>();
+    Function<Integer, Instance> read =
+        i -> {
+          String service = shared.of(AttributeStrings.of(services, services.entryOf(i)));
+          return shared.of(new Instance(service, ids[i], pods[i], hosts[i], versions[i]));
+        };
+    return resource -> known.computeIfAbsent(resource, read);
   }
 
   private static String[] exceptions(SpanPage page) {
@@ -108,14 +120,18 @@ final class PageSpans {
   }
 
   private SpanType type(TypeKey key) {
-    SpanType type =
+    String name = nameOfEntry[key.name];
+    if (name == null) {
+      name = shared.of(AttributeStrings.of(names, key.name));
+      nameOfEntry[key.name] = name;
+    }
+    return shared.of(
         new SpanType(
-            instances.get(key.resource),
-            AttributeStrings.of(names, key.name),
+            instances.apply(key.resource),
+            name,
             key.kind,
-            key.peer,
+            shared.of(key.peer),
             key.isFailed,
-            key.exception);
-    return shared.computeIfAbsent(type, _ -> type);
+            key.exception));
   }
 }

@@ -63,6 +63,15 @@ public record Slices(TimeRange range, List<TimeRange> all) {
     return nanos(all.getLast()) == 0;
   }
 
+  /** The number of slices that have enough items before the end of their strata. */
+  int cutCount() {
+    List<TimeRange> strata = whole(range).all;
+    return (int)
+        IntStream.range(0, STRATA)
+            .filter(i -> nanos(all.get(i)) > 0 && nanos(all.get(i)) < nanos(strata.get(i)))
+            .count();
+  }
+
   /** Whether the slices contain two times and all times between them. */
   public boolean covers(long firstUnixNanos, long lastUnixNanos) {
     long uncovered = firstUnixNanos;

@@ -17,9 +17,7 @@ import io.heliograph.tracestore.page.TraceRows;
 import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.SpanSamples;
 import io.heliograph.tracestore.span.TraceId;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -108,7 +106,7 @@ final class SpanReads {
   private static Collected traces(LocalShard shard, Call call, TracesRequest request) {
     TraceCollector collector = new TraceCollector(request.limit);
     Set<TraceId> wanted = Set.copyOf(request.ids);
-    Map<SpanType, SpanType> types = new HashMap<>();
+    PageSpans.Shared shared = new PageSpans.Shared();
     PageDetails.Cache details = new PageDetails.Cache();
     read(
         shard,
@@ -117,17 +115,17 @@ final class SpanReads {
             spans.readTraces(
                 request.ids,
                 request.window,
-                rows -> collect(rows, wanted, types, details, collector)));
+                rows -> collect(rows, wanted, shared, details, collector)));
     return collector.collected();
   }
 
   private static void collect(
       SpanRows rows,
       Set<TraceId> wanted,
-      Map<SpanType, SpanType> types,
+      PageSpans.Shared shared,
       PageDetails.Cache cache,
       TraceCollector collector) {
-    Supplier<PageSpans> page = Suppliers.memoize(() -> new PageSpans(rows.page(), types));
+    Supplier<PageSpans> page = Suppliers.memoize(() -> new PageSpans(rows.page(), shared));
     PageDetails details = new PageDetails(rows.page(), cache);
     rows.page()
         .traces()

@@ -24,7 +24,7 @@ import java.util.Set;
  * that have the lowest ID hashes, and reads those traces. Thread-safe.
  *
  * @param sliceSpans the number of spans after which a slice ends
- * @param spansMax the maximum number of spans in a sample; half as many if its slices are thinned
+ * @param spansMax the maximum number of spans in a sample; half as many if most slices are cut
  */
 public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
 
@@ -32,6 +32,7 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
       List.of(SpanReads.STARTS, SpanReads.IDS, SpanReads.TRACES, AttributeReads.ATTRIBUTES);
 
   private static final int TRACES_MAX = 10_000;
+  private static final double ESTIMATE_MARGIN = 1.15;
 
   /** Every trace of a focused sample has the operation, so fewer are enough. */
   private static final int FOCUS_DIVISOR = 4;
@@ -70,16 +71,18 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
             .distinct()
             .sorted(TraceCollector.HASH_ORDER)
             .toList();
-    int limit = slices.isThinned() ? spans / 2 : spans;
+    int limit = slices.isThinned() || 2 * slices.cutCount() > Slices.STRATA ? spans / 2 : spans;
     TraceCollector collector = new TraceCollector(limit);
     if (ids.size() > TRACES_MAX) {
       collector.add(new Collected(List.of(), TraceCollector.hash(ids.get(TRACES_MAX))));
     }
-    if (!ids.isEmpty()) {
-      TracesRequest request =
-          new TracesRequest(
-              ids.stream().filter(collector::wants).toList(), widened(slices.range()), limit);
-      shards.all(call, SpanReads.TRACES, request).values().forEach(collector::add);
+    int enough = filter.equals(Filter.ALL) ? tracesToFill(limit, slices, ids.size()) : ids.size();
+    for (List<TraceId> part : List.of(ids.subList(0, enough), ids.subList(enough, ids.size()))) {
+      List<TraceId> wanted = part.stream().filter(collector::wants).toList();
+      if (!wanted.isEmpty()) {
+        TracesRequest request = new TracesRequest(wanted, widened(slices.range()), limit);
+        shards.all(call, SpanReads.TRACES, request).values().forEach(collector::add);
+      }
     }
     Collected collected = collector.collected();
     List<SampledTrace> traces =
@@ -88,6 +91,16 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
         .reserve(
             SpanReads.SPAN_BYTES * traces.stream().mapToLong(trace -> trace.spans().size()).sum());
     return new SpanSample(slices, traces, (double) collected.hashLimit() / Long.MAX_VALUE);
+  }
+
+  /**
+   * Estimates how many of the slices' traces have more spans than a limit. They are read first, so
+   * that the others need not be read only to be dropped. The sample does not depend on the
+   * estimate.
+   */
+  private int tracesToFill(int limit, Slices slices, int traces) {
+    double share = ESTIMATE_MARGIN * limit / Math.max(1, (long) slices.cutCount() * sliceSpans);
+    return traces > TRACES_MAX || share >= 1 ? traces : (int) Math.ceil(share * traces);
   }
 
   /** With a filter, a slice is extended until it has a few matches. */
