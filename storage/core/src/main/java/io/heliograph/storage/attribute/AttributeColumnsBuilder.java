@@ -61,7 +61,7 @@ public final class AttributeColumnsBuilder {
     this.page = page;
     this.level = level;
     this.keyColumn = page.bytes(AttributeLayout.keys(level));
-    this.shapeColumn = page.dictionary(AttributeLayout.shapes(level));
+    this.shapeColumn = shapeColumn(page, level);
     page.onClear(this::clear);
   }
 
@@ -289,10 +289,16 @@ public final class AttributeColumnsBuilder {
     return seen;
   }
 
+  private static BytesColumnBuilder shapeColumn(PageBuilder page, Level level) {
+    BytesColumnBuilder column = page.dictionary(AttributeLayout.shapes(level));
+    column.markOftenRead();
+    return column;
+  }
+
   /* Resets the builder. The page discards idle columns, so columns are looked up again. */
   private void clear() {
     keyColumn = page.bytes(AttributeLayout.keys(level));
-    shapeColumn = page.dictionary(AttributeLayout.shapes(level));
+    shapeColumn = shapeColumn(page, level);
     keys.clear();
     Arrays.fill(columns, null);
     rowLength = 0;

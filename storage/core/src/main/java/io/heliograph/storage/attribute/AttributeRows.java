@@ -23,10 +23,10 @@ final class AttributeRows {
   static AttributeRows find(BytesColumn shapes, BitSet keys) {
     int[] starts = new int[shapes.entryCount() + 1];
     int[] attributes = attributes(shapes, keys, starts);
-    long[] shapeOfRow = shapes.entriesOfValues();
+    int[] shapeOfRow = shapes.entryCodes();
     int[] rowsOfShape = new int[shapes.entryCount()];
-    for (long shape : shapeOfRow) {
-      rowsOfShape[(int) shape]++;
+    for (int shape : shapeOfRow) {
+      rowsOfShape[shape]++;
     }
     int[] counts = new int[AttributeLayout.attribute(keys.length(), ValueType.ABSENT)];
     for (int shape = 0; shape < rowsOfShape.length; shape++) {
@@ -39,7 +39,7 @@ final class AttributeRows {
       rows[attribute] = counts[attribute] == 0 ? NONE : new int[counts[attribute]];
     }
     for (int row = shapeOfRow.length - 1; row >= 0; row--) {
-      int shape = (int) shapeOfRow[row];
+      int shape = shapeOfRow[row];
       for (int at = starts[shape]; at < starts[shape + 1]; at++) {
         rows[attributes[at]][--counts[attributes[at]]] = row;
       }

@@ -19,6 +19,7 @@ public final class OriginsBuilder {
     resources = new ResourceTableBuilder(page);
     scopes = new ScopeTableBuilder(page);
     resourceRows = page.longs(OriginColumns.RESOURCE);
+    resourceRows.markOftenRead();
     scopeRows = page.longs(OriginColumns.SCOPE);
   }
 

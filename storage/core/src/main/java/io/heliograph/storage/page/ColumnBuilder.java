@@ -10,6 +10,7 @@ public abstract sealed class ColumnBuilder
   private final ColumnKey key;
   private final ColumnKind kind;
   private int idlePages;
+  private boolean isOftenRead;
 
   ColumnBuilder(ColumnKey key, ColumnKind kind) {
     this.key = key;
@@ -22,6 +23,15 @@ public abstract sealed class ColumnBuilder
 
   public final ColumnKind kind() {
     return kind;
+  }
+
+  /** Declares that most queries read the column, so it is compressed only if that halves it. */
+  public final void markOftenRead() {
+    isOftenRead = true;
+  }
+
+  final boolean isOftenRead() {
+    return isOftenRead;
   }
 
   /** Values added since the page began. */

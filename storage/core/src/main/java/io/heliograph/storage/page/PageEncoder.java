@@ -38,6 +38,7 @@ final class PageEncoder implements AutoCloseable {
 
   private void encode(ColumnBuilder column) {
     int start = sections.payload().length();
+    sections.beginColumn(column.isOftenRead());
     ColumnEncoding encoding = column.encode(sections);
     int length = sections.payload().length() - start;
     ColumnKey key = column.key();

@@ -280,13 +280,15 @@ final class IntegerCodec {
   private static void decodeDeltas(ByteInput in, long[] target, int count) {
     long min = in.zigzag();
     long step = in.varint();
-    target[0] = in.varint();
+    target[0] = in.varint() + (step == 1 ? min : 0);
     for (int from = 1; from < count; from += BLOCK) {
       long base = in.zigzag();
       int width = BitPacking.readWidth(in);
       BitPacking.unpackSums(in, target, from, Math.min(BLOCK, count - from), width, base);
     }
-    unscale(target, 0, count, min, step);
+    if (step != 1) {
+      unscale(target, 0, count, min, step);
+    }
   }
 
   static void unscale(long[] target, int from, int count, long min, long step) {

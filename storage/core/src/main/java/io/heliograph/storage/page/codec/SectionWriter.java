@@ -20,6 +20,7 @@ public final class SectionWriter implements AutoCloseable {
   private final IntegerCodec integers = new IntegerCodec();
   private final ZstdCompressCtx zstd = new ZstdCompressCtx();
   private long[] scratch = new long[256];
+  private boolean isOftenRead;
 
   public SectionWriter(int zstdLevel) {
     zstd.setLevel(zstdLevel).setChecksum(false);
@@ -32,6 +33,11 @@ public final class SectionWriter implements AutoCloseable {
 
   public void clear() {
     payload.clear();
+  }
+
+  /** See {@link io.heliograph.storage.page.ColumnBuilder#markOftenRead}. */
+  public void beginColumn(boolean oftenRead) {
+    isOftenRead = oftenRead;
   }
 
   /** An empty buffer to build a section's content in. */
@@ -85,7 +91,7 @@ public final class SectionWriter implements AutoCloseable {
    * Compresses to just after the longest possible header, then moves the bytes to close the gap.
    */
   private boolean tryWriteCompressed(byte[] source, int offset, int length) {
-    int limit = length - length / 10;
+    int limit = length - length / (isOftenRead ? 2 : 10);
     int gap = 1 + 2 * 5;
     int bound = Math.toIntExact(Zstd.compressBound(length));
     byte[] target = payload.reserve(gap + bound);
@@ -102,12 +108,15 @@ public final class SectionWriter implements AutoCloseable {
     return true;
   }
 
-  /** The compressed directory, or an empty array if compression saves too little. */
+  /**
+   * The compressed directory, or an empty array if compression saves too little. Every query reads
+   * it, so the saving must also be 1 % of the columns.
+   */
   public byte[] compressDirectory(ByteOutput directory) {
     byte[] target = new byte[(int) Zstd.compressBound(directory.length())];
     int stored =
         zstd.compressByteArray(target, 0, target.length, directory.array(), 0, directory.length());
-    return stored < directory.length() - directory.length() / 10
+    return directory.length() - stored > Math.max(directory.length() / 10, payload.length() / 100)
         ? Arrays.copyOf(target, stored)
         : new byte[0];
   }
