@@ -3,6 +3,7 @@ package io.heliograph.server;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
+import java.util.function.LongSupplier;
 import javax.management.NotificationEmitter;
 
 /**
@@ -15,32 +16,52 @@ final class HeapGrowth {
   private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
 
   /** Less garbage than this is not worth the pause of a full collection. */
-  private static final long GARBAGE_BYTES_MIN = 300L << 20;
+  private static final long GARBAGE_BYTES_MIN =
+      Math.clamp(Runtime.getRuntime().maxMemory() / 16, 300L << 20, 1L << 30);
 
   /** The garbage may also reach this share of the data that the last full collection left. */
   private static final double GARBAGE_SHARE = 0.5;
 
-  private HeapGrowth() {}
+  private final MemoryPoolMXBean old;
+  private final LongSupplier cachedBytes;
 
-  /** From now on, requests a full collection whenever the old generation has outgrown its limit. */
-  static void limit() {
+  /* As of the last full collection. Confined to the JVM's notification thread. */
+  private long liveBytes;
+  private long liveCachedBytes;
+
+  private HeapGrowth(MemoryPoolMXBean old, LongSupplier cachedBytes) {
+    this.old = old;
+    this.cachedBytes = cachedBytes;
+  }
+
+  /**
+   * From now on, requests a full collection whenever the old generation has outgrown its limit.
+   *
+   * @param cachedBytes the size of a cache, whose growth is known not to be garbage
+   */
+  static void limit(LongSupplier cachedBytes) {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals(SERIAL_OLD_GENERATION)) {
+        HeapGrowth growth = new HeapGrowth(pool, cachedBytes);
         for (var collector : ManagementFactory.getGarbageCollectorMXBeans()) {
           if (collector instanceof NotificationEmitter emitter) {
-            emitter.addNotificationListener((_, _) -> check(pool), null, null);
+            emitter.addNotificationListener((_, _) -> growth.check(), null, null);
           }
         }
       }
     }
   }
 
-  /** Runs on the JVM's notification thread after each collection. */
-  private static void check(MemoryPoolMXBean old) {
+  /** Runs after each collection. */
+  private void check() {
     MemoryUsage collected = old.getCollectionUsage();
-    long liveBytes = collected == null ? 0 : collected.getUsed();
-    long growthBytes = old.getUsage().getUsed() - liveBytes;
-    if (growthBytes > Math.max(GARBAGE_BYTES_MIN, GARBAGE_SHARE * liveBytes)) {
+    long cached = cachedBytes.getAsLong();
+    if (collected != null && collected.getUsed() != liveBytes) {
+      liveBytes = collected.getUsed();
+      liveCachedBytes = cached;
+    }
+    long garbageBytes = old.getUsage().getUsed() - liveBytes - (cached - liveCachedBytes);
+    if (garbageBytes > Math.max(GARBAGE_BYTES_MIN, GARBAGE_SHARE * liveBytes)) {
       System.gc();
     }
   }

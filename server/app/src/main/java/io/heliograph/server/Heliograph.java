@@ -72,9 +72,9 @@ public final class Heliograph implements Runnable {
 
   @Override
   public void run() {
-    HeapGrowth.limit();
     Settings settings = options.resolve(commandLineKeys());
     HeliographServer server = HeliographServer.start(settings);
+    HeapGrowth.limit(server.columnCache()::sizeBytes);
     WarmUp warmUp = server.newWarmUp(settings);
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime()

@@ -46,6 +46,7 @@ import io.heliograph.server.warmup.WarmUp;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.storage.page.ColumnCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -424,6 +425,11 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         settings,
         new RealServer(storage, status::isBusy),
         (scratch, clock) -> start(scratch, UnaryOperator.identity(), clock));
+  }
+
+  @Override
+  public ColumnCache columnCache() {
+    return storage.columnCache();
   }
 
   /** The log that this server's stores consume, for tests. */

@@ -234,7 +234,7 @@ public final class Storage implements AutoCloseable {
     return guard;
   }
 
-  ColumnCache columnCache() {
+  public ColumnCache columnCache() {
     return columnCache;
   }
 

@@ -7,6 +7,7 @@ import io.heliograph.server.config.Role;
 import io.heliograph.server.config.Settings;
 import io.heliograph.storage.budget.LowPriorityThreads;
 import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.page.ColumnCache;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -45,6 +46,8 @@ public final class WarmUp implements AutoCloseable {
     int otlpHttpPort();
 
     int queryPort();
+
+    ColumnCache columnCache();
 
     @Override
     void close();

@@ -4,6 +4,7 @@ import io.heliograph.access.credential.AdminToken;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.storage.UnixNanos;
+import io.heliograph.storage.page.ColumnCache;
 import java.io.IOException;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
@@ -48,6 +49,8 @@ final class Workload {
 
   /** The compiler has caught up if it worked for less than this during a round. */
   private static final long QUIET_COMPILER_MILLIS = 100;
+
+  private static final int REQUESTS_PER_CACHE_FILL = 7;
 
   private final Path directory;
   private final Settings settings;
@@ -102,7 +105,7 @@ final class Workload {
     try (WarmUp.ScratchServer server = servers.start(settings, now)) {
       ScratchClient client = client(server);
       fill(client, SEALED_SLICES, SLICES);
-      query(client, roundsMax);
+      query(client, server.columnCache(), roundsMax);
     }
   }
 
@@ -111,14 +114,19 @@ final class Workload {
    * that are no longer called. A request that fails, such as by a timeout on a busy machine, is
    * reported after the others.
    */
-  private void query(ScratchClient client, int roundsMax) throws IOException {
+  private void query(ScratchClient client, ColumnCache cache, int roundsMax) throws IOException {
     QueryList queries = QueryList.read();
     IOException firstFailure = null;
+    int requests = 0;
     CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
     for (int round = 0; round < Math.min(roundsMax, queries.rounds()); round++) {
       long compiledMillis = compiler.getTotalCompilationTime();
       for (QueryList.Request request : queries.round(round, time)) {
         pacer.awaitTurn();
+        // A real cache starts empty, so the code that fills it must be compiled too.
+        if (++requests % REQUESTS_PER_CACHE_FILL == 0) {
+          cache.clear();
+        }
         try {
           client.query(request);
         } catch (IOException e) {

@@ -5,8 +5,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import com.google.common.collect.Iterables;
-import com.google.common.hash.BloomFilter;
-import com.google.common.hash.Funnels;
 import io.heliograph.storage.file.ReadableFile;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
@@ -16,7 +14,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches the decompressed columns and the directories of pages that queries read repeatedly.
  *
- * <p>A column is admitted on its second read, so a single scan leaves nothing behind; one that is
- * stored uncompressed is admitted {@linkplain #addUncompressed later}. A full cache admits nothing
- * instead of evicting, so a repeated scan of more data than fits still hits for the part that fits.
- * Entries are removed when they are idle, when their file is closed, or when other data or the
- * garbage collector needs their memory.
+ * <p>A column is admitted on its second read, so a single scan leaves nothing behind; a large one
+ * may be admitted {@linkplain #admitsLarge later}. A full cache admits nothing instead of evicting,
+ * so a repeated scan of more data than fits still hits for the part that fits. Entries are removed
+ * when they are idle, when their file is closed, or when other data or the garbage collector needs
+ * their memory.
  *
  * <p>Keys hold the opened file of one partition, in which a page never changes. Entries therefore
  * cannot be stale, and tenants never share them. Thread-safe.
@@ -46,11 +43,8 @@ public final class ColumnCache {
 
   private static final long ENTRY_OVERHEAD_BYTES = 200;
 
-  /** Copying a column into a growing heap costs about as much as this many reads of the file. */
-  static final int UNCOMPRESSED_READS_PER_ADMISSION = 8;
-
-  /** The maximum number of first reads to remember. The filter takes about a byte for each. */
-  private static final int FIRST_READS_MAX = 250_000;
+  /** Copying a column into a growing heap costs about as much as decoding it this many times. */
+  static final int LARGE_READS_PER_ADMISSION = 4;
 
   /**
    * @param offset the offset of a page's directory or of a column in the file
@@ -68,16 +62,6 @@ public final class ColumnCache {
     }
   }
 
-  /** The keys that were read recently without being cached. */
-  private record FirstReads(BloomFilter<Long> keys, AtomicInteger count, long sinceNanos) {
-    FirstReads(long sinceNanos) {
-      this(
-          BloomFilter.create(Funnels.longFunnel(), FIRST_READS_MAX),
-          new AtomicInteger(),
-          sinceNanos);
-    }
-  }
-
   private final long capacityBytes;
 
   /** The capacity, less the memory that was {@linkplain #yieldTo yielded}. */
@@ -85,7 +69,7 @@ public final class ColumnCache {
 
   private final ConcurrentMap<Key, Entry> entries = new ConcurrentHashMap<>();
   private final AtomicLong sizeBytes = new AtomicLong();
-  private final AtomicLong uncompressedReads = new AtomicLong();
+  private final AtomicLong largeReads = new AtomicLong();
   private final LongAdder hits = new LongAdder();
   private final LongAdder misses = new LongAdder();
   private volatile @Nullable FirstReads firstReads;
@@ -128,6 +112,11 @@ public final class ColumnCache {
     return hasRoom(sizeBytes.get(), valueBytes) && wasRead(key);
   }
 
+  /** Like {@link #admits}, but only for some calls, so that no single query fills the cache. */
+  boolean admitsLarge(Key key, long valueBytes) {
+    return admits(key, valueBytes) && largeReads.incrementAndGet() % LARGE_READS_PER_ADMISSION == 0;
+  }
+
   private boolean hasRoom(long usedBytes, long valueBytes) {
     long limit = valueBytes > LARGE_BYTES ? limitBytes - limitBytes / 4 : limitBytes;
     return valueBytes + ENTRY_OVERHEAD_BYTES <= limit - usedBytes;
@@ -136,15 +125,11 @@ public final class ColumnCache {
   /* Threads that replace the filter at the same time only delay some admissions. */
   private boolean wasRead(Key key) {
     FirstReads reads = firstReads;
-    if (reads == null || reads.count().get() >= FIRST_READS_MAX) {
+    if (reads == null || reads.isFull()) {
       reads = new FirstReads(nowNanos);
       firstReads = reads;
     }
-    boolean isFirst = reads.keys().put(ByteHash.hash(key.file().hashCode(), key.offset()));
-    if (isFirst) {
-      reads.count().incrementAndGet();
-    }
-    return !isFirst;
+    return !reads.add(ByteHash.hash(key.file().hashCode(), key.offset()));
   }
 
   /** Caches an immutable value if there is room. */
@@ -153,16 +138,6 @@ public final class ColumnCache {
     long usedBytes = sizeBytes.getAndAdd(entry.sizeBytes);
     if (!hasRoom(usedBytes, valueBytes) || entries.putIfAbsent(key, entry) != null) {
       sizeBytes.addAndGet(-entry.sizeBytes);
-    }
-  }
-
-  /**
-   * Like {@link #add}, for a column that is cheap to read again. Only some calls cache it, so that
-   * no single query pays for entries that may never be used.
-   */
-  void addUncompressed(Key key, Object value, long valueBytes) {
-    if (uncompressedReads.incrementAndGet() % UNCOMPRESSED_READS_PER_ADMISSION == 0) {
-      add(key, value, valueBytes);
     }
   }
 
@@ -190,6 +165,12 @@ public final class ColumnCache {
     if (reads != null && reads.sinceNanos() <= oldest) {
       firstReads = null;
     }
+  }
+
+  /** Removes all entries, and forgets which columns were read. */
+  public void clear() {
+    entries.forEach(this::remove);
+    firstReads = null;
   }
 
   /**

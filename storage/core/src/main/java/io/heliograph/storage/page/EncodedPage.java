@@ -235,7 +235,9 @@ public final class EncodedPage implements PageReader {
     if (cache.find(key) instanceof SharedColumn cached) {
       return cached.forReader();
     }
-    if (cache.admits(key, column.entry().rawBytes())) {
+    long rawBytes = column.entry().rawBytes();
+    boolean isLarge = column.entry().storedBytes() > FIRST_READ;
+    if (isLarge ? cache.admitsLarge(key, rawBytes) : cache.admits(key, rawBytes)) {
       return loadIntoCache(column, key).forReader();
     }
     if (ahead != null && !ahead.equals(TAKEN)) {
@@ -255,13 +257,7 @@ public final class EncodedPage implements PageReader {
   private SharedColumn loadIntoCache(Column column, ColumnCache.Key key) {
     Object decoded = decode(column);
     SharedColumn shared = Decoding.at(file.path(), key.offset(), () -> SharedColumn.of(decoded));
-    long sizeBytes = shared.sizeBytes();
-    int storedBytes = column.entry().storedBytes();
-    if (storedBytes > FIRST_READ && sizeBytes < storedBytes + storedBytes / 10) {
-      cache.addUncompressed(key, shared, sizeBytes);
-    } else {
-      cache.add(key, shared, sizeBytes);
-    }
+    cache.add(key, shared, shared.sizeBytes());
     return shared;
   }
 

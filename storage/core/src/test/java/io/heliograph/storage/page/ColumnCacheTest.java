@@ -53,12 +53,12 @@ class ColumnCacheTest {
   }
 
   @Test
-  void large_uncompressed_column_is_admitted_only_after_several_reads() throws IOException {
+  void large_column_is_admitted_only_after_several_reads() throws IOException {
     byte[] page = pageOfRandomNumbers();
     try (ReadableFile file = file("a", page)) {
       Runnable read =
           () -> EncodedPage.open(file, 0, page.length, DecodeMeter.NONE, cache).longs(DURATION);
-      for (int count = 0; count < ColumnCache.UNCOMPRESSED_READS_PER_ADMISSION; count++) {
+      for (int count = 0; count < ColumnCache.LARGE_READS_PER_ADMISSION; count++) {
         read.run();
       }
       assertThat(cache.sizeBytes()).isLessThan(page.length / 2);
