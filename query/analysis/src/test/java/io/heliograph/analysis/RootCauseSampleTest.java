@@ -134,6 +134,37 @@ class RootCauseSampleTest {
     assertThat(analyse(sharded)).isEqualTo(cause);
   }
 
+  /** The number of traces that fill the sample is far from its estimate, in either direction. */
+  @Test
+  void tracesOfVeryDifferentSizes_fillTheHalvedSample() {
+    int largeSpans = SLICE_SPANS - 50;
+    long stratumNanos = Duration.ofSeconds(20).toNanos();
+    int trace = 0;
+    for (int round = 0; round < 6; round++) {
+      long start = FAULT_UNIX_NANOS + round * 11 * stratumNanos;
+      TracesData.Builder data = TracesData.newBuilder();
+      var scope = data.addResourceSpansBuilder().addScopeSpansBuilder();
+      for (int stratum = 0; stratum < 11; stratum++) {
+        for (int i = 0; i < SLICE_SPANS + 10; i++) {
+          trace += i == 0 || i >= largeSpans ? 1 : 0;
+          scope
+              .addSpansBuilder()
+              .setTraceId(Telemetry.traceId(trace))
+              .setSpanId(ByteString.fromHex(Telemetry.spanIdText(trace, i)))
+              .setStartTimeUnixNano(start + stratum * stratumNanos + i * 10_000_000L);
+        }
+      }
+      single.send(0, Signal.TRACES, TENANT, data.build());
+      TimeRange range = new TimeRange(start, start + 11 * stratumNanos);
+
+      SpanSample sample = read(single, call -> spans(single).sample(call, range, Filter.ALL));
+
+      assertThat(sample.traces().stream().mapToInt(one -> one.spans().size()).sum())
+          .isBetween(SAMPLE_SPANS / 2 - largeSpans, SAMPLE_SPANS / 2);
+      assertThat(sample.share()).isLessThan(1);
+    }
+  }
+
   @Test
   void highTraffic_isSampledInThreeSlices_whichFindTheCause() {
     story.sendNanos = Duration.ofSeconds(2).toNanos();

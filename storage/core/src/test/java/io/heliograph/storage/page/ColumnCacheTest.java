@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +66,21 @@ class ColumnCacheTest {
       assertThat(cache.sizeBytes()).isLessThan(page.length / 2);
       read.run();
       assertThat(cache.sizeBytes()).isGreaterThan(page.length);
+    }
+  }
+
+  @Test
+  void first_reads_of_many_columns_admit_few_and_second_reads_all() throws IOException {
+    try (ReadableFile file = file("a", PAGE)) {
+      LongSupplier admitted =
+          () ->
+              LongStream.range(0, 100_000)
+                  .filter(column -> cache.admits(new ColumnCache.Key(file, column * 4_096), 1))
+                  .count();
+      assertThat(admitted.getAsLong()).isLessThan(1_000);
+      assertThat(admitted.getAsLong()).isEqualTo(100_000);
+      cache.clear();
+      assertThat(admitted.getAsLong()).isLessThan(1_000);
     }
   }
 

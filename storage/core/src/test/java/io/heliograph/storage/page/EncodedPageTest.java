@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class EncodedPageTest {
@@ -49,6 +50,28 @@ class EncodedPageTest {
             .isInstanceOf(CorruptFileException.class)
             .hasMessageContaining("/page at offset");
       }
+    }
+  }
+
+  @Test
+  void often_read_column_isCompressedOnlyIfThatHalvesIt() {
+    assertThat(storedBytes(true, 0.4)).isGreaterThan(8_000);
+    assertThat(storedBytes(false, 0.4)).isLessThan(7_000);
+    assertThat(storedBytes(true, 0.1)).isLessThan(4_000);
+  }
+
+  /** The size of 8,000 one-byte numbers. Some are random, and the others alternate. */
+  private static int storedBytes(boolean isOftenRead, double randomShare) {
+    Random random = new Random(1);
+    try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
+      if (isOftenRead) {
+        builder.longs(TIME).markOftenRead();
+      }
+      for (int row = 0; row < 8_000; row++) {
+        builder.longs(TIME).add(random.nextDouble() < randomShare ? random.nextInt(256) : row % 2);
+        builder.endRow();
+      }
+      return builder.encode().remaining();
     }
   }
 
