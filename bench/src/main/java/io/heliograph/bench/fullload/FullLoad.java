@@ -58,7 +58,8 @@ public final class FullLoad {
       Thread.sleep(replay.loop());
       double cores =
           (double) (server.process().cpuTime().nanos() - cpuNanos) / replay.loop().toNanos();
-      double p95 = Quantiles.percentiles().index(95).compute(background.finish(freshness));
+      List<Double> delays = background.finish(freshness);
+      double p95 = Quantiles.percentiles().index(95).compute(delays);
       ResourceUse resources = background.finish(use);
 
       Verdict verdict = new Verdict();
@@ -73,6 +74,7 @@ public final class FullLoad {
       verdict.atMost("its growth in the last third", resources.lateGrowthPercent(), "%", 10);
       verdict.atMost("ingestion alone", cores, "cores", 1);
       verdict.addDetails(user.section());
+      verdict.addDetails(SpanProbes.section(delays, replay.minute()));
       verdict.addDetails(resources.section());
       return verdict;
     }

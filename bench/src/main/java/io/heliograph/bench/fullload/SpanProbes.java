@@ -1,14 +1,18 @@
 package io.heliograph.bench.fullload;
 
+import com.google.common.collect.Lists;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.bench.ingest.Probe;
 import io.heliograph.bench.load.OtlpTarget;
+import io.heliograph.bench.result.Figure;
+import io.heliograph.bench.result.Section;
 import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.ingestlog.Signal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -47,6 +51,16 @@ final class SpanProbes {
       seconds.add(age(startNanos, seconds.size()));
     }
     return seconds;
+  }
+
+  /** The longest of the times from {@link #measure} in each minute. */
+  static Section section(List<Double> seconds, Duration minute) {
+    List<Figure> figures = new ArrayList<>();
+    for (List<Double> ofMinute : Lists.partition(seconds, (int) minute.dividedBy(INTERVAL))) {
+      String name = "minute " + (figures.size() + 1);
+      figures.add(Figure.of("slowest", name, Collections.max(ofMinute), "s"));
+    }
+    return new Section("Freshness", figures, List.of());
   }
 
   private static double age(long startNanos, long index) {

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.heliograph.bench.result.Figure;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +28,16 @@ final class FullLoadTest {
     assertThat(verdict.isMet()).isFalse();
     assertThat(verdict.sections().getFirst().notes())
         .containsExactly("**Missed:** slow; few; unmeasured.");
+  }
+
+  @Test
+  void freshness_isReportedByMinute() {
+    assertThat(
+            SpanProbes.section(List.of(0.1, 9.0, 0.3, 0.2, 4.0), Duration.ofSeconds(4)).figures())
+        .containsExactly(
+            Figure.of("slowest", "minute 1", 9.0, "s"),
+            Figure.of("slowest", "minute 2", 0.3, "s"),
+            Figure.of("slowest", "minute 3", 4.0, "s"));
   }
 
   @Test

@@ -141,7 +141,7 @@ class RootCauseSampleTest {
     long stratumNanos = Duration.ofSeconds(20).toNanos();
     int trace = 0;
     for (int round = 0; round < 6; round++) {
-      long start = FAULT_UNIX_NANOS + round * 11 * stratumNanos;
+      long start = FAULT_UNIX_NANOS + stratumNanos * 11 * round;
       TracesData.Builder data = TracesData.newBuilder();
       var scope = data.addResourceSpansBuilder().addScopeSpansBuilder();
       for (int stratum = 0; stratum < 11; stratum++) {
