@@ -98,6 +98,10 @@ class RootCauseSampleTest {
     return new SpanSampler(fixture.front().shards(), SLICE_SPANS, SAMPLE_SPANS);
   }
 
+  private static int spanCount(SpanSample sample) {
+    return sample.traces().stream().mapToInt(trace -> trace.spans().size()).sum();
+  }
+
   private RootCause analyse(ShardedFixture fixture) {
     return analyse(fixture, CauseStory.request());
   }
@@ -123,8 +127,10 @@ class RootCauseSampleTest {
     SpanSample sample = read(single, call -> spans(single).sample(call, RANGE, Filter.ALL));
     RootCause cause = analyse(single);
 
-    assertThat(sample.traces().stream().mapToInt(trace -> trace.spans().size()).sum())
+    SpanSampler uncut = new SpanSampler(single.front().shards(), 10 * SLICE_SPANS, SAMPLE_SPANS);
+    assertThat(spanCount(read(single, call -> uncut.sample(call, RANGE, Filter.ALL))))
         .isBetween(SAMPLE_SPANS - 20, SAMPLE_SPANS);
+    assertThat(spanCount(sample)).isBetween(SAMPLE_SPANS / 2 - 20, SAMPLE_SPANS / 2);
     assertThat(sample.tracesPerSecond()).isBetween(0.8, 1.2);
     assertThat(sample)
         .isEqualTo(read(sharded, call -> spans(sharded).sample(call, RANGE, Filter.ALL)));
@@ -159,8 +165,7 @@ class RootCauseSampleTest {
 
       SpanSample sample = read(single, call -> spans(single).sample(call, range, Filter.ALL));
 
-      assertThat(sample.traces().stream().mapToInt(one -> one.spans().size()).sum())
-          .isBetween(SAMPLE_SPANS / 2 - largeSpans, SAMPLE_SPANS / 2);
+      assertThat(spanCount(sample)).isBetween(SAMPLE_SPANS / 2 - largeSpans, SAMPLE_SPANS / 2);
       assertThat(sample.share()).isLessThan(1);
     }
   }
