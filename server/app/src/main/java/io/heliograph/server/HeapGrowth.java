@@ -61,7 +61,7 @@ final class HeapGrowth {
       liveCachedBytes = cached;
     }
     long garbageBytes = old.getUsage().getUsed() - liveBytes - (cached - liveCachedBytes);
-    if (garbageBytes > Math.max(GARBAGE_BYTES_MIN, GARBAGE_SHARE * liveBytes)) {
+    if (garbageBytes > Math.max(GARBAGE_BYTES_MIN, (long) (GARBAGE_SHARE * liveBytes))) {
       System.gc();
     }
   }
