@@ -61,7 +61,7 @@ class HeapGrowthTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-Xms64m",
-                "-Xmx4g",
+                "-Xmx8g",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Churn.class.getName(),
@@ -87,7 +87,7 @@ class HeapGrowthTest {
   @Test
   @Timeout(120)
   void growingCache_causesNoFullCollection() throws IOException {
-    assertThat(churn(450, 450, false).fullCollections()).isPositive();
-    assertThat(churn(450, 450, true).fullCollections()).isZero();
+    assertThat(churn(700, 700, false).fullCollections()).isPositive();
+    assertThat(churn(700, 700, true).fullCollections()).isZero();
   }
 }
