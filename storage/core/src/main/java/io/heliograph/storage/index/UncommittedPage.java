@@ -1,13 +1,17 @@
 package io.heliograph.storage.index;
 
+import io.heliograph.storage.table.HashFilter;
+
 /**
  * A readable page that is not yet in an index commit. It evaluates index queries itself, so that a
  * search during heavy ingestion does not read every new page. Immutable.
  */
 public final class UncommittedPage {
 
+  private static final int BITS_PER_TERM = 12;
+
   private final PageAddress address;
-  private final TermFilter terms;
+  private final HashFilter terms;
   private final RowCounts tally;
 
   /**
@@ -16,7 +20,8 @@ public final class UncommittedPage {
    */
   public UncommittedPage(PageAddress address, PageTerms terms, RowCounts tally) {
     this.address = address;
-    this.terms = TermFilter.of(terms);
+    this.terms = new HashFilter(terms.size() * BITS_PER_TERM);
+    terms.forEach(this.terms::add);
     this.tally = tally.ofPage();
   }
 
@@ -36,6 +41,6 @@ public final class UncommittedPage {
   /** Whether the page can contain a matching row; true if in doubt. */
   public boolean canMatch(Candidates candidates) {
     return summary()
-        .canMatch(candidates, term -> terms.canHave(TermHash.of(term.field(), term.term())));
+        .canMatch(candidates, term -> terms.mayContain(TermHash.of(term.field(), term.term())));
   }
 }

@@ -1,40 +1,30 @@
-package io.heliograph.storage.index;
+package io.heliograph.storage.table;
+
+import com.google.common.math.IntMath;
 
 /**
- * A Bloom filter of one page's term hashes, in which all bits of a term are in one word. The false
- * positive rate is about 2%. Immutable.
+ * A Bloom filter in which all bits of a hash are in one word, so that an operation takes one memory
+ * access. About 3 % of new hashes appear to be known at 8 bits per hash, and 1 % at 12. Concurrent
+ * additions may lose a hash.
  */
-final class TermFilter {
-
-  private static final int BITS_PER_TERM = 12;
-
+public final class HashFilter {
   /** The golden ratio's fractional part: spreads hashes over all bits of a long. */
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   /** The length is a power of two. */
   private final long[] words;
 
-  private TermFilter(int size) {
-    this.words = new long[2 * Integer.highestOneBit(1 + size * BITS_PER_TERM / Long.SIZE)];
+  /** Creates an empty filter of at least this many bits. */
+  public HashFilter(int bits) {
+    this.words = new long[IntMath.ceilingPowerOfTwo(Math.max(1, Math.ceilDiv(bits, Long.SIZE)))];
   }
 
-  static TermFilter of(PageTerms terms) {
-    TermFilter filter = new TermFilter(terms.size());
-    terms.forEach(filter::add);
-    return filter;
-  }
-
-  private void add(int hash) {
+  public void add(long hash) {
     long spread = hash * MULTIPLIER;
     words[word(spread)] |= bits(spread);
   }
 
-  /**
-   * Whether the page may contain a term.
-   *
-   * @param hash computed by {@link TermHash}
-   */
-  boolean canHave(int hash) {
+  public boolean mayContain(long hash) {
     long spread = hash * MULTIPLIER;
     long bits = bits(spread);
     return (words[word(spread)] & bits) == bits;
