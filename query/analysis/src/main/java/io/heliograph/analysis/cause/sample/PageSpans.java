@@ -1,6 +1,8 @@
 package io.heliograph.analysis.cause.sample;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import io.heliograph.exceptions.ExceptionAttributes;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
@@ -35,12 +37,10 @@ final class PageSpans {
    * equal ones are one object.
    */
   static final class Shared {
-    private final Map<Object, Object> values = new HashMap<>();
-
-    @SuppressWarnings("unchecked") // Equal values have the same class.
-    private <T> T of(T value) {
-      return (T) values.computeIfAbsent(value, _ -> value);
-    }
+    private final Interner<String> names = Interners.newStrongInterner();
+    private final Interner<Instance> instances = Interners.newStrongInterner();
+    private final Interner<GraphNode> peers = Interners.newStrongInterner();
+    private final Interner<SpanType> types = Interners.newStrongInterner();
   }
 
   private final SpanPage page;
@@ -74,8 +74,9 @@ final class PageSpans {
     Map<Integer, Instance> known = new HashMap<>();
     Function<Integer, Instance> read =
         i -> {
-          String service = shared.of(AttributeStrings.of(services, services.entryOf(i)));
-          return shared.of(new Instance(service, ids[i], pods[i], hosts[i], versions[i]));
+          String service = shared.names.intern(AttributeStrings.of(services, services.entryOf(i)));
+          return shared.instances.intern(
+              new Instance(service, ids[i], pods[i], hosts[i], versions[i]));
         };
     return resource -> known.computeIfAbsent(resource, read);
   }
@@ -122,15 +123,15 @@ final class PageSpans {
   private SpanType type(TypeKey key) {
     String name = nameOfEntry[key.name];
     if (name == null) {
-      name = shared.of(AttributeStrings.of(names, key.name));
+      name = shared.names.intern(AttributeStrings.of(names, key.name));
       nameOfEntry[key.name] = name;
     }
-    return shared.of(
+    return shared.types.intern(
         new SpanType(
             instances.apply(key.resource),
             name,
             key.kind,
-            shared.of(key.peer),
+            shared.peers.intern(key.peer),
             key.isFailed,
             key.exception));
   }
