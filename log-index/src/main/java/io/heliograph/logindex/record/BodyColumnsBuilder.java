@@ -7,6 +7,7 @@ import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.storage.page.DoubleColumnBuilder;
 import io.heliograph.storage.page.LongColumnBuilder;
 import io.heliograph.storage.page.PageBuilder;
+import io.heliograph.storage.page.ValueGroups;
 import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.Slice;
 
@@ -54,6 +55,26 @@ final class BodyColumnsBuilder {
       case BYTES -> bytes.add(body.content());
       case VERBATIM -> verbatim.add(message);
     }
+  }
+
+  /**
+   * Stores the strings and maps of each group of records together. Call after the last record.
+   *
+   * @param records has a value for each record
+   */
+  void groupBy(ValueGroups records) {
+    groupBy(records, ValueType.STRING, texts);
+    groupBy(records, ValueType.KVLIST, kvlists);
+  }
+
+  private void groupBy(ValueGroups records, ValueType type, BytesColumnBuilder column) {
+    int[] groups = new int[column.count()];
+    for (int row = 0, value = 0; value < groups.length; row++) {
+      if (types.at(row) == type.code()) {
+        groups[value++] = records.groupOfValue()[row];
+      }
+    }
+    column.groupBy(new ValueGroups(groups, records.count()));
   }
 
   /** Adds every body to the tokens, skipping known duplicates. */

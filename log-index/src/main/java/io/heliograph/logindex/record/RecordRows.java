@@ -164,8 +164,9 @@ public final class RecordRows implements StripeRows {
   public void cut(PageSink sink) {
     if (!isEmpty()) {
       parts.end();
-      ByteBuffer encoded = page.encode();
       RecordPage columns = new RecordPage(page.snapshot());
+      records.bodies().groupBy(RecordServices.groups(columns));
+      ByteBuffer encoded = page.encode();
       PageTerms pageTerms = terms.collect(records, origins, columns, encoded.remaining());
       sink.page(encoded, pageTerms, summary(), RecordServices.of(columns));
     }

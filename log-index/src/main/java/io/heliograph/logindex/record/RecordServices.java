@@ -8,8 +8,10 @@ import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.page.ValueGroups;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -43,6 +45,21 @@ public final class RecordServices {
       }
     }
     return _ -> PageUsage.UNKNOWN_SERVICE;
+  }
+
+  /** Groups the records of a page by service. Those without one are in the first group. */
+  static ValueGroups groups(RecordPage page) {
+    for (Values values : page.resolve(Field.intrinsic(RecordFields.SERVICE))) {
+      if (values instanceof Values.Text names) {
+        int[] services = names.column().entryCodes();
+        int[] first = names.rows().firstValues(names.count());
+        int[] groups = new int[page.rowCount()];
+        Arrays.setAll(
+            groups, row -> first[row] == ValueRows.NOTHING ? 0 : services[first[row]] + 1);
+        return new ValueGroups(groups, names.column().entryCount() + 1);
+      }
+    }
+    return new ValueGroups(new int[page.rowCount()], 1);
   }
 
   /** Counts all records of a page. */

@@ -1,5 +1,6 @@
 package io.heliograph.storage.filter;
 
+import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
@@ -41,6 +42,9 @@ public final class PageFilter {
 
   /** Testing one string costs about as much as a bulk search through this many. */
   private static final int ENTRIES_PER_SINGLE_TEST = 16;
+
+  /** The same, if the bulk search must also decompress them. */
+  private static final int COMPRESSED_ENTRIES_PER_SINGLE_TEST = 4;
 
   /** The {@link #effort} of a search within strings. */
   private static final int TEXT_SEARCH_EFFORT = 5;
@@ -232,29 +236,41 @@ public final class PageFilter {
       case BYTES -> column.in(TextScan.entries(column, test::binary, budget), wanted);
       case ARRAY -> {
         CompositeMatcher elements = new CompositeMatcher(test);
-        yield column.in(
-            TextScan.entriesWithAny(test.required(), column, elements::array, budget), wanted);
+        yield withAny(test.required(), column, elements::array, wanted, budget);
       }
       case KVLIST -> {
         CompositeMatcher texts = new CompositeMatcher(test);
         yield test.searchesNestedStrings()
-            ? column.in(
-                TextScan.entriesWithAny(test.required(), column, texts::map, budget), wanted)
+            ? withAny(test.required(), column, texts::map, wanted, budget)
             : constant(values.count(), test.other());
       }
       default -> constant(values.count(), test.other());
     };
   }
 
+  private static RowSet withAny(
+      List<ByteSearch> required,
+      BytesColumn column,
+      TextScan.BytesPredicate test,
+      RowSet wanted,
+      SearchBudget budget) {
+    return isDense(wanted, column)
+        ? column.in(TextScan.entriesWithAny(required, column, test, budget), wanted)
+        : TextScan.values(column, wanted, TextScan.withAny(required, test));
+  }
+
   private static RowSet texts(
       BytesColumn column, ValuePredicate test, RowSet wanted, SearchBudget budget) {
-    if (wanted.count() >= column.entryCount() / ENTRIES_PER_SINGLE_TEST) {
-      return column.in(test.texts(column, budget), wanted);
-    }
-    return wanted.where(i -> {
-      int entry = column.entryOf(i);
-      return test.text(column.dataOf(entry), column.start(entry), column.length(entry));
-    });
+    return isDense(wanted, column)
+        ? column.in(test.texts(column, budget), wanted)
+        : TextScan.values(column, wanted, test::text);
+  }
+
+  /** Whether a search through all entries costs less than testing the wanted values. */
+  private static boolean isDense(RowSet wanted, BytesColumn column) {
+    int entriesPerTest =
+        column.hasCompressedParts() ? COMPRESSED_ENTRIES_PER_SINGLE_TEST : ENTRIES_PER_SINGLE_TEST;
+    return wanted.count() >= column.entryCount() / entriesPerTest;
   }
 
   private static RowSet constant(int count, boolean all) {

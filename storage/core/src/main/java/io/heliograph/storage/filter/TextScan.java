@@ -34,6 +34,26 @@ final class TextScan {
     return found;
   }
 
+  /** The wanted values that match. Decompresses only their parts of the column. */
+  static RowSet values(BytesColumn column, RowSet wanted, BytesPredicate test) {
+    return wanted.where(value -> {
+      int entry = column.entryOf(value);
+      return test.matches(column.dataOf(entry), column.start(entry), column.length(entry));
+    });
+  }
+
+  /** Restricts a test to the entries that contain any given byte string, if one is given. */
+  static BytesPredicate withAny(List<ByteSearch> wanted, BytesPredicate test) {
+    return (data, offset, length) -> {
+      for (ByteSearch search : wanted) {
+        if (search.find(data, offset, offset + length) >= 0) {
+          return test.matches(data, offset, length);
+        }
+      }
+      return wanted.isEmpty() && test.matches(data, offset, length);
+    };
+  }
+
   private static int checkTimeIfDue(int lastCheckOffset, int at, SearchBudget budget) {
     if (at - lastCheckOffset < CHECK_INTERVAL_BYTES) {
       return lastCheckOffset;

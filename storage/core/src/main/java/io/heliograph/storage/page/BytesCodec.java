@@ -5,8 +5,10 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.page.codec.ColumnEncoding;
 import io.heliograph.storage.page.codec.EntryBytes;
+import io.heliograph.storage.page.codec.SectionLayout;
 import io.heliograph.storage.page.codec.SectionReader;
 import io.heliograph.storage.page.codec.SectionWriter;
+import java.util.stream.IntStream;
 
 /**
  * Encodes a column of byte strings. Sections: lengths of the entries (none if they have one width),
@@ -34,6 +36,41 @@ final class BytesCodec {
     }
     writePlain(column, width, out);
     return new ColumnEncoding(PLAIN, 0, width, width);
+  }
+
+  /**
+   * Encodes a column so that a reader of one group decompresses little of the others. The entries
+   * are stored in the order of their groups, as a dictionary even if no value repeats.
+   */
+  static ColumnEncoding encodeInGroups(BytesColumn column, ValueGroups groups, SectionWriter out) {
+    int entryCount = column.entryCount();
+    int[] positions = groups.positions(column);
+    if (dataLength(column) <= SectionLayout.PART_LENGTH || isIdentity(positions)) {
+      return encode(column, 0, false, out);
+    }
+    int[] entries = new int[entryCount];
+    long[] lengths = out.scratch(entryCount);
+    for (int entry = 0; entry < entryCount; entry++) {
+      entries[positions[entry]] = entry;
+      lengths[positions[entry]] = column.length(entry);
+    }
+    out.integers(lengths, entryCount);
+    ByteOutput body = out.body();
+    byte[] data = column.data();
+    for (int entry : entries) {
+      body.bytes(data, column.start(entry), column.length(entry));
+    }
+    out.sectionInParts(body.array(), 0, body.length());
+    long[] references = out.scratch(column.count());
+    for (int i = 0; i < column.count(); i++) {
+      references[i] = positions[column.entryOf(i)];
+    }
+    out.integers(references, column.count());
+    return new ColumnEncoding(DICTIONARY, entryCount, 0, 0);
+  }
+
+  private static boolean isIdentity(int[] positions) {
+    return IntStream.range(0, positions.length).allMatch(entry -> positions[entry] == entry);
   }
 
   /** Whether the bytes saved by not repeating entries are more than the references cost. */

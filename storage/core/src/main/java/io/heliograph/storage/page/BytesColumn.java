@@ -6,6 +6,7 @@ import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.page.codec.EntryBytes;
 import io.heliograph.wire.WireWriter;
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,16 @@ public final class BytesColumn {
    */
   BytesColumn view() {
     return references == null ? this : withReferences(references.view());
+  }
+
+  /** Whether reading only some entries may save the decompression of others. */
+  public boolean hasCompressedParts() {
+    return data.hasUnreadParts();
+  }
+
+  /** Passes the length of each part that is decompressed from now on to a listener. */
+  void onDecompression(IntConsumer partLengths) {
+    data.onRead(partLengths);
   }
 
   /** Number of values. */

@@ -1,6 +1,7 @@
 package io.heliograph.storage.page;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
 
 import io.heliograph.storage.encoding.Growth;
 import io.heliograph.storage.page.codec.ColumnEncoding;
@@ -8,6 +9,7 @@ import io.heliograph.storage.page.codec.EntryBytes;
 import io.heliograph.storage.page.codec.SectionWriter;
 import io.heliograph.wire.Slice;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects byte strings, with a dictionary as long as values repeat.
@@ -33,6 +35,7 @@ public final class BytesColumnBuilder extends ColumnBuilder {
   private int plainPagesLeft;
   private int[] ids = new int[INITIAL];
   private int count;
+  private @Nullable ValueGroups groups;
 
   private BytesColumnBuilder(
       ColumnKey key, ColumnKind kind, int width, boolean wanted, boolean forced) {
@@ -102,6 +105,15 @@ public final class BytesColumnBuilder extends ColumnBuilder {
     return entries;
   }
 
+  /**
+   * Stores the values of each group together. Call after the page's last value, and only for an
+   * adaptive column, because the numbers of the entries change.
+   */
+  public void groupBy(ValueGroups valueGroups) {
+    checkState(dictionaryWanted && !dictionaryForced, "column %s is not adaptive", key());
+    groups = valueGroups;
+  }
+
   @Override
   public int count() {
     return count;
@@ -114,7 +126,9 @@ public final class BytesColumnBuilder extends ColumnBuilder {
 
   @Override
   ColumnEncoding encode(SectionWriter out) {
-    return BytesCodec.encode(snapshot(), width, dictionaryForced, out);
+    return groups == null
+        ? BytesCodec.encode(snapshot(), width, dictionaryForced, out)
+        : BytesCodec.encodeInGroups(snapshot(), groups, out);
   }
 
   @Override
@@ -141,5 +155,6 @@ public final class BytesColumnBuilder extends ColumnBuilder {
     }
     hashing = dictionaryWanted && plainPagesLeft == 0;
     count = 0;
+    groups = null;
   }
 }

@@ -21,11 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches the decompressed columns and the directories of pages that queries read repeatedly.
  *
- * <p>A column is admitted on its second read, so a single scan leaves nothing behind; a large one
- * may be admitted {@linkplain #admitsLarge later}. A full cache admits nothing instead of evicting,
- * so a repeated scan of more data than fits still hits for the part that fits. Entries are removed
- * when they are idle, when their file is closed, or when other data or the garbage collector needs
- * their memory.
+ * <p>A column is admitted on its second read, so a single scan leaves nothing behind, or
+ * {@linkplain #admitsPaced later}. A full cache admits nothing instead of evicting, so a repeated
+ * scan of more data than fits still hits for the part that fits. Entries are removed when they are
+ * idle, when their file is closed, or when other data or the garbage collector needs their memory.
  *
  * <p>Keys hold the opened file of one partition, in which a page never changes. Entries therefore
  * cannot be stale, and tenants never share them. Thread-safe.
@@ -44,7 +43,7 @@ public final class ColumnCache {
   private static final long ENTRY_OVERHEAD_BYTES = 200;
 
   /** Copying a column into a growing heap costs about as much as decoding it this many times. */
-  static final int LARGE_READS_PER_ADMISSION = 4;
+  static final int DECODED_BYTES_PER_ADMITTED_BYTE = 4;
 
   /**
    * @param offset the offset of a page's directory or of a column in the file
@@ -69,7 +68,10 @@ public final class ColumnCache {
 
   private final ConcurrentMap<Key, Entry> entries = new ConcurrentHashMap<>();
   private final AtomicLong sizeBytes = new AtomicLong();
-  private final AtomicLong largeReads = new AtomicLong();
+
+  /** The bytes to decode before the next {@linkplain #admitsPaced paced} admission. */
+  private final AtomicLong debtBytes = new AtomicLong();
+
   private final LongAdder hits = new LongAdder();
   private final LongAdder misses = new LongAdder();
   private volatile @Nullable FirstReads firstReads;
@@ -112,9 +114,20 @@ public final class ColumnCache {
     return hasRoom(sizeBytes.get(), valueBytes) && wasRead(key);
   }
 
-  /** Like {@link #admits}, but only for some calls, so that no single query fills the cache. */
-  boolean admitsLarge(Key key, long valueBytes) {
-    return admits(key, valueBytes) && largeReads.incrementAndGet() % LARGE_READS_PER_ADMISSION == 0;
+  /**
+   * Like {@link #admits}, but in proportion to the bytes that queries have {@link #decoded}, so
+   * that filling the cache slows no query by much.
+   */
+  boolean admitsPaced(Key key, long valueBytes) {
+    return admits(key, valueBytes)
+        && debtBytes.compareAndSet(0, DECODED_BYTES_PER_ADMITTED_BYTE * valueBytes);
+  }
+
+  /** Records the decoding of all or part of a column whose admission is paced. */
+  void decoded(long bytes) {
+    if (debtBytes.get() > 0) {
+      debtBytes.updateAndGet(debt -> Math.max(0, debt - bytes));
+    }
   }
 
   private boolean hasRoom(long usedBytes, long valueBytes) {
@@ -171,6 +184,7 @@ public final class ColumnCache {
   public void clear() {
     entries.forEach(this::remove);
     firstReads = null;
+    debtBytes.set(0);
   }
 
   /**

@@ -31,6 +31,9 @@ public final class EncodedPage implements PageReader {
   /** The size of the first read: the header and, for most pages, the whole directory. */
   private static final int FIRST_READ = 4096;
 
+  /** A column of at most this stored size enters the cache at its second read. */
+  private static final int UNPACED_BYTES_MAX = 4096;
+
   /** Larger pages are not read ahead, because their few long values may not be needed. */
   private static final int READ_AHEAD_MAX = 1 << 20;
 
@@ -236,10 +239,20 @@ public final class EncodedPage implements PageReader {
       return cached.forReader();
     }
     long rawBytes = column.entry().rawBytes();
-    boolean isLarge = column.entry().storedBytes() > FIRST_READ;
-    if (isLarge ? cache.admitsLarge(key, rawBytes) : cache.admits(key, rawBytes)) {
-      return loadIntoCache(column, key).forReader();
+    boolean isPaced = column.entry().storedBytes() > UNPACED_BYTES_MAX;
+    Object loaded =
+        (isPaced ? cache.admitsPaced(key, rawBytes) : cache.admits(key, rawBytes))
+            ? loadIntoCache(column, key).forReader()
+            : loadUncached(column, ahead);
+    if (loaded instanceof BytesColumn bytes && bytes.hasCompressedParts()) {
+      bytes.onDecompression(cache::decoded);
+    } else if (isPaced) {
+      cache.decoded(rawBytes);
     }
+    return loaded;
+  }
+
+  private Object loadUncached(Column column, @Nullable Object ahead) {
     if (ahead != null && !ahead.equals(TAKEN)) {
       return ahead;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.ReadableFile;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -23,6 +25,7 @@ class ColumnCacheTest {
   private static final ColumnKey NAME = ColumnKey.intrinsic("name");
   private static final ColumnKey DURATION = ColumnKey.intrinsic("duration");
   private static final byte[] PAGE = EncodedPageTest.smallPage();
+  private static final int COPIES = 40;
 
   @TempDir private Path directory;
   private final ColumnCache cache = new ColumnCache(1 << 20);
@@ -55,18 +58,39 @@ class ColumnCacheTest {
   }
 
   @Test
-  void large_column_is_admitted_only_after_several_reads() throws IOException {
-    byte[] page = pageOfRandomNumbers();
-    try (ReadableFile file = file("a", page)) {
-      Runnable read =
-          () -> EncodedPage.open(file, 0, page.length, DecodeMeter.NONE, cache).longs(DURATION);
-      for (int count = 0; count < ColumnCache.LARGE_READS_PER_ADMISSION; count++) {
-        read.run();
+  void large_columns_are_admitted_in_proportion_to_the_decoded_bytes() throws IOException {
+    Random random = new Random(1);
+    byte[] page = page(4_000, builder -> builder.longs(DURATION).add(random.nextInt(1 << 24)));
+
+    assertThat(admittedAtSecondRead(page, reader -> reader.longs(DURATION)))
+        .isEqualTo(COPIES / ColumnCache.DECODED_BYTES_PER_ADMITTED_BYTE);
+  }
+
+  @Test
+  void reading_one_part_of_each_column_admits_fewer_than_reading_all() throws IOException {
+    Random random = new Random(1);
+    byte[] page =
+        page(
+            6_000,
+            builder -> builder.bytes(NAME).add(Bytes.utf8(("" + random.nextLong()).repeat(5))));
+
+    assertThat(admittedAtSecondRead(page, reader -> reader.bytes(NAME).data())).isBetween(8L, 10L);
+    assertThat(admittedAtSecondRead(page, reader -> reader.bytes(NAME).at(0))).isBetween(2L, 4L);
+  }
+
+  /** Reads the only column of many copies of a page twice, and counts the cached columns. */
+  private long admittedAtSecondRead(byte[] page, Consumer<PageReader> read) throws IOException {
+    ColumnCache large = new ColumnCache(1L << 30);
+    ByteArrayOutputStream pages = new ByteArrayOutputStream();
+    IntStream.range(0, COPIES).forEach(_ -> pages.writeBytes(page));
+    try (ReadableFile file = file("copies", pages.toByteArray())) {
+      for (int i = 0; i < 3 * COPIES; i++) {
+        long offset = (long) (i % COPIES) * page.length;
+        read.accept(EncodedPage.open(file, offset, page.length, DecodeMeter.NONE, large));
       }
-      assertThat(cache.sizeBytes()).isLessThan(page.length / 2);
-      read.run();
-      assertThat(cache.sizeBytes()).isGreaterThan(page.length);
     }
+    // The third read also finds each page's directory.
+    return large.hits() - COPIES;
   }
 
   @Test
@@ -84,11 +108,10 @@ class ColumnCacheTest {
     }
   }
 
-  private static byte[] pageOfRandomNumbers() {
-    Random random = new Random(1);
+  private static byte[] page(int rows, Consumer<PageBuilder> addRow) {
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
-      for (int row = 0; row < 4_000; row++) {
-        builder.longs(DURATION).add(random.nextInt(1 << 24));
+      for (int row = 0; row < rows; row++) {
+        addRow.accept(builder);
         builder.endRow();
       }
       ByteBuffer encoded = builder.encode();

@@ -1,5 +1,6 @@
 package io.heliograph.storage.page.codec;
 
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ public final class EntryBytes {
 
   private final int partLength;
   private int unread;
+  private IntConsumer listener = _ -> {};
 
   /**
    * @param content the complete bytes; the array may be longer than the entries
@@ -40,6 +42,16 @@ public final class EntryBytes {
     this.unread = parts.length;
   }
 
+  /** Whether some parts are not decoded yet. */
+  public boolean hasUnreadParts() {
+    return unread > 0;
+  }
+
+  /** Passes the length of each part that is decoded from now on to a listener. */
+  public void onRead(IntConsumer partLengths) {
+    listener = partLengths;
+  }
+
   /** All bytes; read-only. */
   public byte[] all() {
     return with(0, content.length);
@@ -60,9 +72,11 @@ public final class EntryBytes {
     SectionReader stored = parts[part];
     if (stored != null) {
       int start = part * partLength;
-      stored.read(content, start, Math.min(partLength, content.length - start));
+      int length = Math.min(partLength, content.length - start);
+      stored.read(content, start, length);
       parts[part] = null;
       unread--;
+      listener.accept(length);
     }
   }
 }

@@ -13,7 +13,7 @@ public final class SectionLayout {
   /**
    * The length of a section's parts: it trades the cost of reading one entry against compression.
    */
-  static final int PART_LENGTH = 128 << 10;
+  public static final int PART_LENGTH = 128 << 10;
 
   private SectionLayout() {}
 }
