@@ -73,7 +73,11 @@ public final class LocalTraces {
    */
   public boolean lacksDuplicates(ScannedPage scanned, SpanPage page) {
     PageOutline outline = outlines.get(scanned.key());
-    return outline != null && outline.hasDistinctSpanIds(page);
+    boolean isDistinct = outline != null && outline.hasDistinctSpanIds(page);
+    if (isDistinct) {
+      page.assumeDistinctSpanIds();
+    }
+    return isDistinct;
   }
 
   /** Selects no pages, and records whether the scan includes an evicted partition. */

@@ -114,6 +114,11 @@ public final class SpanPage {
     return tracesWithSharedIds.contains(trace);
   }
 
+  /** Saves {@link #hasSharedSpanId} the search, if an earlier reader of the page found no trace. */
+  public void assumeDistinctSpanIds() {
+    tracesWithSharedIds = RowSet.none(traces().count());
+  }
+
   boolean isRoot(int row) {
     return parents().isRoot(row);
   }

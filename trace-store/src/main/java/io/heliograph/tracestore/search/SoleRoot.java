@@ -24,10 +24,13 @@ final class SoleRoot {
     int count = 0;
     for (Fragment fragment : fragments) {
       RowRange rows = fragment.rows();
-      for (int row = rows.from(); row < rows.to(); row++) {
+      int next = count;
+      fragment.page().readSpanIds(rows, ids, next);
+      fragment.page().readParentSpanIds(rows, ids, parentIds, next);
+      for (int row = rows.from(); row < rows.to(); row++, next++) {
         if (fragment.visible().contains(row)) {
-          ids[count] = fragment.page().spanId(row);
-          parentIds[count++] = fragment.page().parentSpanId(row);
+          ids[count] = ids[next];
+          parentIds[count++] = parentIds[next];
         }
       }
     }

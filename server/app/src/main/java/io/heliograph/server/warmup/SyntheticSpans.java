@@ -19,6 +19,9 @@ final class SyntheticSpans {
   private static final int STATUS_ERROR = 2;
   private static final int DEPTH_MAX = 4;
 
+  /** The traces of the previous request that get another span. */
+  private static final int LATE_TRACES = 10;
+
   private record Call(long trace, long id, long parent, int kind, TimeSlice time) {}
 
   private final ExportRequest request = new ExportRequest();
@@ -43,6 +46,10 @@ final class SyntheticSpans {
       long nanos = (long) Math.exp(traces.random.nextGaussian(17.5, 1.5));
       traces.serve(trace, 0, new TimeSlice(start, start + nanos), 0);
     }
+    // Real traces cross pages. The first request's late spans have no parent.
+    for (long trace = firstTrace - count; trace < firstTrace - count + LATE_TRACES; trace++) {
+      traces.serve(trace, rootId(trace), time.part(0, 1_000), DEPTH_MAX);
+    }
     traces.byPod.forEach((pod, calls) ->
         traces.request.pod(pod, _ -> calls.forEach(call -> traces.write(pod, call))));
     return traces.out.toByteArray();
@@ -53,10 +60,15 @@ final class SyntheticSpans {
     return ByteBuffer.allocate(16).putLong(bits.nextLong()).putLong(bits.nextLong()).array();
   }
 
+  private static long rootId(long trace) {
+    return new SplittableRandom(~trace).nextLong() | 1;
+  }
+
   /** Adds a server span and its descendants. */
   private void serve(long trace, long parent, TimeSlice time, int depth) {
     int pod = random.nextInt(ExportRequest.PODS);
-    long server = add(pod, new Call(trace, random.nextLong() | 1, parent, SERVER, time));
+    long id = parent == 0 ? rootId(trace) : random.nextLong() | 1;
+    long server = add(pod, new Call(trace, id, parent, SERVER, time));
     int children = depth < DEPTH_MAX ? random.nextInt(6) : 0;
     for (int i = 0; i < children; i++) {
       int kind = random.nextInt(3) == 0 ? INTERNAL : CLIENT;
