@@ -51,6 +51,9 @@ final class QueriesCommand implements Callable<Integer> {
       description = "only queries with TEXT in their name")
   private String only = "";
 
+  @Option(names = "--held-out", description = "other queries of the same kinds, not used in tuning")
+  private boolean isHeldOut;
+
   @Option(
       names = "--reuse-data",
       description = "keep the servers' data from the last run with this scale and seed")
@@ -108,8 +111,8 @@ final class QueriesCommand implements Callable<Integer> {
       return 0;
     }
     for (Signal signal : signals) {
-      String name = "queries-" + DataSet.nameOf(signal);
-      QueryRace.Results results = queries.run(signal, directory(signal, scaleText));
+      String name = "queries-" + DataSet.nameOf(signal) + (isHeldOut ? "-held-out" : "");
+      QueryRace.Results results = queries.run(signal, isHeldOut, directory(signal, scaleText));
       String result = scale == 1 ? name : name + "-x" + scaleText;
       options.write(
           "first-" + result,

@@ -1,6 +1,7 @@
 package io.heliograph.bench.fullload;
 
 import io.heliograph.bench.process.MeasuredProcess;
+import io.heliograph.bench.process.ProcFile;
 import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
 import java.io.IOException;
@@ -14,9 +15,10 @@ import java.util.function.BooleanSupplier;
  * A process's CPU time and memory, sampled 60 times per minute. Immutable.
  *
  * @param cores the mean number of busy cores in each minute
+ * @param stolenCores the same for the cores that the hypervisor gave to other machines
  * @param megabytes the peak RSS without mapped files in each minute
  */
-record ResourceUse(List<Double> cores, List<Double> megabytes) {
+record ResourceUse(List<Double> cores, List<Double> stolenCores, List<Double> megabytes) {
 
   private static final int SAMPLES = 60;
 
@@ -24,22 +26,26 @@ record ResourceUse(List<Double> cores, List<Double> megabytes) {
   static ResourceUse measure(MeasuredProcess process, Duration minute, BooleanSupplier isOver)
       throws IOException, InterruptedException {
     List<Double> cores = new ArrayList<>();
+    List<Double> stolenCores = new ArrayList<>();
     List<Double> megabytes = new ArrayList<>();
     do {
       long startNanos = System.nanoTime();
       long cpuNanos = process.cpuTime().nanos();
+      long stolenNanos = ProcFile.stolenNanos();
       double peak = 0;
       do {
         Thread.sleep(minute.dividedBy(SAMPLES));
         process.requireAlive();
         peak = Math.max(peak, process.anonymousMegabytes());
       } while (System.nanoTime() - startNanos < minute.toNanos() && !isOver.getAsBoolean());
-      cores.add((double) (process.cpuTime().nanos() - cpuNanos) / (System.nanoTime() - startNanos));
+      double nanos = (double) (System.nanoTime() - startNanos);
+      cores.add((process.cpuTime().nanos() - cpuNanos) / nanos);
+      stolenCores.add((ProcFile.stolenNanos() - stolenNanos) / nanos);
       megabytes.add(peak);
       System.err.printf(
           "full-load: minute %d: %.2f cores, %.0f MB%n", cores.size(), cores.getLast(), peak);
     } while (!isOver.getAsBoolean());
-    return new ResourceUse(List.copyOf(cores), List.copyOf(megabytes));
+    return new ResourceUse(List.copyOf(cores), List.copyOf(stolenCores), List.copyOf(megabytes));
   }
 
   double peakMegabytes() {
@@ -57,6 +63,7 @@ record ResourceUse(List<Double> cores, List<Double> megabytes) {
     for (int i = 0; i < cores.size(); i++) {
       String minute = "minute " + (i + 1);
       figures.add(Figure.of("cores", minute, cores.get(i), ""));
+      figures.add(Figure.of("stolen cores", minute, stolenCores.get(i), ""));
       figures.add(Figure.of("RSS without mapped files, MB", minute, megabytes.get(i), ""));
     }
     return new Section("CPU and memory", figures, List.of());

@@ -1,5 +1,6 @@
 package io.heliograph.bench.process;
 
+import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,6 +22,8 @@ public final class ProcFile {
   private static final int USER_TIME = 11;
 
   private static final int SYSTEM_TIME = 12;
+
+  private static final int STEAL_TIME = 8;
 
   private ProcFile() {}
 
@@ -60,6 +63,20 @@ public final class ProcFile {
     return new CpuTime(
         Long.parseLong(fields[USER_TIME]) * NANOS_PER_TICK,
         Long.parseLong(fields[SYSTEM_TIME]) * NANOS_PER_TICK);
+  }
+
+  /** The CPU time that a hypervisor has given to other machines since the boot; 0 if unknown. */
+  public static long stolenNanos() {
+    List<String> lines = lines(Path.of("/proc/stat"));
+    return lines.isEmpty() ? 0 : stolenNanos(lines.getFirst());
+  }
+
+  /**
+   * @param totals the first line of {@code /proc/stat}
+   */
+  static long stolenNanos(String totals) {
+    List<String> fields = Splitter.on(' ').omitEmptyStrings().splitToList(totals);
+    return fields.size() > STEAL_TIME ? Long.parseLong(fields.get(STEAL_TIME)) * NANOS_PER_TICK : 0;
   }
 
   /** Returns the command name from a {@code stat} file. */

@@ -65,10 +65,13 @@ public final class QueryRace {
   /**
    * Runs the race of one signal.
    *
+   * @param isHeldOut whether to run the {@link HeldOutQueries} instead of the usual ones
    * @param directory for the servers' data; servers that an earlier run filled are not filled again
    */
-  public Results run(Signal signal, Path directory) throws IOException, InterruptedException {
-    return withServers(signal, directory, (range, servers) -> measure(signal, range, servers));
+  public Results run(Signal signal, boolean isHeldOut, Path directory)
+      throws IOException, InterruptedException {
+    return withServers(
+        signal, directory, (range, servers) -> measure(signal, isHeldOut, range, servers));
   }
 
   /** Measures servers that are idle, and have not run a query yet. Heliograph is the first. */
@@ -132,9 +135,11 @@ public final class QueryRace {
     return queries.stream().filter(query -> query.name().contains(options.only())).toList();
   }
 
-  private Results measure(Signal signal, SecondRange range, List<Competitor> servers)
+  private Results measure(
+      Signal signal, boolean isHeldOut, SecondRange range, List<Competitor> servers)
       throws IOException, InterruptedException {
-    List<RaceQuery> queries = chosen(RaceQueries.of(signal));
+    List<RaceQuery> queries =
+        chosen(isHeldOut ? HeldOutQueries.of(signal) : RaceQueries.of(signal));
     RaceTable first = table(signal, "≥ 0.3x");
     for (RaceQuery query : queries) {
       first.add(query.name(), costs(signal, query, range, servers, first, false));
@@ -144,7 +149,7 @@ public final class QueryRace {
       repeated.add(query.name(), costs(signal, query, range, servers, repeated, true));
     }
     List<Section> sections = new ArrayList<>(List.of(repeated.section(title(signal), "≥ 2x")));
-    if (signal == Signal.LOGS) {
+    if (signal == Signal.LOGS && !isHeldOut) {
       sections.add(LogsPage.measure(servers.getFirst(), range, options));
     }
     return new Results(first.section(title(signal), "≥ 1x"), sections);

@@ -43,9 +43,11 @@ final class FullLoadTest {
   @Test
   void lateGrowth_comparesTheLastThirdWithTheEarlierPeak() {
     assertThat(
-            new ResourceUse(List.of(), List.of(1.0, 4.0, 2.0, 3.0, 5.0, 4.0)).lateGrowthPercent())
+            new ResourceUse(List.of(), List.of(), List.of(1.0, 4.0, 2.0, 3.0, 5.0, 4.0))
+                .lateGrowthPercent())
         .isEqualTo(25);
-    assertThat(new ResourceUse(List.of(), List.of(1.0, 4.0, 3.0)).lateGrowthPercent()).isZero();
+    assertThat(new ResourceUse(List.of(), List.of(), List.of(1.0, 4.0, 3.0)).lateGrowthPercent())
+        .isZero();
   }
 
   @ParameterizedTest

@@ -22,6 +22,12 @@ class ProcFileTest {
   }
 
   @Test
+  void stolenTime_isTheEighthTotal() {
+    assertThat(ProcFile.stolenNanos("cpu  1 2 3 4 5 6 7 250 9 10")).isEqualTo(2_500_000_000L);
+    assertThat(ProcFile.stolenNanos("cpu  1 2 3 4")).isZero();
+  }
+
+  @Test
   void fields_areFoundByName(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("status"), "Name:\tjava\nVmHWM:\t  1024 kB\n");
     assertThat(ProcFile.field(file.toString(), "Name")).isEqualTo("java");
