@@ -38,11 +38,21 @@ public final class ByteSearch {
 
   private final int second;
 
+  /* These two bytes and their ignored bits, each repeated eight times. */
+  private final long firstBytes;
+  private final long secondBytes;
+  private final long firstIgnored;
+  private final long secondIgnored;
+
   private ByteSearch(byte[] wanted, byte[] ignored) {
     this.wanted = wanted;
     this.ignored = ignored;
     this.first = rarest(wanted, wanted.length);
     this.second = rarest(wanted, first);
+    this.firstBytes = LOW_BITS * (wanted[first] & 0xff);
+    this.secondBytes = LOW_BITS * (wanted[second] & 0xff);
+    this.firstIgnored = LOW_BITS * ignored[first];
+    this.secondIgnored = LOW_BITS * ignored[second];
   }
 
   /**
@@ -92,26 +102,15 @@ public final class ByteSearch {
   public int find(byte[] data, int from, int to) {
     int at = from;
     int last = to - wanted.length;
-    long firstBytes = LOW_BITS * (wanted[first] & 0xff);
-    long secondBytes = LOW_BITS * (wanted[second] & 0xff);
-    long firstIgnored = LOW_BITS * ignored[first];
-    long secondIgnored = LOW_BITS * ignored[second];
     // Words may reach past the range, which is cheaper than testing its last bytes one by one.
     int end = Math.min(last, data.length - Long.BYTES - Math.max(first, second));
-    while (at <= end) {
-      long other =
-          (((long) LONGS.get(data, at + first) | firstIgnored) ^ firstBytes)
-              | (((long) LONGS.get(data, at + second) | secondIgnored) ^ secondBytes);
-      // The lowest zero byte has its high bit set here. Higher bytes may be false positives.
-      long hits = (other - LOW_BITS) & ~other & HIGH_BITS;
-      while (hits != 0) {
+    for (at = nextWord(data, at, end); at <= end; at = nextWord(data, at + Long.BYTES, end)) {
+      for (long hits = hits(data, at); hits != 0; hits &= hits - 1) {
         int hit = at + (Long.numberOfTrailingZeros(hits) >>> 3);
         if (hit <= last && isAt(data, hit)) {
           return hit;
         }
-        hits &= hits - 1;
       }
-      at += Long.BYTES;
     }
     while (at <= last) {
       if (isAt(data, at)) {
@@ -120,6 +119,27 @@ public final class ByteSearch {
       at++;
     }
     return -1;
+  }
+
+  /**
+   * The first word with a candidate, or the first that begins after {@code end}. The compiler
+   * unrolls this loop only if it contains no other.
+   */
+  private int nextWord(byte[] data, int from, int end) {
+    int at = from;
+    while (at <= end && hits(data, at) == 0) {
+      at += Long.BYTES;
+    }
+    return at;
+  }
+
+  /** Sets the high bit for each of eight positions at which the pattern may begin. */
+  private long hits(byte[] data, int at) {
+    long other =
+        (((long) LONGS.get(data, at + first) | firstIgnored) ^ firstBytes)
+            | (((long) LONGS.get(data, at + second) | secondIgnored) ^ secondBytes);
+    // The lowest zero byte has its high bit set here. Higher bytes may be false positives.
+    return (other - LOW_BITS) & ~other & HIGH_BITS;
   }
 
   private boolean isAt(byte[] data, int at) {
