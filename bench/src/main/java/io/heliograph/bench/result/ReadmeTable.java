@@ -56,6 +56,18 @@ public final class ReadmeTable {
           new Row("first-queries-traces", "TraceQL metrics, first execution", ReadmeTable::queries),
           new Row("first-queries-logs", "LogQL, first execution", ReadmeTable::queries),
           new Row("first-queries-metrics", "PromQL, first execution", ReadmeTable::queries),
+          new Row(
+              "first-queries-traces-held-out",
+              "TraceQL metrics, held-out queries, first execution",
+              ReadmeTable::queries),
+          new Row(
+              "first-queries-logs-held-out",
+              "LogQL, held-out queries, first execution",
+              ReadmeTable::queries),
+          new Row(
+              "first-queries-metrics-held-out",
+              "PromQL, held-out queries, first execution",
+              ReadmeTable::queries),
           new Row("year", "PromQL, a year of 1,000 series", ReadmeTable::queries),
           new Row("full-load", "The planned load", ReadmeTable::fullLoad),
           new Row("spike", "A tenfold spike at a quarter of that load", ReadmeTable::spike));
