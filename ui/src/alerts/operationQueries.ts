@@ -1,16 +1,31 @@
+import { isJob, type RequestSpans, serviceCondition } from "../services/serviceSpans";
 import type { RuleQuery } from "./ruleDraft";
 
-/** Alert queries for a service or one of its operations, based on span metrics. */
-export function operationQueries(service: string, operation = ""): readonly RuleQuery[] {
+const labelsOf = (service: string) => (service.includes(",") ? "" : `service=${service}`);
+
+/**
+ * Alert queries for a service or one of its operations.
+ *
+ * @param requests the spans that are the service's requests; by default, server and consumer spans
+ */
+export function operationQueries(
+  service: string,
+  operation = "",
+  requests?: RequestSpans,
+): readonly RuleQuery[] {
+  if (operation === "" && requests?.requestsAreRoots) {
+    return runQueries(service, serviceCondition(service, requests));
+  }
+  const kinds = requests && isJob(requests) ? requests.requestKinds : ["server", "consumer"];
   const own = [
     `service=${JSON.stringify(service)}`,
     operation === ""
-      ? 'span_kind=~"SPAN_KIND_(SERVER|CONSUMER)"'
+      ? `span_kind=~"SPAN_KIND_(${kinds.join("|").toUpperCase()})"`
       : `span_name=${JSON.stringify(operation)}`,
   ].join(",");
   const calls = (labels: string) => `sum(rate(traces_spanmetrics_calls_total{${labels}}[5m]))`;
   const name = operation || service;
-  const labels = service.includes(",") ? "" : `service=${service}`;
+  const labels = labelsOf(service);
   return [
     {
       name: `Errors of ${name}`,
@@ -32,6 +47,26 @@ export function operationQueries(service: string, operation = ""): readonly Rule
       labels,
       language: "promql",
       text: `${calls(own)} or vector(0)`,
+    },
+  ];
+}
+
+/** Span metrics cannot tell a job's runs from their steps, so these queries read spans. */
+function runQueries(service: string, runs: string): readonly RuleQuery[] {
+  const shared = { language: "traceql", labels: labelsOf(service) } as const;
+  return [
+    {
+      ...shared,
+      name: `Failed runs of ${service}`,
+      summary: "{{ $value | humanize }} runs failed",
+      text: `{ ${runs} && status = error } | count_over_time()`,
+      limit: "0",
+    },
+    {
+      ...shared,
+      name: `Longest run of ${service}`,
+      summary: "A run took {{ $value | humanizeDuration }}",
+      text: `{ ${runs} } | max_over_time(duration)`,
     },
   ];
 }

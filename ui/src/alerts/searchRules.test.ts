@@ -37,3 +37,19 @@ test("where nothing fails, the share of errors is 0 and not unknown; the message
     summary: "{{ $value | humanizePercentage }} of calls fail",
   });
 });
+
+test("the alerts of a job count its runs, and not their steps", () => {
+  const runs = { requestKinds: ["internal"], requestsAreRoots: true } as const;
+  expect(operationQueries("report", "", runs)[0]).toMatchObject({
+    language: "traceql",
+    text: expect.stringContaining("(kind = internal) && span:parentID = nil && status = error"),
+  });
+  expect(operationQueries("report", "load", runs)[0].text).toContain('span_name="load"');
+});
+
+test("the alerts of a job without root spans select the kinds of its requests", () => {
+  const calls = { requestKinds: ["client", "producer"], requestsAreRoots: false } as const;
+  expect(operationQueries("report", "", calls)[2].text).toContain("SPAN_KIND_(CLIENT|PRODUCER)");
+  const served = { requestKinds: ["server"], requestsAreRoots: false } as const;
+  expect(operationQueries("shop", "", served)).toEqual(operationQueries("shop"));
+});

@@ -162,7 +162,10 @@ const STREAM_SELECTOR = new RegExp(
 );
 
 /** Adds a condition to every spanset. */
-function traceqlIn(query: string, environment: string): string {
+export function traceqlIn(query: string, environment: string): string {
+  if (environment === "") {
+    return query;
+  }
   const own = KEYS.map((key) => `resource.${key} = ${JSON.stringify(environment)}`).join(" || ");
   return query.replace(SPANSET, (text, inner: string | undefined) =>
     inner === undefined ? text : inner.trim() === "" ? `{ ${own} }` : `{ (${inner}) && (${own}) }`,

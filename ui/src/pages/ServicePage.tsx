@@ -2,7 +2,7 @@ import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router"
 import { lazy, Suspense, useMemo } from "react";
 import { CreateAlert } from "../alerts/CreateAlert";
 import { operationQueries } from "../alerts/operationQueries";
-import { promqlIn } from "../api/environment";
+import { promqlIn, traceqlIn } from "../api/environment";
 import { useKeys } from "../app/keys";
 import { keepShared, type ServiceSearch } from "../app/search";
 import { useSession } from "../app/session";
@@ -100,9 +100,9 @@ function Overview() {
     search.op === undefined
       ? serviceHealth.data?.get(service)
       : chosen && operationHealth.data?.get(operationId(chosen));
-  const alertQueries = operationQueries(service, search.op).map((one) => ({
+  const alertQueries = operationQueries(service, search.op, figures).map((one) => ({
     ...one,
-    text: promqlIn(one.text, http.environment),
+    text: (one.language === "traceql" ? traceqlIn : promqlIn)(one.text, http.environment),
   }));
   const box = readBox(search.box);
   const go = (change: Partial<ServiceSearch>, replace = false) =>

@@ -2,6 +2,7 @@ import type { Coverage } from "../api/changes";
 import type { ServiceFigures } from "../api/red";
 import { compare, type Compared } from "./comparison";
 import { together } from "./durations";
+import { isJob } from "./serviceSpans";
 
 /** A service's requests in the time range and in the baseline period. */
 export interface ServiceRow extends Compared {
@@ -16,9 +17,9 @@ export function rowsOf(
   coverage: Coverage,
 ): ServiceRow[] {
   const earlier = new Map(before.map((one) => [one.name, [one.requests]]));
-  return now.map(({ name, requests, requestKinds }) => ({
-    ...compare(name, together([requests]), together(earlier.get(name) ?? []), coverage),
-    name,
-    isJob: !requestKinds.some((kind) => kind === "server" || kind === "consumer"),
+  return now.map((one) => ({
+    ...compare(one.name, together([one.requests]), together(earlier.get(one.name) ?? []), coverage),
+    name: one.name,
+    isJob: isJob(one),
   }));
 }

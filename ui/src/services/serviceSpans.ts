@@ -2,11 +2,16 @@ import type { ServiceFigures } from "../api/red";
 import { quoteIfNeeded } from "../query/syntax";
 import { spanCondition } from "../query/traceql";
 
+/** Describes the spans that are a service's requests. */
+export type RequestSpans = Pick<ServiceFigures, "requestKinds" | "requestsAreRoots">;
+
+/** Whether a service has no server or consumer spans. */
+export function isJob({ requestKinds }: RequestSpans): boolean {
+  return !requestKinds.some((kind) => kind === "server" || kind === "consumer");
+}
+
 /** The TraceQL condition for a service's spans, or only for its requests if they are given. */
-export function serviceCondition(
-  service: string,
-  requests?: Pick<ServiceFigures, "requestKinds" | "requestsAreRoots">,
-): string {
+export function serviceCondition(service: string, requests?: RequestSpans): string {
   const own = spanCondition(`service:${quoteIfNeeded(service, service === "")}`, "short");
   if (requests === undefined) {
     return own;

@@ -54,7 +54,7 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
     base.slo,
     keepsKind ? (base.slo.requests?.spanKind ?? "") : choices.spanKind,
   );
-  const missing = missingOf(draft);
+  const missing = missingOf(draft, choices.needsOperation && !keepsKind);
   const wrongLabel = draft.labels === base.draft.labels ? undefined : badLabel(draft.labels);
   const receiver = useRef<UnsavedReceiver>(null);
   const save = useChange(async () => {

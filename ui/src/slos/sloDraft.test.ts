@@ -14,6 +14,7 @@ test("a service and a threshold make a latency SLO with defaults", () => {
   expect(missingOf(draftOf({}))).toBe("Choose a service.");
   expect(missingOf({ ...draft, thresholdMillis: "1,024" })).toContain("threshold");
   expect(missingOf(draft)).toBeUndefined();
+  expect(missingOf(draft, true)).toContain("Choose the operation");
   expect(sloOf(draft, {}, "")).toMatchObject({
     title: "shop latency",
     targetPercent: 99.5,

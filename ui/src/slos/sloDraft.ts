@@ -75,7 +75,7 @@ function countsRequests({ indicator }: SloDraft): boolean {
 }
 
 /** The input that is missing or invalid; undefined if the server can check the rest. */
-export function missingOf(draft: SloDraft): string | undefined {
+export function missingOf(draft: SloDraft, needsOperation = false): string | undefined {
   const target = numberOf(draft.target);
   if (draft.indicator === "PromQL" && (draft.part.trim() === "" || draft.total.trim() === "")) {
     return "Enter both expressions.";
@@ -88,6 +88,9 @@ export function missingOf(draft: SloDraft): string | undefined {
   }
   if (countsRequests(draft) && draft.service === "") {
     return "Choose a service.";
+  }
+  if (countsRequests(draft) && needsOperation) {
+    return "This service is a job. Choose the operation of its runs.";
   }
   // A comma could be a decimal or a thousands separator here.
   if (draft.indicator === "Latency" && !(Number(draft.thresholdMillis) >= 0.5)) {

@@ -19,14 +19,17 @@ export function useRequestChoices(service: string, operation: string) {
         getOperationFigures(http, { service, range, stepNanos: 0, limit: OPERATIONS_MAX }, signal),
       enabled: service !== "",
     }).data?.operations ?? [];
+  const chosen = services.find((one) => one.name === service);
   const kinds: readonly SpanKind[] =
     operation === ""
-      ? (services.find((one) => one.name === service)?.requestKinds ?? [])
+      ? (chosen?.requestKinds ?? [])
       : operations.filter((one) => one.name === operation).map((one) => one.kind);
   const isDefault = kinds.includes("server") || kinds.includes("consumer");
   return {
     services: services.map((one) => one.name),
     operations: operations.map((one) => one.name),
+    /** Span metrics cannot tell a job's runs from their steps, except by the operation. */
+    needsOperation: operation === "" && chosen?.requestsAreRoots === true,
     spanKind: isDefault ? "" : (kinds.find((one) => one !== "unspecified") ?? ""),
   };
 }
