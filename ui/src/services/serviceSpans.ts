@@ -6,7 +6,7 @@ import { spanCondition } from "../query/traceql";
 export type RequestSpans = Pick<ServiceFigures, "requestKinds" | "requestsAreRoots">;
 
 /** Whether a service has no server or consumer spans. */
-export function isJob({ requestKinds }: RequestSpans): boolean {
+export function isJob({ requestKinds }: Pick<RequestSpans, "requestKinds">): boolean {
   return !requestKinds.some((kind) => kind === "server" || kind === "consumer");
 }
 

@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { getOperationFigures, listServiceFigures, type SpanKind } from "../api/red";
 import { useSession } from "../app/session";
+import { isJob } from "../services/serviceSpans";
 
 const OPERATIONS_MAX = 200;
 
@@ -24,7 +25,7 @@ export function useRequestChoices(service: string, operation: string) {
     operation === ""
       ? (chosen?.requestKinds ?? [])
       : operations.filter((one) => one.name === operation).map((one) => one.kind);
-  const isDefault = kinds.includes("server") || kinds.includes("consumer");
+  const isDefault = !isJob({ requestKinds: kinds });
   return {
     services: services.map((one) => one.name),
     operations: operations.map((one) => one.name),
