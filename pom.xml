@@ -40,6 +40,7 @@
     <module>query/service</module>
     <module>query/analysis</module>
     <module>query/gateway</module>
+    <module>retention</module>
     <module>alerting/runtime</module>
     <module>clients/query-client</module>
     <module>clients/cli</module>

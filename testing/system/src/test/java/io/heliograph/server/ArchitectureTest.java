@@ -29,6 +29,7 @@ class ArchitectureTest {
   private static final String RECEIVER = "io.heliograph.receiver..";
   private static final String QUERY = "io.heliograph.query..";
   private static final String ANALYSIS = "io.heliograph.analysis..";
+  private static final String RETENTION = "io.heliograph.retention..";
   private static final String GATEWAY = "io.heliograph.gateway..";
   private static final String LOG = "io.heliograph.ingestlog..";
   private static final String KAFKA_LOG = "io.heliograph.kafkalog..";
@@ -140,6 +141,7 @@ class ArchitectureTest {
           "alertingruntime",
           "query",
           "analysis",
+          "retention",
           "gateway",
           "server"
         }) {
@@ -154,6 +156,12 @@ class ArchitectureTest {
   @Test
   void nothing_depends_on_the_server() {
     forbid(noClasses().that().resideOutsideOfPackage(SERVER), SERVER);
+  }
+
+  @Test
+  void only_the_server_depends_on_the_retention_planner() {
+    forbid(noClasses().that().resideOutsideOfPackages(RETENTION, SERVER), RETENTION);
+    forbid(noClasses().that().resideInAPackage(RETENTION), RECEIVER, LOG, ALERTING, GATEWAY);
   }
 
   @Test
@@ -462,6 +470,7 @@ class ArchitectureTest {
                 QUERY,
                 ANALYSIS,
                 GATEWAY,
+                RETENTION,
                 "io.heliograph.client..",
                 "io.heliograph.cli..",
                 TESTKIT)

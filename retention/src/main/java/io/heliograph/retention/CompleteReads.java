@@ -1,0 +1,27 @@
+package io.heliograph.retention;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+
+/** Rejects partial results: the data that a read has missed may be data that a rule keeps. */
+final class CompleteReads {
+
+  private CompleteReads() {}
+
+  /**
+   * @param gaps the warnings that are tolerated, because the frames of a gap will never arrive
+   * @throws io.grpc.StatusRuntimeException UNAVAILABLE if there is another warning
+   */
+  static void require(List<String> warnings, List<String> gaps) {
+    if (!gaps.containsAll(warnings)) {
+      throw failure(String.join("; ", warnings));
+    }
+  }
+
+  static StatusRuntimeException failure(String reason) {
+    return Status.UNAVAILABLE
+        .withDescription("a read was incomplete: " + reason)
+        .asRuntimeException();
+  }
+}

@@ -1,0 +1,138 @@
+package io.heliograph.retention;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.grpc.StatusRuntimeException;
+import io.heliograph.documentstore.Document;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.storage.file.StorageException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Documents of one kind whose changes are delayed: every version that was current at some time
+ * during the delay is still in force. The times of versions are the server's receive times, so no
+ * client can shorten the delay. Thread-safe.
+ */
+final class DelayedDocuments<T> {
+
+  private static final int CACHED_VERSIONS_MAX = 20_000;
+
+  /**
+   * @param content empty for a deletion, and for an invalid version
+   * @param error why the version is invalid; empty if it is valid
+   */
+  record Version<T>(DocumentVersion info, Optional<T> content, String error) {}
+
+  /**
+   * @param inForce newest first; not empty
+   * @param coversDelay whether the oldest of them is from before the delay
+   */
+  record History<T>(List<Version<T>> inForce, boolean coversDelay) {
+
+    Version<T> newest() {
+      return inForce.getFirst();
+    }
+
+    String name() {
+      return newest().info.key().name();
+    }
+
+    boolean isPending() {
+      return inForce.size() > 1 || !coversDelay;
+    }
+
+    Stream<T> contents() {
+      return inForce.stream().flatMap(version -> version.content.stream());
+    }
+
+    /** Why the content in force is not fully known, one sentence each. */
+    Stream<String> readErrors() {
+      DocumentVersion oldest = inForce.getLast().info;
+      Stream<String> invalid =
+          inForce.stream()
+              .filter(version -> !version.error.isEmpty())
+              .map(version ->
+                  "version %d of %s is invalid: %s"
+                      .formatted(version.info.version(), oldest.key(), version.error));
+      return coversDelay || oldest.version() == 1
+          ? invalid
+          : Stream.of(
+              oldest.key() + " has changed more often during the delay than its history records");
+    }
+  }
+
+  private record Key(String tenant, DocumentVersion version) {}
+
+  private final String kind;
+  private final DocumentStore store;
+  private final Function<String, T> parser;
+  private final Cache<Key, T> parsed =
+      CacheBuilder.newBuilder().maximumSize(CACHED_VERSIONS_MAX).build();
+
+  /**
+   * @param parser throws {@link StatusRuntimeException} if the JSON is invalid
+   */
+  DelayedDocuments(String kind, DocumentStore store, Function<String, T> parser) {
+    this.kind = kind;
+    this.store = store;
+    this.parser = parser;
+  }
+
+  /** Whether the tenant has such documents, or had some. */
+  boolean isUsedBy(String tenant) {
+    return store.sharedKeys(tenant, kind).findAny().isPresent();
+  }
+
+  /**
+   * Reads the tenant's documents, including deleted ones, sorted by name.
+   *
+   * @param settledUnixNanos the time before which changes have taken effect
+   */
+  List<History<T>> read(String tenant, long settledUnixNanos) {
+    List<History<T>> histories = new ArrayList<>();
+    for (DocumentKey key : store.sharedKeys(tenant, kind).toList()) {
+      List<Version<T>> inForce = new ArrayList<>();
+      boolean coversDelay = false;
+      for (DocumentVersion version : store.versions(tenant, key)) {
+        inForce.add(read(tenant, version));
+        coversDelay = version.changedUnixNanos() <= settledUnixNanos;
+        if (coversDelay) {
+          break;
+        }
+      }
+      if (!inForce.isEmpty()) {
+        histories.add(new History<>(inForce, coversDelay));
+      }
+    }
+    return histories;
+  }
+
+  private Version<T> read(String tenant, DocumentVersion version) {
+    if (version.isDeleted()) {
+      return new Version<>(version, Optional.empty(), "");
+    }
+    try {
+      Key key = new Key(tenant, version);
+      Optional<T> content =
+          Optional.ofNullable(parsed.getIfPresent(key))
+              .or(() ->
+                  store
+                      .read(tenant, version.key(), version.version())
+                      .map(Document::json)
+                      .map(parser));
+      content.ifPresent(value -> parsed.put(key, value));
+      return new Version<>(version, content, content.isEmpty() ? "it is no longer stored" : "");
+    } catch (StatusRuntimeException e) {
+      return new Version<>(
+          version, Optional.empty(), String.valueOf(e.getStatus().getDescription()));
+    } catch (StorageException e) {
+      return new Version<>(version, Optional.empty(), "its file is corrupt or unreadable");
+    }
+  }
+}

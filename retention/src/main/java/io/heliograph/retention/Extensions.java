@@ -1,0 +1,99 @@
+package io.heliograph.retention;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Lists;
+import io.grpc.StatusRuntimeException;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallShards;
+import io.heliograph.query.shard.Partial;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.retention.ShardRetention.State;
+import io.heliograph.retention.ShardRetention.States;
+import io.heliograph.storage.budget.SearchBudget;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Extends the expiry of the stores, so that they drop no partition that a rule still needs.
+ * Confined to one thread.
+ */
+final class Extensions {
+
+  /** The state is read from one replica, and another may have missed a frame. */
+  private static final Duration REPEAT_INTERVAL = Duration.ofHours(1);
+
+  private final RetentionHost host;
+  private final Shards shards;
+  private final RetentionDocuments documents;
+  private final ShardRetention methods;
+  private final BooleanSupplier isLeader;
+  private long repeatedUnixNanos;
+
+  Extensions(
+      RetentionHost host,
+      Shards shards,
+      RetentionDocuments documents,
+      ShardRetention methods,
+      BooleanSupplier isLeader) {
+    this.host = host;
+    this.shards = shards;
+    this.documents = documents;
+    this.methods = methods;
+    this.isLeader = isLeader;
+  }
+
+  /** Updates all available shards. Throws the first failure, after it has tried all tenants. */
+  void update(List<String> tenants) {
+    long now = host.trustedUnixNanos();
+    boolean isRepeated = Math.abs(now - repeatedUnixNanos) >= REPEAT_INTERVAL.toNanos();
+    repeatedUnixNanos = isRepeated ? now : repeatedUnixNanos;
+    Set<String> seen = new HashSet<>(tenants);
+    Deque<String> remaining = new ArrayDeque<>(tenants);
+    List<StatusRuntimeException> failures = new ArrayList<>();
+    while (!remaining.isEmpty()) {
+      try (SearchBudget budget = Decisions.budget(isLeader)) {
+        CallShards available = new CallShards(CallShards.Policy.PARTIAL);
+        Call call = new Call(remaining.removeFirst(), budget, false, available);
+        States states = methods.states(shards, call);
+        states.shards().stream()
+            .flatMap(shard -> shard.value().tenantsWithoutExpiry().stream())
+            .filter(seen::add)
+            .forEachOrdered(remaining::add);
+        if (states.shards().stream().allMatch(shard -> shard.value().olderServers().isEmpty())) {
+          TenantRules rules = documents.read(call.tenant());
+          states.shards().forEach(shard -> update(call, rules, shard, isRepeated));
+        }
+      } catch (StatusRuntimeException e) {
+        failures.add(e);
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+  }
+
+  private void update(Call call, TenantRules rules, Partial<State> shard, boolean isRepeated) {
+    for (RuleSignal signal : RuleSignal.values()) {
+      Duration expiry = rules.expiry(signal);
+      Duration needed = expiry.equals(rules.limits().retention(signal)) ? Duration.ZERO : expiry;
+      Duration current = Duration.ofNanos(shard.value().extensionNanos(signal));
+      Duration period = rules.readErrors().isEmpty() ? needed : Comparators.max(current, needed);
+      List<Duration> ages = rules.inForce(signal).ages();
+      boolean hasAges =
+          signal == RuleSignal.METRICS
+              || Lists.transform(ages, Duration::toNanos)
+                  .equals(shard.value().pages(signal).thinningAgesNanos());
+      boolean isNeeded = !period.equals(current) || !hasAges || (isRepeated && !period.isZero());
+      if (isNeeded && isLeader.getAsBoolean()) {
+        var extension = new ShardRetention.Extension(signal, period, ages);
+        var _ = shards.one(call, shard.shard(), methods.extend, extension);
+      }
+    }
+  }
+}

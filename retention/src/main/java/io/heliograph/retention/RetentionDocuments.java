@@ -1,0 +1,145 @@
+package io.heliograph.retention;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
+import io.grpc.Status;
+import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.GetRetentionStatusResponse;
+import io.heliograph.api.v1.KeptTrace;
+import io.heliograph.api.v1.RetentionRule;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.document.DocumentChanges;
+import io.heliograph.query.document.MessageDocuments;
+import io.heliograph.query.trace.TraceIdText;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads and validates the documents that retention depends on. Thread-safe. */
+final class RetentionDocuments {
+
+  static final String RULE = "retention-rule";
+  static final String KEPT_TRACE = "kept-trace";
+
+  /** The leader's failures, so that every server can report them. */
+  private static final String STATUS = "retention-status";
+
+  private static final String STATUS_NAME = "planner";
+  private static final String INCIDENT = "incident";
+
+  /** Each rule for traces is evaluated on all spans that are thinned. */
+  static final int RULES_MAX = 100;
+
+  private final RetentionHost host;
+  private final DocumentStore store;
+  private final DelayedDocuments<TenantRules.Saved> rules;
+  private final DelayedDocuments<KeptTrace> traces;
+  private final MessageDocuments<KeptTrace> currentTraces;
+  private final MessageDocuments<GetIncidentResponse> incidents;
+  private final MessageDocuments<GetRetentionStatusResponse> status;
+
+  RetentionDocuments(RetentionHost host, DocumentStore store, DocumentChanges changes) {
+    this.host = host;
+    this.store = store;
+    this.rules = new DelayedDocuments<>(RULE, store, RetentionDocuments::rule);
+    this.traces = new DelayedDocuments<>(KEPT_TRACE, store, RetentionDocuments::keptTrace);
+    this.currentTraces =
+        new MessageDocuments<>(KEPT_TRACE, KeptTrace.getDefaultInstance(), store, changes);
+    this.incidents =
+        new MessageDocuments<>(INCIDENT, GetIncidentResponse.getDefaultInstance(), store, changes);
+    this.status =
+        new MessageDocuments<>(
+            STATUS, GetRetentionStatusResponse.getDefaultInstance(), store, changes);
+  }
+
+  private static TenantRules.Saved rule(String json) {
+    RetentionRule message = Rule.parse(json);
+    return new TenantRules.Saved(message, Rule.of(message));
+  }
+
+  private static KeptTrace keptTrace(String json) {
+    KeptTrace.Builder trace = KeptTrace.newBuilder();
+    try {
+      JsonFormat.parser().ignoringUnknownFields().merge(json, trace);
+    } catch (InvalidProtocolBufferException e) {
+      throw ApiErrors.invalid("json", String.valueOf(e.getMessage()));
+    }
+    var _ = TraceIdText.read("trace_id", trace.getTraceId());
+    return trace.build();
+  }
+
+  /** The tenants that have rules or kept traces, or had some. */
+  List<String> tenants() {
+    return store.tenants().stream()
+        .filter(tenant -> rules.isUsedBy(tenant) || traces.isUsedBy(tenant))
+        .sorted()
+        .toList();
+  }
+
+  TenantRules read(String tenant) {
+    RetentionLimits limits = host.limits(tenant);
+    long now = host.trustedUnixNanos();
+    long settled = now - limits.delay().toNanos();
+    return new TenantRules(
+        limits,
+        now,
+        rules.read(tenant, settled),
+        traces.read(tenant, settled),
+        host.sloSelectors(tenant),
+        store.warnings(settled, Long.MAX_VALUE));
+  }
+
+  /** The current version of each kept trace, by trace ID. */
+  MessageDocuments<KeptTrace> keptTraces() {
+    return currentTraces;
+  }
+
+  /** The traces that the root causes of stored incidents cite. */
+  Stream<String> citedTraces(String tenant) {
+    return incidents.all(tenant).values().stream()
+        .flatMap(stored -> stored.getIncident().getRootCause().getSuspectsList().stream())
+        .flatMap(suspect -> suspect.getDetailsList().stream())
+        .flatMap(evidence -> evidence.getTraceIdsList().stream());
+  }
+
+  List<String> failures(String tenant) {
+    return status
+        .find(tenant, STATUS_NAME)
+        .<List<String>>map(it -> it.getBlockersList())
+        .orElse(List.of());
+  }
+
+  void saveFailures(String tenant, Collection<String> failures) throws InterruptedException {
+    var _ =
+        status.change(
+            tenant,
+            STATUS_NAME,
+            "",
+            _ -> GetRetentionStatusResponse.newBuilder().addAllBlockers(failures).build());
+  }
+
+  /** Implements {@link DocumentCheck}. */
+  void check(String tenant, DocumentKey key, Optional<String> json) {
+    if (key.kind().equals(KEPT_TRACE) || key.kind().equals(STATUS)) {
+      throw ApiErrors.invalid("key.kind", "'" + key.kind() + "' is reserved; use RetentionService");
+    }
+    if (!key.kind().equals(RULE) || json.isEmpty()) {
+      return;
+    }
+    if (!key.owner().isEmpty()) {
+      throw ApiErrors.invalid("key.owner", "a retention rule cannot be private (expected: none)");
+    }
+    Rule rule = rule(json.get()).rule();
+    host.limits(tenant).check(rule.signal(), rule.period());
+    Map<String, Rule> saved = read(tenant).saved();
+    if (saved.size() >= RULES_MAX && !saved.containsKey(key.name())) {
+      throw Status.RESOURCE_EXHAUSTED
+          .withDescription("too many retention rules (expected: at most " + RULES_MAX + ")")
+          .asRuntimeException();
+    }
+  }
+}

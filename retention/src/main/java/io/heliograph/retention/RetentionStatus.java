@@ -1,0 +1,87 @@
+package io.heliograph.retention;
+
+import com.google.common.collect.Streams;
+import io.heliograph.metricstore.SeriesThinningStatus;
+import io.heliograph.retention.ShardRetention.State;
+import io.heliograph.retention.ShardRetention.States;
+import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Describes the progress of thinning. Any server derives it from the stores. */
+final class RetentionStatus {
+
+  private RetentionStatus() {}
+
+  /** The reasons why no decision is made for a tenant, one sentence each. */
+  static List<String> blockers(TenantRules rules, States states) {
+    Stream<String> differing =
+        states.shards().stream()
+            .filter(shard -> !shard.value().limits().retention().equals(rules.limits().retention()))
+            .map(shard ->
+                "shard %d has other retention settings than this server".formatted(shard.shard()));
+    return Streams.concat(rules.readErrors().stream(), states.blockers().stream(), differing)
+        .toList();
+  }
+
+  static List<io.heliograph.api.v1.ThinningStatus> thinnings(TenantRules rules, States states) {
+    List<io.heliograph.api.v1.ThinningStatus> all = new ArrayList<>();
+    for (RuleSignal signal : RuleSignal.values()) {
+      Schedule schedule = new Schedule(rules, signal);
+      for (Duration age : schedule.ages) {
+        var status =
+            io.heliograph.api.v1.ThinningStatus.newBuilder()
+                .setSignal(signal.text())
+                .setAgeNanos(age.toNanos());
+        states.shards().forEach(shard -> add(status, schedule, age, shard.value()));
+        all.add(status.build());
+      }
+    }
+    return all;
+  }
+
+  private static void add(
+      io.heliograph.api.v1.ThinningStatus.Builder status,
+      Schedule schedule,
+      Duration age,
+      State state) {
+    RuleSignal signal = schedule.policy.signal();
+    if (signal == RuleSignal.METRICS) {
+      for (SeriesThinningStatus.Day day : state.metrics().days()) {
+        if (schedule.dueAt(day).equals(Optional.of(age))) {
+          addDue(status, Schedule.range(day), day.sizeBytes());
+        } else if (schedule.isDecided(day, age)) {
+          widen(status.getDoneBuilder(), Schedule.range(day));
+        }
+      }
+      return;
+    }
+    for (Schedule.Run unit : Schedule.units(state.pages(signal))) {
+      boolean isDecided = unit.decidedNanos() >= age.toNanos();
+      boolean isLatest =
+          schedule.ages.stream()
+              .noneMatch(it -> it.compareTo(age) > 0 && it.toNanos() <= unit.decidedNanos());
+      if (schedule.dueAt(unit).equals(Optional.of(age))
+          || (unit.isPending() && isDecided && isLatest)) {
+        addDue(status, unit.events(), unit.sizeBytes());
+      } else if (isDecided) {
+        widen(status.getDoneBuilder(), unit.events());
+      }
+    }
+  }
+
+  private static void addDue(
+      io.heliograph.api.v1.ThinningStatus.Builder status, TimeRange range, long sizeBytes) {
+    widen(status.setDueBytes(status.getDueBytes() + sizeBytes).getDueBuilder(), range);
+  }
+
+  private static void widen(io.heliograph.api.v1.TimeRange.Builder hull, TimeRange range) {
+    long start = Math.max(0, range.startUnixNanos());
+    hull.setStartUnixNano(
+            hull.getEndUnixNano() == 0 ? start : Math.min(start, hull.getStartUnixNano()))
+        .setEndUnixNano(Math.max(hull.getEndUnixNano(), range.endUnixNanos()));
+  }
+}

@@ -1,0 +1,173 @@
+package io.heliograph.retention;
+
+import io.heliograph.metricstore.SeriesThinningStatus;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.thinning.Thinning;
+import io.heliograph.storage.thinning.ThinningStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides which of a tenant's data of one signal is due for thinning. Immutable. */
+final class Schedule {
+
+  /** The longest time between the last frames of the partitions of one decision. */
+  private static final long RUN_NANOS = Duration.ofHours(6).toNanos();
+
+  private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
+
+  /**
+   * Sealed partitions that one decision covers.
+   *
+   * @param afterOffset the end of the preceding partition
+   * @param events the range of their timestamps
+   * @param lastFrames the range of the receive times of their last frames
+   * @param decidedNanos their age at the last decision; 0 if there was none
+   */
+  record Run(
+      long afterOffset,
+      long lastOffset,
+      TimeRange events,
+      TimeRange lastFrames,
+      long rows,
+      long sizeBytes,
+      int rewrites,
+      long decidedNanos,
+      boolean isPending) {
+
+    private static Run of(long afterOffset, ThinningStatus.Partition partition) {
+      long received = partition.lastReceivedUnixNanos();
+      return new Run(
+          afterOffset,
+          partition.endOffset(),
+          TimeRange.closed(partition.minTimeUnixNanos(), partition.maxTimeUnixNanos()),
+          TimeRange.closed(received, received),
+          partition.rows(),
+          partition.sizeBytes(),
+          partition.rewrites(),
+          partition.ageNanos(),
+          partition.isPending());
+    }
+
+    Run plus(Run next) {
+      return new Run(
+          afterOffset,
+          next.lastOffset,
+          events.span(next.events),
+          lastFrames.span(next.lastFrames),
+          rows + next.rows,
+          sizeBytes + next.sizeBytes,
+          Math.max(rewrites, next.rewrites),
+          Math.min(decidedNanos, next.decidedNanos),
+          isPending || next.isPending);
+    }
+  }
+
+  final Policy policy;
+  final List<Duration> ages;
+  private final long nowUnixNanos;
+  private final long changedUnixNanos;
+  private final Duration longest;
+  private final boolean outlivesRules;
+
+  Schedule(TenantRules rules, RuleSignal signal) {
+    this.policy = rules.inForce(signal);
+    this.ages = policy.ages();
+    this.nowUnixNanos = rules.nowUnixNanos();
+    this.changedUnixNanos = rules.changedUnixNanos();
+    this.longest = policy.longest();
+    this.outlivesRules = rules.expiry(signal).compareTo(longest) > 0;
+  }
+
+  /**
+   * The smallest runs: a decision cannot separate partitions of several lanes that end together.
+   */
+  static List<Run> units(ThinningStatus status) {
+    List<Run> units = new ArrayList<>();
+    for (ThinningStatus.Partition partition : status.partitions()) {
+      if (partition.rows() > 0) {
+        long previous = units.isEmpty() ? 0 : units.getLast().lastOffset;
+        Run unit = Run.of(previous, partition);
+        units.add(
+            !units.isEmpty() && previous == unit.lastOffset ? units.removeLast().plus(unit) : unit);
+      }
+    }
+    return units;
+  }
+
+  /** The age of the youngest item. */
+  Duration age(Run run) {
+    return Duration.ofNanos(nowUnixNanos - run.lastFrames.lastUnixNanos());
+  }
+
+  /** Splits the due units into lists of consecutive ones, each of which one decision can cover. */
+  List<List<Run>> due(Stream<Run> units) {
+    List<List<Run>> lists = new ArrayList<>();
+    units
+        .filter(unit -> dueAt(unit).isPresent())
+        .forEach(unit -> {
+          if (lists.isEmpty() || !continues(lists.getLast(), unit)) {
+            lists.add(new ArrayList<>());
+          }
+          lists.getLast().add(unit);
+        });
+    return lists;
+  }
+
+  private boolean continues(List<Run> units, Run next) {
+    Run run = units.stream().reduce(Run::plus).orElseThrow();
+    TimeRange frames = run.lastFrames.span(next.lastFrames);
+    return run.lastOffset == next.afterOffset
+        && dueAt(units.getFirst()).equals(dueAt(next))
+        && frames.endUnixNanos() - frames.startUnixNanos() <= RUN_NANOS;
+  }
+
+  /** The thinning age that a unit has reached, if it needs a decision. */
+  Optional<Duration> dueAt(Run unit) {
+    Duration age = age(unit);
+    if (age.compareTo(longest) >= 0) {
+      // Only kept traces remain. They expire at different times, so this is repeated daily.
+      boolean isDue =
+          unit.decidedNanos < longest.toNanos() || age.toNanos() - unit.decidedNanos >= DAY_NANOS;
+      return Optional.of(longest).filter(_ -> outlivesRules && isDue);
+    }
+    return reached(age, unit.rewrites)
+        .filter(stage -> unit.decidedNanos < stage.toNanos() || isOutdated(unit));
+  }
+
+  /**
+   * Whether the rules have changed since the last decision. A decision records the age of its
+   * youngest partition, so for the others it appears older than it is. The wait ensures that it
+   * never appears older than the change.
+   */
+  private boolean isOutdated(Run unit) {
+    return unit.lastFrames.lastUnixNanos() + unit.decidedNanos < changedUnixNanos
+        && nowUnixNanos - changedUnixNanos >= RUN_NANOS;
+  }
+
+  static TimeRange range(SeriesThinningStatus.Day day) {
+    return new TimeRange(day.startUnixNanos(), day.startUnixNanos() + DAY_NANOS);
+  }
+
+  /** Whether a day has had the decision of the rules in force at an age. */
+  boolean isDecided(SeriesThinningStatus.Day day, Duration age) {
+    return day.applied().contains(policy.stage(age).ofSeries());
+  }
+
+  /** The thinning age that a day of metrics has reached, if it needs a decision. */
+  Optional<Duration> dueAt(SeriesThinningStatus.Day day) {
+    Duration age = Duration.ofNanos(nowUnixNanos - range(day).endUnixNanos());
+    return reached(age, day.rewrites())
+        .filter(stage -> age.compareTo(longest) < 0 && !isDecided(day, stage));
+  }
+
+  /** The highest thinning age reached, unless the remaining rewrites are needed for higher ones. */
+  private Optional<Duration> reached(Duration age, int rewrites) {
+    List<Duration> passed = ages.stream().filter(stage -> stage.compareTo(age) <= 0).toList();
+    return passed.isEmpty() || rewrites + ages.size() - passed.size() >= Thinning.REWRITES_MAX
+        ? Optional.empty()
+        : Optional.of(passed.getLast());
+  }
+}

@@ -1,0 +1,148 @@
+package io.heliograph.retention;
+
+import com.google.common.base.Suppliers;
+import com.google.common.math.LongMath;
+import io.heliograph.logindex.result.LogKeys;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.logql.ExactLineFilter;
+import io.heliograph.query.logql.ExactLineFilter.Fit;
+import io.heliograph.query.records.Logs;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.retention.Policy.Stage;
+import io.heliograph.storage.count.AttributeKey;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.thinning.Selection;
+import io.heliograph.storage.thinning.TraceSet;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Translates rules to the selections that the stores of spans and log records evaluate, for one
+ * time range. TraceQL becomes a set of trace IDs, and LogQL a store filter. Confined to one thread.
+ */
+final class Selections {
+
+  /** A stage as a store evaluates it: an item is removed if it is expired and not kept. */
+  record Choice(Duration age, Selection expired, Selection kept) {}
+
+  /** The tolerated distance between a log record and the start of a span of its trace. */
+  private static final Duration REACH = Duration.ofMinutes(10);
+
+  /** Bounds the search for earlier spans that are still running. */
+  private static final Duration LONGEST_SPAN = Duration.ofDays(7);
+
+  private final Shards shards;
+  private final Call call;
+  private final TimeRange range;
+  private final Map<Rule, TraceSet> matches = new HashMap<>();
+  private final Supplier<List<AttributeKey>> keys = Suppliers.memoize(this::readKeys);
+
+  private Selections(Shards shards, Call call, TimeRange range) {
+    this.shards = shards;
+    this.call = call;
+    this.range = range;
+  }
+
+  /**
+   * @param sources the shards on which the spans are, or the traces of the log records
+   * @param isSample permits a shorter scan, which misses the log records and distant spans of long
+   *     traces
+   * @return a choice for each stage
+   */
+  static List<Choice> of(
+      Shards shards,
+      Call call,
+      Collection<Integer> sources,
+      RuleSignal signal,
+      TimeRange range,
+      List<Stage> stages,
+      boolean isSample) {
+    Selections selections = new Selections(shards, call, range);
+    List<Rule> rules = traceFilters(stages);
+    if (!rules.isEmpty()) {
+      selections.scans(signal, rules, isSample).forEach(scan -> selections.match(sources, scan));
+    }
+    return stages.stream().map(selections::choice).toList();
+  }
+
+  /** The rules for which traces must be scanned. */
+  static List<Rule> traceFilters(List<Stage> stages) {
+    return stages.stream()
+        .flatMap(stage -> Stream.concat(stage.kept().stream(), stage.expired().stream()))
+        .filter(rule -> rule.signal() == RuleSignal.TRACES && !rule.filter().isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  /** A record is written during a span, which has started shortly before or is long. */
+  private List<TraceMatches.Request> scans(RuleSignal signal, List<Rule> rules, boolean isSample) {
+    if (signal == RuleSignal.TRACES) {
+      return List.of(new TraceMatches.Request(range, Filter.ALL, rules, isSample));
+    }
+    long reach = (isSample ? TraceMatches.SAMPLE_REACH : REACH).toNanos();
+    long start = LongMath.saturatedSubtract(range.startUnixNanos(), reach);
+    long end = LongMath.saturatedAdd(range.endUnixNanos(), reach);
+    long earliest = LongMath.saturatedSubtract(start, LONGEST_SPAN.toNanos());
+    Filter isLong =
+        Filter.compare(
+            Field.intrinsic("duration"), Filter.Comparison.GREATER_OR_EQUAL, Value.of(reach));
+    var near = new TraceMatches.Request(new TimeRange(start, end), Filter.ALL, rules, isSample);
+    var earlier = new TraceMatches.Request(new TimeRange(earliest, start), isLong, rules, false);
+    return isSample ? List.of(near) : List.of(near, earlier);
+  }
+
+  private void match(Collection<Integer> sources, TraceMatches.Request scan) {
+    for (TraceMatches.Found found :
+        shards.on(call, sources, TraceMatches.FIND, _ -> scan).values()) {
+      for (int i = 0; i < scan.rules().size(); i++) {
+        matches.merge(
+            scan.rules().get(i),
+            found.traces().get(i),
+            (some, others) -> TraceMatches.union(Stream.of(some, others)));
+      }
+    }
+    CompleteReads.require(call.shards().warnings(), List.of());
+  }
+
+  private Choice choice(Stage stage) {
+    return new Choice(
+        stage.age(),
+        stage.removesUnmatched() ? Selection.ALL : selection(stage.expired(), Fit.SUBSET),
+        selection(stage.kept(), Fit.SUPERSET));
+  }
+
+  private Selection selection(List<Rule> rules, Fit fit) {
+    return new Selection(
+        TraceMatches.union(rules.stream().map(rule -> matches.getOrDefault(rule, TraceSet.EMPTY))),
+        rules.stream()
+            .filter(rule -> rule.signal() == RuleSignal.TRACES && rule.filter().isEmpty())
+            .mapToDouble(Rule::sampleRate)
+            .max()
+            .orElse(0),
+        rules.stream()
+            .filter(rule -> rule.signal() == RuleSignal.LOGS)
+            .map(rule -> new Selection.Records(filter(rule, fit), rule.sampleRate()))
+            .toList());
+  }
+
+  private Filter filter(Rule rule, Fit fit) {
+    return rule.filter().isEmpty()
+        ? Filter.ALL
+        : ExactLineFilter.ofRule(rule.filter(), keys.get(), fit);
+  }
+
+  private List<AttributeKey> readKeys() {
+    Logs logs = new Logs(shards);
+    LogKeys known = logs.keys(call, range);
+    CompleteReads.require(known.statistics().warnings(), logs.gapWarnings(call, range));
+    return known.keys();
+  }
+}

@@ -1,0 +1,205 @@
+package io.heliograph.retention;
+
+import io.grpc.Status;
+import io.heliograph.metricstore.SeriesThinningStatus;
+import io.heliograph.metricstore.deletion.SeriesRules;
+import io.heliograph.metricstore.deletion.SeriesThinning;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.promql.SeriesThinner;
+import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.shard.Partial;
+import io.heliograph.query.shard.Partials;
+import io.heliograph.query.shard.ShardCall;
+import io.heliograph.query.shard.ShardMethod;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.thinning.Thinning;
+import io.heliograph.storage.thinning.ThinningStatus;
+import io.heliograph.storage.thinning.TraceSet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The methods with which the leader reads and changes the retention of a shard. Thread-safe. */
+final class ShardRetention {
+
+  record StateRequest() {}
+
+  /**
+   * A tenant's state on one shard.
+   *
+   * @param limits the settings of the server that responded
+   * @param tenantsWithoutExpiry all tenants whose data does not expire until they get an extension,
+   *     because a store's record of the extensions was corrupt
+   */
+  record State(
+      ThinningStatus traces,
+      ThinningStatus logs,
+      SeriesThinningStatus metrics,
+      RetentionLimits limits,
+      List<String> olderServers,
+      List<String> tenantsWithoutExpiry) {
+
+    ThinningStatus pages(RuleSignal signal) {
+      return signal == RuleSignal.TRACES ? traces : logs;
+    }
+
+    long extensionNanos(RuleSignal signal) {
+      return signal == RuleSignal.METRICS
+          ? metrics.extensionNanos()
+          : pages(signal).extensionNanos();
+    }
+  }
+
+  /**
+   * @param blockers why nothing may be appended, one sentence each
+   */
+  record States(List<Partial<State>> shards, List<String> blockers) {}
+
+  record Extension(RuleSignal signal, Duration period, List<Duration> ages) {}
+
+  /** The partitions of a decision, and its time range. */
+  record Scope(long afterOffset, long lastOffset, TimeRange range) {}
+
+  record PageDecision(RuleSignal signal, Thinning decision) {}
+
+  record SeriesDay(long startUnixNanos, SeriesRules rules) {}
+
+  static final ShardCall<Scope, TraceSet> SPLIT_TRACES =
+      ShardCall.of(
+          "retention.split-traces",
+          Scope.class,
+          TraceSet.class,
+          TraceMatches.CODECS,
+          (shard, call, scope) ->
+              shard
+                  .traces()
+                  .splitTraces(
+                      call.tenant(),
+                      scope.afterOffset,
+                      scope.lastOffset,
+                      scope.range,
+                      call.budget())
+                  .orElseThrow(() -> CompleteReads.failure("some spans are unreadable")));
+
+  static final ShardCall<SeriesDay, SeriesThinning> DECIDE_SERIES =
+      ShardCall.of(
+          "retention.decide-series",
+          SeriesDay.class,
+          SeriesThinning.class,
+          (shard, call, day) ->
+              SeriesThinner.decide(shard, call, day.startUnixNanos, day.rules)
+                  .orElseThrow(() -> CompleteReads.failure("some series are unreadable")));
+
+  final ShardCall<Extension, Boolean> extend =
+      ShardCall.of("retention.extend", Extension.class, Boolean.class, this::extend).mutating();
+
+  final ShardCall<PageDecision, Boolean> thinPages =
+      ShardCall.of(
+              "retention.thin-pages",
+              PageDecision.class,
+              Boolean.class,
+              TraceMatches.CODECS,
+              this::thinPages)
+          .mutating();
+
+  final ShardCall<SeriesThinning, Boolean> thinSeries =
+      ShardCall.of("retention.thin-series", SeriesThinning.class, Boolean.class, this::thinSeries)
+          .mutating();
+
+  private final ShardCall<StateRequest, State> state =
+      ShardCall.of("retention.state", StateRequest.class, State.class, this::state).light();
+
+  private final RetentionHost host;
+
+  ShardRetention(RetentionHost host) {
+    this.host = host;
+  }
+
+  List<ShardMethod> methods() {
+    return List.of(
+        state,
+        extend,
+        thinPages,
+        thinSeries,
+        SPLIT_TRACES,
+        DECIDE_SERIES,
+        TraceMatches.FIND,
+        PageSamples.MEASURE,
+        Volume.READ,
+        SeriesPreview.REMOVAL);
+  }
+
+  /** Reads the state of all shards. A missing shard fails the call, or is among its warnings. */
+  States states(Shards shards, Call call) {
+    Optional<Partials<State>> states = shards.allIfKnown(call, state, new StateRequest());
+    if (states.isEmpty()) {
+      return new States(List.of(), List.of("a shard is too old for retention rules; upgrade it"));
+    }
+    List<String> blockers = new ArrayList<>(call.shards().warnings());
+    for (Partial<State> shard : states.get().list()) {
+      shard.value().olderServers.forEach(name -> blockers.add(tooOld(name)));
+    }
+    return new States(states.get().list(), blockers);
+  }
+
+  private static String tooOld(String server) {
+    return "server " + server + " is too old for retention rules; upgrade it";
+  }
+
+  private State state(LocalShard shard, Call call, StateRequest request) {
+    String tenant = call.tenant();
+    return new State(
+        shard.traces().thinningStatus(tenant),
+        shard.logs().thinningStatus(tenant),
+        shard.metrics().thinningStatus(tenant),
+        host.limits(tenant),
+        host.olderServers(),
+        Stream.concat(
+                withoutExpiry(shard.traces().tenants(), shard.traces()::thinningStatus),
+                withoutExpiry(shard.logs().tenants(), shard.logs()::thinningStatus))
+            .toList());
+  }
+
+  /** No tenant has the empty name, so its status tells cheaply whether the record was corrupt. */
+  private static Stream<String> withoutExpiry(
+      List<String> tenants, Function<String, ThinningStatus> status) {
+    Predicate<String> hasNone = tenant -> status.apply(tenant).extensionNanos() == Long.MAX_VALUE;
+    return hasNone.test("") ? tenants.stream().filter(hasNone) : Stream.empty();
+  }
+
+  private Boolean extend(LocalShard shard, Call call, Extension request)
+      throws InterruptedException {
+    requireUpgraded();
+    host.extend(call.tenant(), request.signal, request.period, request.ages);
+    return true;
+  }
+
+  private Boolean thinPages(LocalShard shard, Call call, PageDecision request)
+      throws InterruptedException {
+    requireUpgraded();
+    host.thin(call.tenant(), request.signal, request.decision);
+    return true;
+  }
+
+  private Boolean thinSeries(LocalShard shard, Call call, SeriesThinning decision)
+      throws InterruptedException {
+    requireUpgraded();
+    host.thin(decision);
+    return true;
+  }
+
+  /** An older server ignores the frames, so its data would differ from that of the others. */
+  private void requireUpgraded() {
+    List<String> older = host.olderServers();
+    if (!older.isEmpty()) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription(tooOld(older.getFirst()))
+          .asRuntimeException();
+    }
+  }
+}
