@@ -97,7 +97,7 @@ class ReleasedDataIT {
 
   /** Release 2aa342c did not record that it stopped. */
   @ParameterizedTest
-  @CsvSource({"2aa342c, UNRECORDED", "77075f8, CLEAN"})
+  @CsvSource({"2aa342c, UNRECORDED", "77075f8, CLEAN", "f3fa060, CLEAN"})
   void archive_restores_to_the_same_responses(String name, Ending ending) throws Exception {
     Path release = RELEASES.resolve(name);
     ReleasedData data = new ReleasedData(release);
