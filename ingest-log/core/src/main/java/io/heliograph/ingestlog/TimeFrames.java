@@ -1,6 +1,7 @@
 package io.heliograph.ingestlog;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -10,7 +11,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -28,7 +28,7 @@ public final class TimeFrames implements AutoCloseable {
   private static final String TENANT = "_time";
 
   private final IngestLog log;
-  private final InstantSource clock;
+  private final ServerClock clock;
   private final LongSupplier nanoTime;
   private final Consumer<Boolean> onResult;
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -42,7 +42,7 @@ public final class TimeFrames implements AutoCloseable {
       IngestLog log, InstantSource clock, LongSupplier nanoTime, Consumer<Boolean> onResult) {
     this.log = log;
     this.onResult = onResult;
-    this.clock = clock;
+    this.clock = ServerClock.of(clock);
     this.nanoTime = nanoTime;
     this.lastNanos = nanoTime.getAsLong();
   }
@@ -97,8 +97,7 @@ public final class TimeFrames implements AutoCloseable {
 
   private void run() {
     Duration remaining = step();
-    while (!Uninterruptibles.awaitUninterruptibly(
-        closing, remaining.toNanos(), TimeUnit.NANOSECONDS)) {
+    while (clock.awaitNextRound(closing, remaining)) {
       remaining = step();
     }
   }

@@ -6,6 +6,7 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.TimeFrames;
+import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.receiver.retry.DigestingLog;
 import io.heliograph.server.archive.ArchiveReport;
 import io.heliograph.server.archive.ArchiveSource;
@@ -33,6 +34,7 @@ import io.heliograph.server.storage.StorageMetrics;
 import io.heliograph.server.storage.StorageThreads;
 import io.heliograph.server.storage.ThinningThread;
 import io.heliograph.server.telemetry.SelfTelemetry;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.budget.TenantBuckets;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.storage.shard.ShardMap;
@@ -41,7 +43,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,13 +53,12 @@ import java.util.function.UnaryOperator;
  * The part of the server behind the ports: the ingest log and the stores that consume it.
  * Thread-safe.
  *
- * @param clock the wall clock
  * @param shard the number of the shard whose log the stores consume
  * @param isShared whether other servers may share the log
  * @param sharding empty for a single server and for a shard server
  */
 record Backend(
-    InstantSource clock,
+    ServerClock clock,
     Role role,
     int shard,
     Storage storage,
@@ -71,12 +71,14 @@ record Backend(
 
   /**
    * @param consumers replaces the consumers that the agents feed
+   * @param bucket wraps the configured object store
    * @param open collects the resources to close
    */
   static Backend open(
       Settings settings,
       UnaryOperator<List<LogConsumer>> consumers,
-      InstantSource clock,
+      ServerClock clock,
+      UnaryOperator<ObjectStore> bucket,
       Closeables open)
       throws IOException {
     Role role = Role.of(settings);
@@ -91,7 +93,7 @@ record Backend(
     Optional<ArchiveSource> source =
         role == Role.RECEIVER
             ? Optional.empty()
-            : ArchiveSource.open(settings, directory.root()).map(open::add);
+            : ArchiveSource.open(settings, directory.root(), bucket).map(open::add);
     RemoteObjects remote =
         source.<RemoteObjects>map(ArchiveSource::cache).orElse(RemoteObjects.NONE);
     Storage.Environment environment =
@@ -108,7 +110,8 @@ record Backend(
     Mode.Running running =
         mode.follow(consumers.apply(Storage.consumersOf(role, storage.consumers())), open);
     host.follow(running::peerClocks);
-    InstantSource receivedClock = () -> Instant.EPOCH.plusNanos(host.clock().read().latest());
+    ServerClock receivedClock =
+        clock.withWallTime(() -> Instant.EPOCH.plusNanos(host.clock().read().latest()));
     Optional<ArchiveReport> archive =
         archiving.map(next -> next.start(running, receivedClock, open));
     if (role != Role.RECEIVER) {
@@ -147,15 +150,15 @@ record Backend(
 
   /** Starts the periodic work of the stores of telemetry. */
   private static void startStoreTasks(
-      Settings settings, Mode mode, InstantSource clock, Closeables open) throws IOException {
+      Settings settings, Mode mode, ServerClock clock, Closeables open) throws IOException {
     Storage storage = mode.storage();
     IngestLog log = storage.ingestLog();
     open.add(
         CapacityAnnouncer.start(
             log, HeapShares.ofThisProcess().series(settings), mode.isShared(), clock));
-    open.add(TimeFrames.start(log, clock, System::nanoTime, storage.guard()::logRejects));
-    open.add(RollupUpdates.start(storage.traces().rollups(), storage.logs().rollups()));
-    open.add(ThinningThread.start(storage.traces(), storage.logs()));
+    open.add(TimeFrames.start(log, clock, clock::nanoTime, storage.guard()::logRejects));
+    open.add(RollupUpdates.start(storage.traces().rollups(), storage.logs().rollups(), clock));
+    open.add(ThinningThread.start(storage.traces(), storage.logs(), clock));
     if (settings.enabled(ConfigKey.METRICS_SPAN_METRICS)) {
       open.add(SpanMetricsBackfill.open(storage.traces(), log, storage.root(), clock));
     }

@@ -8,6 +8,7 @@ import io.heliograph.cluster.Lease;
 import io.heliograph.gateway.Gateway;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.ShardQueries;
 import io.heliograph.query.feature.QueryFeature;
@@ -43,6 +44,7 @@ import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.server.warmup.RealServer;
 import io.heliograph.server.warmup.WarmUp;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.UnknownVersionException;
@@ -125,10 +127,23 @@ public final class HeliographServer implements WarmUp.ScratchServer {
   /** Starts the server with the given wall clock. */
   static HeliographServer start(
       Settings settings, UnaryOperator<List<LogConsumer>> consumers, InstantSource clock) {
+    return start(settings, consumers, ServerClock.of(clock), UnaryOperator.identity());
+  }
+
+  /**
+   * Starts the server for a simulation.
+   *
+   * @param bucket wraps the configured object store
+   */
+  public static HeliographServer start(
+      Settings settings,
+      UnaryOperator<List<LogConsumer>> consumers,
+      ServerClock clock,
+      UnaryOperator<ObjectStore> bucket) {
     Closeables open = new Closeables();
     boolean started = false;
     try {
-      HeliographServer server = start(settings, consumers, clock, open);
+      HeliographServer server = start(settings, consumers, clock, bucket, open);
       started = true;
       return server;
     } catch (IOException | UnknownVersionException e) {
@@ -147,12 +162,13 @@ public final class HeliographServer implements WarmUp.ScratchServer {
   private static HeliographServer start(
       Settings settings,
       UnaryOperator<List<LogConsumer>> consumers,
-      InstantSource clock,
+      ServerClock clock,
+      UnaryOperator<ObjectStore> bucket,
       Closeables open)
       throws IOException {
     Instant startTime = clock.instant();
     ServerTls tls = open.add(ServerTls.open(settings));
-    Backend backend = Backend.open(settings, consumers, clock, open);
+    Backend backend = Backend.open(settings, consumers, clock, bucket, open);
     Access access = open.add(Access.open(settings, tls, dependencies(backend)));
     Optional<Ingest> ingest =
         backend.role() == Role.SHARD
@@ -267,7 +283,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
                 backend.documents().through(lease.log()),
                 () -> lease.isHeld() && backend.areDocumentsReady(),
                 access.audit(),
-                backend.meter()));
+                backend.meter(),
+                backend.clock()));
     backend.shareRate(ConfigKey.LIMITS_QUERIES, queries.shard().rates().buckets());
     backend
         .sharding()

@@ -13,16 +13,15 @@ import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.objectstore.CreateOnlyCheck;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.UnsafeStoreException;
+import io.heliograph.storage.ServerClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,24 +106,24 @@ public final class Archive implements AutoCloseable {
   public void start(
       ArchivedServer server,
       Optional<SharedLogShipper.Source> shared,
-      InstantSource clock,
+      ServerClock clock,
       Runnable afterRound) {
     if (shared.isPresent()) {
       String prefix = ArchiveKeys.log(timeline.number());
       SharedLogShipper log =
-          new SharedLogShipper(store, prefix, shared.get(), shippingInterval(), System::nanoTime);
+          new SharedLogShipper(store, prefix, shared.get(), shippingInterval(), clock::nanoTime);
       shipper = Optional.of(log);
-      threads.add(start("log-shipper", () -> shipShared(log)));
+      threads.add(start("log-shipper", () -> shipShared(log, clock)));
     } else {
-      shipper.ifPresent(log -> threads.add(start("log-shipper", () -> shipLocal(log))));
+      shipper.ifPresent(log -> threads.add(start("log-shipper", () -> shipLocal(log, clock))));
     }
     Archiver rounds =
         new Archiver(
-            new ArchiveContext(store, timeline, writer, config, server, clock, System::nanoTime),
+            new ArchiveContext(store, timeline, writer, config, server, clock, clock::nanoTime),
             errors,
             () -> shipper.map(LogShipper::wholeFromOffset).orElse(0L));
     archiver = rounds;
-    threads.add(start("archive", () -> runRounds(rounds, afterRound)));
+    threads.add(start("archive", () -> runRounds(rounds, afterRound, clock)));
   }
 
   private interface Loop {
@@ -144,20 +143,21 @@ public final class Archive implements AutoCloseable {
         });
   }
 
-  private void runRounds(Archiver rounds, Runnable afterRound) throws InterruptedException {
+  private void runRounds(Archiver rounds, Runnable afterRound, ServerClock clock)
+      throws InterruptedException {
     do {
       isChecked = isChecked || errors.attempt("check", () -> check(store));
       if (isChecked) {
         rounds.round();
         afterRound.run();
       }
-    } while (!stopping.await(config.roundInterval().toMillis(), TimeUnit.MILLISECONDS));
+    } while (clock.awaitNextRound(stopping, config.roundInterval()));
   }
 
   /** Ships the log periodically. On shutdown, ships the remainder and records a clean stop. */
-  private void shipLocal(LogShipper log) throws InterruptedException {
+  private void shipLocal(LogShipper log, ServerClock clock) throws InterruptedException {
     RunMarks marks = new RunMarks(store, timeline.number());
-    shipUntilStopped(log, Optional.of(marks));
+    shipUntilStopped(log, Optional.of(marks), clock);
     errors.attempt(
         SHIPPING,
         () -> {
@@ -168,9 +168,9 @@ public final class Archive implements AutoCloseable {
   }
 
   /** Records no stop, because other servers may continue the log. */
-  private void shipShared(SharedLogShipper log) throws InterruptedException {
+  private void shipShared(SharedLogShipper log, ServerClock clock) throws InterruptedException {
     try (log) {
-      shipUntilStopped(log, Optional.empty());
+      shipUntilStopped(log, Optional.empty(), clock);
       errors.attempt(SHIPPING, log::shipAll);
     }
   }
@@ -178,16 +178,19 @@ public final class Archive implements AutoCloseable {
   /**
    * @param marks where the start is recorded, which is retried in each round until it succeeds
    */
-  private void shipUntilStopped(LogShipper log, Optional<RunMarks> marks)
+  private void shipUntilStopped(LogShipper log, Optional<RunMarks> marks, ServerClock clock)
       throws InterruptedException {
     boolean isMarked = marks.isEmpty();
     long nextNanos;
     do {
-      long startNanos = System.nanoTime();
+      long startNanos = clock.nanoTime();
       isMarked = isMarked || errors.attempt("recording the start", marks.orElseThrow()::started);
       errors.attempt(SHIPPING, log::ship);
       nextNanos = startNanos + log.interval(shippingInterval()).toNanos();
-    } while (!stopping.await(nextNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
+    } while (clock.awaitNextRound(stopping, Duration.ofNanos(nextNanos - clock.nanoTime())));
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
   }
 
   private Duration shippingInterval() {

@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.UnixNanos;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -209,12 +210,13 @@ public final class Membership implements Lease, AutoCloseable {
   }
 
   private void run() {
+    ServerClock clock = ServerClock.of(options.clock());
     try {
-      while (true) {
-        long startNanos = System.nanoTime();
+      long startNanos;
+      do {
+        startNanos = clock.nanoTime();
         beatOrWarn();
-        Thread.sleep(INTERVAL.minusNanos(System.nanoTime() - startNanos));
-      }
+      } while (clock.awaitNextRound(INTERVAL.minusNanos(clock.nanoTime() - startNanos)));
     } catch (InterruptedException e) {
       // Closing.
     }

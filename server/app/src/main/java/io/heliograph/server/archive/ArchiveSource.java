@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +55,14 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
    * @param root a data directory that the caller has locked; the cache is created in it
    */
   public static Optional<ArchiveSource> open(Settings settings, Path root) {
+    return open(settings, root, UnaryOperator.identity());
+  }
+
+  /** The same, with a wrapper around the object store. */
+  public static Optional<ArchiveSource> open(
+      Settings settings, Path root, UnaryOperator<ObjectStore> wrapper) {
     return ObjectStoreSettings.open(settings)
+        .map(wrapper)
         .map(store ->
             Closeables.opening(open -> {
               open.add(store);

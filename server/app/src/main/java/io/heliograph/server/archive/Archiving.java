@@ -13,6 +13,7 @@ import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObject;
@@ -140,7 +141,7 @@ public final class Archiving {
    *
    * @param open collects the resources to close
    */
-  public ArchiveReport start(Mode.Running running, InstantSource clock, Closeables open) {
+  public ArchiveReport start(Mode.Running running, ServerClock clock, Closeables open) {
     ArchiveReport report =
         new ArchiveReport(source, archive, settings.enabled(ConfigKey.AUTH_ENABLED), clock);
     if (archive.isPresent()) {

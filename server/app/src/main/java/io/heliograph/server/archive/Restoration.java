@@ -31,6 +31,7 @@ import io.heliograph.server.storage.StorageThreads;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.GuardedClock;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.UnixNanos;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -126,6 +127,12 @@ public final class Restoration {
    */
   public static Outcome run(Settings settings, Optional<Instant> until)
       throws InterruptedException {
+    return run(settings, until, ServerClock.of(InstantSource.system()));
+  }
+
+  /** The same, with the given clock. */
+  public static Outcome run(Settings settings, Optional<Instant> until, ServerClock clock)
+      throws InterruptedException {
     if (settings.text(ConfigKey.OBJECT_STORE_URL).isEmpty()) {
       throw new ConfigException(
           ConfigKey.OBJECT_STORE_URL.key()
@@ -140,9 +147,8 @@ public final class Restoration {
       }
       RoleFile.claim(root, settings);
       ArchiveSource source = open.add(ArchiveSource.open(settings, root).orElseThrow());
-      InstantSource clock = InstantSource.system();
       GuardedClock guarded =
-          new GuardedClock(clock, System::nanoTime, settings.duration(ConfigKey.RETENTION_DELAY));
+          new GuardedClock(clock, clock::nanoTime, settings.duration(ConfigKey.RETENTION_DELAY));
       Storage.Environment environment =
           StorageThreads.environment(clock, guarded, DiskSpace.UNLIMITED, source.cache(), open);
       long untilUnixNanos = until.map(UnixNanos::of).orElse(Long.MAX_VALUE);

@@ -8,6 +8,7 @@ import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.retention.RetentionHost;
 import io.heliograph.retention.RetentionPlanner;
 import io.heliograph.retention.RetentionPlanner.Decision;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.budget.LowPriorityThreads;
 import io.heliograph.syntax.GoDuration;
 import io.opentelemetry.api.common.AttributeKey;
@@ -19,7 +20,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +39,7 @@ public final class RetentionTasks implements AutoCloseable {
 
   private final RetentionPlanner planner;
   private final Audit audit;
+  private final ServerClock clock;
   private final LongCounter decisions;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final List<Thread> threads;
@@ -49,8 +50,10 @@ public final class RetentionTasks implements AutoCloseable {
       DocumentChanges changes,
       BooleanSupplier isLeader,
       Audit audit,
-      Meter meter) {
+      Meter meter,
+      ServerClock clock) {
     this.audit = audit;
+    this.clock = clock;
     this.planner =
         new RetentionPlanner(
             host,
@@ -98,8 +101,9 @@ public final class RetentionTasks implements AutoCloseable {
       DocumentChanges changes,
       BooleanSupplier isLeader,
       Audit audit,
-      Meter meter) {
-    RetentionTasks tasks = new RetentionTasks(host, stores, changes, isLeader, audit, meter);
+      Meter meter,
+      ServerClock clock) {
+    RetentionTasks tasks = new RetentionTasks(host, stores, changes, isLeader, audit, meter, clock);
     tasks.threads.forEach(Thread::start);
     return tasks;
   }
@@ -122,7 +126,7 @@ public final class RetentionTasks implements AutoCloseable {
           }
           isFailing = true;
         }
-      } while (!closing.await(INTERVAL.toNanos(), TimeUnit.NANOSECONDS));
+      } while (clock.awaitNextRound(closing, INTERVAL));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -16,6 +16,7 @@ import io.heliograph.retention.RuleSignal;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.shard.Shard;
 import io.heliograph.storage.shard.ShardMap;
@@ -94,10 +95,10 @@ public final class ShardMaintenance implements AutoCloseable {
 
   /** A new map starts a round at once, because its new shards have no allowance yet. */
   private void run() {
+    ServerClock clock = sharding.dependencies().clock();
     long doneVersion = 0;
     try {
-      for (long second = 0; !isClosed; second++) {
-        Thread.sleep(Duration.ofSeconds(1));
+      for (long second = 0; !isClosed && clock.awaitNextRound(Duration.ofSeconds(1)); second++) {
         ShardMap map = sharding.map();
         boolean isDue =
             map.version() > 0 && (map.version() != doneVersion || second % INTERVAL_SECONDS == 0);

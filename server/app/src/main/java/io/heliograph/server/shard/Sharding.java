@@ -14,6 +14,7 @@ import io.heliograph.receiver.routing.ShardRouter;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.shard.Shard;
 import io.heliograph.storage.shard.ShardMap;
@@ -22,7 +23,6 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +91,7 @@ public final class Sharding implements AutoCloseable {
       ConsumerAgents agents,
       Mode.SharedLog log,
       LongUnaryOperator receivedTime,
-      InstantSource clock) {}
+      ServerClock clock) {}
 
   private Sharding(Dependencies dependencies) {
     this.dependencies = dependencies;
@@ -324,7 +324,7 @@ public final class Sharding implements AutoCloseable {
 
   private void run() {
     for (long steps = 1;
-        !Uninterruptibles.awaitUninterruptibly(closing, 1, TimeUnit.SECONDS);
+        dependencies.clock().awaitNextRound(closing, Duration.ofSeconds(1));
         steps++) {
       try {
         step(steps);

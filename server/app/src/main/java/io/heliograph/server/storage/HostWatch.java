@@ -5,14 +5,13 @@ import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.GuardedClock;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.page.ColumnCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -21,6 +20,7 @@ import java.util.function.Supplier;
  */
 public final class HostWatch implements AutoCloseable {
 
+  private final ServerClock serverClock;
   private final GuardedClock clock;
   private final DiskSpace disk;
   private final ClockWatch clockWatch;
@@ -32,10 +32,11 @@ public final class HostWatch implements AutoCloseable {
   private volatile ColumnCache columnCache = ColumnCache.NONE;
 
   /** Reads the last known time, and frees the reserved disk space if the disk is full. */
-  public HostWatch(Settings settings, Path root, InstantSource wallClock) throws IOException {
+  public HostWatch(Settings settings, Path root, ServerClock serverClock) throws IOException {
+    this.serverClock = serverClock;
     Duration delay = settings.duration(ConfigKey.RETENTION_DELAY);
     isCacheSizeAuto = settings.isAuto(ConfigKey.QUERY_COLUMN_CACHE_SIZE);
-    clock = new GuardedClock(wallClock, System::nanoTime, delay);
+    clock = new GuardedClock(serverClock, serverClock::nanoTime, delay);
     disk = DiskSpace.of(root, settings.sizeBytes(ConfigKey.INGEST_LOG_MIN_FREE_SPACE));
     clockWatch = new ClockWatch(clock, root.resolve("clock"), delay);
     reserve = new ReserveFile(root.resolve("reserve"), disk);
@@ -74,7 +75,7 @@ public final class HostWatch implements AutoCloseable {
       reserve.step();
       expiry.step();
       share.step();
-    } while (!Uninterruptibles.awaitUninterruptibly(closing, 1, TimeUnit.SECONDS));
+    } while (serverClock.awaitNextRound(closing, Duration.ofSeconds(1)));
     clockWatch.save();
   }
 

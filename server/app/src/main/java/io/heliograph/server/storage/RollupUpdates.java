@@ -1,16 +1,17 @@
 package io.heliograph.server.storage;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.analysis.Analyses;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.budget.LowPriorityThreads;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.storage.rollup.Rollups;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,56 +36,62 @@ public final class RollupUpdates implements AutoCloseable {
     boolean run(Rollups rollups, List<RollupKind<?>> kinds) throws IOException;
   }
 
-  private record Task(Store store, Update update, ScheduledThreadPoolExecutor thread) {}
-
   private final List<Store> stores;
-  private final ScheduledThreadPoolExecutor regular = thread("rollups");
-  private final ScheduledThreadPoolExecutor onDemand = thread("rollups-on-demand");
+  private final ServerClock clock;
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final List<Thread> threads =
+      List.of(
+          thread("rollups", Rollups::update), thread("rollups-on-demand", Rollups::updateOnDemand));
 
-  private RollupUpdates(List<Store> stores) {
+  private RollupUpdates(List<Store> stores, ServerClock clock) {
     this.stores = stores;
+    this.clock = clock;
   }
 
-  private static ScheduledThreadPoolExecutor thread(String name) {
-    ScheduledThreadPoolExecutor thread =
-        new ScheduledThreadPoolExecutor(
-            1, LowPriorityThreads.aboveQueries(Thread.ofPlatform().name(name).daemon().factory()));
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    return thread;
+  private Thread thread(String name, Update update) {
+    return LowPriorityThreads.aboveQueries(Thread.ofPlatform().name(name).daemon().factory())
+        .newThread(() -> run(update));
   }
 
   /** Starts the threads. Close the result before the stores. */
-  public static RollupUpdates start(Rollups traces, Rollups logs) {
+  public static RollupUpdates start(Rollups traces, Rollups logs, ServerClock clock) {
     RollupUpdates updates =
         new RollupUpdates(
             List.of(
                 new Store("traces", traces, Analyses::spanRollups),
-                new Store("logs", logs, Analyses::logRollups)));
-    for (Store store : updates.stores) {
-      schedule(new Task(store, Rollups::update, updates.regular), Duration.ZERO);
-      schedule(new Task(store, Rollups::updateOnDemand, updates.onDemand), INTERVAL);
-    }
+                new Store("logs", logs, Analyses::logRollups)),
+            clock);
+    updates.threads.forEach(Thread::start);
     return updates;
   }
 
-  private static void schedule(Task task, Duration delay) {
-    try {
-      var _ = task.thread.schedule(() -> run(task), delay.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      // The server is stopping.
-    }
+  /** Alternates between the stores, so that neither's backlog or failure delays the other. */
+  private void run(Update update) {
+    long[] dueNanos = new long[stores.size()];
+    Arrays.fill(dueNanos, clock.nanoTime());
+    long waitNanos;
+    do {
+      waitNanos = Long.MAX_VALUE;
+      for (int i = 0; i < dueNanos.length && closing.getCount() > 0; i++) {
+        if (dueNanos[i] - clock.nanoTime() <= 0) {
+          Duration delay = run(update, stores.get(i));
+          dueNanos[i] = clock.nanoTime() + delay.toNanos();
+        }
+        waitNanos = Math.min(waitNanos, dueNanos[i] - clock.nanoTime());
+      }
+    } while (clock.awaitNextRound(closing, Duration.ofNanos(waitNanos)));
   }
 
-  private static void run(Task task) {
-    Store store = task.store;
+  /** Returns the time until the store's next update. */
+  private static Duration run(Update update, Store store) {
     try {
-      schedule(task, task.update.run(store.rollups, store.kinds.get()) ? Duration.ZERO : INTERVAL);
+      return update.run(store.rollups, store.kinds.get()) ? Duration.ZERO : INTERVAL;
     } catch (IOException | RuntimeException e) {
       LOG.warn(
           "cannot update the rollups of {}; queries scan more rows until a retry in 1 min",
           store.signal,
           e);
-      schedule(task, RETRY_DELAY);
+      return RETRY_DELAY;
     }
   }
 
@@ -92,9 +99,8 @@ public final class RollupUpdates implements AutoCloseable {
   @Override
   public void close() {
     // Do not interrupt the threads: that would close files that other threads read.
-    onDemand.shutdown();
-    regular.close();
-    onDemand.close();
+    closing.countDown();
+    threads.forEach(Uninterruptibles::joinUninterruptibly);
     for (Store store : stores) {
       try {
         store.rollups.save();

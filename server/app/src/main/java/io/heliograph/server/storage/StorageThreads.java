@@ -4,10 +4,10 @@ import io.heliograph.metricstore.MetricStore;
 import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.GuardedClock;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -22,7 +22,7 @@ public final class StorageThreads {
    * @param open collects the pools to shut down; add the storage after them
    */
   public static Storage.Environment environment(
-      InstantSource clock,
+      ServerClock clock,
       GuardedClock guarded,
       DiskSpace disk,
       RemoteObjects remote,
@@ -35,7 +35,7 @@ public final class StorageThreads {
     ExecutorService compaction = open.add(pool("metric-blocks-", MetricStore.BACKGROUND_THREADS));
     return new Storage.Environment(
         clock,
-        System::nanoTime,
+        clock::nanoTime,
         new SecureRandom(),
         LaneThreads.ofPools(lanes, maintenance),
         compaction,

@@ -3,6 +3,7 @@ package io.heliograph.server.storage;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.logindex.LogIndex;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.budget.LowPriorityThreads;
 import io.heliograph.tracestore.TraceStore;
 import java.time.Duration;
@@ -19,26 +20,28 @@ public final class ThinningThread implements AutoCloseable {
 
   private final TraceStore traces;
   private final LogIndex logs;
+  private final ServerClock clock;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread =
       new LowPriorityThreads(Thread.ofPlatform().name("thinning").daemon().factory())
           .newThread(this::run);
 
-  private ThinningThread(TraceStore traces, LogIndex logs) {
+  private ThinningThread(TraceStore traces, LogIndex logs, ServerClock clock) {
     this.traces = traces;
     this.logs = logs;
+    this.clock = clock;
   }
 
   /** Starts the thread. Close the result before the stores. */
-  public static ThinningThread start(TraceStore traces, LogIndex logs) {
-    ThinningThread thinning = new ThinningThread(traces, logs);
+  public static ThinningThread start(TraceStore traces, LogIndex logs, ServerClock clock) {
+    ThinningThread thinning = new ThinningThread(traces, logs, clock);
     thinning.thread.start();
     return thinning;
   }
 
   private void run() {
     LowPriorityThreads.dropForLongWork();
-    while (!Uninterruptibles.awaitUninterruptibly(closing, INTERVAL)) {
+    while (clock.awaitNextRound(closing, INTERVAL)) {
       var _ = traces.thin(Analyses.spanRollups(), this::isClosing);
       var _ = logs.thin(Analyses.logRollups(), this::isClosing);
     }
