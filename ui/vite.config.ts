@@ -23,6 +23,9 @@ function shortName(name: string, file: string): string {
   return `_${mark}${number.toString(36)}`;
 }
 
+/** The main workflows, which every test run includes. Any other file is in the slow project `browser`. */
+const SMOKE = ["workflows", "real", "outage", "pages"].map((name) => `test/${name}.test.ts`);
+
 const browserTests = {
   environment: "node",
   include: ["test/**/*.test.ts"],
@@ -86,7 +89,8 @@ export default defineConfig(({ command }) => ({
           expect: { poll: { timeout: 30_000 } },
         },
       },
-      { extends: true, test: { ...browserTests, name: "browser" } },
+      { extends: true, test: { ...browserTests, name: "smoke", include: SMOKE } },
+      { extends: true, test: { ...browserTests, name: "browser", exclude: SMOKE } },
       {
         extends: true,
         test: { ...browserTests, name: "soak", env: { HELIOGRAPH_TEST_TIER: "soak" } },

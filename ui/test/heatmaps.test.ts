@@ -47,7 +47,7 @@ describe.skipIf(!hasChromium || !hasServer)("heatmap panels on a real server", (
 
   beforeAll(async () => {
     [server, browser] = await Promise.all([
-      startServer({ "warm-up": "false", "detection.enabled": "false" }),
+      startServer({ "detection.enabled": "false" }),
       openBrowser(),
     ]);
     await recordDrawnText(browser.context);

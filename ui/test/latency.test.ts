@@ -81,7 +81,7 @@ describe.skipIf(!hasChromium || !hasServer)("latency on a real server", () => {
 
   beforeAll(async () => {
     [server, browser] = await Promise.all([
-      startServer({ "warm-up": "false" }),
+      startServer(),
       openBrowser({ width: 1440, height: 900 }),
     ]);
     await sendDemoTicks(server.url, START_MILLIS, END_MILLIS);

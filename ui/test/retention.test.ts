@@ -60,7 +60,7 @@ describe.skipIf(!hasChromium || !hasServer)("retention on a real server", () => 
   };
 
   beforeAll(async () => {
-    server = await startServer({ "warm-up": "false" });
+    server = await startServer();
     await sendJson(`${server.url}/v1/logs`, "default", awkwardLogs());
     await sendShop(server.url, "default", Date.now() - 60_000);
     await sendJson(api("AdminService/Flush"), "default", {});

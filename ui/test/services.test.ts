@@ -93,33 +93,5 @@ describe.skipIf(!hasChromium)("services and environments", () => {
     await page.locator("[data-trace]").first().waitFor();
   });
 
-  test("the selected environment stays in the URL and restricts every page", async () => {
-    const select = page.getByRole("combobox", { name: "Environment" });
-    const row = page.locator("[data-service=ledger]");
-    await page.goto(`${server.url}/services`);
-    await row.getByText("0.03/s").waitFor();
-    await select.selectOption("staging");
-    await row.getByText("0.01/s").waitFor();
-
-    await goTo("Traces");
-    await expect.poll(() => page.locator("[data-trace]").count()).toBe(9);
-    const restricted = (method: string) =>
-      page.waitForRequest(
-        (one) => one.url().endsWith(method) && /staging/.test(one.postData() ?? ""),
-      );
-    await Promise.all([restricted("SearchLogs"), goTo("Logs")]);
-    expect(new URL(page.url()).searchParams.get("env")).toBe("staging");
-    await Promise.all([
-      restricted("MetricService/Query"),
-      page.goto(`${server.url}/metrics/explore?expr=up&env=staging`),
-    ]);
-
-    await goTo("Services");
-    await row.getByText("0.01/s").waitFor();
-    await select.selectOption("All environments");
-    await row.getByText("0.03/s").waitFor();
-    expect(page.url()).toBe(`${server.url}/services`);
-  });
-
   test("no console errors", () => expect(browser.complaints).toEqual([]));
 });

@@ -57,7 +57,7 @@ export async function startProvider(): Promise<Program> {
 }
 
 /** A server at localhost, which to a browser is another site than the provider's. */
-export function startServer(settings: Record<string, string>): Promise<Program> {
+export function startServer(settings: Record<string, string> = {}): Promise<Program> {
   return launchServer(["io.heliograph.server.Heliograph"], settings);
 }
 
@@ -111,6 +111,7 @@ async function launchServer(main: readonly string[], settings: Record<string, st
     "query-address": "127.0.0.1:0",
     "external-url": url,
     "self-telemetry": "false",
+    "warm-up": "false",
     // The first query of a new JVM is slow, and must not return a partial result.
     "query.timeout": "2m",
     "query.strong-read-timeout": "2m",

@@ -10,7 +10,7 @@ import { text } from "node:stream/consumers";
 import { createServer as createTlsServer } from "node:tls";
 import { promisify } from "node:util";
 
-const KEYTOOL = join(process.env.JAVA_HOME ?? "", "bin/keytool");
+const KEYTOOL = process.env.JAVA_HOME ? join(process.env.JAVA_HOME, "bin/keytool") : "keytool";
 const PASSWORD = "password";
 
 export type MockReceivers = Awaited<ReturnType<typeof startReceivers>>;

@@ -80,7 +80,7 @@ describe.skipIf(!hasChromium || !hasServer)("a random walk", () => {
       await outage.advanceTo("fault");
       await addShop(outage.url, outage.rollbackMillis);
     } else {
-      server = await startServer({ "warm-up": "false" });
+      server = await startServer();
       const endMillis = Math.floor(Date.now() / 60_000) * 60_000;
       await browser.context.clock.setFixedTime(endMillis + 60_000);
       await addShop(server.url, endMillis);
