@@ -102,7 +102,7 @@ final class Decisions {
 
   Optional<Decision> thinPages(Target target, Run run, ShardRetention.States states)
       throws InterruptedException {
-    Stage stage = target.schedule.policy.stage(target.schedule.age(run));
+    Stage stage = target.schedule.policy.stage(target.schedule.decisionAge(run));
     TimeRange range =
         Selections.traceFilters(List.of(stage)).isEmpty() ? run.events() : scanned(run, states);
     try (SearchBudget budget = budget(isLeader)) {
@@ -117,7 +117,7 @@ final class Decisions {
       if (rules.isEmpty()) {
         return Optional.empty();
       }
-      TraceSet single = singleTraces(target.tenant, rules.get(), stage.age());
+      TraceSet single = singleTraces(rules.get(), target.schedule.age(run));
       Selection kept =
           new Selection(
               TraceMatches.union(Stream.of(choice.kept().traces(), split, single)),
@@ -180,12 +180,12 @@ final class Decisions {
   }
 
   /** The traces that users keep, and until the longest period those that incidents cite. */
-  private TraceSet singleTraces(String tenant, TenantRules rules, Duration age) {
+  private static TraceSet singleTraces(TenantRules rules, Duration age) {
     boolean keepsCited = rules.inForce(RuleSignal.TRACES).longest().compareTo(age) > 0;
     return TraceSet.of(
         Stream.concat(
                 rules.keptTraces().map(KeptTrace::getTraceId),
-                keepsCited ? documents.citedTraces(tenant) : Stream.empty())
+                keepsCited ? rules.citedTraces().values().stream() : Stream.empty())
             .filter(id -> id.matches("\\p{XDigit}{32}"))
             .map(TraceId::ofHex)
             .mapToLong(id -> TraceSet.hash(id.high(), id.low()))

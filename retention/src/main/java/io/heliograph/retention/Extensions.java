@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Extends the expiry of the stores, so that they drop no partition that a rule still needs.
+ * Records the longest period of each tenant's rules in the stores, where it outlasts the documents.
  * Confined to one thread.
  */
 final class Extensions {
@@ -80,8 +80,7 @@ final class Extensions {
 
   private void update(Call call, TenantRules rules, Partial<State> shard, boolean isRepeated) {
     for (RuleSignal signal : RuleSignal.values()) {
-      Duration expiry = rules.expiry(signal);
-      Duration needed = expiry.equals(rules.limits().retention(signal)) ? Duration.ZERO : expiry;
+      Duration needed = rules.longestRule(signal);
       Duration current = Duration.ofNanos(shard.value().extensionNanos(signal));
       Duration period = rules.readErrors().isEmpty() ? needed : Comparators.max(current, needed);
       List<Duration> ages = rules.inForce(signal).ages();

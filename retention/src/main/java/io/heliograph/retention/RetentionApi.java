@@ -120,13 +120,14 @@ public final class RetentionApi implements BindableService {
   private GetRetentionStatusResponse status(Call call) {
     var response = GetRetentionStatusResponse.newBuilder();
     TenantRules rules = documents.read(call.tenant());
-    if (rules.rules().isEmpty() && rules.traces().isEmpty()) {
-      return response.build();
-    }
     // A missing shard is a blocker to report, not a reason to fail.
     Call partial =
         new Call(call.tenant(), call.budget(), false, new CallShards(CallShards.Policy.PARTIAL));
     ShardRetention.States states = new ShardRetention(host).states(context.shards(), partial);
+    response.addAllBlockers(RetentionStatus.warnings(states));
+    if (!rules.needsThinning()) {
+      return response.build();
+    }
     response
         .addAllThinnings(RetentionStatus.thinnings(rules, states))
         .addAllBlockers(RetentionStatus.blockers(rules, states))

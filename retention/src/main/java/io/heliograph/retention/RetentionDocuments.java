@@ -1,14 +1,17 @@
 package io.heliograph.retention;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.Status;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.GetRetentionStatusResponse;
 import io.heliograph.api.v1.KeptTrace;
 import io.heliograph.api.v1.RetentionRule;
+import io.heliograph.api.v1.Slo;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.document.MessageDocuments;
@@ -17,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads and validates the documents that retention depends on. Thread-safe. */
@@ -40,6 +44,7 @@ final class RetentionDocuments {
   private final DelayedDocuments<KeptTrace> traces;
   private final MessageDocuments<KeptTrace> currentTraces;
   private final MessageDocuments<GetIncidentResponse> incidents;
+  private final MessageDocuments<Slo> slos;
   private final MessageDocuments<GetRetentionStatusResponse> status;
 
   RetentionDocuments(RetentionHost host, DocumentStore store, DocumentChanges changes) {
@@ -51,6 +56,8 @@ final class RetentionDocuments {
         new MessageDocuments<>(KEPT_TRACE, KeptTrace.getDefaultInstance(), store, changes);
     this.incidents =
         new MessageDocuments<>(INCIDENT, GetIncidentResponse.getDefaultInstance(), store, changes);
+    this.slos =
+        new MessageDocuments<>(AlertDocuments.SLO, Slo.getDefaultInstance(), store, changes);
     this.status =
         new MessageDocuments<>(
             STATUS, GetRetentionStatusResponse.getDefaultInstance(), store, changes);
@@ -72,10 +79,13 @@ final class RetentionDocuments {
     return trace.build();
   }
 
-  /** The tenants that have rules or kept traces, or had some. */
+  /** The tenants that have rules, kept traces or incidents, or had some. */
   List<String> tenants() {
     return store.tenants().stream()
-        .filter(tenant -> rules.isUsedBy(tenant) || traces.isUsedBy(tenant))
+        .filter(tenant ->
+            rules.isUsedBy(tenant)
+                || traces.isUsedBy(tenant)
+                || store.sharedKeys(tenant, INCIDENT).findAny().isPresent())
         .sorted()
         .toList();
   }
@@ -89,7 +99,8 @@ final class RetentionDocuments {
         now,
         rules.read(tenant, settled),
         traces.read(tenant, settled),
-        host.sloSelectors(tenant),
+        references(slos, tenant, slo -> host.selectors(slo).stream()),
+        references(incidents, tenant, RetentionDocuments::citedTraces),
         store.warnings(settled, Long.MAX_VALUE));
   }
 
@@ -98,10 +109,16 @@ final class RetentionDocuments {
     return currentTraces;
   }
 
-  /** The traces that the root causes of stored incidents cite. */
-  Stream<String> citedTraces(String tenant) {
-    return incidents.all(tenant).values().stream()
-        .flatMap(stored -> stored.getIncident().getRootCause().getSuspectsList().stream())
+  private static <T extends Message> TenantRules.References references(
+      MessageDocuments<T> documents, String tenant, Function<T, Stream<String>> values) {
+    Map<String, T> all = documents.all(tenant);
+    return new TenantRules.References(
+        all.values().stream().flatMap(values).distinct().sorted().toList(),
+        documents.unreadable(tenant, all));
+  }
+
+  private static Stream<String> citedTraces(GetIncidentResponse stored) {
+    return stored.getIncident().getRootCause().getSuspectsList().stream()
         .flatMap(suspect -> suspect.getDetailsList().stream())
         .flatMap(evidence -> evidence.getTraceIdsList().stream());
   }
@@ -134,6 +151,7 @@ final class RetentionDocuments {
       throw ApiErrors.invalid("key.owner", "a retention rule cannot be private (expected: none)");
     }
     Rule rule = rule(json.get()).rule();
+    Rule.rejectNulls(json.get());
     host.limits(tenant).check(rule.signal(), rule.period());
     Map<String, Rule> saved = read(tenant).saved();
     if (saved.size() >= RULES_MAX && !saved.containsKey(key.name())) {

@@ -1,17 +1,26 @@
 package io.heliograph.retention;
 
+import io.heliograph.api.v1.Slo;
 import io.heliograph.metricstore.deletion.SeriesThinning;
+import io.heliograph.storage.SizePressure;
 import io.heliograph.storage.thinning.Thinning;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The settings, clocks and ingest log of this server, as retention rules use them. Thread-safe. */
 public interface RetentionHost {
 
   RetentionLimits limits(String tenant);
 
-  /** The PromQL selectors of the series that a tenant's SLOs read, in a stable order. */
-  List<String> sloSelectors(String tenant);
+  /** The PromQL selectors of the series that an SLO reads. */
+  List<String> selectors(Slo slo);
+
+  /** The effects of this server's size limits. */
+  SizePressure sizePressure();
+
+  /** Why this server's data does not expire; empty if it does. */
+  Optional<String> expiryPause();
 
   /** The wall clock. */
   long wallUnixNanos();
@@ -28,6 +37,9 @@ public interface RetentionHost {
    * @throws io.grpc.StatusRuntimeException UNAVAILABLE after a timeout
    */
   void awaitApplied() throws InterruptedException;
+
+  /** The same for the document store alone. */
+  void awaitDocuments() throws InterruptedException;
 
   /**
    * Appends a change of a store's expiry to this shard's log. Like the other appends, it returns

@@ -13,9 +13,15 @@ import java.util.Objects;
  * @param minPeriod the shortest period of a rule
  * @param maxPeriod the longest period of a rule, unless the signal's retention is longer
  * @param delay the time after a change before it can remove data
+ * @param limitsSavedRules whether the operator has chosen {@code maxPeriod}, which then also
+ *     shortens saved rules
  */
 public record RetentionLimits(
-    Map<RuleSignal, Duration> retention, Duration minPeriod, Duration maxPeriod, Duration delay) {
+    Map<RuleSignal, Duration> retention,
+    Duration minPeriod,
+    Duration maxPeriod,
+    Duration delay,
+    boolean limitsSavedRules) {
 
   public RetentionLimits {
     retention = Map.copyOf(retention);
@@ -29,9 +35,14 @@ public record RetentionLimits(
     return Comparators.max(maxPeriod, retention(signal));
   }
 
-  /** The nearest allowed period. The settings may have changed since a rule was saved. */
+  /** The nearest allowed period. */
   Duration bounded(RuleSignal signal, Duration period) {
     return Comparators.max(minPeriod, Comparators.min(period, maxPeriod(signal)));
+  }
+
+  /** The period of a saved rule. It may have been allowed by a retention that is now lower. */
+  Duration inForce(RuleSignal signal, Duration period) {
+    return limitsSavedRules ? bounded(signal, period) : Comparators.max(minPeriod, period);
   }
 
   /** Rejects a period that is not allowed, with INVALID_ARGUMENT. */

@@ -1,6 +1,6 @@
 package io.heliograph.retention;
 
-import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableTable;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.KeptTrace;
 import io.heliograph.documentstore.DocumentStore;
@@ -12,6 +12,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.retention.Schedule.Run;
 import io.heliograph.retention.ShardRetention.State;
 import io.heliograph.retention.ShardRetention.States;
+import io.heliograph.storage.RulePeriods;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.thinning.ThinningStatus;
@@ -109,13 +110,25 @@ public final class RetentionPlanner {
     return progress;
   }
 
-  /** The longest time for which rules or kept traces may store any tenant's data. */
-  public Duration longestExpiry(RuleSignal signal) {
-    return documents.tenants().stream()
-        .map(documents::read)
-        .map(rules ->
-            rules.readErrors().isEmpty() ? rules.expiry(signal) : rules.limits().maxPeriod(signal))
-        .reduce(Duration.ZERO, Comparators::max);
+  /**
+   * Reads the periods of all rules that were saved before the call. Needs no leadership.
+   *
+   * @throws StatusRuntimeException UNAVAILABLE if the documents may be stale
+   */
+  public RulePeriods periods() throws InterruptedException {
+    long now = host.trustedUnixNanos();
+    host.awaitDocuments();
+    ImmutableTable.Builder<String, String, RulePeriods.Period> periods = ImmutableTable.builder();
+    for (String tenant : documents.tenants()) {
+      TenantRules rules = documents.read(tenant);
+      for (RuleSignal signal : RuleSignal.values()) {
+        RulePeriods.Period period = rules.period(signal);
+        if (!period.equals(RulePeriods.Period.NONE)) {
+          periods.put(signal.text(), tenant, period);
+        }
+      }
+    }
+    return new RulePeriods(now, periods.buildOrThrow());
   }
 
   /** The tenants to plan for; none unless this server leads. */
@@ -152,6 +165,9 @@ public final class RetentionPlanner {
   /** Returns false if something blocks the tenant's thinning. */
   private boolean thin(String tenant) throws InterruptedException {
     TenantRules rules = documents.read(tenant);
+    if (!rules.needsThinning()) {
+      return true;
+    }
     States states;
     try (SearchBudget budget = Decisions.budget(isLeader)) {
       states = methods.states(shards, Decisions.strong(tenant, budget));
@@ -163,8 +179,8 @@ public final class RetentionPlanner {
       return false;
     }
     for (RuleSignal signal : RuleSignal.values()) {
-      Schedule schedule = new Schedule(rules, signal);
       for (Partial<State> shard : states.shards()) {
+        Schedule schedule = new Schedule(rules, signal, shard.value().earlyThinnings());
         Decisions.Target target = new Decisions.Target(tenant, shard.shard(), rules, schedule);
         if (signal == RuleSignal.METRICS) {
           thinSeries(target, shard.value().metrics());

@@ -2,6 +2,7 @@ package io.heliograph.retention;
 
 import com.google.common.collect.Streams;
 import io.heliograph.metricstore.SeriesThinningStatus;
+import io.heliograph.query.shard.Partial;
 import io.heliograph.retention.ShardRetention.State;
 import io.heliograph.retention.ShardRetention.States;
 import io.heliograph.storage.search.TimeRange;
@@ -27,16 +28,28 @@ final class RetentionStatus {
         .toList();
   }
 
+  /** The reasons why stores keep data longer or shorter than its period. */
+  static List<String> warnings(States states) {
+    return states.shards().stream()
+        .flatMap(shard ->
+            shard.value().warnings().stream()
+                .map(text ->
+                    states.shards().size() > 1 ? "shard " + shard.shard() + ": " + text : text))
+        .toList();
+  }
+
   static List<io.heliograph.api.v1.ThinningStatus> thinnings(TenantRules rules, States states) {
     List<io.heliograph.api.v1.ThinningStatus> all = new ArrayList<>();
     for (RuleSignal signal : RuleSignal.values()) {
-      Schedule schedule = new Schedule(rules, signal);
-      for (Duration age : schedule.ages) {
+      for (Duration age : rules.inForce(signal).ages()) {
         var status =
             io.heliograph.api.v1.ThinningStatus.newBuilder()
                 .setSignal(signal.text())
                 .setAgeNanos(age.toNanos());
-        states.shards().forEach(shard -> add(status, schedule, age, shard.value()));
+        for (Partial<State> shard : states.shards()) {
+          State state = shard.value();
+          add(status, new Schedule(rules, signal, state.earlyThinnings()), age, state);
+        }
         all.add(status.build());
       }
     }

@@ -1,6 +1,9 @@
 package io.heliograph.retention;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Struct;
+import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
 import io.heliograph.api.v1.RetentionRule;
 import io.heliograph.query.call.ApiErrors;
@@ -9,7 +12,9 @@ import io.heliograph.query.promql.SeriesThinner;
 import io.heliograph.query.traceql.SelectedSpans;
 import io.heliograph.syntax.GoDuration;
 import java.time.Duration;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A valid retention rule. Immutable.
@@ -34,13 +39,48 @@ record Rule(RuleSignal signal, String filter, double sampleRate, Duration period
    */
   static RetentionRule parse(String json) {
     RetentionRule.Builder message = RetentionRule.newBuilder();
+    merge(json, message);
+    if (message.getSampleRate() == 0 && hasSampleRate(members(json))) {
+      throw invalidRate(0);
+    }
+    return message.build();
+  }
+
+  /** Rejects null, which would be read as the default and so match everything. */
+  static void rejectNulls(String json) {
+    members(json)
+        .forEach((name, value) -> {
+          if (value.hasNullValue() && !name.equals("title")) {
+            throw ApiErrors.invalid(name, "null (expected: a value, or no such member)");
+          }
+        });
+  }
+
+  /** The message does not distinguish 0 and null from an absent member. */
+  private static Map<String, Value> members(String json) {
+    Struct.Builder members = Struct.newBuilder();
+    merge(json, members);
+    return members.getFieldsMap();
+  }
+
+  private static boolean hasSampleRate(Map<String, Value> members) {
+    return Stream.of("sampleRate", "sample_rate")
+        .map(members::get)
+        .anyMatch(value -> value != null && !value.hasNullValue());
+  }
+
+  private static RuntimeException invalidRate(double rate) {
+    return ApiErrors.invalid(
+        "sample_rate", rate + " (expected: above 0 and at most 1, such as 0.01 for 1%)");
+  }
+
+  private static void merge(String json, Message.Builder message) {
     try {
       JsonFormat.parser().merge(json, message);
     } catch (InvalidProtocolBufferException e) {
       throw ApiErrors.invalid(
           "json", e.getMessage() + " (expected: title, signal, filter, sampleRate and period)");
     }
-    return message.build();
   }
 
   /**
@@ -56,8 +96,7 @@ record Rule(RuleSignal signal, String filter, double sampleRate, Duration period
                     "signal", "'" + message.getSignal() + "' (expected: traces, logs or metrics)"));
     double rate = message.getSampleRate() == 0 ? 1 : message.getSampleRate();
     if (!(rate > 0 && rate <= 1)) {
-      throw ApiErrors.invalid(
-          "sample_rate", rate + " (expected: above 0 and at most 1, such as 0.01 for 1%)");
+      throw invalidRate(rate);
     }
     return new Rule(signal, filter(signal, message.getFilter()), rate, period(message.getPeriod()));
   }
@@ -93,7 +132,7 @@ record Rule(RuleSignal signal, String filter, double sampleRate, Duration period
   }
 
   Rule within(RetentionLimits limits) {
-    return new Rule(signal, filter, sampleRate, limits.bounded(signal, period));
+    return new Rule(signal, filter, sampleRate, limits.inForce(signal, period));
   }
 
   boolean matchesAll() {
@@ -105,6 +144,11 @@ record Rule(RuleSignal signal, String filter, double sampleRate, Duration period
     return signal == other.signal
         && (filter.isEmpty() || filter.equals(other.filter))
         && sampleRate >= other.sampleRate;
+  }
+
+  /** Whether the rule keeps items of a signal. A trace keeps its log records and exemplars. */
+  boolean keeps(RuleSignal other) {
+    return signal == other || signal == RuleSignal.TRACES;
   }
 
   /** Whether the rule still keeps its items at an age. */

@@ -1,12 +1,17 @@
 package io.heliograph.retention;
 
+import com.google.common.collect.Comparators;
 import io.heliograph.metricstore.SeriesThinningStatus;
+import io.heliograph.storage.SizePressure.EarlyThinning;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.thinning.Thinning;
 import io.heliograph.storage.thinning.ThinningStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -72,13 +77,24 @@ final class Schedule {
   private final Duration longest;
   private final boolean outlivesRules;
 
-  Schedule(TenantRules rules, RuleSignal signal) {
+  /** The ages that size limits request, by last offset or by the start of a day. */
+  private final Map<Long, Duration> earlyAges = new HashMap<>();
+
+  Schedule(TenantRules rules, RuleSignal signal, List<EarlyThinning> requests) {
     this.policy = rules.inForce(signal);
     this.ages = policy.ages();
     this.nowUnixNanos = rules.nowUnixNanos();
     this.changedUnixNanos = rules.changedUnixNanos();
     this.longest = policy.longest();
-    this.outlivesRules = rules.expiry(signal).compareTo(longest) > 0;
+    this.outlivesRules = rules.outlivesRules(signal);
+    for (EarlyThinning request : requests) {
+      // The store may have had other rules.
+      boolean isCurrent =
+          ages.contains(request.age()) || (outlivesRules && request.age().equals(longest));
+      if (isCurrent && request.signal().equals(signal.text())) {
+        earlyAges.put(request.position(), request.age());
+      }
+    }
   }
 
   /**
@@ -102,6 +118,22 @@ final class Schedule {
     return Duration.ofNanos(nowUnixNanos - run.lastFrames.lastUnixNanos());
   }
 
+  /** The age whose rules a due run gets. It exceeds the real age if a size limit requests that. */
+  Duration decisionAge(Run run) {
+    return Comparators.max(age(run), early(run).orElse(Duration.ZERO));
+  }
+
+  private Optional<Duration> early(Run run) {
+    return early(run.lastOffset, run.rewrites)
+        .filter(stage -> run.decidedNanos < stage.toNanos() && age(run).compareTo(stage) < 0);
+  }
+
+  /** The last rewrite is reserved for the highest age. */
+  private Optional<Duration> early(long position, int rewrites) {
+    return Optional.ofNullable(earlyAges.get(position))
+        .map(age -> ages.contains(age) ? reached(age, rewrites).orElse(ages.getLast()) : age);
+  }
+
   /** Splits the due units into lists of consecutive ones, each of which one decision can cover. */
   List<List<Run>> due(Stream<Run> units) {
     List<List<Run>> lists = new ArrayList<>();
@@ -121,6 +153,7 @@ final class Schedule {
     TimeRange frames = run.lastFrames.span(next.lastFrames);
     return run.lastOffset == next.afterOffset
         && dueAt(units.getFirst()).equals(dueAt(next))
+        && early(units.getFirst()).equals(early(next))
         && frames.endUnixNanos() - frames.startUnixNanos() <= RUN_NANOS;
   }
 
@@ -133,8 +166,10 @@ final class Schedule {
           unit.decidedNanos < longest.toNanos() || age.toNanos() - unit.decidedNanos >= DAY_NANOS;
       return Optional.of(longest).filter(_ -> outlivesRules && isDue);
     }
-    return reached(age, unit.rewrites)
-        .filter(stage -> unit.decidedNanos < stage.toNanos() || isOutdated(unit));
+    return early(unit)
+        .or(() ->
+            reached(age, unit.rewrites)
+                .filter(stage -> unit.decidedNanos < stage.toNanos() || isOutdated(unit)));
   }
 
   /**
@@ -159,8 +194,12 @@ final class Schedule {
   /** The thinning age that a day of metrics has reached, if it needs a decision. */
   Optional<Duration> dueAt(SeriesThinningStatus.Day day) {
     Duration age = Duration.ofNanos(nowUnixNanos - range(day).endUnixNanos());
-    return reached(age, day.rewrites())
-        .filter(stage -> age.compareTo(longest) < 0 && !isDecided(day, stage));
+    return Stream.of(reached(age, day.rewrites()), early(day.startUnixNanos(), day.rewrites()))
+        .flatMap(Optional::stream)
+        .max(Comparator.naturalOrder())
+        .filter(_ -> age.compareTo(longest) < 0)
+        .filter(stage ->
+            ages.stream().noneMatch(later -> later.compareTo(stage) >= 0 && isDecided(day, later)));
   }
 
   /** The highest thinning age reached, unless the remaining rewrites are needed for higher ones. */

@@ -12,6 +12,7 @@ import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.SizePressure;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.thinning.Thinning;
 import io.heliograph.storage.thinning.ThinningStatus;
@@ -35,6 +36,8 @@ final class ShardRetention {
    * @param limits the settings of the server that responded
    * @param tenantsWithoutExpiry all tenants whose data does not expire until they get an extension,
    *     because a store's record of the extensions was corrupt
+   * @param earlyThinnings requested by size limits
+   * @param warnings why the server keeps data longer or shorter than its period
    */
   record State(
       ThinningStatus traces,
@@ -42,7 +45,9 @@ final class ShardRetention {
       SeriesThinningStatus metrics,
       RetentionLimits limits,
       List<String> olderServers,
-      List<String> tenantsWithoutExpiry) {
+      List<String> tenantsWithoutExpiry,
+      List<SizePressure.EarlyThinning> earlyThinnings,
+      List<String> warnings) {
 
     ThinningStatus pages(RuleSignal signal) {
       return signal == RuleSignal.TRACES ? traces : logs;
@@ -153,6 +158,7 @@ final class ShardRetention {
 
   private State state(LocalShard shard, Call call, StateRequest request) {
     String tenant = call.tenant();
+    SizePressure pressure = host.sizePressure().of(tenant);
     return new State(
         shard.traces().thinningStatus(tenant),
         shard.logs().thinningStatus(tenant),
@@ -162,6 +168,11 @@ final class ShardRetention {
         Stream.concat(
                 withoutExpiry(shard.traces().tenants(), shard.traces()::thinningStatus),
                 withoutExpiry(shard.logs().tenants(), shard.logs()::thinningStatus))
+            .toList(),
+        pressure.thinnings(),
+        Stream.concat(
+                host.expiryPause().stream(),
+                pressure.risks().stream().map(SizePressure.Risk::message))
             .toList());
   }
 

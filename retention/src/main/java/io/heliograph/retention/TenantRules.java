@@ -4,7 +4,9 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.Streams;
 import io.heliograph.api.v1.KeptTrace;
 import io.heliograph.api.v1.RetentionRule;
+import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.retention.DelayedDocuments.History;
+import io.heliograph.storage.RulePeriods;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  *
  * @param nowUnixNanos the trusted time
  * @param sloSelectors the series that no rule removes, because SLOs read them
+ * @param citedTraces the traces that the root causes of stored incidents cite
  * @param storeWarnings why documents may be missing
  */
 record TenantRules(
@@ -29,11 +32,30 @@ record TenantRules(
     long nowUnixNanos,
     List<History<Saved>> rules,
     List<History<KeptTrace>> traces,
-    List<String> sloSelectors,
+    References sloSelectors,
+    References citedTraces,
     List<String> storeWarnings) {
 
   /** A rule as it was saved, and as it was parsed. */
   record Saved(RetentionRule message, Rule rule) {}
+
+  /** The data that documents of one kind refer to, and the documents that may refer to more. */
+  record References(List<String> values, List<DocumentKey> unreadable) {
+
+    boolean isEmpty() {
+      return values.isEmpty() && unreadable.isEmpty();
+    }
+  }
+
+  /** Whether the tenant has rules or kept traces, or had some. */
+  private boolean hasRules() {
+    return !rules.isEmpty() || !traces.isEmpty();
+  }
+
+  /** Whether any data may need thinning. */
+  boolean needsThinning() {
+    return hasRules() || outlivesRules(RuleSignal.LOGS);
+  }
 
   /** The policy that the planner executes. */
   Policy inForce(RuleSignal signal) {
@@ -76,12 +98,9 @@ record TenantRules(
         new Policy(
             signal,
             limits.retention(signal),
-            keeping.stream()
-                .filter(rule -> rule.signal() == signal || rule.signal() == RuleSignal.TRACES)
-                .distinct()
-                .toList(),
+            keeping.stream().filter(rule -> rule.keeps(signal)).distinct().toList(),
             expiring.stream().filter(rule -> rule.signal() == signal).distinct().toList());
-    return signal == RuleSignal.METRICS ? policy.protecting(sloSelectors) : policy;
+    return signal == RuleSignal.METRICS ? policy.protecting(sloSelectors.values) : policy;
   }
 
   /** The last time at which a change of the rules took effect. */
@@ -103,26 +122,69 @@ record TenantRules(
 
   /** The age until which a store must not drop whole partitions. */
   Duration expiry(RuleSignal signal) {
-    return keptTraces()
-        .filter(_ -> signal != RuleSignal.METRICS)
-        .map(this::lifetime)
-        .reduce(inForce(signal).longest(), Comparators::max);
+    return Comparators.max(limits.retention(signal), period(signal).expiry());
+  }
+
+  /** Whether single traces are stored beyond the longest period of the signal's policy. */
+  boolean outlivesRules(RuleSignal signal) {
+    return Comparators.max(longestRule(signal), citedPeriod(signal))
+            .compareTo(inForce(signal).longest())
+        > 0;
+  }
+
+  /**
+   * The periods for the stores. The expiry holds whatever a store's own retention is, because that
+   * may be lower than on this server. A rule that cannot be read may have any allowed period.
+   */
+  RulePeriods.Period period(RuleSignal signal) {
+    Duration unknown =
+        hasRules() && ruleErrors().findAny().isPresent() ? limits.maxPeriod(signal) : Duration.ZERO;
+    Duration longestRule = Comparators.max(longestRule(signal), unknown);
+    Policy policy = inForce(signal);
+    Stream<Duration> last = Stream.of(policy.longest()).filter(_ -> outlivesRules(signal));
+    return new RulePeriods.Period(
+        Comparators.max(longestRule, citedPeriod(signal)),
+        longestRule,
+        Stream.concat(policy.ages().stream(), last).toList());
+  }
+
+  /** The longest period of the known rules and kept traces; zero without any. */
+  Duration longestRule(RuleSignal signal) {
+    return Stream.concat(
+            rules.stream()
+                .flatMap(this::versions)
+                .filter(rule -> rule.keeps(signal))
+                .map(Rule::period),
+            keptTraces().filter(_ -> signal != RuleSignal.METRICS).map(this::lifetime))
+        .reduce(Duration.ZERO, Comparators::max);
+  }
+
+  /** The log records of cited traces are stored as long as those traces. */
+  private Duration citedPeriod(RuleSignal signal) {
+    return signal == RuleSignal.LOGS && !citedTraces.isEmpty()
+        ? inForce(RuleSignal.TRACES).longest()
+        : Duration.ZERO;
   }
 
   /** Rounded up, because stores measure age from the receive time, and to change it rarely. */
   private Duration lifetime(KeptTrace trace) {
     Duration exact = Duration.ofNanos(trace.getUntilUnixNano() - trace.getStartUnixNano());
-    return limits.bounded(RuleSignal.TRACES, Duration.ofDays(Math.max(0, exact.toDays()) + 2));
+    return limits.inForce(RuleSignal.TRACES, Duration.ofDays(Math.max(0, exact.toDays()) + 2));
   }
 
-  /**
-   * The reasons why some rule or kept trace may be unknown. Nothing is removed while there are any.
-   */
+  /** The reasons why some data may be kept for an unknown time. They block thinning. */
   List<String> readErrors() {
+    Stream<String> unreadable =
+        Stream.concat(sloSelectors.unreadable.stream(), citedTraces.unreadable.stream())
+            .map(key ->
+                key + " is unreadable, so the data that it needs is unknown; repair or delete it");
+    return Stream.concat(ruleErrors(), unreadable).toList();
+  }
+
+  private Stream<String> ruleErrors() {
     return Streams.concat(
-            rules.stream().flatMap(History::readErrors),
-            traces.stream().flatMap(History::readErrors),
-            storeWarnings.stream())
-        .toList();
+        rules.stream().flatMap(History::readErrors),
+        traces.stream().flatMap(History::readErrors),
+        storeWarnings.stream());
   }
 }

@@ -21,8 +21,6 @@ import io.heliograph.api.v1.RetentionChange;
 import io.heliograph.api.v1.RetentionEffect;
 import io.heliograph.api.v1.RetentionRuleState;
 import io.heliograph.api.v1.TraceServiceGrpc;
-import io.heliograph.documentstore.DocumentChange;
-import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.Telemetry;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -36,7 +34,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -76,13 +73,6 @@ class RetentionApiTest {
             TENANT,
             Telemetry.logs("shop", Lists.transform(records, it -> it.build())));
     cluster.servers().tick();
-  }
-
-  private List<String> blockers() {
-    return cluster
-        .api()
-        .getRetentionStatus(GetRetentionStatusRequest.getDefaultInstance())
-        .getBlockersList();
   }
 
   private List<RetentionRuleState> rules() {
@@ -157,6 +147,18 @@ class RetentionApiTest {
         .forEach((json, error) ->
             assertThatThrownBy(() -> cluster.save("a", json))
                 .hasMessageContainingAll("INVALID_ARGUMENT", error));
+    for (String member :
+        List.of(
+            "\"sampleRate\": 0",
+            "\"sample_rate\": \"-0.0\"",
+            "\"sampleRate\": 1e-999",
+            "\"sampleRate\": null",
+            "\"filter\": null")) {
+      assertThatThrownBy(
+              () -> cluster.save("a", "{\"signal\": \"logs\", \"period\": \"1d\", " + member + "}"),
+              member)
+          .hasMessageContaining("INVALID_ARGUMENT");
+    }
     assertThatThrownBy(() -> cluster.save("kept-trace", "a", "{}"))
         .hasMessageContaining("reserved");
     assertThat(rules()).isEmpty();
@@ -180,7 +182,7 @@ class RetentionApiTest {
     cluster.clockError = ofDays(30);
     cluster.pass(ofHours(23));
     assertThat(cluster.records()).hasSize(10);
-    assertThat(blockers()).singleElement().asString().contains("clock has jumped");
+    assertThat(cluster.blockers()).singleElement().asString().contains("clock has jumped");
 
     cluster.pass(ofHours(1));
     assertThat(cluster.records()).hasSize(6);
@@ -254,7 +256,8 @@ class RetentionApiTest {
     cluster.save("debug", "logs", DEBUG, "1d");
     cluster.olderServers = List.of("b");
     cluster.pass(ofDays(2));
-    assertThat(blockers()).containsExactly("server b is too old for retention rules; upgrade it");
+    assertThat(cluster.blockers())
+        .containsExactly("server b is too old for retention rules; upgrade it");
     assertThat(cluster.planner().progress().blockedTenants()).isOne();
 
     cluster.olderServers = List.of();
@@ -273,18 +276,13 @@ class RetentionApiTest {
     send();
     cluster.save("errors", "traces", ERRORS, "30d");
     cluster.pass(DELAY);
-    DocumentKey key = new DocumentKey(RetentionDocuments.RULE, "errors", "");
-    var _ =
-        cluster
-            .servers()
-            .front()
-            .change(TENANT, new DocumentChange(key, 1, "", "{}"), UUID.randomUUID());
+    cluster.saveUnchecked(RetentionDocuments.RULE, "errors", "{}");
 
     cluster.pass(ofDays(5));
     cluster.advance(ofHours(1));
 
     assertThat(cluster.spans()).hasSize(10);
-    assertThat(blockers())
+    assertThat(cluster.blockers())
         .singleElement()
         .asString()
         .contains("version 2 of retention-rule/errors");
@@ -511,6 +509,7 @@ class RetentionApiTest {
                                     .build())
                             .toArray(Metric[]::new)))
                 .build());
+    cluster.saveUnchecked("slo", "a", "{}");
     cluster.sloSelectors = List.of("{__name__=\"debug_b\"}");
     cluster.pass(ofDays(1));
     String filter = "{__name__=~\"debug_.*\"}";

@@ -8,9 +8,12 @@ import io.heliograph.api.v1.DeleteDocumentRequest;
 import io.heliograph.api.v1.DocumentKey;
 import io.heliograph.api.v1.DocumentServiceGrpc;
 import io.heliograph.api.v1.DocumentServiceGrpc.DocumentServiceBlockingStub;
+import io.heliograph.api.v1.GetRetentionStatusRequest;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.RetentionServiceGrpc;
 import io.heliograph.api.v1.RetentionServiceGrpc.RetentionServiceBlockingStub;
+import io.heliograph.api.v1.Slo;
+import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.RetentionExtension;
@@ -26,6 +29,8 @@ import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RulePeriods;
+import io.heliograph.storage.SizePressure;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -45,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -63,7 +69,13 @@ final class RetentionCluster implements AutoCloseable {
   volatile List<String> olderServers = List.of();
   volatile List<String> sloSelectors = List.of();
   volatile Duration maxPeriod = Duration.ofDays(60);
+  volatile boolean limitsSavedRules = true;
   volatile boolean isLeader = true;
+
+  /** The settings that the stores get at the next restart. */
+  volatile Retention logRetention = new Retention(LOGS, 0);
+
+  volatile Retention metricRetention = MetricStoreConfig.DEFAULT.retention();
 
   /** How far the wall clock is ahead of the trusted time. */
   volatile Duration clockError = Duration.ZERO;
@@ -82,6 +94,7 @@ final class RetentionCluster implements AutoCloseable {
     this.shardCount = shardCount;
     this.servers = open();
     this.planner = newPlanner();
+    servers.forEachServer(server -> server.guard.rulesRead(RulePeriods.UNKNOWN));
   }
 
   private ShardedFixture open() {
@@ -96,10 +109,23 @@ final class RetentionCluster implements AutoCloseable {
                 traces.quietTime(),
                 traces.pageSpans(),
                 traces.pages().keeping(new Retention(TRACES, 0), 10)),
-            new LogIndexConfig(logs.pageRows(), logs.pages().keeping(new Retention(LOGS, 0), 10)),
+            new LogIndexConfig(logs.pageRows(), logs.pages().keeping(logRetention, 10)),
             QueryFixture.TIMEOUT,
-            Optional.of(MetricStoreConfig.DEFAULT),
+            Optional.of(metrics()),
             shards -> List.of(RetentionApi.feature(new Host(shards.local().number())))));
+  }
+
+  private MetricStoreConfig metrics() {
+    MetricStoreConfig preset = MetricStoreConfig.DEFAULT;
+    return new MetricStoreConfig(
+        metricRetention,
+        preset.checkpointInterval(),
+        preset.headBytes(),
+        preset.maxSeriesPerTenant(),
+        preset.maxSeriesPerMetric(),
+        preset.maxTenants(),
+        preset.futureTolerance(),
+        preset.indexCacheBytes());
   }
 
   private RetentionPlanner newPlanner() {
@@ -120,6 +146,7 @@ final class RetentionCluster implements AutoCloseable {
     servers.close();
     servers = open();
     servers.map(map);
+    servers.forEachServer(server -> server.guard.rulesRead(RulePeriods.UNKNOWN));
     servers.advance(Duration.between(Telemetry.START, clock.instant()));
     long offset = ++restarts * 100_000L;
     servers.forEachServer(server -> server.skipTo(offset));
@@ -166,6 +193,22 @@ final class RetentionCluster implements AutoCloseable {
                     .build());
   }
 
+  /** Saves a document without validation, as an earlier release may have. */
+  void saveUnchecked(String kind, String name, String json) {
+    var key = new io.heliograph.documentstore.DocumentKey(kind, name, "");
+    var _ =
+        servers
+            .front()
+            .change(
+                TENANT, new DocumentChange(key, version(kind, name), "", json), UUID.randomUUID());
+  }
+
+  List<String> blockers() {
+    return api()
+        .getRetentionStatus(GetRetentionStatusRequest.getDefaultInstance())
+        .getBlockersList();
+  }
+
   void delete(String name) {
     String kind = RetentionDocuments.RULE;
     var _ =
@@ -191,6 +234,8 @@ final class RetentionCluster implements AutoCloseable {
     planner.extend();
     advance(time);
     planner.extend();
+    RulePeriods periods = planner.periods();
+    servers.forEachServer(server -> server.guard.rulesRead(periods));
     servers.tick();
     thin();
   }
@@ -295,18 +340,38 @@ final class RetentionCluster implements AutoCloseable {
 
     @Override
     public RetentionLimits limits(String tenant) {
-      Duration metrics = MetricStoreConfig.DEFAULT.retention().age();
+
       return new RetentionLimits(
-          Map.of(RuleSignal.TRACES, TRACES, RuleSignal.LOGS, LOGS, RuleSignal.METRICS, metrics),
+          Map.of(
+              RuleSignal.TRACES,
+              TRACES,
+              RuleSignal.LOGS,
+              logRetention.age(),
+              RuleSignal.METRICS,
+              metricRetention.age()),
           Duration.ofHours(2),
           maxPeriod,
-          DELAY);
+          DELAY,
+          limitsSavedRules);
     }
 
     @Override
-    public List<String> sloSelectors(String tenant) {
+    public List<String> selectors(Slo slo) {
       return sloSelectors;
     }
+
+    @Override
+    public SizePressure sizePressure() {
+      return servers.replica(shard, 0).guard.sizePressure();
+    }
+
+    @Override
+    public Optional<String> expiryPause() {
+      return Optional.empty();
+    }
+
+    @Override
+    public void awaitDocuments() {}
 
     @Override
     public long wallUnixNanos() {

@@ -1,6 +1,5 @@
 package io.heliograph.ingestlog;
 
-import io.heliograph.storage.Retention;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
@@ -24,11 +23,6 @@ public record RetentionExtension(
 
   public RetentionExtension {
     thinningAges = List.copyOf(thinningAges);
-  }
-
-  /** The age at which data expires. A configured zero, which keeps it forever, stays. */
-  public static Duration extend(Duration configured, Duration period) {
-    return Retention.extend(configured, period);
   }
 
   public IngestFrame frame(long receivedUnixNanos) {

@@ -1,7 +1,6 @@
 package io.heliograph.metricstore.manifest;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.heliograph.ingestlog.RetentionExtension;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -22,9 +21,12 @@ public record RetentionState(Map<String, TenantRetention> tenants) {
     return tenants.getOrDefault(tenant, TenantRetention.NONE);
   }
 
-  /** The age at which a tenant's blocks expire: the configured one, or that of a longer rule. */
+  /**
+   * The age up to which a tenant's points are accepted: the configured one, or that of a longer
+   * rule.
+   */
   public Duration ageOf(String tenant, Retention configured) {
-    return RetentionExtension.extend(configured.ageOf(tenant), of(tenant).extension());
+    return Retention.extend(configured.ageOf(tenant), of(tenant).extension());
   }
 
   public RetentionState with(String tenant, TenantRetention changed) {

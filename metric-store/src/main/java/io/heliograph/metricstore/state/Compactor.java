@@ -61,6 +61,7 @@ public final class Compactor {
   /** Whether a run has work to do even without new frames. Thread-safe. */
   public boolean isBehind() {
     return !catalog.postponed().isEmpty()
+        || expired.isWaiting()
         || catalog.tenants().stream().anyMatch(tenant -> !tenant.view().deletions().isEmpty());
   }
 

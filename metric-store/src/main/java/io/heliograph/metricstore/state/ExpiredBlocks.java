@@ -3,31 +3,36 @@ package io.heliograph.metricstore.state;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.compaction.Windows;
+import io.heliograph.metricstore.deletion.SeriesRules;
 import io.heliograph.metricstore.manifest.BlockEntry;
+import io.heliograph.metricstore.manifest.RetentionState;
 import io.heliograph.metricstore.manifest.TenantDay;
+import io.heliograph.metricstore.manifest.TenantRetention;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.lifetime.DropReason;
+import io.heliograph.storage.lifetime.Lifetime;
+import io.heliograph.storage.lifetime.SizeLimits;
+import io.heliograph.storage.lifetime.StoredUnit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drops sealed blocks past retention. Confined to the compaction thread. */
+/** Drops the sealed blocks whose {@link Lifetime} has ended. Confined to the compaction thread. */
 final class ExpiredBlocks {
 
   private static final Logger LOG = LoggerFactory.getLogger(ExpiredBlocks.class);
@@ -35,6 +40,7 @@ final class ExpiredBlocks {
   private final BlockCatalog catalog;
   private final Retention retention;
   private final RetentionGuard guard;
+  private final SizeLimits<OpenBlock> sizeLimits;
 
   /** By tenant, the point time up to which the next run drops blocks. */
   private final Map<String, Long> cutoffs = new ConcurrentHashMap<>();
@@ -43,6 +49,7 @@ final class ExpiredBlocks {
     this.guard = guard;
     this.catalog = catalog;
     this.retention = retention;
+    this.sizeLimits = new SizeLimits<>(guard, (_, _) -> false);
   }
 
   /**
@@ -51,49 +58,49 @@ final class ExpiredBlocks {
    */
   void dropOld(Tenant tenant, long logUnixNanos) {
     Map<TenantDay, Long> postponed = catalog.postponed();
-    Predicate<OpenBlock> isOld = isOld(tenant, logUnixNanos);
+    Predicate<BlockEntry> isOld = isOld(logUnixNanos);
     List<OpenBlock> candidates =
         DayBlocks.of(tenant.view().sealed()).stream()
-            .filter(
-                day -> !postponed.containsKey(day.day()) || day.blocks().stream().allMatch(isOld))
+            .filter(day ->
+                !postponed.containsKey(day.day())
+                    || day.blocks().stream().map(OpenBlock::entry).allMatch(isOld))
             .flatMap(day -> day.blocks().stream())
             .toList();
     dropOld(tenant, candidates, logUnixNanos);
   }
 
-  private long expiryTime(Tenant tenant, long logUnixNanos) {
-    Duration age = catalog.log().retention().ageOf(tenant.name(), retention);
-    return guard.limit(logUnixNanos) - age.toNanos();
+  private Lifetime lifetime() {
+    RetentionState state = catalog.log().retention();
+    return new Lifetime(
+        Signal.METRICS.label(), retention, guard.rules(), tenant -> state.of(tenant).extension());
   }
 
-  private Predicate<OpenBlock> isOld(Tenant tenant, long logUnixNanos) {
-    long expiryTime = expiryTime(tenant, logUnixNanos);
-    return block -> block.entry().greatestTimeUnixNanos() < expiryTime;
+  private Predicate<BlockEntry> isOld(long logUnixNanos) {
+    Lifetime lifetime = lifetime();
+    long now = guard.limit(logUnixNanos);
+    return block -> lifetime.isExpired(block.tenant(), block.greatestTimeUnixNanos(), now);
   }
 
   /** Drops the candidates and quarantined blocks whose points have all expired at a given time. */
   void dropOld(Tenant tenant, List<OpenBlock> candidates, long logUnixNanos) {
-    long expiryTime = expiryTime(tenant, logUnixNanos);
-    List<OpenBlock> old = candidates.stream().filter(isOld(tenant, logUnixNanos)).toList();
-    List<BlockEntry> corrupt =
-        tenant.view().corrupt().stream()
-            .filter(entry -> entry.greatestTimeUnixNanos() < expiryTime)
-            .toList();
+    Predicate<BlockEntry> isOld = isOld(logUnixNanos);
+    List<OpenBlock> old = candidates.stream().filter(block -> isOld.test(block.entry())).toList();
+    List<BlockEntry> corrupt = tenant.view().corrupt().stream().filter(isOld).toList();
     if (!old.isEmpty() || !corrupt.isEmpty()) {
       catalog.commit(tenant, view -> view.withReplaced(old, List.of()).withoutCorrupt(corrupt));
       old.forEach(block -> catalog.removed(block.entry()));
       old.forEach(OpenBlock::discard);
-      old.forEach(block -> logDrop(block.entry(), "retention"));
-      corrupt.forEach(entry -> logDrop(entry, "retention"));
+      old.forEach(block -> logDrop(block.entry(), DropReason.AGE));
+      corrupt.forEach(entry -> logDrop(entry, DropReason.AGE));
       corrupt.forEach(entry -> delete(tenant.directory().resolve(entry.fileName())));
     }
   }
 
-  private static void logDrop(BlockEntry block, String limit) {
+  private static void logDrop(BlockEntry block, DropReason reason) {
     LOG.atInfo()
         .addKeyValue("store", "metrics")
         .addKeyValue("tenant", block.tenant())
-        .addKeyValue("limit", limit)
+        .addKeyValue("limit", reason.setting())
         .addKeyValue("block", block.fileName())
         .addKeyValue("newest_point", Instant.EPOCH.plusNanos(block.greatestTimeUnixNanos()))
         .addKeyValue("bytes", block.sizeBytes())
@@ -124,21 +131,26 @@ final class ExpiredBlocks {
         guard.areWritesRejected()
             ? _ -> true
             : block -> Windows.of(block.entry().frames().timeUnixNanos()) != window;
-    Map<OpenBlock, Tenant> dropped = new HashMap<>();
+    Map<String, Long> due = new HashMap<>();
+    List<StoredUnit<OpenBlock>> units = new ArrayList<>();
     for (Tenant tenant : catalog.tenants()) {
       long cutoff = requireNonNullElse(cutoffs.remove(tenant.name()), Long.MIN_VALUE);
+      due.put(tenant.name(), cutoff);
       tenant.view().sealed().stream()
-          .filter(block -> block.entry().greatestTimeUnixNanos() <= cutoff)
-          .forEach(block -> dropped.put(block, tenant));
-      findOldest(List.of(tenant), counts, retention.sizeBytesOf(tenant.name()), dropped);
+          .filter(counts.or(block -> block.entry().greatestTimeUnixNanos() <= cutoff))
+          .forEach(block -> units.add(unit(tenant, block)));
     }
-    Set<OpenBlock> overTenantLimit = Set.copyOf(dropped.keySet());
-    findOldest(catalog.tenants(), counts, retention.sizeBytes(), dropped);
+    units.sort(
+        Comparator.comparing(StoredUnit<OpenBlock>::tenant)
+            .thenComparingLong(unit -> unit.id().entry().frames().from()));
+    Map<OpenBlock, DropReason> dropped = sizeLimits.select(lifetime(), units, due);
     Map<Tenant, UnaryOperator<TenantView>> edits = new HashMap<>();
-    for (Tenant tenant : new HashSet<>(dropped.values())) {
+    for (Tenant tenant : catalog.tenants()) {
       List<OpenBlock> ofTenant =
           tenant.view().sealed().stream().filter(dropped::containsKey).toList();
-      edits.put(tenant, view -> view.withReplaced(ofTenant, List.of()));
+      if (!ofTenant.isEmpty()) {
+        edits.put(tenant, view -> view.withReplaced(ofTenant, List.of()));
+      }
     }
     catalog.settle(window, edits);
     for (OpenBlock block : dropped.keySet()) {
@@ -147,7 +159,7 @@ final class ExpiredBlocks {
           .changes()
           .droppedForSize(block.entry().tenant(), block.entry().greatestTimeUnixNanos());
       block.discard();
-      logDrop(block.entry(), overTenantLimit.contains(block) ? "tenant-max-size" : "max-size");
+      logDrop(block.entry(), requireNonNull(dropped.get(block)));
     }
   }
 
@@ -164,29 +176,36 @@ final class ExpiredBlocks {
     return totalBytes > retention.sizeBytes();
   }
 
-  /** Selects the oldest blocks to drop until the tenants' remaining blocks fit the limit. */
-  private static void findOldest(
-      Collection<Tenant> tenants,
-      Predicate<OpenBlock> counts,
-      long bytesMax,
-      Map<OpenBlock, Tenant> dropped) {
-    Map<OpenBlock, Tenant> kept = new HashMap<>();
-    for (Tenant tenant : tenants) {
-      tenant.view().sealed().stream().filter(counts).forEach(block -> kept.put(block, tenant));
+  /** See {@link SizeLimits#isWaiting()}. Thread-safe. */
+  boolean isWaiting() {
+    return sizeLimits.isWaiting();
+  }
+
+  private StoredUnit<OpenBlock> unit(Tenant tenant, OpenBlock block) {
+    BlockEntry entry = block.entry();
+    long start = Windows.dayOf(entry.leastTimeUnixNanos());
+    TenantRetention.Day day = catalog.log().retention().of(tenant.name()).days().get(start);
+    boolean isThinning = day != null && !tenant.view().deletionsOf(block).isEmpty();
+    return new StoredUnit<>(
+        block,
+        tenant.name(),
+        start,
+        entry.greatestTimeUnixNanos(),
+        entry.sizeBytes(),
+        thinnedAgeNanos(tenant, start, day),
+        isThinning ? StoredUnit.State.THINNING : StoredUnit.State.SEALED);
+  }
+
+  /**
+   * A decision records no age, only whether the tenant's retention had ended. It would miss the
+   * later points of the current day.
+   */
+  private long thinnedAgeNanos(
+      Tenant tenant, long dayUnixNanos, TenantRetention.@Nullable Day day) {
+    if (dayUnixNanos >= Windows.dayOf(catalog.log().unixNanos())
+        || (day != null && day.applied().stream().anyMatch(SeriesRules::removesUnmatched))) {
+      return Long.MAX_VALUE;
     }
-    kept.keySet().removeAll(Set.copyOf(dropped.keySet()));
-    long bytes = kept.keySet().stream().mapToLong(block -> block.entry().sizeBytes()).sum();
-    List<OpenBlock> oldestFirst = new ArrayList<>(kept.keySet());
-    oldestFirst.sort(
-        Comparator.comparingLong((OpenBlock block) -> block.entry().greatestTimeUnixNanos())
-            .thenComparing(block -> block.entry().tenant())
-            .thenComparingLong(block -> block.entry().frames().from()));
-    for (OpenBlock block : oldestFirst) {
-      if (bytes <= bytesMax) {
-        return;
-      }
-      bytes -= block.entry().sizeBytes();
-      dropped.put(block, requireNonNull(kept.get(block)));
-    }
+    return day == null ? 0 : retention.ageOf(tenant.name()).toNanos() - 1;
   }
 }

@@ -33,7 +33,9 @@ import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.tracestore.TraceStore;
@@ -70,6 +72,7 @@ public class QueryFixture implements AutoCloseable {
 
   public final VirtualClock clock = new VirtualClock(Telemetry.START);
   public final TestServerView server = new TestServerView();
+  public final RetentionGuard guard = RetentionGuard.none();
 
   /** How far the query clock advances on each read. */
   public final AtomicLong nanosPerLook = new AtomicLong();
@@ -154,8 +157,15 @@ public class QueryFixture implements AutoCloseable {
       int shard,
       ShardDirectory others) {
     PageStoreEnvironment pages =
-        PageStoreEnvironment.onConsumerThread(
-            clock, clock::nanoTime, memory, Runnable::run, PAGES_AT_ONCE);
+        new PageStoreEnvironment(
+            clock,
+            clock::nanoTime,
+            memory,
+            LaneThreads.ofConsumer(Runnable::run),
+            PAGES_AT_ONCE,
+            RemoteObjects.NONE,
+            guard,
+            ColumnCache.NONE);
     traces = TraceStore.open(setup.traces(), made(directory, "traces"), pages);
     logs = LogIndex.open(setup.logs(), made(directory, "logs"), pages);
     Path points = made(directory, "metrics");
@@ -169,7 +179,7 @@ public class QueryFixture implements AutoCloseable {
                     clock,
                     Runnable::run,
                     RemoteObjects.NONE,
-                    RetentionGuard.none(),
+                    guard,
                     SeriesThinner.COMPILER))
             .orElseGet(() -> MetricStore.open(MetricStoreConfig.DEFAULT, points, clock));
     documents = DocumentStore.open(directory.resolve("documents"), clock::nanoTime);

@@ -97,7 +97,7 @@ record Backend(
     RemoteObjects remote =
         source.<RemoteObjects>map(ArchiveSource::cache).orElse(RemoteObjects.NONE);
     Storage.Environment environment =
-        StorageThreads.environment(clock, host.clock(), host.disk(), remote, open);
+        StorageThreads.environment(settings, clock, host.clock(), host.disk(), remote, open);
     Mode mode = Mode.open(settings, directory, environment, source, open);
     Storage storage = mode.storage();
     host.start(storage);

@@ -34,6 +34,7 @@ import io.heliograph.server.ingest.IngestMetrics;
 import io.heliograph.server.ingest.IngestPolicySettings;
 import io.heliograph.server.ingest.TenantIngestUsage;
 import io.heliograph.server.retention.RetentionTasks;
+import io.heliograph.server.retention.RulePeriodsFeed;
 import io.heliograph.server.retention.ServerRetention;
 import io.heliograph.server.shard.ClusterApi;
 import io.heliograph.server.shard.ShardMaintenance;
@@ -338,13 +339,15 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     LoggedChanges deletions =
         new LoggedChanges(backend.ingestLog(), backend.storage(), backend.clock());
     Shards shards = shards(settings, backend, status, open);
+    ServerRetention retention = retention(settings, backend);
+    open.add(RulePeriodsFeed.start(backend.ingestLog(), retention));
     ShardQueries queries =
         open.add(
             ShardQueries.open(
                 StoreConfigs.query(settings),
                 shards,
                 new ShardQueries.Server(backend.agents(), status, deletions),
-                features(retention(settings, backend)),
+                features(retention),
                 System::nanoTime));
     QueryMetrics.register(backend.meter(), queries::load);
     status.queryLoad(queries::load);
@@ -357,8 +360,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
   }
 
   private static ServerRetention retention(Settings settings, Backend backend) {
-    return new ServerRetention(
-        settings, backend.storage(), backend.running(), backend.documents(), backend.clock());
+    return new ServerRetention(settings, backend.storage(), backend.running(), backend.clock());
   }
 
   private static List<QueryFeature> features(ServerRetention retention) {

@@ -3,11 +3,13 @@ package io.heliograph.storage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 
 /**
- * The machine state that retention depends on: the time up to which data may expire, and the free
- * disk space. See docs/adr/0020-wrong-clocks.md. Thread-safe.
+ * The server state that retention depends on: the trusted time, the periods of retention rules and
+ * the free disk space. See docs/adr/0020-wrong-clocks.md. Thread-safe.
  */
 public final class RetentionGuard {
 
@@ -16,14 +18,27 @@ public final class RetentionGuard {
 
   private final LongSupplier trustedUnixNanos;
   private final DiskSpace disk;
+  private final Duration sizeDelay;
+  private final Map<String, SizePressure> pressures = new ConcurrentSkipListMap<>();
+  private volatile RulePeriods rules = RulePeriods.UNKNOWN;
   private volatile boolean isLogRejecting;
 
   /**
+   * Creates a guard under which nothing expires before the first {@link #rulesRead}.
+   *
    * @param trustedUnixNanos a time that has passed even if the wall clock is wrong
+   * @param sizeDelay how long a size limit waits before it drops data that rules keep
    */
-  public RetentionGuard(LongSupplier trustedUnixNanos, DiskSpace disk) {
+  public RetentionGuard(LongSupplier trustedUnixNanos, DiskSpace disk, Duration sizeDelay) {
     this.trustedUnixNanos = trustedUnixNanos;
     this.disk = disk;
+    this.sizeDelay = sizeDelay;
+  }
+
+  /** Creates a guard for stores that do not wait for retention rules. */
+  public RetentionGuard(LongSupplier trustedUnixNanos, DiskSpace disk) {
+    this(trustedUnixNanos, disk, Duration.ofHours(1));
+    rules = RulePeriods.NONE;
   }
 
   /** Returns a guard that trusts every time in the log and assumes unlimited disk space. */
@@ -33,6 +48,35 @@ public final class RetentionGuard {
 
   public DiskSpace disk() {
     return disk;
+  }
+
+  public long trustedUnixNanos() {
+    return trustedUnixNanos.getAsLong();
+  }
+
+  public Duration sizeDelay() {
+    return sizeDelay;
+  }
+
+  public RulePeriods rules() {
+    return rules;
+  }
+
+  /** Replaces the periods of rules. They must have been read after this server started. */
+  public void rulesRead(RulePeriods periods) {
+    rules = periods;
+  }
+
+  /** Replaces one store's part of {@link #sizePressure}. */
+  public void report(String signal, SizePressure pressure) {
+    pressures.put(signal, pressure);
+  }
+
+  /** The effects of the size limits of all stores. */
+  public SizePressure sizePressure() {
+    return new SizePressure(
+        pressures.values().stream().flatMap(it -> it.thinnings().stream()).toList(),
+        pressures.values().stream().flatMap(it -> it.risks().stream()).toList());
   }
 
   /** Records whether the log rejected the last time frame. */
@@ -47,8 +91,12 @@ public final class RetentionGuard {
 
   /** The given time, or the trusted time if the given one is in the future. */
   public long limit(long unixNanos) {
-    long trusted = trustedUnixNanos.getAsLong();
-    return unixNanos - SKEW_NANOS <= trusted ? unixNanos : trusted;
+    return limit(unixNanos, trustedUnixNanos());
+  }
+
+  /** The given time, or the bound if the time exceeds it by more than the tolerated skew. */
+  public static long limit(long unixNanos, long boundUnixNanos) {
+    return unixNanos - SKEW_NANOS <= boundUnixNanos ? unixNanos : boundUnixNanos;
   }
 
   /** Returns a clock that applies this limit to every reading of the given clock. */

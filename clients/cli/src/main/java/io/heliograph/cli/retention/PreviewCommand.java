@@ -69,6 +69,11 @@ final class PreviewCommand extends ServerCommand {
   }
 
   private PreviewRetentionRequest request() {
+    if (sampleRate == 0
+        && command.commandLine().getParseResult().hasMatchedOption("--sample-rate")) {
+      throw new ParameterException(
+          command.commandLine(), "--sample-rate: 0 (expected: above 0 and at most 1)");
+    }
     RetentionRule rule =
         RetentionRule.newBuilder()
             .setSignal(signal)

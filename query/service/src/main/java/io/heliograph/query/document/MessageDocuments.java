@@ -21,10 +21,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Documents of one kind whose JSON is an API message. Each version is parsed once. An unreadable
- * document is logged and skipped. Thread-safe.
+ * document is logged and skipped, and {@link #unreadable} lists it. Thread-safe.
  */
 public final class MessageDocuments<T extends Message> {
 
@@ -42,8 +43,13 @@ public final class MessageDocuments<T extends Message> {
   private final DocumentChanges changes;
   private final Map<String, Map<DocumentKey, ParsedVersion<T>>> read = new ConcurrentHashMap<>();
 
-  /** A parsed version. The message is null if the version is unreadable. */
-  private record ParsedVersion<T>(long version, @Nullable T message) {}
+  /**
+   * A parsed version.
+   *
+   * @param message null if the version is unreadable
+   * @param isFinal false if another attempt may be able to read it
+   */
+  private record ParsedVersion<T>(long version, @Nullable T message, boolean isFinal) {}
 
   /**
    * @param prototype the default message, which is the value of a document that doesn't exist yet
@@ -76,6 +82,15 @@ public final class MessageDocuments<T extends Message> {
         .collect(Collectors.toMap(each -> each.getKey().key().name(), Map.Entry::getValue));
   }
 
+  /** The documents that exist, but are missing from a result of {@link #all}. */
+  public List<DocumentKey> unreadable(String tenant, Map<String, T> all) {
+    return documents
+        .sharedKeys(tenant, kind)
+        .filter(key -> !all.containsKey(key.name()))
+        .filter(key -> documents.newest(tenant, key).filter(it -> !it.isDeleted()).isPresent())
+        .toList();
+  }
+
   private Map<DocumentKey, ParsedVersion<T>> known(String tenant) {
     return read.computeIfAbsent(tenant, name -> new ConcurrentHashMap<>());
   }
@@ -100,31 +115,34 @@ public final class MessageDocuments<T extends Message> {
         known(tenant)
             .compute(
                 version.key(),
-                (key, known) ->
-                    known != null && known.version == version.version()
-                        ? known
-                        : new ParsedVersion<>(version.version(), parsed(tenant, version)));
+                (key, known) -> {
+                  if (known == null || known.version != version.version()) {
+                    return parse(tenant, version, Level.WARN);
+                  }
+                  return known.isFinal ? known : parse(tenant, version, Level.DEBUG);
+                });
     return Optional.ofNullable(result.message);
   }
 
-  private @Nullable T parsed(String tenant, DocumentVersion version) {
+  private ParsedVersion<T> parse(String tenant, DocumentVersion version, Level failureLevel) {
     try {
       Message.Builder message = prototype.newBuilderForType();
       Optional<Document> document = documents.read(tenant, version.key(), version.version());
       if (document.isEmpty()) {
-        return null;
+        return new ParsedVersion<>(version.version(), null, true);
       }
       JsonFormat.parser().ignoringUnknownFields().merge(document.get().json(), message);
       @SuppressWarnings("unchecked") // a message's builder builds its type
       T built = (T) message.build();
-      return built;
+      return new ParsedVersion<>(version.version(), built, true);
     } catch (InvalidProtocolBufferException | StorageException e) {
-      log.warn(
-          "skipping unreadable document {} of tenant {}: {}",
-          version.key(),
-          tenant,
-          e.getMessage());
-      return null;
+      log.atLevel(failureLevel)
+          .log(
+              "skipping unreadable document {} of tenant {}: {}",
+              version.key(),
+              tenant,
+              e.getMessage());
+      return new ParsedVersion<>(version.version(), null, !(e instanceof StorageException));
     }
   }
 

@@ -150,7 +150,8 @@ public final class Restoration {
       GuardedClock guarded =
           new GuardedClock(clock, clock::nanoTime, settings.duration(ConfigKey.RETENTION_DELAY));
       Storage.Environment environment =
-          StorageThreads.environment(clock, guarded, DiskSpace.UNLIMITED, source.cache(), open);
+          StorageThreads.environment(
+              settings, clock, guarded, DiskSpace.UNLIMITED, source.cache(), open);
       long untilUnixNanos = until.map(UnixNanos::of).orElse(Long.MAX_VALUE);
       return new Restoration(
               StoreConfigs.storage(settings),

@@ -185,6 +185,11 @@ public enum ConfigKey {
       Kind.DURATION,
       "1d",
       "Time after a change of a retention rule before it can remove data"),
+  RETENTION_RULES_SIZE_DELAY(
+      "retention-rules.size-delay",
+      Kind.DURATION,
+      "1h",
+      "Time for which a size limit alerts before it drops data that a rule keeps"),
   RETENTION_RULES_MIN_PERIOD(
       "retention-rules.min-period", Kind.DURATION, "1h", "Shortest period of a retention rule"),
   RETENTION_RULES_MAX_PERIOD(

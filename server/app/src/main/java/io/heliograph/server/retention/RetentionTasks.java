@@ -5,7 +5,6 @@ import io.heliograph.access.audit.Audit;
 import io.heliograph.access.audit.AuditEvent;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.document.DocumentChanges;
-import io.heliograph.retention.RetentionHost;
 import io.heliograph.retention.RetentionPlanner;
 import io.heliograph.retention.RetentionPlanner.Decision;
 import io.heliograph.storage.ServerClock;
@@ -24,7 +23,10 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the planner of retention rules, which is idle unless this server leads. Thread-safe. */
+/**
+ * Reads the retention rules for the stores, and runs the planner, which is idle unless this server
+ * leads. Thread-safe.
+ */
 public final class RetentionTasks implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RetentionTasks.class);
@@ -45,7 +47,7 @@ public final class RetentionTasks implements AutoCloseable {
   private final List<Thread> threads;
 
   private RetentionTasks(
-      RetentionHost host,
+      ServerRetention host,
       QueryService.Stores stores,
       DocumentChanges changes,
       BooleanSupplier isLeader,
@@ -83,6 +85,10 @@ public final class RetentionTasks implements AutoCloseable {
     this.threads =
         List.of(
             Thread.ofVirtual()
+                .name("retention-periods")
+                .unstarted(
+                    () -> repeat("read the periods", () -> host.rulesRead(planner.periods()))),
+            Thread.ofVirtual()
                 .name("retention-expiry")
                 .unstarted(() -> repeat("extend the stores' expiry", planner::extend)),
             new LowPriorityThreads("retention-planner-")
@@ -96,7 +102,7 @@ public final class RetentionTasks implements AutoCloseable {
    * @param isLeader whether this server holds the lease and has current documents
    */
   public static RetentionTasks start(
-      RetentionHost host,
+      ServerRetention host,
       QueryService.Stores stores,
       DocumentChanges changes,
       BooleanSupplier isLeader,

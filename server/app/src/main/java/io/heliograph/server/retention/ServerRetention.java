@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.analysis.slo.objective.SloSeries;
 import io.heliograph.api.v1.Slo;
+import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.RetentionExtension;
@@ -11,37 +12,45 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.ThinningPart;
 import io.heliograph.metricstore.deletion.SeriesRule;
 import io.heliograph.metricstore.deletion.SeriesThinning;
-import io.heliograph.query.alert.AlertDocuments;
-import io.heliograph.query.document.DocumentChanges;
-import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.retention.RetentionHost;
 import io.heliograph.retention.RetentionLimits;
 import io.heliograph.retention.RuleSignal;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
+import io.heliograph.server.config.Role;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StoreConfigs;
+import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.RulePeriods;
+import io.heliograph.storage.SizePressure;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.thinning.Thinning;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 
 /** The settings, clocks and ingest log of a server with stores. Thread-safe. */
 public final class ServerRetention implements RetentionHost {
 
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
 
+  /** Short, because shutdown waits for it. */
+  private static final Duration DOCUMENTS_TIMEOUT = Duration.ofSeconds(3);
+
+  /** A restart or a change of the leader pauses expiry for less than this. */
+  private static final Duration REPORTED_PAUSE = Duration.ofMinutes(5);
+
   private final Settings settings;
   private final Storage storage;
   private final Mode.Running running;
   private final InstantSource clock;
-  private final MessageDocuments<Slo> slos;
+  private volatile long rulesReadNanos = System.nanoTime();
 
   /** Held while the frames of a decision are appended, which must not alternate with another's. */
   private final ReentrantLock appending = new ReentrantLock();
@@ -50,18 +59,12 @@ public final class ServerRetention implements RetentionHost {
    * @throws ConfigException if the shortest period of a tenant exceeds its longest
    */
   public ServerRetention(
-      Settings settings,
-      Storage storage,
-      Mode.Running running,
-      DocumentChanges changes,
-      InstantSource clock) {
+      Settings settings, Storage storage, Mode.Running running, InstantSource clock) {
+
     this.settings = settings;
     this.storage = storage;
     this.running = running;
     this.clock = clock;
-    this.slos =
-        new MessageDocuments<>(
-            AlertDocuments.SLO, Slo.getDefaultInstance(), storage.documents(), changes);
     checkBounds("");
     settings
         .tenantDurations(ConfigKey.RETENTION_RULES_TENANT_MIN_PERIOD)
@@ -95,24 +98,56 @@ public final class ServerRetention implements RetentionHost {
         settings
             .tenantDurations(ConfigKey.RETENTION_RULES_TENANT_MAX_PERIOD)
             .getOrDefault(tenant, settings.duration(ConfigKey.RETENTION_RULES_MAX_PERIOD)),
-        settings.duration(ConfigKey.RETENTION_RULES_DELAY));
+        settings.duration(ConfigKey.RETENTION_RULES_DELAY),
+        settings.tenantDurations(ConfigKey.RETENTION_RULES_TENANT_MAX_PERIOD).containsKey(tenant)
+            || !settings
+                .text(ConfigKey.RETENTION_RULES_MAX_PERIOD)
+                .equals(ConfigKey.RETENTION_RULES_MAX_PERIOD.defaultValue()));
   }
 
   @Override
-  public List<String> sloSelectors(String tenant) {
-    return slos.all(tenant).values().stream()
-        .flatMap(ServerRetention::selectors)
-        .distinct()
-        .sorted()
-        .toList();
-  }
-
-  private static Stream<String> selectors(Slo slo) {
+  public List<String> selectors(Slo slo) {
     try {
-      return SloSeries.of(slo).stream().map(SeriesRule::selector);
+      return SloSeries.of(slo).stream().map(SeriesRule::selector).toList();
     } catch (IllegalArgumentException e) {
       // An invalid SLO reads nothing.
-      return Stream.empty();
+      return List.of();
+    }
+  }
+
+  @Override
+  public SizePressure sizePressure() {
+    return storage.guard().sizePressure();
+  }
+
+  /** Lets the stores expire their data by periods that were read after this server started. */
+  void rulesRead(RulePeriods periods) {
+    storage.guard().rulesRead(periods);
+    rulesReadNanos = System.nanoTime();
+  }
+
+  @Override
+  public Optional<String> expiryPause() {
+    if (System.nanoTime() - rulesReadNanos < REPORTED_PAUSE.toNanos()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "no data expires, because the retention rules "
+            + (Role.of(settings) == Role.SHARD
+                ? "have not arrived; check that the shard is added, and that the front servers run this version"
+                : "cannot be read; check the ingest log and the document store"));
+  }
+
+  @Override
+  public void awaitDocuments() throws InterruptedException {
+    long end =
+        storage
+            .ingestLog()
+            .acknowledgedOffset(0, DOCUMENTS_TIMEOUT)
+            .orElseThrow(() -> unavailable("the ingest log is unavailable"));
+    LogEnds ends = new LogEnds(List.of(new LogPosition(0, end)));
+    if (!running.agents().awaitApplied(DocumentStore.NAME, ends, DOCUMENTS_TIMEOUT)) {
+      throw unavailable("the document store lags behind the ingest log");
     }
   }
 

@@ -14,8 +14,10 @@ import io.heliograph.query.usage.QuotaUse;
 import io.heliograph.retention.RetentionPlanner;
 import io.heliograph.retention.RuleSignal;
 import io.heliograph.server.config.Settings;
+import io.heliograph.server.retention.RulePeriodsFeed;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RulePeriods;
 import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.shard.Shard;
@@ -32,8 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The lease holder's periodic work in a cluster with shards: it keeps the addresses in the map
- * current, removes expired periods and shards from the map, and divides the tenants' series and
- * size limits among the shards.
+ * current, sends the periods of retention rules to the shards, removes expired periods and shards
+ * from the map, and divides the tenants' series and size limits among the shards.
  *
  * <p>While a shard is unavailable, the last allowances stay in force. Thread-safe.
  */
@@ -117,7 +119,9 @@ public final class ShardMaintenance implements AutoCloseable {
         sharding.histories().recordMissing(sharding.topics(), changes);
       }
       refreshAddresses(map);
-      removeExpired(sharding.map());
+      RulePeriods periods = rules.periods();
+      send(periods, map);
+      removeExpired(sharding.map(), periods);
       divideLimits(sharding.map());
       isFailing = false;
     } catch (RuntimeException | ExecutionException e) {
@@ -144,13 +148,21 @@ public final class ShardMaintenance implements AutoCloseable {
     }
   }
 
-  private void removeExpired(ShardMap map) throws InterruptedException {
-    long now = sharding.dependencies().storage().guard().limit(nowUnixNanos());
+  /** Does not wait: a shard that misses the frame keeps its data until the next one. */
+  private void send(RulePeriods periods, ShardMap map) {
+    for (Shard shard : map.shards()) {
+      if (shard.number() != 0) {
+        var _ = sharding.append(shard, RulePeriodsFeed.frame(periods, nowUnixNanos()));
+      }
+    }
+  }
+
+  private void removeExpired(ShardMap map, RulePeriods periods) throws InterruptedException {
     ShardMap next =
         map.since(
-            expiry(StoreConfigs.tracesRetention(settings), RuleSignal.TRACES, now),
-            expiry(StoreConfigs.logsRetention(settings), RuleSignal.LOGS, now),
-            expiry(metrics.retention(), RuleSignal.METRICS, now));
+            expiry(StoreConfigs.tracesRetention(settings), RuleSignal.TRACES, periods),
+            expiry(StoreConfigs.logsRetention(settings), RuleSignal.LOGS, periods),
+            expiry(metrics.retention(), RuleSignal.METRICS, periods));
     if (replace(map, next)) {
       LOG.atInfo()
           .addKeyValue("shards", next.numbers())
@@ -165,12 +177,12 @@ public final class ShardMaintenance implements AutoCloseable {
         && StoredShardMap.write(next, "", changes) instanceof ChangeResult.Done;
   }
 
-  private long expiry(Retention retention, RuleSignal signal, long nowUnixNanos) {
+  private static long expiry(Retention retention, RuleSignal signal, RulePeriods periods) {
     Duration longest =
         retention.tenantAges().values().stream()
             .reduce(
-                Comparators.max(retention.age(), rules.longestExpiry(signal)), Comparators::max);
-    return nowUnixNanos - longest.plus(RETENTION_MARGIN).toNanos();
+                Comparators.max(retention.age(), periods.longest(signal.text())), Comparators::max);
+    return periods.readUnixNanos() - longest.plus(RETENTION_MARGIN).toNanos();
   }
 
   private void divideLimits(ShardMap map) throws InterruptedException, ExecutionException {

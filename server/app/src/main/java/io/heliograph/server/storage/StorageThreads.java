@@ -1,6 +1,8 @@
 package io.heliograph.server.storage;
 
 import io.heliograph.metricstore.MetricStore;
+import io.heliograph.server.config.ConfigKey;
+import io.heliograph.server.config.Settings;
 import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.GuardedClock;
 import io.heliograph.storage.RetentionGuard;
@@ -22,6 +24,7 @@ public final class StorageThreads {
    * @param open collects the pools to shut down; add the storage after them
    */
   public static Storage.Environment environment(
+      Settings settings,
       ServerClock clock,
       GuardedClock guarded,
       DiskSpace disk,
@@ -41,7 +44,10 @@ public final class StorageThreads {
         compaction,
         cores,
         remote,
-        new RetentionGuard(() -> guarded.read().earliest(), disk),
+        new RetentionGuard(
+            () -> guarded.read().earliest(),
+            disk,
+            settings.duration(ConfigKey.RETENTION_RULES_SIZE_DELAY)),
         guarded::receivedTime);
   }
 

@@ -26,13 +26,13 @@ import io.heliograph.storage.engine.stripe.StoreSetup;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.engine.stripe.StripeKey;
 import io.heliograph.storage.engine.stripe.StripeRows;
-import io.heliograph.storage.engine.stripe.UnsealedPartitions;
 import io.heliograph.storage.engine.thinning.ThinningLedger;
 import io.heliograph.storage.engine.thinning.Thinnings;
 import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.StoreSnapshot;
+import io.heliograph.storage.lifetime.Lifetime;
 import io.heliograph.storage.partition.RemotePartitions;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.remote.SealedStore;
@@ -46,7 +46,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +93,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   private final StoreLanes<R> lanes;
   private final StoreViews<R> views;
   private final Deletions deletions = new Deletions();
-  private final Map<String, Long> cutoffs = new HashMap<>();
+  private final ExpiredPartitions expired;
   private final Evictions evictions = new Evictions(deletions);
   private final ThinningLedger ledger;
   private final Thinnings thinnings;
@@ -122,6 +121,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
             stripes, position, notes, environment.pagesAtOnce(), environment.columnCache());
     this.ledger = new ThinningLedger(setup.directory());
     this.thinnings = new Thinnings(ledger, views::stripesOf, deletions, environment);
+    this.expired = new ExpiredPartitions(environment, thinnings::status);
     this.lastMaintenanceNanos = environment.nanoTime().getAsLong();
   }
 
@@ -477,21 +477,18 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     return ledger.files();
   }
 
-  /** Makes the next run of retention drop a tenant's sealed partitions up to a receive time. */
+  /** See {@link ExpiredPartitions#cutOff}. */
   public void cutOff(String tenant, long unixNanos) {
-    cutoffs.merge(tenant, unixNanos, Math::max);
+    expired.cutOff(tenant, unixNanos);
   }
 
   /** Size limits apply even before the first frame; age limits need the log's time. */
   private void dropExpired() {
     long now = environment.guard().retentionTime(logUnixNanos.orElse(0));
-    Retention retention = retention();
-    boolean isChanged = ExpiredPartitions.drop(stripes.values(), retention, cutoffs, now);
-    cutoffs.clear();
-    if (!deletions.isWorking()) {
-      isChanged |= UnsealedPartitions.enforce(stripes.values(), retention, now, disk());
-    }
-    if (isChanged) {
+    Lifetime lifetime =
+        new Lifetime(
+            setup.signal(), config.retention(), environment.guard().rules(), ledger::extension);
+    if (expired.drop(stripes.values(), lifetime, now, !deletions.isWorking())) {
       notes.forget(
           stripes.values().stream().mapToLong(Stripe::earliestUnixNanos).reduce(now, Math::min));
     }

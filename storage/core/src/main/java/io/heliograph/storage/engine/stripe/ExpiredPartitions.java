@@ -1,176 +1,199 @@
 package io.heliograph.storage.engine.stripe;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.math.LongMath;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.lifetime.DropReason;
+import io.heliograph.storage.lifetime.Lifetime;
+import io.heliograph.storage.lifetime.SizeLimits;
+import io.heliograph.storage.lifetime.StoredUnit;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
+import io.heliograph.storage.partition.format.PartitionFrames;
+import io.heliograph.storage.thinning.ThinningStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Drops the sealed partitions that exceed the retention limits. Confined to one thread. */
+/**
+ * Drops the partitions whose {@link Lifetime} has ended. Confined to the consumer thread, while the
+ * lanes are idle.
+ */
 public final class ExpiredPartitions {
 
-  /** A sealed partition and its stripe. */
-  private record Candidate(Stripe<?> stripe, SealedPartition partition) {
+  private static final Logger LOG = LoggerFactory.getLogger(ExpiredPartitions.class);
 
-    private String tenant() {
-      return stripe.tenant();
+  /** A limit can wait for long, and all partitions must not be sorted after each batch. */
+  private static final long WAITING_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** A sealed partition, or with null all other partitions of the stripe. */
+  private record Candidate(Stripe<?> stripe, @Nullable SealedPartition partition) {
+
+    SealedPartition sealed() {
+      return requireNonNull(partition);
     }
 
-    private long lastReceived() {
-      return partition.manifest().state().frames().maxUnixNanos();
+    PartitionFrames frames() {
+      return sealed().manifest().state().frames();
     }
 
-    private long midpointReceived() {
-      return LongMath.mean(partition.manifest().state().frames().minUnixNanos(), lastReceived());
-    }
-
-    private long sizeBytes() {
-      return partition.manifest().sizeBytes();
+    /** Lanes drop a period together, so that none is left with only some of its rows. */
+    boolean isDroppedWith(Candidate other) {
+      return stripe.lane().index() != other.stripe.lane().index()
+          && stripe.lane().count() == other.stripe.lane().count()
+          && stripe.tenant().equals(other.stripe.tenant())
+          && LongMath.mean(frames().minUnixNanos(), frames().maxUnixNanos())
+              <= other.frames().maxUnixNanos();
     }
   }
 
-  private final Retention retention;
-  private final Map<String, Long> remainingBytesByTenant = new HashMap<>();
-  private final List<Candidate> oldestFirst = new ArrayList<>();
-  private final Map<Stripe<?>, Queue<Candidate>> byMidpoint = new LinkedHashMap<>();
-  private final Map<Candidate, DropReason> found = new LinkedHashMap<>();
-  private long remainingBytes;
+  private final PageStoreEnvironment environment;
+  private final Function<SealedPartition, ThinningStatus.Partition> statuses;
+  private final SizeLimits<Candidate> sizeLimits;
+  private final Map<String, Long> cutoffs = new HashMap<>();
+  private long lastRunNanos;
 
-  private ExpiredPartitions(Retention retention) {
-    this.retention = retention;
+  public ExpiredPartitions(
+      PageStoreEnvironment environment,
+      Function<SealedPartition, ThinningStatus.Partition> statuses) {
+    this.environment = environment;
+    this.statuses = statuses;
+    this.sizeLimits = new SizeLimits<>(environment.guard(), Candidate::isDroppedWith);
+  }
+
+  /** Records that a tenant's partitions up to a receive time exceed its limit for all shards. */
+  public void cutOff(String tenant, long unixNanos) {
+    cutoffs.merge(tenant, unixNanos, Math::max);
   }
 
   /**
-   * Drops partitions that are too old at the given time, then the oldest ones while a tenant's size
-   * or the total size is over its limit. Dropping a partition for size also drops the other lanes'
-   * partitions for the same period, so that no period is left with only some of its rows. Open
-   * partitions count towards the sizes.
+   * Drops the partitions that have expired at a time, and then those that exceed a size limit.
    *
-   * @param cutoffs for each tenant, the receive time up to which partitions exceed its size limit
-   *     in all shards together
-   * @return whether any partition was dropped
+   * @param includesUnsealed whether partitions that are not sealed may be changed
+   * @return whether anything was dropped
    */
-  public static boolean drop(
+  public boolean drop(
       Collection<? extends Stripe<?>> stripes,
-      Retention retention,
-      Map<String, Long> cutoffs,
-      long nowUnixNanos) {
-    if (cutoffs.isEmpty() && isAllKept(stripes, retention, nowUnixNanos)) {
+      Lifetime lifetime,
+      long nowUnixNanos,
+      boolean includesUnsealed) {
+    long nanos = environment.nanoTime().getAsLong();
+    if (sizeLimits.isWaiting() && nanos - lastRunNanos < WAITING_INTERVAL_NANOS) {
       return false;
     }
-    ExpiredPartitions expired = new ExpiredPartitions(retention);
+    lastRunNanos = nanos;
+    boolean isChanged = false;
     for (Stripe<?> stripe : stripes) {
-      stripe
-          .history()
-          .partitions()
-          .forEach(partition -> expired.oldestFirst.add(new Candidate(stripe, partition)));
-      expired.add(stripe.tenant(), stripe.unsealedBytes());
+      isChanged |= dropOld(stripe, lifetime, nowUnixNanos);
+      isChanged |= includesUnsealed && UnsealedPartitions.dropOld(stripe, lifetime, nowUnixNanos);
     }
-    expired.find(cutoffs, nowUnixNanos);
-    expired.found.forEach((candidate, reason) -> {
-      PartitionReader reader = candidate.partition().reader();
-      candidate.stripe().drop(candidate.partition());
-      reason.report(candidate.stripe(), reader, reader.state().rows(), candidate.sizeBytes());
-    });
-    return !expired.found.isEmpty();
+    Retention limits = lifetime.configured();
+    boolean fits = cutoffs.isEmpty() && !sizeLimits.isWaiting() && fits(stripes, limits);
+    Map<Candidate, DropReason> excess =
+        sizeLimits.select(lifetime, fits ? List.of() : units(stripes), cutoffs);
+    cutoffs.clear();
+    excess.forEach((candidate, reason) -> dropSealed(candidate.stripe, candidate.sealed(), reason));
+    isChanged |=
+        includesUnsealed
+            && UnsealedPartitions.enforce(stripes, limits, sizeLimits, environment.guard().disk());
+    return isChanged || !excess.isEmpty();
+  }
+
+  private static boolean dropOld(Stripe<?> stripe, Lifetime lifetime, long nowUnixNanos) {
+    StripeHistory history = stripe.history();
+    if (!lifetime.isExpired(stripe.tenant(), history.oldestUnixNanos(), nowUnixNanos)) {
+      return false;
+    }
+    for (SealedPartition partition : history.partitions()) {
+      long newest = partition.manifest().state().frames().maxUnixNanos();
+      if (lifetime.isExpired(stripe.tenant(), newest, nowUnixNanos)) {
+        dropSealed(stripe, partition, DropReason.AGE);
+      }
+    }
+    return true;
   }
 
   /** Called after each batch, so it uses only per-stripe totals. */
-  private static boolean isAllKept(
-      Collection<? extends Stripe<?>> stripes, Retention retention, long nowUnixNanos) {
+  private static boolean fits(Collection<? extends Stripe<?>> stripes, Retention limits) {
     Map<String, Long> bytesByTenant = new HashMap<>();
     long totalBytes = 0;
     for (Stripe<?> stripe : stripes) {
-      StripeHistory history = stripe.history();
-      String tenant = stripe.tenant();
-      long sizeBytes = history.sizeBytes() + stripe.unsealedBytes();
+      long sizeBytes = stripe.history().sizeBytes() + stripe.unsealedBytes();
       totalBytes += sizeBytes;
-      if (isTooOld(retention.ageOf(tenant), history.oldestUnixNanos(), nowUnixNanos)
-          || bytesByTenant.merge(tenant, sizeBytes, Long::sum) > retention.sizeBytesOf(tenant)) {
+      if (bytesByTenant.merge(stripe.tenant(), sizeBytes, Long::sum)
+          > limits.sizeBytesOf(stripe.tenant())) {
         return false;
       }
     }
-    return totalBytes <= retention.sizeBytesOfAll();
+    return totalBytes <= limits.sizeBytesOfAll();
   }
 
-  private void find(Map<String, Long> cutoffs, long nowUnixNanos) {
-    oldestFirst.forEach(candidate -> add(candidate.tenant(), candidate.sizeBytes()));
-    oldestFirst.sort(Comparator.comparingLong(Candidate::lastReceived));
-    for (Candidate candidate : oldestFirst) {
-      byMidpoint
-          .computeIfAbsent(
-              candidate.stripe(),
-              stripe -> new PriorityQueue<>(Comparator.comparingLong(Candidate::midpointReceived)))
-          .add(candidate);
-    }
-    // Apply per-tenant limits first: the space that they free spares other tenants' data.
-    for (Candidate candidate : oldestFirst) {
-      if (isTooOld(retention.ageOf(candidate.tenant()), candidate.lastReceived(), nowUnixNanos)) {
-        drop(candidate, DropReason.AGE);
-      } else if (isTenantTooLarge(candidate.tenant())
-          || candidate.lastReceived() <= cutoffs.getOrDefault(candidate.tenant(), Long.MIN_VALUE)) {
-        dropInAllLanes(candidate, DropReason.TENANT_SIZE);
+  private List<StoredUnit<Candidate>> units(Collection<? extends Stripe<?>> stripes) {
+    List<StoredUnit<Candidate>> units = new ArrayList<>();
+    for (Stripe<?> stripe : stripes) {
+      stripe.history().partitions().forEach(partition -> units.add(unit(stripe, partition)));
+      if (stripe.unsealedBytes() > 0) {
+        units.add(
+            new StoredUnit<>(
+                new Candidate(stripe, null),
+                stripe.tenant(),
+                0,
+                Long.MAX_VALUE,
+                stripe.unsealedBytes(),
+                0,
+                StoredUnit.State.OPEN));
       }
     }
-    for (Candidate candidate : oldestFirst) {
-      if (remainingBytes > retention.sizeBytesOfAll()) {
-        dropInAllLanes(candidate, DropReason.SIZE);
-      }
+    return units;
+  }
+
+  private StoredUnit<Candidate> unit(Stripe<?> stripe, SealedPartition partition) {
+    ThinningStatus.Partition status = statuses.apply(partition);
+    StoredUnit.State withRows =
+        status.isPending() ? StoredUnit.State.THINNING : StoredUnit.State.SEALED;
+    return new StoredUnit<>(
+        new Candidate(stripe, partition),
+        stripe.tenant(),
+        status.endOffset(),
+        status.lastReceivedUnixNanos(),
+        status.sizeBytes(),
+        status.ageNanos(),
+        status.rows() == 0 ? StoredUnit.State.EMPTY : withRows);
+  }
+
+  private static void dropSealed(Stripe<?> stripe, SealedPartition partition, DropReason reason) {
+    PartitionReader reader = partition.reader();
+    stripe.drop(partition);
+    report(reason, stripe, reader, reader.state().rows(), partition.manifest().sizeBytes());
+  }
+
+  /** Reports that rows of a partition were dropped. */
+  static void report(
+      DropReason reason, Stripe<?> stripe, PartitionReader partition, long rows, long bytes) {
+    PartitionFrames frames = partition.state().frames();
+    if (reason != DropReason.AGE) {
+      // A partition that keeps its newest pages has no known boundary, so its start is used.
+      stripe.droppedForSize(
+          rows < partition.state().rows() ? frames.minUnixNanos() : frames.maxUnixNanos());
     }
-  }
-
-  private void dropInAllLanes(Candidate candidate, DropReason reason) {
-    if (drop(candidate, reason)) {
-      byMidpoint.forEach((stripe, partitions) -> {
-        if (isSiblingLane(stripe, candidate.stripe())) {
-          dropUpTo(partitions, candidate.lastReceived(), reason);
-        }
-      });
-    }
-  }
-
-  /** Whether the stripes are different lanes for the same frames. */
-  private static boolean isSiblingLane(Stripe<?> stripe, Stripe<?> other) {
-    return stripe.tenant().equals(other.tenant())
-        && stripe.lane().count() == other.lane().count()
-        && stripe.lane().index() != other.lane().index();
-  }
-
-  /** Drops the partitions whose received time range has its midpoint at or before a time. */
-  private void dropUpTo(Queue<Candidate> partitions, long unixNanos, DropReason reason) {
-    while (!partitions.isEmpty() && partitions.element().midpointReceived() <= unixNanos) {
-      drop(partitions.remove(), reason);
-    }
-  }
-
-  /** Returns false if the partition was already selected. */
-  private boolean drop(Candidate candidate, DropReason reason) {
-    boolean isNew = found.putIfAbsent(candidate, reason) == null;
-    if (isNew) {
-      add(candidate.tenant(), -candidate.sizeBytes());
-    }
-    return isNew;
-  }
-
-  private void add(String tenant, long sizeBytes) {
-    remainingBytes += sizeBytes;
-    remainingBytesByTenant.merge(tenant, sizeBytes, Long::sum);
-  }
-
-  static boolean isTooOld(Duration age, long lastReceivedUnixNanos, long nowUnixNanos) {
-    return age.isPositive() && nowUnixNanos - lastReceivedUnixNanos > age.toNanos();
-  }
-
-  private boolean isTenantTooLarge(String tenant) {
-    return remainingBytesByTenant.getOrDefault(tenant, 0L) > retention.sizeBytesOf(tenant);
+    LOG.atInfo()
+        .addKeyValue("store", stripe.signal())
+        .addKeyValue("tenant", stripe.tenant())
+        .addKeyValue("limit", reason.setting())
+        .addKeyValue("partition", partition.id().directoryName())
+        .addKeyValue("received_from", Instant.EPOCH.plusNanos(frames.minUnixNanos()))
+        .addKeyValue("received_to", Instant.EPOCH.plusNanos(frames.maxUnixNanos()))
+        .addKeyValue("rows", rows)
+        .addKeyValue("bytes", bytes)
+        .log("retention dropped data");
   }
 }

@@ -7,6 +7,9 @@ import static java.util.stream.Collectors.toList;
 import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.lifetime.DropReason;
+import io.heliograph.storage.lifetime.Lifetime;
+import io.heliograph.storage.lifetime.SizeLimits;
 import io.heliograph.storage.partition.PartitionReader;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +23,7 @@ import java.util.Map;
  * long before they reach a limit; this class handles lowered limits and full disks. Confined to the
  * consumer thread, while the lanes are idle.
  */
-public final class UnsealedPartitions {
+final class UnsealedPartitions {
 
   /**
    * The fraction of a limit to keep. Without headroom, new data would cause another drop at once.
@@ -34,35 +37,37 @@ public final class UnsealedPartitions {
   private UnsealedPartitions() {}
 
   /**
-   * Drops partitions that are too old, and the oldest pages of those that exceed a size limit even
-   * without any sealed partition.
+   * Drops the oldest pages of the partitions that exceed a size limit even without any sealed
+   * partition.
    *
    * @return whether anything was dropped
    */
-  public static boolean enforce(
+  static boolean enforce(
       Collection<? extends Stripe<?>> stripes,
       Retention retention,
-      long nowUnixNanos,
+      SizeLimits<?> limits,
       DiskSpace disk) {
     boolean isChanged = false;
     Map<String, List<Stripe<?>>> byTenant = new LinkedHashMap<>();
     for (Stripe<?> stripe : stripes) {
-      isChanged |= dropOld(stripe, retention, nowUnixNanos);
       byTenant.computeIfAbsent(stripe.tenant(), _ -> new ArrayList<>()).add(stripe);
     }
     for (Map.Entry<String, List<Stripe<?>>> tenant : byTenant.entrySet()) {
       long limitBytes = retention.sizeBytesOf(tenant.getKey());
-      isChanged |= shrink(tenant.getValue(), limitBytes, DropReason.TENANT_SIZE, disk);
+      isChanged |=
+          !limits.isWaiting(tenant.getKey())
+              && shrink(tenant.getValue(), limitBytes, DropReason.TENANT_SIZE, disk);
     }
-    return shrink(stripes, retention.sizeBytesOfAll(), DropReason.SIZE, disk) || isChanged;
+    return (!limits.isWaiting()
+            && shrink(stripes, retention.sizeBytesOfAll(), DropReason.SIZE, disk))
+        || isChanged;
   }
 
-  private static boolean dropOld(Stripe<?> stripe, Retention retention, long nowUnixNanos) {
+  static boolean dropOld(Stripe<?> stripe, Lifetime lifetime, long nowUnixNanos) {
     boolean isChanged = false;
     for (PartitionReader partition : stripe.unsealed()) {
       long last = stripe.lastReceivedUnixNanos(partition);
-      if (last != Long.MIN_VALUE
-          && ExpiredPartitions.isTooOld(retention.ageOf(stripe.tenant()), last, nowUnixNanos)) {
+      if (last != Long.MIN_VALUE && lifetime.isExpired(stripe.tenant(), last, nowUnixNanos)) {
         drop(stripe, partition, DropReason.AGE);
         isChanged = true;
       }
@@ -121,7 +126,7 @@ public final class UnsealedPartitions {
     }
     stripe.endPartitionWithout(pages);
     long rows = pages.stream().mapToLong(page -> page.summary().rowCount()).sum();
-    reason.report(stripe, open, rows, bytesOf(pages));
+    ExpiredPartitions.report(reason, stripe, open, rows, bytesOf(pages));
   }
 
   private static long bytesOf(List<PageAddress> pages) {
@@ -131,6 +136,6 @@ public final class UnsealedPartitions {
   private static void drop(Stripe<?> stripe, PartitionReader partition, DropReason reason) {
     long sizeBytes = partition.sizeBytes();
     stripe.dropUnsealed(partition);
-    reason.report(stripe, partition, partition.state().rows(), sizeBytes);
+    ExpiredPartitions.report(reason, stripe, partition, partition.state().rows(), sizeBytes);
   }
 }

@@ -93,6 +93,11 @@ public final class ThinningLedger {
     return known.tenants().getOrDefault(tenant, known.others());
   }
 
+  /** The period to which a tenant's retention is extended; zero if it is not. */
+  public Duration extension(String tenant) {
+    return Duration.ofNanos(of(tenant).extensionNanos());
+  }
+
   /** The limits with the extensions applied. */
   public Retention extend(Retention limits) {
     State known = state;

@@ -237,6 +237,11 @@ public final class Thinnings {
             .toList());
   }
 
+  /** Describes one sealed partition. Any thread. */
+  public ThinningStatus.Partition status(SealedPartition partition) {
+    return status(ledger.of(partition.manifest().tenant()), partition);
+  }
+
   private ThinningStatus.Partition status(TenantLedger tenant, SealedPartition partition) {
     PartitionManifest manifest = partition.manifest();
     PartitionState state = manifest.state();

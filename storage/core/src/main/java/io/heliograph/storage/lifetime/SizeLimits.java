@@ -1,0 +1,239 @@
+package io.heliograph.storage.lifetime;
+
+import com.google.common.collect.Sets;
+import com.google.common.math.LongMath;
+import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.SizePressure;
+import io.heliograph.storage.SizePressure.EarlyThinning;
+import io.heliograph.storage.SizePressure.Risk;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+
+/**
+ * Applies one store's size limits. Items with shorter periods go first, so a unit that has several
+ * periods is thinned early instead of dropped. A unit with items that a rule keeps is dropped only
+ * after that risk has been reported for a delay, or on a full disk. Confined to one thread.
+ *
+ * @param <T> the store's partitions or blocks
+ */
+public final class SizeLimits<T> {
+
+  /** Thinning has this fraction of the delay, as a divisor, before a risk is reported. */
+  private static final int THINNING_DIVISOR = 12;
+
+  /** A running leader provides the rules, and repeats a cutoff, well within this time. */
+  private static final long LEADER_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private static final long LOSS_REPORT_NANOS = Duration.ofDays(1).toNanos();
+
+  /** A limit; the tenant is empty for that of the whole store. */
+  private record Scope(DropReason reason, String tenant) {}
+
+  /** The times since which a limit has been exceeded, and its risk reported. */
+  private record Wait(long sinceUnixNanos, Optional<Long> reportedUnixNanos) {}
+
+  /** This shard's part of a tenant's limit for all shards. */
+  private record Share(long sizeBytes, long setUnixNanos) {}
+
+  private final RetentionGuard guard;
+  private final BiPredicate<T, T> isDroppedWith;
+  private final Map<String, Share> shares = new HashMap<>();
+  private final Map<String, Risk> losses = new TreeMap<>();
+  private volatile Map<Scope, Wait> waits = Map.of();
+
+  /**
+   * @param isDroppedWith whether the first unit must go when the second does
+   */
+  public SizeLimits(RetentionGuard guard, BiPredicate<T, T> isDroppedWith) {
+    this.guard = guard;
+    this.isDroppedWith = isDroppedWith;
+  }
+
+  /** Whether the last {@link #select} left a limit exceeded, to spare data. Any thread. */
+  public boolean isWaiting() {
+    return !waits.isEmpty();
+  }
+
+  /** Whether the tenant's own limit is among those. */
+  public boolean isWaiting(String tenant) {
+    return waits.containsKey(new Scope(DropReason.TENANT_SIZE, tenant));
+  }
+
+  /**
+   * Selects the units to drop now, and reports early thinning and risks to the guard.
+   *
+   * @param units in the order that breaks ties; may be empty if no limit is exceeded or waiting
+   * @param cutoffs by tenant, the time up to which units exceed its limit in all shards together
+   */
+  public Map<T, DropReason> select(
+      Lifetime lifetime, List<StoredUnit<T>> units, Map<String, Long> cutoffs) {
+    Round round = new Round(lifetime);
+    shares.values().removeIf(share -> round.now - share.setUnixNanos > LEADER_NANOS);
+    losses.values().removeIf(loss -> round.now - loss.dropUnixNanos() > LOSS_REPORT_NANOS);
+    List<RankedUnit<T>> all = units.stream().map(unit -> RankedUnit.of(unit, lifetime)).toList();
+    // The space that tenants' limits free spares the data of other tenants.
+    all.stream()
+        .collect(Collectors.groupingBy(it -> it.unit().tenant()))
+        .forEach((tenant, own) ->
+            round.limitTenant(tenant, own, cutoffs.getOrDefault(tenant, Long.MIN_VALUE)));
+    round.limit(new Scope(DropReason.SIZE, ""), all, lifetime.configured().sizeBytesOfAll());
+    waits = round.nextWaits;
+    shares.keySet().removeIf(tenant -> !isWaiting(tenant));
+    round.risks.addAll(losses.values());
+    guard.report(
+        lifetime.signal(),
+        new SizePressure(List.copyOf(round.thinnings), List.copyOf(round.risks)));
+    return round.dropped;
+  }
+
+  private static long sizeBytes(List<? extends RankedUnit<?>> units) {
+    return units.stream().mapToLong(it -> it.unit().sizeBytes()).sum();
+  }
+
+  /** The first units in an order that together have a size. */
+  private List<RankedUnit<T>> first(
+      List<RankedUnit<T>> units, Comparator<RankedUnit<?>> order, long sizeBytes) {
+    List<RankedUnit<T>> sorted = units.stream().sorted(order).toList();
+    int count = 0;
+    for (long sum = 0; sum < sizeBytes; count++) {
+      sum += sorted.get(count).unit().sizeBytes();
+    }
+    // A store trims all its open units together.
+    return sorted.get(count - 1).isOpen() ? sorted : sorted.subList(0, count);
+  }
+
+  /** One call of {@link #select}. */
+  private final class Round {
+
+    final Lifetime lifetime;
+    final long now = guard.trustedUnixNanos();
+    final Map<T, DropReason> dropped = new LinkedHashMap<>();
+    final Map<Scope, Wait> nextWaits = new HashMap<>();
+    final Set<EarlyThinning> thinnings = new LinkedHashSet<>();
+    final Set<Risk> risks = new LinkedHashSet<>();
+
+    /** The units that are dropped, or that a limit waits for. */
+    final Set<RankedUnit<T>> selected = Sets.newIdentityHashSet();
+
+    Round(Lifetime lifetime) {
+      this.lifetime = lifetime;
+    }
+
+    void limitTenant(String tenant, List<RankedUnit<T>> units, long cutoffUnixNanos) {
+      List<RankedUnit<T>> cut =
+          units.stream()
+              .filter(it -> !it.isOpen() && it.unit().newestUnixNanos() <= cutoffUnixNanos)
+              .toList();
+      if (units.stream().allMatch(RankedUnit::isDroppedAtOnce)) {
+        shares.remove(tenant);
+        cut.forEach(unit -> drop(unit, units, DropReason.TENANT_SIZE));
+      } else if (!cut.isEmpty()) {
+        // The oldest units have the longest periods, so the cutoff says only how much must go.
+        shares.put(tenant, new Share(sizeBytes(units) - sizeBytes(cut), now));
+      }
+      Share share = shares.get(tenant);
+      limit(
+          new Scope(DropReason.TENANT_SIZE, tenant),
+          units,
+          Math.min(
+              lifetime.configured().sizeBytesOf(tenant),
+              share == null ? Long.MAX_VALUE : share.sizeBytes));
+    }
+
+    void limit(Scope scope, List<RankedUnit<T>> all, long limitBytes) {
+      List<RankedUnit<T>> units = all.stream().filter(it -> !selected.contains(it)).toList();
+      long excessBytes = sizeBytes(units) - limitBytes;
+      if (excessBytes <= 0) {
+        return;
+      }
+      List<RankedUnit<T>> preferred = first(units, RankedUnit.THINNING_ORDER, excessBytes);
+      List<RankedUnit<T>> fallback = first(units, RankedUnit.DROP_ORDER, excessBytes);
+      boolean risksKept = fallback.stream().anyMatch(RankedUnit::isKept);
+      Wait wait =
+          continueWait(scope, risksKept, preferred.stream().anyMatch(RankedUnit::hasOnlyKept));
+      long since = risksKept ? wait.reportedUnixNanos.orElse(now) : wait.sinceUnixNanos;
+      boolean isOverdue = now - since >= delayNanos();
+      for (RankedUnit<T> unit : isOverdue ? fallback : preferred) {
+        if (excessBytes <= 0) {
+          break;
+        }
+        if (isOverdue || unit.isDroppedAtOnce()) {
+          excessBytes -= drop(unit, units, scope.reason);
+        } else {
+          excessBytes -= postpone(unit);
+          nextWaits.put(scope, wait);
+        }
+      }
+      if (nextWaits.containsKey(scope) && wait.reportedUnixNanos.isPresent()) {
+        long deadline = LongMath.saturatedAdd(since, delayNanos());
+        fallback.forEach(unit -> risk(unit, scope.reason, deadline, false).ifPresent(risks::add));
+      }
+    }
+
+    /** A risk is reported if thinning cannot avert it, or has not done so in time. */
+    private Wait continueWait(Scope scope, boolean risksKept, boolean isCertain) {
+      Wait wait = waits.getOrDefault(scope, new Wait(now, Optional.empty()));
+      boolean isLate = now - wait.sinceUnixNanos >= delayNanos() / THINNING_DIVISOR;
+      return new Wait(
+          wait.sinceUnixNanos,
+          Optional.of(wait.reportedUnixNanos.orElse(now))
+              .filter(_ -> risksKept && (isCertain || isLate)));
+    }
+
+    private long delayNanos() {
+      long nanos = guard.disk().isFull() ? 0 : guard.sizeDelay().toNanos();
+      return lifetime.rules().isKnown() ? nanos : Math.max(nanos, LEADER_NANOS);
+    }
+
+    /** Requests thinning if it can help, and returns the most bytes that it can free. */
+    private long postpone(RankedUnit<T> ranked) {
+      StoredUnit<T> unit = ranked.unit();
+      selected.add(ranked);
+      ranked
+          .nextThinning()
+          .filter(Duration::isPositive)
+          .ifPresent(age ->
+              thinnings.add(
+                  new EarlyThinning(lifetime.signal(), unit.tenant(), unit.position(), age)));
+      return unit.sizeBytes();
+    }
+
+    /** Returns the freed bytes. The store itself trims open units. */
+    private long drop(RankedUnit<T> unit, List<RankedUnit<T>> units, DropReason reason) {
+      risk(unit, reason, now, true).ifPresent(loss -> losses.put(loss.tenant(), loss));
+      if (unit.isOpen() || !selected.add(unit)) {
+        return 0;
+      }
+      dropped.put(unit.unit().id(), reason);
+      long freedBytes = unit.unit().sizeBytes();
+      for (RankedUnit<T> other : units) {
+        if (other.hasPeriodsOf(unit)
+            && isDroppedWith.test(other.unit().id(), unit.unit().id())
+            && selected.add(other)) {
+          dropped.put(other.unit().id(), reason);
+          freedBytes += other.unit().sizeBytes();
+        }
+      }
+      return freedBytes;
+    }
+
+    private Optional<Risk> risk(
+        RankedUnit<T> unit, DropReason reason, long unixNanos, boolean isDropped) {
+      return unit.isKept() && lifetime.rules().isKnown()
+          ? Optional.of(
+              new Risk(
+                  lifetime.signal(), unit.unit().tenant(), reason.setting(), unixNanos, isDropped))
+          : Optional.empty();
+    }
+  }
+}
