@@ -1,6 +1,9 @@
 package io.heliograph.cli;
 
+import io.heliograph.api.v1.ClusterServer;
 import io.heliograph.api.v1.GetStatusResponse;
+import io.heliograph.api.v1.ServerProblem;
+import io.heliograph.api.v1.ShardStatus;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.ServerCommand;
@@ -18,7 +21,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "servers",
     description =
-        "Shows the servers of a cluster: lag, leader, store offsets and backups. Fails if a shard is unavailable.")
+        "Shows the servers of a cluster: lag, leader, store offsets and backups. Fails if a shard is unavailable or a server has a problem.")
 final class ServersCommand extends ServerCommand {
 
   ServersCommand(Environment environment) {
@@ -29,14 +32,42 @@ final class ServersCommand extends ServerCommand {
   public Integer call() {
     try (HeliographClient client = server.connect()) {
       GetStatusResponse status = client.status();
-      if (!status.hasCluster()) {
+      if (status.hasCluster()) {
+        print(status);
+      } else {
         output.notices().print("this server is not in a cluster: its ingest log is on local disk");
-        return ExitStatus.NOT_FOUND;
       }
-      print(status);
-      boolean isAvailable =
-          status.getShardsList().stream().allMatch(shard -> shard.getFailure().isEmpty());
-      return isAvailable ? ExitStatus.FOUND : ExitStatus.FAILED;
+      printProblems(status);
+      if (status.getProblemsCount() > 0
+          || !status.getShardsList().stream().allMatch(ServersCommand::isAvailable)) {
+        return ExitStatus.FAILED;
+      }
+      return status.hasCluster() ? ExitStatus.FOUND : ExitStatus.NOT_FOUND;
+    }
+  }
+
+  private static boolean isAvailable(ShardStatus shard) {
+    return shard.getFailure().isEmpty()
+        && shard.getCluster().getServersList().stream()
+            .anyMatch(
+                one -> !one.getIsReceiver() && one.getState() == ClusterServer.State.STATE_READY);
+  }
+
+  /** The warnings, such as those of a recovery, describe the past and do not fail the command. */
+  private void printProblems(GetStatusResponse status) {
+    Stream.concat(
+            status.getDocuments().getWarningsList().stream(),
+            status.getShardsList().stream().flatMap(shard -> shard.getWarningsList().stream()))
+        .distinct()
+        .forEach(output.notices()::print);
+    for (ServerProblem problem : status.getProblemsList()) {
+      String shard = status.getShardsCount() > 0 ? "shard " + problem.getShard() + ": " : "";
+      output
+          .notices()
+          .print(
+              shard
+                  + String.join(
+                      ": ", problem.getServer(), problem.getAlert(), problem.getMessage()));
     }
   }
 

@@ -213,4 +213,12 @@ class ServersCommandTest {
     assertThat(console.out()).isEmpty();
     assertThat(console.err()).startsWith("this server is not in a cluster");
   }
+
+  @Test
+  void shard_without_a_ready_replica_fails_the_command() {
+    ShardStatus.Builder behind = shard(1);
+    behind.getClusterBuilder().getServersBuilder(0).setState(ClusterServer.State.STATE_BEHIND);
+
+    assertThat(run(shard(0), behind)).isEqualTo(ExitStatus.FAILED);
+  }
 }

@@ -27,6 +27,7 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -164,8 +165,8 @@ final class Topic implements AutoCloseable {
         .thenApply(topics -> requireNonNull(topics.get(config.topic())));
   }
 
-  /** The name of another topic; empty if the brokers do not have it, or do not reveal it. */
-  Optional<String> nameOf(UUID topicId) throws InterruptedException {
+  /** The name of another topic; empty if the brokers do not have it. */
+  Optional<String> nameOf(UUID topicId) throws ExecutionException, InterruptedException {
     Uuid id = new Uuid(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits());
     try {
       return admin
@@ -177,7 +178,10 @@ final class Topic implements AutoCloseable {
           .map(TopicDescription::name)
           .findFirst();
     } catch (ExecutionException e) {
-      return Optional.empty();
+      if (e.getCause() instanceof UnknownTopicIdException) {
+        return Optional.empty();
+      }
+      throw e;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.kafkalog;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -80,9 +81,20 @@ public final class TopicProbe implements AutoCloseable {
     }
   }
 
-  /** The name of the topic with an ID; empty if these brokers do not have it. */
-  public Optional<String> nameOf(UUID topicId) throws InterruptedException {
-    return topic.nameOf(topicId);
+  /**
+   * The name of the topic with an ID; empty if these brokers do not have it.
+   *
+   * @throws IOException if the brokers do not say, for example after a timeout or because of an ACL
+   */
+  public Optional<String> nameOf(UUID topicId) throws IOException, InterruptedException {
+    try {
+      return topic.nameOf(topicId);
+    } catch (ExecutionException e) {
+      throw new IOException(
+          "cannot find out whether the topic with ID %s still exists: %s; check the brokers and the permission to describe topics"
+              .formatted(topicId, e.getCause()),
+          e);
+    }
   }
 
   @Override

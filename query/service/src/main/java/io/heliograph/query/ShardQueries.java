@@ -4,10 +4,12 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import io.heliograph.query.admin.AdminApi;
+import io.heliograph.query.admin.DeletionBackups;
 import io.heliograph.query.admin.DeletionRequests;
 import io.heliograph.query.admin.DerivedSeries;
 import io.heliograph.query.admin.RowDeletions;
 import io.heliograph.query.admin.ServerStatus;
+import io.heliograph.query.admin.ShardProblems;
 import io.heliograph.query.admin.ShardProgress;
 import io.heliograph.query.admin.ShardStatuses;
 import io.heliograph.query.admin.SlowQueries;
@@ -57,10 +59,12 @@ public final class ShardQueries implements AutoCloseable {
   final SlowQueries slow;
   final CallRunner calls;
   final AdminApi.Operations admin;
+  final DeletionBackups backups;
   final List<QueryFeature> features;
   private final Shards shards;
   private final QueryRateLimiter rates;
   private final QuotaReads quotas;
+  private final ShardProblems problems;
 
   private ShardQueries(
       QueryConfig config,
@@ -80,6 +84,8 @@ public final class ShardQueries implements AutoCloseable {
     this.rates = new QueryRateLimiter(config.rates(), nanoTime);
     this.calls = new CallRunner(server.watermark, config.timeout(), budgets, threads, slow, rates);
     this.quotas = new QuotaReads(shards, server.watermark, backgroundBudgets);
+    this.backups = new DeletionBackups(shards, server.status, backgroundBudgets);
+    this.problems = new ShardProblems(shards, server.status, backgroundBudgets);
     DerivedSeries derived = new DerivedSeries(shards, server.watermark, config.timeout().stores());
     this.admin =
         new AdminApi.Operations(
@@ -115,6 +121,10 @@ public final class ShardQueries implements AutoCloseable {
     return rates;
   }
 
+  public ShardProblems problems() {
+    return problems;
+  }
+
   public QuotaReads quotas() {
     return quotas;
   }
@@ -136,6 +146,7 @@ public final class ShardQueries implements AutoCloseable {
             Iterables.concat(
                 admin.shardMethods(),
                 quotas.shardMethods(),
+                List.of(backups.shardMethod(), problems.shardMethod()),
                 DataVersions.METHODS,
                 ShardWatermark.METHODS,
                 Iterables.concat(
@@ -150,6 +161,7 @@ public final class ShardQueries implements AutoCloseable {
 
   @Override
   public void close() {
+    problems.close();
     calls.close();
   }
 }

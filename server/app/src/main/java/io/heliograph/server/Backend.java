@@ -1,6 +1,7 @@
 package io.heliograph.server;
 
 import com.google.common.base.Suppliers;
+import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.cluster.ShardingReport;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
@@ -67,7 +68,8 @@ record Backend(
     SelfTelemetry telemetry,
     LoggedDocuments documents,
     Optional<ArchiveReport> archive,
-    Optional<Sharding> sharding) {
+    Optional<Sharding> sharding,
+    ServerProblems problems) {
 
   /**
    * @param consumers replaces the consumers that the agents feed
@@ -140,10 +142,15 @@ record Backend(
             telemetry,
             documents,
             archive,
-            sharding);
+            sharding,
+            new ServerProblems(Role.shardOf(settings), running));
     StorageMetrics.register(backend.meter(), settings, storage, host);
     running.register(backend.meter());
-    archive.ifPresent(report -> report.register(backend.meter()));
+    archive.ifPresent(report -> {
+      report.register(backend.meter());
+      backend.problems.add(OutageNotice.Kind.BACKUP_STALE, report::staleness);
+      backend.problems.add(OutageNotice.Kind.BACKUP_FOREIGN_WRITER, report::foreignWriter);
+    });
     sharding.ifPresent(present -> present.register(backend.meter()));
     return backend;
   }
@@ -196,12 +203,19 @@ record Backend(
     sharding.ifPresent(present -> present.rates().add(limit, buckets));
   }
 
-  /** The part of this server's heartbeats that concerns shards and backups. */
+  /** The part of this server's heartbeats that concerns shards, backups and problems. */
   ShardingReport shardingReport() {
     return new ShardingReport(
         role == Role.RECEIVER,
         sharding.map(present -> present.rates().demand()).orElse(Map.of()),
-        archive.flatMap(ArchiveReport::health));
+        archive.flatMap(ArchiveReport::health),
+        true,
+        Optional.of(problems.own()));
+  }
+
+  /** Uploads the log now, if there is an object store. Returns the reason if that failed. */
+  Optional<String> backUp() {
+    return archive.flatMap(ArchiveReport::backUp);
   }
 
   ConsumerAgents agents() {

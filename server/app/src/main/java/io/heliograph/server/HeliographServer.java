@@ -1,8 +1,10 @@
 package io.heliograph.server;
 
+import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.BindableService;
+import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.cluster.Lease;
 import io.heliograph.gateway.Gateway;
@@ -11,6 +13,7 @@ import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.ShardQueries;
+import io.heliograph.query.admin.DeletionBackups;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.receiver.OtlpReceiver;
@@ -177,6 +180,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             : Optional.of(openIngest(settings, backend, access, startTime, open));
     Optional<OtlpReceiver> receiver = ingest.map(Ingest::receiver);
     StatusReport status = new StatusReport(settings, UnixNanos.of(startTime), backend, receiver);
+    backend.problems().add(OutageNotice.Kind.DISK_FULL, status::diskProblem);
     QueryPort queryPort =
         switch (backend.role()) {
           case FRONT ->
@@ -212,6 +216,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         backend.storage().documents(),
         backend.documents(),
         backend::areDocumentsReady,
+        () -> backend.backUp().map(DeletionBackups::warning),
         backend.isShared(),
         backend.clock());
   }
@@ -254,6 +259,11 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Shards shards = shards(settings, backend, status, open);
     QueryService.Stores stores = new QueryService.Stores(shards, storage.documents());
     Secrets secrets = secrets(settings, backend);
+    backend
+        .problems()
+        .add(
+            OutageNotice.Kind.SECRETS_KEY,
+            Suppliers.memoizeWithExpiration(secrets::keyProblem, Duration.ofSeconds(5)));
     Alerting alerting =
         Alerting.open(settings, dependencies(backend, shards, secrets), backend.meter(), open);
     QueryService.ServerView view =
@@ -286,6 +296,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
                 access.audit(),
                 backend.meter(),
                 backend.clock()));
+    queries.shard().problems().watch(alerting.rules()::report);
     backend.shareRate(ConfigKey.LIMITS_QUERIES, queries.shard().rates().buckets());
     backend
         .sharding()

@@ -77,6 +77,9 @@ public final class Restore implements Callable<Integer> {
             dataDirectory == null ? Map.of() : Map.of(ConfigKey.DATA_DIR, dataDirectory));
     Restoration.Outcome outcome = Restoration.run(settings, time);
     outcome.lines().forEach(System.out::println);
+    System.out.println(
+        "next: to replace the original, start once with --set object-store.take-over=true; to run"
+            + " beside it, with --set object-store.read-only=true");
     if (outcome.isOfCluster()) {
       System.out.println(
           "next: with shards, restore one server of every other shard with the same --to. Start the"

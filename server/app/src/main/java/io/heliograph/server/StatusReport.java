@@ -4,6 +4,7 @@ import io.heliograph.api.v1.DocumentStatus;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.IngestLogStatus;
 import io.heliograph.api.v1.LimitedMetric;
+import io.heliograph.api.v1.ServerProblem;
 import io.heliograph.api.v1.StoreStatus;
 import io.heliograph.documentstore.DocumentStatistics;
 import io.heliograph.documentstore.DocumentStore;
@@ -52,6 +53,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final Role role;
   private final DiskSpace disk;
   private final boolean isShared;
+  private final ServerProblems problems;
 
   /** Set once the query port is open; opening that port requires this report. */
   private volatile int queryPort;
@@ -72,6 +74,7 @@ final class StatusReport implements ServerStatus, Readiness {
     this.role = backend.role();
     this.disk = backend.storage().guard().disk();
     this.isShared = backend.isShared();
+    this.problems = backend.problems();
   }
 
   void queryPort(int port) {
@@ -158,6 +161,12 @@ final class StatusReport implements ServerStatus, Readiness {
     return Optional.empty();
   }
 
+  Optional<String> diskProblem() {
+    return disk.isExhausted() || ingestLog.statistics().isDiskFull()
+        ? Optional.of(diskFull())
+        : Optional.empty();
+  }
+
   private String diskFull() {
     return "disk is full: %s free, %s is %s; free up space, or lower a store's max-size or retention"
         .formatted(
@@ -191,12 +200,28 @@ final class StatusReport implements ServerStatus, Readiness {
         .addStores(logs(tenant))
         .addStores(metrics(tenant))
         .setDocuments(documents(tenant))
+        .addAllProblems(problems())
         .build();
   }
 
   @Override
   public Optional<String> writeFailure(int shard) {
     return sharding.flatMap(present -> present.writeFailure(shard));
+  }
+
+  @Override
+  public List<ServerProblem> problems() {
+    return problems.ofShard();
+  }
+
+  @Override
+  public boolean hasObjectStore() {
+    return archive.isPresent();
+  }
+
+  @Override
+  public Optional<String> backUp() {
+    return archive.flatMap(ArchiveReport::backUp);
   }
 
   private String address(ConfigKey key, int port) {

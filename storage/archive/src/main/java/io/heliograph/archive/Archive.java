@@ -35,14 +35,13 @@ public final class Archive implements AutoCloseable {
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final String SHIPPING = "shipping the log";
-
   private final ObjectStore store;
   private final Timeline timeline;
   private final UUID writer;
   private final ArchiveConfig config;
   private volatile Optional<LogShipper> shipper;
   private final TaskErrors errors = new TaskErrors();
+  private final FencedShipping shipping;
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
   private final CountDownLatch stopping = new CountDownLatch(1);
   private volatile @Nullable Archiver archiver;
@@ -60,6 +59,7 @@ public final class Archive implements AutoCloseable {
     this.writer = writer;
     this.config = config;
     this.isChecked = isChecked;
+    this.shipping = new FencedShipping(store, timeline, errors);
     this.shipper =
         log instanceof FileIngestLog fileLog
             ? Optional.of(
@@ -74,18 +74,19 @@ public final class Archive implements AutoCloseable {
    * the store is unavailable.
    *
    * @param root the data directory
+   * @param mayTakeOver whether a restored directory may replace the writer of the archive
    * @throws IOException if the store is unavailable, does not honour create-only writes, or holds
    *     the archive of another log
    */
-  public static Archive open(ObjectStore store, ArchiveConfig config, Path root, IngestLog log)
+  public static Archive open(
+      ObjectStore store, ArchiveConfig config, Path root, IngestLog log, boolean mayTakeOver)
       throws IOException {
     UUID writer = UUID.randomUUID();
     Optional<Timeline> noted = Timelines.noted(store, root, log.incarnation());
     if (noted.isPresent()) {
       return new Archive(store, noted.get(), writer, config, log, false);
     }
-    check(store);
-    Timeline entered = Timelines.enter(store, root, log.incarnation(), writer);
+    Timeline entered = Timelines.enter(store, root, log.incarnation(), writer, mayTakeOver);
     return new Archive(store, entered, writer, config, log, true);
   }
 
@@ -146,20 +147,29 @@ public final class Archive implements AutoCloseable {
   private void runRounds(Archiver rounds, Runnable afterRound, ServerClock clock)
       throws InterruptedException {
     do {
-      isChecked = isChecked || errors.attempt("check", () -> check(store));
-      if (isChecked) {
+      if (errors.attempt("check", this::checkWritable)) {
         rounds.round();
         afterRound.run();
+      } else {
+        rounds.report();
       }
     } while (clock.awaitNextRound(stopping, config.roundInterval()));
+  }
+
+  private void checkWritable() throws IOException {
+    shipping.requireOwnership();
+    if (!isChecked) {
+      check(store);
+      isChecked = true;
+    }
   }
 
   /** Ships the log periodically. On shutdown, ships the remainder and records a clean stop. */
   private void shipLocal(LogShipper log, ServerClock clock) throws InterruptedException {
     RunMarks marks = new RunMarks(store, timeline.number());
     shipUntilStopped(log, Optional.of(marks), clock);
-    errors.attempt(
-        SHIPPING,
+    shipping.attempt(
+        FencedShipping.TASK,
         () -> {
           if (log.shipAll()) {
             marks.stopped(log.shippedOffset());
@@ -171,7 +181,7 @@ public final class Archive implements AutoCloseable {
   private void shipShared(SharedLogShipper log, ServerClock clock) throws InterruptedException {
     try (log) {
       shipUntilStopped(log, Optional.empty(), clock);
-      errors.attempt(SHIPPING, log::shipAll);
+      shipping.attempt(FencedShipping.TASK, log::shipAll);
     }
   }
 
@@ -184,8 +194,8 @@ public final class Archive implements AutoCloseable {
     long nextNanos;
     do {
       long startNanos = clock.nanoTime();
-      isMarked = isMarked || errors.attempt("recording the start", marks.orElseThrow()::started);
-      errors.attempt(SHIPPING, log::ship);
+      isMarked = isMarked || shipping.attempt("recording the start", marks.orElseThrow()::started);
+      shipping.attempt(FencedShipping.TASK, log::ship);
       nextNanos = startNanos + log.interval(shippingInterval()).toNanos();
     } while (clock.awaitNextRound(stopping, Duration.ofNanos(nextNanos - clock.nanoTime())));
     if (Thread.interrupted()) {
@@ -195,6 +205,25 @@ public final class Archive implements AutoCloseable {
 
   private Duration shippingInterval() {
     return Comparators.min(SHIPPING_INTERVAL, config.roundInterval());
+  }
+
+  /** Uploads the whole log now, and returns whether that succeeded within a few seconds. */
+  public boolean shipNow() {
+    return shipper.map(shipping::shipNow).orElse(false);
+  }
+
+  /** Whether the last upload of the log failed. */
+  public boolean isShippingFailing() {
+    return errors.now().containsKey(FencedShipping.TASK);
+  }
+
+  /** Whether another server has taken over the archive, so that this one no longer writes. */
+  public boolean isSuperseded() {
+    return shipping.isSuperseded();
+  }
+
+  public ArchiveConfig config() {
+    return config;
   }
 
   public ArchiveProgress progress() {
@@ -213,6 +242,7 @@ public final class Archive implements AutoCloseable {
    */
   @Override
   public void close() {
+    shipping.close();
     stopping.countDown();
     if (!threads.isEmpty()) {
       threads.getLast().interrupt();

@@ -119,7 +119,8 @@ final class Archiver {
     }
   }
 
-  private void report() {
+  /** Updates the progress, without a request. */
+  void report() {
     Map<String, Map<String, ArchiveProgress.Units>> units = new TreeMap<>();
     for (LocalUnit local : LocalUnit.all(context)) {
       units

@@ -26,6 +26,22 @@ public final class Timelines {
     }
   }
 
+  /** A restored directory would replace the archive's writer, which may still be running. */
+  public static final class TakeOverRequiredException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    TakeOverRequiredException(ObjectStore store) {
+      super(message(store));
+    }
+
+    public static String message(ObjectStore store) {
+      return ("this restored copy cannot back up to %s, which belongs to the original; if the original is"
+              + " gone for good, start once with object-store.take-over=true; to run beside it, set"
+              + " object-store.read-only=true")
+          .formatted(store.url());
+    }
+  }
+
   /** Another server was first to start a shared log, with different data. */
   public static final class OtherOriginException extends IOException {
     private static final long serialVersionUID = 1L;
@@ -51,26 +67,37 @@ public final class Timelines {
    * Joins the newest timeline if it belongs to this log. Otherwise starts a new timeline, provided
    * that the archive is empty or the directory comes from the newest timeline. Records the timeline
    * in the directory.
+   *
+   * @param mayTakeOver whether a restored directory may start a new timeline
    */
-  static Timeline enter(ObjectStore store, Path root, UUID incarnation, UUID writer)
+  static Timeline enter(
+      ObjectStore store, Path root, UUID incarnation, UUID writer, boolean mayTakeOver)
       throws IOException {
-    Timeline newest = find(store, root, incarnation, writer);
+    Timeline newest = find(store, root, incarnation, writer, mayTakeOver);
     new ArchiveLink(store.url(), newest).write(root);
     return newest;
   }
 
-  private static Timeline find(ObjectStore store, Path root, UUID incarnation, UUID writer)
+  private static Timeline find(
+      ObjectStore store, Path root, UUID incarnation, UUID writer, boolean mayTakeOver)
       throws IOException {
     Optional<Timeline> noted = ArchiveLink.read(root).map(ArchiveLink::timeline);
     long restoredBelow = noted.map(Timeline::restoredBelowOffset).orElse(0L);
     List<Timeline> all = Timeline.all(store);
+    // The writer itself has recorded the newest timeline. A restore records another writer ID.
+    if (!mayTakeOver
+        && !all.isEmpty()
+        && continues(noted, all.getLast(), incarnation)
+        && !noted.equals(Optional.of(all.getLast()))) {
+      throw new TakeOverRequiredException(store);
+    }
+    Archive.check(store);
     Timeline newest;
     if (all.isEmpty()) {
       newest = begin(store, new Timeline(1, incarnation, writer, restoredBelow));
     } else {
       newest = all.getLast();
-      if (!newest.incarnation().equals(incarnation)
-          && noted.map(Timeline::incarnation).equals(Optional.of(newest.incarnation()))) {
+      if (continues(noted, newest, incarnation)) {
         newest =
             begin(store, new Timeline(newest.number() + 1, incarnation, writer, restoredBelow));
       }
@@ -79,6 +106,12 @@ public final class Timelines {
       throw foreign(store);
     }
     return newest;
+  }
+
+  /** Whether a directory brings the newest timeline's data to another log. */
+  private static boolean continues(Optional<Timeline> noted, Timeline newest, UUID incarnation) {
+    return !newest.incarnation().equals(incarnation)
+        && noted.map(Timeline::incarnation).equals(Optional.of(newest.incarnation()));
   }
 
   /**
@@ -93,13 +126,14 @@ public final class Timelines {
    * @throws ForeignArchiveException if the archive belongs to another log
    */
   public static void enterNewLog(
-      ObjectStore store, Path root, UUID incarnation, boolean hasLocalLog) throws IOException {
+      ObjectStore store, Path root, UUID incarnation, boolean hasLocalLog, boolean mayTakeOver)
+      throws IOException {
     if (noted(store, root, incarnation).isPresent()) {
       return;
     }
     Optional<UUID> origin = origin(root);
-    Archive.check(store);
-    Timeline entered = find(store, root, incarnation, origin.orElseGet(UUID::randomUUID));
+    Timeline entered =
+        find(store, root, incarnation, origin.orElseGet(UUID::randomUUID), mayTakeOver);
     if (hasLocalLog) {
       requireOrigin(store, entered, origin);
     }
@@ -152,6 +186,17 @@ public final class Timelines {
     }
   }
 
+  /** Whether another log has followed or replaced a timeline. Reads two objects, and lists none. */
+  static boolean isSuperseded(ObjectStore store, Timeline timeline) throws IOException {
+    String key = ArchiveKeys.timeline(timeline.number());
+    return store.get(ArchiveKeys.timeline(timeline.number() + 1)).isPresent()
+        || store
+            .get(key)
+            .filter(
+                bytes -> !Timeline.decode(key, bytes).incarnation().equals(timeline.incarnation()))
+            .isPresent();
+  }
+
   /**
    * Checks that the store has no archive, for a server that has no data and no other source of
    * data.
@@ -167,7 +212,7 @@ public final class Timelines {
     }
   }
 
-  private static ForeignArchiveException foreign(ObjectStore store) {
+  static ForeignArchiveException foreign(ObjectStore store) {
     return new ForeignArchiveException(
         ("%s belongs to a server with a different ingest log, such as one restored from this"
                 + " archive; check object-store.url and the topic, or set"

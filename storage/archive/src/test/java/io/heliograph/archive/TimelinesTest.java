@@ -24,18 +24,18 @@ final class TimelinesTest {
 
   @Test
   void serversOnOneLog_shareATimeline_andRecordIt() throws IOException {
-    Timeline begun = Timelines.enter(bucket, one, FIRST, WRITER);
+    Timeline begun = Timelines.enter(bucket, one, FIRST, WRITER, true);
 
-    assertThat(Timelines.enter(bucket, other, FIRST, UUID.randomUUID())).isEqualTo(begun);
+    assertThat(Timelines.enter(bucket, other, FIRST, UUID.randomUUID(), true)).isEqualTo(begun);
     assertThat(Timelines.noted(bucket, other, FIRST)).contains(begun);
     assertThat(Timelines.noted(bucket, other, SECOND)).isEmpty();
   }
 
   @Test
   void foreignServer_isRejected() throws IOException {
-    var _ = Timelines.enter(bucket, one, FIRST, WRITER);
+    var _ = Timelines.enter(bucket, one, FIRST, WRITER, true);
 
-    assertThatThrownBy(() -> Timelines.enter(bucket, other, SECOND, WRITER))
+    assertThatThrownBy(() -> Timelines.enter(bucket, other, SECOND, WRITER, true))
         .hasMessageContaining("different ingest log");
     assertThatThrownBy(() -> Timelines.requireNone(bucket))
         .hasMessageContaining("heliograph restore");
@@ -45,36 +45,51 @@ final class TimelinesTest {
   @Test
   void restoredDirectories_shareANewLog_onlyIfTheyHaveTheSameData(@TempDir Path earlier)
       throws IOException {
-    var _ = Timelines.enter(bucket, one, FIRST, WRITER);
+    var _ = Timelines.enter(bucket, one, FIRST, WRITER, true);
     ArchiveLink latest = new ArchiveLink(bucket.url(), new Timeline(1, FIRST, new UUID(5, 5), 70));
     latest.write(one);
     latest.write(other);
     new ArchiveLink(bucket.url(), new Timeline(1, FIRST, new UUID(6, 6), 70)).write(earlier);
 
-    Timelines.enterNewLog(bucket, one, SECOND, true);
+    Timelines.enterNewLog(bucket, one, SECOND, true, true);
 
     assertThat(Timelines.noted(bucket, one, SECOND))
         .contains(new Timeline(2, SECOND, new UUID(5, 5), 70));
     Timelines.checkOrigin(bucket, other, SECOND);
     assertThatThrownBy(() -> Timelines.checkOrigin(bucket, earlier, SECOND))
         .isInstanceOf(Timelines.OtherOriginException.class);
-    Timelines.enterNewLog(bucket, other, SECOND, true);
-    assertThatThrownBy(() -> Timelines.enterNewLog(bucket, earlier, SECOND, true))
+    Timelines.enterNewLog(bucket, other, SECOND, true, true);
+    assertThatThrownBy(() -> Timelines.enterNewLog(bucket, earlier, SECOND, true, true))
         .isInstanceOf(Timelines.OtherOriginException.class);
     assertThat(Timelines.noted(bucket, earlier, SECOND)).isEmpty();
   }
 
   @Test
   void restoredDirectory_beginsTheNext_once() throws IOException {
-    Timeline first = Timelines.enter(bucket, one, FIRST, WRITER);
+    Timeline first = Timelines.enter(bucket, one, FIRST, WRITER, true);
     new ArchiveLink(bucket.url(), new Timeline(1, FIRST, WRITER, 70)).write(other);
 
-    assertThat(Timelines.enter(bucket, other, SECOND, WRITER))
+    assertThat(Timelines.enter(bucket, other, SECOND, WRITER, true))
         .isEqualTo(new Timeline(2, SECOND, WRITER, 70));
 
     assertThatThrownBy(() -> Timelines.confirm(bucket, first))
         .hasMessageContaining("different ingest log");
-    assertThatThrownBy(() -> Timelines.enter(bucket, one, new UUID(3, 3), WRITER))
+    assertThatThrownBy(() -> Timelines.enter(bucket, one, new UUID(3, 3), WRITER, true))
         .hasMessageContaining("different ingest log");
+  }
+
+  @Test
+  void restoredDirectory_needsTheOption_unlikeTheWriterOnANewLog() throws IOException {
+    Timeline first = Timelines.enter(bucket, one, FIRST, WRITER, false);
+    new ArchiveLink(bucket.url(), new Timeline(1, FIRST, new UUID(5, 5), 70)).write(other);
+
+    assertThatThrownBy(() -> Timelines.enter(bucket, other, SECOND, WRITER, false))
+        .isInstanceOf(Timelines.TakeOverRequiredException.class);
+    assertThatThrownBy(() -> Timelines.enterNewLog(bucket, other, SECOND, true, false))
+        .isInstanceOf(Timelines.TakeOverRequiredException.class);
+    assertThat(Timelines.isSuperseded(bucket, first)).isFalse();
+
+    Timelines.enterNewLog(bucket, one, SECOND, true, false);
+    assertThat(Timelines.isSuperseded(bucket, first)).isTrue();
   }
 }

@@ -19,24 +19,28 @@ import java.util.Optional;
  * @param archive empty if the server writes to no object store, or its version does not report this
  * @param removesRetries whether its version skips retried requests. Exactly these versions report
  *     the archive
+ * @param problems the message of each current problem, by the name of its built-in alert; empty for
+ *     release f3fa060 and earlier ones
  */
 public record ShardingReport(
     boolean isReceiver,
     Map<String, Map<String, Long>> demand,
     Optional<ArchiveHealth> archive,
-    boolean removesRetries) {
+    boolean removesRetries,
+    Optional<Map<String, String>> problems) {
 
   /** The report of a server that has all stores and no demand. */
   public static final ShardingReport IDLE = new ShardingReport(false, Map.of());
 
   public ShardingReport {
     demand = ImmutableSortedMap.copyOf(Maps.transformValues(demand, ImmutableSortedMap::copyOf));
+    problems = problems.map(ImmutableSortedMap::copyOf);
   }
 
-  /** The report of a server of this version. */
+  /** The report of a server of this version without problems. */
   public ShardingReport(
       boolean isReceiver, Map<String, Map<String, Long>> demand, Optional<ArchiveHealth> archive) {
-    this(isReceiver, demand, archive, true);
+    this(isReceiver, demand, archive, true, Optional.of(Map.of()));
   }
 
   /** The report of a server without an object store. */
@@ -57,6 +61,15 @@ public record ShardingReport(
     });
     out.u8(archive.isPresent() ? 1 : 0);
     archive.ifPresent(health -> health.encode(out));
+    if (problems.isPresent()) {
+      out.varint(problems.get().size());
+      problems
+          .get()
+          .forEach((alert, message) -> {
+            out.string(alert);
+            out.string(message);
+          });
+    }
   }
 
   static ShardingReport decode(ByteInput in) {
@@ -70,11 +83,17 @@ public record ShardingReport(
       }
     }
     if (in.remaining() == 0) {
-      return new ShardingReport(isReceiver, demand, Optional.empty(), false);
+      return new ShardingReport(isReceiver, demand, Optional.empty(), false, Optional.empty());
     }
-    return new ShardingReport(
-        isReceiver,
-        demand,
-        in.u8() != 0 ? Optional.of(ArchiveHealth.decode(in)) : Optional.empty());
+    Optional<ArchiveHealth> archive =
+        in.u8() != 0 ? Optional.of(ArchiveHealth.decode(in)) : Optional.empty();
+    if (in.remaining() == 0) {
+      return new ShardingReport(isReceiver, demand, archive, true, Optional.empty());
+    }
+    Map<String, String> problems = new HashMap<>();
+    for (int remaining = in.count(); remaining > 0; remaining--) {
+      problems.put(in.string(), in.string());
+    }
+    return new ShardingReport(isReceiver, demand, archive, true, Optional.of(problems));
   }
 }

@@ -48,7 +48,8 @@ class HeartbeatTest {
     Heartbeat beat = old.with(new ShardingReport(true, Map.of("l", Map.of("t", 300L))));
 
     assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(HexFormat.of().formatHex(payload(old)) + "01" + "01016c" + "010174ac02" + "00");
+        .isEqualTo(
+            HexFormat.of().formatHex(payload(old)) + "01" + "01016c" + "010174ac02" + "0000");
     assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
   }
 
@@ -69,10 +70,30 @@ class HeartbeatTest {
                 + "01"
                 + "0500000000000000"
                 + "0600000000000000"
-                + "010165");
+                + "010165"
+                + "00");
     assertThat(Heartbeat.of(frame)).contains(beat);
     assertThat(Heartbeat.of(frame.withPayload(frame.payload(), 0, payload(old).length + 2)))
-        .contains(old.with(new ShardingReport(false, Map.of(), Optional.empty(), false)));
+        .contains(
+            old.with(
+                new ShardingReport(false, Map.of(), Optional.empty(), false, Optional.empty())));
+  }
+
+  /** Release f3fa060 ends the heartbeat after the archive, and ignores the rest. */
+  @Test
+  void problems_areAppended() {
+    Heartbeat old =
+        beat("a", Heartbeat.LeaseRequest.RENEW, 9)
+            .with(new ShardingReport(false, Map.of(), Optional.empty(), true, Optional.empty()));
+    Heartbeat beat =
+        old.with(
+            new ShardingReport(
+                false, Map.of(), Optional.empty(), true, Optional.of(Map.of("a", "m"))));
+
+    assertThat(HexFormat.of().formatHex(payload(beat)))
+        .isEqualTo(HexFormat.of().formatHex(payload(old)) + "01" + "0161" + "016d");
+    assertThat(Heartbeat.of(old.toFrame(Instant.EPOCH))).contains(old);
+    assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
   }
 
   @Test

@@ -87,6 +87,7 @@ class ArchiveIT {
 
       assertThat(Restoration.run(settings("second"), Optional.empty()).ending())
           .isEqualTo(Ending.CLEAN);
+      keys.put("object-store.take-over", "true");
 
       try (HeliographServer server = start("second");
           ServerClient client = ServerClient.of(server)) {

@@ -277,9 +277,17 @@ class DisasterRecoveryIT {
 
     assertThatThrownBy(() -> cluster.start("mistyped", 0, otherTopic))
         .hasMessageContaining("belongs to topic " + cluster.topic(0) + ", which still exists");
+    Map<String, String> copy = GatedServer.with(otherTopic, "object-store.take-over", "false");
+    var _ = Restoration.run(cluster.settings("copy", 0, copy), Optional.empty());
+    assertThatThrownBy(() -> cluster.start("copy", 0, copy))
+        .hasMessageContaining("object-store.take-over=true");
     try (LocalBrokers others = LocalBrokers.start(directory.resolve("others"), 1)) {
       Map<String, String> staging =
-          Map.of("ingest-log.kafka.brokers", others.addresses().getFirst());
+          Map.of(
+              "ingest-log.kafka.brokers",
+              others.addresses().getFirst(),
+              "object-store.take-over",
+              "false");
       assertThatThrownBy(() -> cluster.start("staging", 0, staging))
           .hasMessageContaining("a running cluster on another topic");
     }

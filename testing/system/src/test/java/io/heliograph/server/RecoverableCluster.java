@@ -57,9 +57,10 @@ final class RecoverableCluster implements AutoCloseable {
     common.put("object-store.region", "us-east-1");
     common.put("ingest-log.kafka.replicas", "1");
     common.put("detection.enabled", "false");
+    common.put("object-store.take-over", "true");
   }
 
-  /** Each generation is a minute later, so that it need not wait to see that the last is gone. */
+  /** Each generation is a minute later than the last. */
   InstantSource clock() {
     return InstantSource.offset(InstantSource.system(), Duration.ofMinutes(generation - 3));
   }

@@ -4,10 +4,12 @@ import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.message.NotifiedAlert;
 import io.heliograph.alerting.message.UiLinks;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * A built-in alert about the cluster itself.
+ * A built-in alert about Heliograph itself.
  *
  * @param subject the name of the server, or the number of the shard
  * @param startsAt the start time in unix milliseconds
@@ -15,7 +17,7 @@ import java.util.TreeMap;
  */
 public record OutageNotice(Kind kind, String subject, long startsAt, long resolvedAt) {
 
-  /** The part of the cluster that is unavailable. */
+  /** The built-in alerts. */
   public enum Kind {
     KAFKA(
         "HeliographKafkaUnavailable",
@@ -26,7 +28,27 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
         "HeliographShardUnavailable",
         "shard",
         "has no ready replica",
-        "Query results are incomplete, rules fail and anomaly detection waits. Check the shard's servers on the Servers page.");
+        "Query results are incomplete, rules fail and anomaly detection waits. Check the shard's servers on the Servers page."),
+    BACKUP_STALE(
+        "HeliographBackupStale",
+        "server",
+        "has no current backup",
+        "A disaster would lose recent data, and undo recent deletions and revocations. Run heliograph servers, and check the object store and its credentials."),
+    BACKUP_FOREIGN_WRITER(
+        "HeliographBackupForeignWriter",
+        "server",
+        "is not backed up, because its archive belongs to another server",
+        "A recovery would return the other server's data. Run heliograph servers, and stop one of the two."),
+    DISK_FULL(
+        "HeliographDiskFull",
+        "server",
+        "has a full disk",
+        "The server stores no new telemetry. Free disk space, or lower a store's max-size or retention."),
+    SECRETS_KEY(
+        "HeliographSecretsKeyMismatch",
+        "server",
+        "cannot decrypt the stored secrets",
+        "Notifications that use a secret fail. Put back the file of secrets.key-file, or store the secrets again.");
 
     final String alertName;
     private final String label;
@@ -38,6 +60,15 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
       this.label = label;
       this.problem = problem;
       this.description = description;
+    }
+
+    public String alertName() {
+      return alertName;
+    }
+
+    /** Empty for an alert that only a later version has. */
+    public static Optional<Kind> named(String alertName) {
+      return Stream.of(values()).filter(kind -> kind.alertName.equals(alertName)).findFirst();
     }
   }
 

@@ -19,7 +19,9 @@ import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.rulefile.RuleFileException;
 import io.heliograph.alertingruntime.incident.IncidentRecorder;
+import io.heliograph.alertingruntime.rules.BuiltInAlerts.Condition;
 import io.heliograph.analysis.clock.ClockOffsets;
+import io.heliograph.api.v1.ServerProblem;
 import io.heliograph.gateway.prometheus.RuleEngine;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.promql.series.Labels;
@@ -66,7 +68,8 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   private final List<AlertDocumentWatch> watches = new ArrayList<>();
   private final List<Runnable> periodicTasks = new CopyOnWriteArrayList<>();
   private final List<Runnable> lateWrites = new CopyOnWriteArrayList<>();
-  private final ShardOutages shardOutages = new ShardOutages();
+  private final BuiltInAlerts builtIn = new BuiltInAlerts();
+  private volatile List<ServerProblem> problems = List.of();
 
   private ServerRules(RulesConfig settings, Dependencies dependencies) {
     this.settings = settings;
@@ -225,12 +228,34 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     long now = dependencies.clock.millis();
     if (dependencies.servers instanceof Deployment.Cluster cluster) {
       cluster.outage().check(now).ifPresent(outage -> notifyOutage(outage, now));
-      shardOutages
-          .check(dependencies.stores.shards().unready(), cluster.outage().epoch() != 0, now)
-          .forEach(outage -> notifyOutage(outage, now));
     }
+    builtIn.check(conditions(), this::isSender, now).forEach(outage -> notifyOutage(outage, now));
     tenants.values().forEach(tenant -> tenant.notifier().repeat(now));
     run(lateWrites);
+  }
+
+  /** Replaces the problems of servers, from which built-in alerts fire. */
+  public void report(List<ServerProblem> current) {
+    problems = List.copyOf(current);
+  }
+
+  private List<Condition> conditions() {
+    List<Condition> conditions = new ArrayList<>();
+    for (int shard : dependencies.stores.shards().unready()) {
+      conditions.add(new Condition(OutageNotice.Kind.SHARD, Integer.toString(shard)));
+    }
+    for (ServerProblem problem : problems) {
+      OutageNotice.Kind.named(problem.getAlert())
+          .ifPresent(kind -> conditions.add(new Condition(kind, problem.getServer())));
+    }
+    return conditions;
+  }
+
+  /** Full disks can leave a cluster without a leader, so each server also reports its own. */
+  private boolean isSender(Condition condition) {
+    return !(dependencies.servers instanceof Deployment.Cluster cluster)
+        || cluster.outage().epoch() != 0
+        || condition.equals(new Condition(OutageNotice.Kind.DISK_FULL, cluster.lease().name()));
   }
 
   private void notifyOutage(OutageNotice outage, long now) {

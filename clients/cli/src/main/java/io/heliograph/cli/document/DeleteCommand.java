@@ -1,6 +1,7 @@
 package io.heliograph.cli.document;
 
 import io.heliograph.api.v1.DeleteDocumentRequest;
+import io.heliograph.api.v1.DeleteDocumentResponse;
 import io.heliograph.api.v1.DocumentInfo;
 import io.heliograph.api.v1.GetDocumentResponse;
 import io.heliograph.cli.option.Environment;
@@ -33,14 +34,14 @@ final class DeleteCommand extends ServerCommand {
         output.notices().print("no such document");
         return ExitStatus.NOT_FOUND;
       }
-      DocumentInfo deleted =
-          client
-              .deleteDocument(
-                  DeleteDocumentRequest.newBuilder()
-                      .setKey(choice.key())
-                      .setBaseVersion(newest.get().getInfo().getVersion())
-                      .build())
-              .getInfo();
+      DeleteDocumentResponse response =
+          client.deleteDocument(
+              DeleteDocumentRequest.newBuilder()
+                  .setKey(choice.key())
+                  .setBaseVersion(newest.get().getInfo().getVersion())
+                  .build());
+      response.getWarningsList().forEach(output.notices()::print);
+      DocumentInfo deleted = response.getInfo();
       output.print(List.of(deleted), page -> page.table(VersionsCommand.table(List.of(deleted))));
       return ExitStatus.FOUND;
     }

@@ -48,7 +48,10 @@ public final class SecretsCommand extends ServerCommand {
                 PutSecretRequest.newBuilder().setName(nameToPut).setValue(value).build());
       }
       if (!nameToDelete.isEmpty()) {
-        var _ = client.deleteSecret(DeleteSecretRequest.newBuilder().setName(nameToDelete).build());
+        client
+            .deleteSecret(DeleteSecretRequest.newBuilder().setName(nameToDelete).build())
+            .getWarningsList()
+            .forEach(output.notices()::print);
       }
       return nameToPut.isEmpty() && nameToDelete.isEmpty() ? list(client) : ExitStatus.FOUND;
     }

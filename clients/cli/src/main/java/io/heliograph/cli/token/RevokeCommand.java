@@ -1,6 +1,7 @@
 package io.heliograph.cli.token;
 
 import io.heliograph.api.v1.RevokeTokenRequest;
+import io.heliograph.api.v1.RevokeTokenResponse;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.Notices;
@@ -37,8 +38,11 @@ final class RevokeCommand implements Callable<Integer> {
           "ID: this is a token's secret (expected: its ID, the part between the first two underscores)");
     }
     try (HeliographClient client = server.connect()) {
-      var _ = client.revokeToken(RevokeTokenRequest.newBuilder().setId(id).build());
-      new Notices(spec.commandLine().getErr()).print("token " + id + " is revoked");
+      RevokeTokenResponse response =
+          client.revokeToken(RevokeTokenRequest.newBuilder().setId(id).build());
+      Notices notices = new Notices(spec.commandLine().getErr());
+      notices.print("token " + id + " is revoked");
+      response.getWarningsList().forEach(notices::print);
       return ExitStatus.FOUND;
     }
   }

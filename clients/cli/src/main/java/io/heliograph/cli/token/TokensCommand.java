@@ -1,5 +1,6 @@
 package io.heliograph.cli.token;
 
+import io.heliograph.api.v1.ListTokensResponse;
 import io.heliograph.api.v1.Token;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ServerCommand;
@@ -33,7 +34,9 @@ public final class TokensCommand extends ServerCommand {
   @Override
   public Integer call() {
     try (HeliographClient client = server.connect()) {
-      List<Token> tokens = client.tokens().getTokensList();
+      ListTokensResponse response = client.tokens();
+      response.getWarningsList().forEach(output.notices()::print);
+      List<Token> tokens = response.getTokensList();
       output.print(tokens, page -> page.table(table(tokens)));
       return output.found(tokens.size(), "no tokens (create one with heliograph tokens create)");
     }

@@ -18,6 +18,7 @@ import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutDocumentResponse;
 import io.heliograph.gateway.bridge.CallBridge;
 import io.heliograph.gateway.bridge.GrpcErrors;
+import io.heliograph.gateway.bridge.IncompleteHeader;
 import io.heliograph.gateway.bridge.MessageJson;
 
 /**
@@ -75,7 +76,12 @@ final class DocumentResource {
         context,
         DocumentServiceGrpc.getDeleteDocumentMethod(),
         request,
-        (DeleteDocumentResponse response) -> changed(HttpStatus.OK, response.getInfo()));
+        (DeleteDocumentResponse response) ->
+            changed(HttpStatus.OK, response.getInfo())
+                .mapHeaders(headers ->
+                    headers.toBuilder()
+                        .add(IncompleteHeader.of(response.getWarningsList()))
+                        .build()));
   }
 
   private static HttpResponse changed(HttpStatus status, DocumentInfo info) {

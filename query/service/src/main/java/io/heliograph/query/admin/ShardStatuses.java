@@ -60,7 +60,7 @@ public final class ShardStatuses {
             map.numbers(),
             statusCall,
             _ -> GetStatusRequest.getDefaultInstance());
-    GetStatusResponse.Builder status = own.toBuilder().clearStores();
+    GetStatusResponse.Builder status = own.toBuilder().clearStores().clearProblems();
     for (int shard : map.numbers()) {
       ShardStatus.Builder entry = partials.of(shard).orElseGet(() -> missing(shard)).toBuilder();
       if (shard != 0) {
@@ -72,6 +72,7 @@ public final class ShardStatuses {
       }
       Optional.ofNullable(responses.report().missing().get(shard)).ifPresent(entry::setFailure);
       status.addShards(entry.setNumber(shard).setWriteError(server.writeFailure(shard).orElse("")));
+      status.addAllProblems(entry.getProblemsList());
     }
     for (StoreStatus store : own.getStoresList()) {
       status.addStores(total(store, partials.values(), periods(map, store.getSignal())));
@@ -85,6 +86,8 @@ public final class ShardStatuses {
         .setNumber(shard.number())
         .setCluster(own.getCluster())
         .addAllStores(own.getStoresList())
+        .addAllProblems(own.getProblemsList())
+        .addAllWarnings(own.getDocuments().getWarningsList())
         .addAllLargestTargets(targets.of(call))
         .build();
   }

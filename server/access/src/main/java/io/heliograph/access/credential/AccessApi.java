@@ -105,6 +105,7 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
         caller ->
             ListTokensResponse.newBuilder()
                 .addAllTokens(tokensOf(caller).map(TokenMessages::of).sorted(order).toList())
+                .addAllWarnings(credentials.warnings())
                 .build());
   }
 

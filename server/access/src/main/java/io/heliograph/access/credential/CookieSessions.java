@@ -8,6 +8,7 @@ import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.ResponseHeaders;
+import com.linecorp.armeria.common.ResponseHeadersBuilder;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.StatusRuntimeException;
@@ -115,7 +116,9 @@ public final class CookieSessions implements Sessions {
     }
     credentials.revoke(session.get().credentialId(), session.get().principal());
     note("logout", session.get(), "", context);
-    return withCookie(cookie("", context).maxAge(0).build());
+    ResponseHeadersBuilder response = withCookie(cookie("", context).maxAge(0).build()).toBuilder();
+    credentials.backUp().ifPresent(warning -> response.add("x-heliograph-incomplete", warning));
+    return response.build();
   }
 
   private Optional<Identity> verifyPresented(ServiceRequestContext context, Credential.Kind kind) {

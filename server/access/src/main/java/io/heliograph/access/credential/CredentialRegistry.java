@@ -155,4 +155,12 @@ public final class CredentialRegistry {
   void revoke(String id, String principal) throws InterruptedException {
     store.remove(id, principal);
   }
+
+  Optional<String> backUp() {
+    return store.backUp();
+  }
+
+  List<String> warnings() {
+    return store.warnings();
+  }
 }

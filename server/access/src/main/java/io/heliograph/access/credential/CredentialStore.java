@@ -1,6 +1,7 @@
 package io.heliograph.access.credential;
 
 import io.grpc.StatusRuntimeException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,4 +30,14 @@ public interface CredentialStore {
    * @throws StatusRuntimeException if the removal can't be stored now
    */
   void remove(String id, String principal) throws InterruptedException;
+
+  /** Backs up all changes now. Returns a warning if that failed. */
+  default Optional<String> backUp() {
+    return Optional.empty();
+  }
+
+  /** Warnings about changes that may be missing, one sentence each. */
+  default List<String> warnings() {
+    return List.of();
+  }
 }

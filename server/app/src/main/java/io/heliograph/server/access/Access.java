@@ -43,6 +43,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +68,7 @@ public final class Access implements AutoCloseable {
    *
    * @param root the data directory
    * @param areDocumentsReady whether the document store has caught up with the log since startup
+   * @param backup uploads the log now, and returns a warning if that failed
    * @param isShared whether other servers share the log
    */
   public record Dependencies(
@@ -75,6 +77,7 @@ public final class Access implements AutoCloseable {
       DocumentStore documents,
       DocumentChanges changes,
       BooleanSupplier areDocumentsReady,
+      Supplier<Optional<String>> backup,
       boolean isShared,
       InstantSource clock) {}
 
@@ -141,7 +144,10 @@ public final class Access implements AutoCloseable {
       Dependencies dependencies, Optional<AdminToken> admin) {
     return new CredentialRegistry(
         new CredentialDocuments(
-            dependencies.documents(), dependencies.changes(), dependencies.areDocumentsReady()),
+            dependencies.documents(),
+            dependencies.changes(),
+            dependencies.areDocumentsReady(),
+            dependencies.backup()),
         admin,
         dependencies.clock(),
         new SecureRandom());

@@ -12,11 +12,13 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.storage.file.CorruptFileException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +34,7 @@ final class CredentialDocuments implements CredentialStore {
   private final DocumentStore documents;
   private final DocumentChanges changes;
   private final BooleanSupplier areDocumentsReady;
+  private final Supplier<Optional<String>> backup;
 
   /** Caches the parsed credentials by ID; empty for a document that cannot be parsed. */
   private final Map<String, Optional<Credential>> read = new ConcurrentHashMap<>();
@@ -39,7 +42,11 @@ final class CredentialDocuments implements CredentialStore {
   private volatile boolean isReady;
 
   CredentialDocuments(
-      DocumentStore documents, DocumentChanges changes, BooleanSupplier areDocumentsReady) {
+      DocumentStore documents,
+      DocumentChanges changes,
+      BooleanSupplier areDocumentsReady,
+      Supplier<Optional<String>> backup) {
+    this.backup = backup;
     this.documents = documents;
     this.changes = changes;
     this.areDocumentsReady = areDocumentsReady;
@@ -110,6 +117,16 @@ final class CredentialDocuments implements CredentialStore {
     if (newest.isPresent()) {
       var _ = change(new DocumentChange(key(id), newest.get().version(), principal, null));
     }
+  }
+
+  @Override
+  public Optional<String> backUp() {
+    return backup.get();
+  }
+
+  @Override
+  public List<String> warnings() {
+    return documents.warnings();
   }
 
   private ChangeResult change(DocumentChange change) throws InterruptedException {

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.MonthlyRequests;
 import io.heliograph.api.v1.ShippedLogStatus;
 import io.heliograph.archive.Archive;
 import io.heliograph.archive.ArchiveProgress;
+import io.heliograph.archive.Timelines;
 import io.heliograph.archive.log.LogShipper;
 import io.heliograph.cluster.ArchiveHealth;
 import io.heliograph.objectstore.RequestCounts;
@@ -24,6 +25,13 @@ import java.util.function.ToLongFunction;
 public final class ArchiveReport {
 
   private static final Duration MONTH = Duration.ofDays(30);
+
+  /** An idle single server uploads its log once per minute. */
+  private static final Duration UNSHIPPED_AGE_MAX = Duration.ofSeconds(75);
+
+  /** The time allowed for uploading a snapshot, beyond two intervals. */
+  private static final Duration SNAPSHOT_MARGIN = Duration.ofMinutes(10);
+
   private static final List<String> SIGNALS =
       List.of(DataSnapshots.TRACES, DataSnapshots.LOGS, DataSnapshots.METRICS);
 
@@ -31,6 +39,7 @@ public final class ArchiveReport {
   private final Optional<Archive> archive;
   private final boolean hidesNames;
   private final InstantSource clock;
+  private final long startUnixNanos;
   private volatile Count baseline;
 
   /**
@@ -48,6 +57,7 @@ public final class ArchiveReport {
     this.archive = archive;
     this.hidesNames = hidesNames;
     this.clock = clock;
+    this.startUnixNanos = UnixNanos.of(clock.instant());
     this.baseline = count(false);
   }
 
@@ -71,7 +81,7 @@ public final class ArchiveReport {
     ArchiveStatus.Builder status =
         ArchiveStatus.newBuilder()
             .setUrl(source.store().url())
-            .setIsReadOnly(source.isReadOnly())
+            .setIsReadOnly(archive.isEmpty())
             .setSnapshotUnixNano(snapshotUnixNanos(progress))
             .setObjectCount(progress.objects())
             .setSizeBytes(progress.sizeBytes())
@@ -91,6 +101,62 @@ public final class ArchiveReport {
         .map(Archive::progress)
         .map(progress ->
             new ArchiveHealth(snapshotUnixNanos(progress), logUnixNanos(), errors(progress)));
+  }
+
+  /** Uploads the log now. Returns the reason if that failed. */
+  public Optional<String> backUp() {
+    if (archive.isEmpty()) {
+      return Optional.of("this server does not write to the object store");
+    }
+    if (archive.get().shipNow()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        archive.get().isSuperseded()
+            ? "another server has taken over the archive"
+            : "the upload failed or timed out");
+  }
+
+  /**
+   * The problem that the archive belongs to another server, unless this one is meant to only read.
+   */
+  public Optional<String> foreignWriter() {
+    if (archive.isEmpty() && !source.isReadOnly()) {
+      return Optional.of(Timelines.TakeOverRequiredException.message(source.store()));
+    }
+    return archive
+        .filter(Archive::isSuperseded)
+        .map(_ ->
+            ("another server has taken over %s, so this one is not backed up, and a recovery would"
+                    + " return the other's data; stop this server, or move it to another prefix")
+                .formatted(source.store().url()));
+  }
+
+  /** The problem that the backup is falling behind. */
+  public Optional<String> staleness() {
+    return archive
+        .filter(own -> !own.isSuperseded())
+        .flatMap(this::staleness)
+        .map(reason -> reason + "; check the object store, its credentials and the server's log");
+  }
+
+  private Optional<String> staleness(Archive own) {
+    if (own.isShippingFailing()) {
+      return Optional.of("uploads of the ingest log fail");
+    }
+    if (isOlder(logUnixNanos(), UNSHIPPED_AGE_MAX)) {
+      return Optional.of(
+          "uploads of the ingest log lag by more than " + UNSHIPPED_AGE_MAX.toSeconds() + " s");
+    }
+    Duration ageMax = own.config().snapshotInterval().multipliedBy(2).plus(SNAPSHOT_MARGIN);
+    return isOlder(snapshotUnixNanos(own.progress()), ageMax)
+        ? Optional.of("no snapshot was uploaded for " + ageMax.toMinutes() + " min")
+        : Optional.empty();
+  }
+
+  /** The time before this server's start does not count. */
+  private boolean isOlder(long unixNanos, Duration age) {
+    return UnixNanos.of(clock.instant()) - Math.max(unixNanos, startUnixNanos) > age.toNanos();
   }
 
   private long logUnixNanos() {

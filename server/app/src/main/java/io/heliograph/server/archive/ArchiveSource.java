@@ -11,6 +11,7 @@ import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.Retries;
 import io.heliograph.objectstore.cache.BlockCache;
 import io.heliograph.server.config.ConfigKey;
+import io.heliograph.server.config.Role;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.mode.SnapshotSource;
 import io.heliograph.server.storage.Closeables;
@@ -36,8 +37,11 @@ import org.slf4j.LoggerFactory;
  * server. Thread-safe.
  *
  * @param isReadOnly whether the server writes nothing to it
+ * @param mayTakeOver whether the operator has declared the former writer of the archive gone
+ * @param shard the number of the shard whose archive it is
  */
-public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadOnly)
+public record ArchiveSource(
+    ObjectStore store, BlockCache cache, boolean isReadOnly, boolean mayTakeOver, int shard)
     implements SnapshotSource, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveSource.class);
@@ -71,7 +75,9 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
                 return new ArchiveSource(
                     store,
                     BlockCache.open(store, root.resolve(DataDirectory.CACHE), cacheBytes),
-                    settings.enabled(ConfigKey.OBJECT_STORE_READ_ONLY));
+                    settings.enabled(ConfigKey.OBJECT_STORE_READ_ONLY),
+                    settings.enabled(ConfigKey.OBJECT_STORE_TAKE_OVER),
+                    Role.shardOf(settings));
               } catch (IOException | IllegalArgumentException e) {
                 throw ObjectStoreSettings.rejection(e);
               }
@@ -106,17 +112,18 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
   public void admit(Path root, TopicProbe topic, boolean hasLocalLog) throws InterruptedException {
     var _ =
         withRetries(() -> {
-          admitOnce(root, topic, hasLocalLog);
+          admitOnce(root, topic, hasLocalLog, mayTakeOver);
           return true;
         });
   }
 
-  void admitOnce(Path root, TopicProbe topic, boolean hasLocalLog) throws IOException {
+  void admitOnce(Path root, TopicProbe topic, boolean hasLocalLog, boolean isWriterGone)
+      throws IOException {
     if (isReadOnly) {
       return;
     }
     if (!topic.isInitialized()) {
-      Timelines.enterNewLog(store, root, topic.id(), hasLocalLog);
+      Timelines.enterNewLog(store, root, topic.id(), hasLocalLog, isWriterGone);
     } else if (hasLocalLog) {
       Timelines.checkOrigin(store, root, topic.id());
     }

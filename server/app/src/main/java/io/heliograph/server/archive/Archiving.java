@@ -4,6 +4,7 @@ import io.heliograph.archive.Archive;
 import io.heliograph.archive.ArchiveConfig;
 import io.heliograph.archive.ArchivedServer;
 import io.heliograph.archive.ArchivedStore;
+import io.heliograph.archive.Timelines;
 import io.heliograph.archive.log.SharedLogShipper;
 import io.heliograph.cluster.snapshot.Snapshots;
 import io.heliograph.kafkalog.Progress;
@@ -24,12 +25,16 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects a server's stores to its archive. This takes two steps, because the log must be set to
  * retain unshipped frames before the stores start releasing them.
  */
 public final class Archiving {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Archiving.class);
 
   private final Settings settings;
   private final ArchiveSource source;
@@ -102,8 +107,17 @@ public final class Archiving {
                           source.store(),
                           config(settings),
                           storage.root(),
-                          storage.underlyingLog())));
+                          storage.underlyingLog(),
+                          source.mayTakeOver())));
+      if (source.mayTakeOver()) {
+        LOG.warn(
+            "remove {} after this start, or a copy with these settings will take over the archive",
+            ConfigKey.OBJECT_STORE_TAKE_OVER.key());
+      }
       return new Archiving(settings, source, mode, archive);
+    } catch (Timelines.TakeOverRequiredException e) {
+      // The server is usable without backups, and reports that as a problem.
+      return new Archiving(settings, source, mode, Optional.empty());
     } catch (IOException | IllegalArgumentException | CorruptFileException e) {
       throw ObjectStoreSettings.rejection(e);
     }

@@ -1,6 +1,5 @@
 package io.heliograph.server.archive;
 
-import com.google.common.collect.Comparators;
 import io.heliograph.archive.RestorePoint;
 import io.heliograph.archive.Timelines;
 import io.heliograph.archive.layout.ArchiveKeys;
@@ -14,7 +13,6 @@ import io.heliograph.server.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -72,7 +70,9 @@ final class DisasterRecovery {
       requireRestorable(all);
       if (!source.isReadOnly()) {
         requireTopicGone(newest);
-        requireSilent(newest);
+        if (!source.mayTakeOver()) {
+          requireSilent(newest);
+        }
       }
       restore(root, all);
     } else if (!source.isReadOnly()) {
@@ -134,13 +134,18 @@ final class DisasterRecovery {
     }
   }
 
-  /** Nor must a server on other brokers, such as a test of the recovery. */
+  /**
+   * Nor must a server on other brokers, such as a test of the recovery. The times of the frames
+   * prove nothing, because a running cluster may be uploading a backlog.
+   */
   private void requireSilent(Timeline newest) throws IOException, InterruptedException {
     String prefix = ArchiveKeys.log(newest.number());
     ShippedObjects before = ShippedObjects.list(store, prefix);
-    Instant latest = Instant.EPOCH.plusNanos(before.latestUnixNanos().orElse(0));
-    Duration age = Duration.between(latest, environment.clock().instant());
-    for (Duration silence = Comparators.max(age, Duration.ZERO);
+    LOG.info(
+        "checking for {} s that no other cluster writes to {}",
+        SILENCE_MIN.toSeconds(),
+        store.url());
+    for (Duration silence = Duration.ZERO;
         silence.compareTo(SILENCE_MIN) < 0;
         silence = silence.plus(POLL_INTERVAL)) {
       Thread.sleep(POLL_INTERVAL);
@@ -163,7 +168,7 @@ final class DisasterRecovery {
         .log("the topic is new: restoring from the object store");
     try {
       new Restoration(config, source, environment, from, Long.MAX_VALUE)
-          .into(new Staging(root), restored -> source.admitOnce(restored, topic, true))
+          .into(new Staging(root), restored -> source.admitOnce(restored, topic, true, true))
           .orElseThrow(this::noSnapshot)
           .lines()
           .forEach(LOG::info);

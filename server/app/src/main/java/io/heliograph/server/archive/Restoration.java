@@ -95,6 +95,12 @@ public final class Restoration {
                     + last
                     + "; the release that wrote the archive did not record clean stops";
           });
+      if (ending != Ending.CLEAN) {
+        lines.add(
+            "may have returned: data that was deleted, and credentials that were revoked, after "
+                + last
+                + "; repeat those requests");
+      }
       lines.add("the ingest log continues at offset " + nextOffset);
       return lines;
     }
@@ -221,7 +227,13 @@ public final class Restoration {
               0, shipped.lastReceivedUnixNanos().orElse(point.commit().takenUnixNanos()));
       Ending ending = ending(point, shipped);
       long nextOffset =
-          beginLog(directory, storage, shipped.nextOffsetMin(storage.consumers()), ending, last);
+          beginLog(
+              directory,
+              storage,
+              shipped.nextOffsetMin(storage.consumers()),
+              ending,
+              last,
+              isOfCluster(point));
       link(point, shipped, nextOffset).write(root);
       return new Outcome(point.taken(), last, gaps, ending, nextOffset, isOfCluster(point));
     }
@@ -275,7 +287,12 @@ public final class Restoration {
    * @return the log's first offset
    */
   private long beginLog(
-      DataDirectory directory, Storage storage, long offsetMin, Ending ending, Instant last)
+      DataDirectory directory,
+      Storage storage,
+      long offsetMin,
+      Ending ending,
+      Instant last,
+      boolean isOfCluster)
       throws IOException, InterruptedException {
     try (IngestLog log =
         FileIngestLog.open(
@@ -290,7 +307,8 @@ public final class Restoration {
         long from = store.checkpointedOffset(0);
         store.follow(log.incarnation(), 0, start);
         if (hasGap(store, ending)) {
-          store.missing(gap(from, start, last, now));
+          store.missing(
+              gap(from, start, last, now, isOfCluster ? " on shard " + source.shard() : ""));
         }
         store.checkpoint(0, start);
       }
@@ -309,13 +327,15 @@ public final class Restoration {
         || (ending == Ending.UNRECORDED && !store.name().equals(DocumentStore.NAME));
   }
 
-  private static LogEntry.Gap gap(long fromOffset, long toOffset, Instant last, Instant now) {
+  private static LogEntry.Gap gap(
+      long fromOffset, long toOffset, Instant last, Instant now, String place) {
     return new LogEntry.Gap(
         0,
         fromOffset,
         toOffset,
         LogEntry.GapReason.TRUNCATED,
-        "data received between %s and the restore at %s".formatted(last, now),
+        "data received between %s and the restore at %s%s; deletions and revocations of that period may have been undone"
+            .formatted(last, now, place),
         UnixNanos.of(last),
         UnixNanos.of(now));
   }

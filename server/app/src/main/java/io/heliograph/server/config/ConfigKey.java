@@ -174,6 +174,11 @@ public enum ConfigKey {
       Kind.SWITCH,
       "false",
       "Never write to the object store; required for a restored copy running alongside the original"),
+  OBJECT_STORE_TAKE_OVER(
+      "object-store.take-over",
+      Kind.SWITCH,
+      "false",
+      "Let a restored data directory take the archive from the server that wrote it; set it for one start only"),
 
   RETENTION_DELAY(
       "retention-delay",

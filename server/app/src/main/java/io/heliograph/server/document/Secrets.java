@@ -7,13 +7,16 @@ import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.document.SecretCipher;
+import io.heliograph.storage.file.StorageException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.AEADBadTagException;
@@ -89,23 +92,52 @@ public final class Secrets implements SecretCipher {
 
   /** A secret that only this server could read would fail when another one takes the lease. */
   private void requireClusterKey(SecretsKey key, String tenant, String name) {
-    Set<String> usedKeyIds = new TreeSet<>();
-    for (String owner : documents.tenants()) {
-      documents
-          .all(owner)
-          .filter(document -> document.key().isSecret())
-          .filter(secret -> !(owner.equals(tenant) && secret.key().name().equals(name)))
-          .flatMap(secret -> documents.read(owner, secret.key(), secret.version()).stream())
-          .map(secret -> STORED.matcher(secret.json()))
-          .filter(Matcher::matches)
-          .forEach(stored -> usedKeyIds.add(stored.group(1)));
-    }
+    List<String> usedKeyIds =
+        keyIds((owner, other) -> !(owner.equals(tenant) && other.equals(name)));
     if (!usedKeyIds.isEmpty() && !usedKeyIds.contains(key.id())) {
       throw new IllegalStateException(
           "secrets.key-file: "
               + file
               + " does not contain the key that the existing secrets were encrypted with"
               + SAME_KEY);
+    }
+  }
+
+  /** The key ID of each secret that a predicate on its tenant and name selects. */
+  private List<String> keyIds(BiPredicate<String, String> isSelected) {
+    List<String> ids = new ArrayList<>();
+    for (String owner : documents.tenants()) {
+      documents
+          .all(owner)
+          .filter(document -> document.key().isSecret())
+          .filter(secret -> isSelected.test(owner, secret.key().name()))
+          .flatMap(secret -> documents.read(owner, secret.key(), secret.version()).stream())
+          .map(secret -> STORED.matcher(secret.json()))
+          .filter(Matcher::matches)
+          .forEach(stored -> ids.add(stored.group(1)));
+    }
+    return ids;
+  }
+
+  /** Why stored secrets cannot be decrypted; empty if all can. Names no tenant and no secret. */
+  public Optional<String> keyProblem() {
+    try {
+      List<String> used = keyIds((_, _) -> true);
+      if (used.isEmpty()) {
+        return Optional.empty();
+      }
+      String current = file.read().map(SecretsKey::of).map(SecretsKey::id).orElse("");
+      return used.stream().allMatch(current::equals)
+          ? Optional.empty()
+          : Optional.of(
+              "secrets.key-file: %s %s, so notifications that use secrets fail; put back the key, or delete the secrets and store them again"
+                  .formatted(
+                      file,
+                      current.isEmpty() ? "is missing" : "is not the key of all stored secrets"));
+    } catch (IllegalStateException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    } catch (StorageException e) {
+      return Optional.of("a stored secret is corrupt or unreadable; run heliograph verify");
     }
   }
 

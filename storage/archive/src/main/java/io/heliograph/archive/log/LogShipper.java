@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Copies a log to an object store. It has no thread of its own: one thread calls the methods that
- * ship, and any thread may call those that report progress.
+ * Copies a log to an object store. It has no thread of its own: one thread at a time calls the
+ * methods that ship, and any thread may call those that report progress.
  */
 public interface LogShipper {
 

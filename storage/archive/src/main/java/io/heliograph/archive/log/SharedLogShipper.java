@@ -106,7 +106,7 @@ public final class SharedLogShipper implements LogShipper, AutoCloseable {
       checkNanos = nowNanos;
     }
     if (isLeader || isOverdue) {
-      upload(endOffset);
+      roundBytes = upload(endOffset);
     } else {
       excerpts.close();
     }
@@ -116,7 +116,7 @@ public final class SharedLogShipper implements LogShipper, AutoCloseable {
   public boolean shipAll() throws IOException {
     long endOffset = source.log().endOffset(0);
     findResumeOffset();
-    upload(endOffset);
+    var _ = upload(endOffset);
     return shippedOffset() >= endOffset;
   }
 
@@ -140,15 +140,18 @@ public final class SharedLogShipper implements LogShipper, AutoCloseable {
     }
   }
 
-  private void upload(long endOffset) throws IOException {
+  /** Returns the number of bytes. */
+  private long upload(long endOffset) throws IOException {
+    long uploadedBytes = 0;
     for (List<Excerpt> batch = uploads.nextBatch(endOffset);
         !batch.isEmpty();
         batch = uploads.nextBatch(endOffset)) {
       uploads.upload(batch);
-      roundBytes += batch.stream().mapToLong(Excerpt::sizeBytes).sum();
+      uploadedBytes += batch.stream().mapToLong(Excerpt::sizeBytes).sum();
       Excerpt last = batch.getLast();
       noteLatest(last.latestUnixNanos(), last.sizeBytes(), last.end().offset() - last.fromOffset());
     }
+    return uploadedBytes;
   }
 
   private void noteLatest(long unixNanos, long sizeBytes, long frames) {
