@@ -234,6 +234,17 @@ class ImportIT {
   }
 
   @Test
+  void skipping_existing_records_keeps_the_number_of_equal_ones() {
+    try (ServerClient client = ServerClient.of(server, "holes")) {
+      send(client, record("same", 0), record("other", 10), record("same", 20), record("same", 20));
+    }
+
+    assertThat(run(server, "holes", "import", logs, "--skip-existing").succeeds().err())
+        .contains("skipped 3 log records");
+    assertThat(storedRecords("holes")).isEqualTo(7);
+  }
+
+  @Test
   void corrupt_export_is_rejected_before_anything_is_sent() throws IOException {
     run(server, "corrupt", "import", directory).failsWith("is not an export");
     run(server, "default", "export", "logs", directory, "--file-items=1").succeeds();

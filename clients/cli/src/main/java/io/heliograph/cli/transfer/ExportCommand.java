@@ -112,7 +112,12 @@ public final class ExportCommand extends TransferCommand {
     manifest.notes().forEach(note -> output.notices().print("note: " + note));
     manifest.missing().forEach(reason -> output.notices().print("incomplete: " + reason));
     if (!manifest.pending().isEmpty()) {
-      output.notices().print("run the same command again to retry the incomplete files");
+      output
+          .notices()
+          .print(
+              manifest.missing().stream().allMatch(TargetCounts::isPermanent)
+                  ? "the server has lost that data; the export has everything else, and can be imported"
+                  : "run the same command again to retry the incomplete files");
     }
     return manifest.status() == Manifest.Status.COMPLETE ? ExitStatus.FOUND : ExitStatus.FAILED;
   }

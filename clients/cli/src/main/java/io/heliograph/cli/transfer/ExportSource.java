@@ -2,6 +2,7 @@ package io.heliograph.cli.transfer;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
+import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Notices;
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.transfer.Manifest.DataFile;
@@ -44,36 +45,44 @@ final class ExportSource implements ImportSource {
     }
   }
 
+  /** The treatment of items that the target already has in the export's time range. */
+  enum Overlap {
+    REJECT,
+    APPEND,
+    SKIP
+  }
+
   private final Path directory;
   private final Manifest manifest;
   private final Signal signal;
   private final HeliographClient target;
-  private final boolean isAppending;
+  private final Overlap overlap;
   private final Notices notices;
   private volatile Position position = new Position(0, 0, 0);
   private @Nullable RequestReader reader;
+
+  /** The target's items in the time range of the current file, if they are skipped. */
+  private @Nullable ExistingItems existing;
+
+  private long skippedItems;
 
   private ExportSource(
       Path directory,
       Manifest manifest,
       HeliographClient target,
-      boolean isAppending,
+      Overlap overlap,
       Notices notices) {
     this.directory = directory;
     this.manifest = manifest;
     this.signal = manifest.request().signal();
     this.target = target;
-    this.isAppending = isAppending;
+    this.overlap = overlap;
     this.notices = notices;
   }
 
-  /**
-   * Opens an export, and verifies its checksums.
-   *
-   * @param isAppending whether the target may already have items in the export's time range
-   */
+  /** Opens an export, and verifies its checksums. */
   static ExportSource open(
-      Path directory, HeliographClient target, boolean isAppending, Notices notices)
+      Path directory, HeliographClient target, Overlap overlap, Notices notices)
       throws IOException {
     Manifest manifest =
         Manifest.read(directory)
@@ -94,7 +103,7 @@ final class ExportSource implements ImportSource {
       verify(directory.resolve(file.name()), file.sha256());
     }
     manifest.missing().forEach(reason -> notices.print("the export is incomplete: " + reason));
-    return new ExportSource(directory, manifest, target, isAppending, notices);
+    return new ExportSource(directory, manifest, target, overlap, notices);
   }
 
   private static void verify(Path file, String sha256) throws IOException {
@@ -114,7 +123,7 @@ final class ExportSource implements ImportSource {
   public String identity() {
     String checksums = String.join("", manifest.files().stream().map(DataFile::sha256).toList());
     return signal
-        + " "
+        + (overlap == Overlap.SKIP ? " missing from " : " ")
         + Hashing.sha256().hashUnencodedChars(checksums).toString().substring(0, 16);
   }
 
@@ -124,13 +133,18 @@ final class ExportSource implements ImportSource {
   }
 
   @Override
+  public boolean resumesFromPosition() {
+    return overlap != Overlap.SKIP;
+  }
+
+  @Override
   public String start(String saved) {
     position = saved.isEmpty() ? new Position(countOnTarget(), 0, 0) : Position.parse(saved);
-    if (saved.isEmpty() && position.baseline > 0 && !isAppending) {
+    if (saved.isEmpty() && position.baseline > 0 && overlap == Overlap.REJECT) {
       throw new TransferException(
-          "the target already has %s in the time range of the export; if they are other data, pass"
+          "the target already has %s in the time range of the export; pass --skip-existing to import"
                   .formatted(Formats.count(position.baseline, noun()))
-              + " --append, which does not detect duplicates");
+              + " only the missing ones or, if they are other data, --append, which does not detect duplicates");
     }
     if (signal == Signal.TRACES) {
       notices.print(
@@ -152,18 +166,42 @@ final class ExportSource implements ImportSource {
                 : new JsonLinesReader(file, signal);
         reader = messages;
         messages.skip(position.message);
+        if (overlap == Overlap.SKIP) {
+          existing =
+              ExistingItems.read(
+                  target,
+                  signal,
+                  targetQuery(),
+                  rangeOf(List.of(manifest.files().get(position.file))));
+        }
       }
       long itemsBefore = messages.itemCount();
       byte[] request = messages.read(BATCH_BYTES);
       if (request.length > 0) {
         position = new Position(position.baseline, position.file, messages.messageCount());
         long items = messages.itemCount() - itemsBefore;
-        return Optional.of(batch(request, items, position.text(), progress(messages.itemCount())));
+        Batch batch =
+            withoutExisting(batch(request, items, position.text(), progress(messages.itemCount())));
+        if (batch.body().length == 0) {
+          continue;
+        }
+        return Optional.of(batch);
       }
       close();
       position = new Position(position.baseline, position.file + 1, 0);
     }
     return Optional.empty();
+  }
+
+  private Batch withoutExisting(Batch batch) {
+    if (existing == null) {
+      return batch;
+    }
+    long before = existing.removedCount();
+    byte[] rest = existing.removeFrom(batch.body());
+    long removed = existing.removedCount() - before;
+    skippedItems += removed;
+    return batch(rest, batch.items() - removed, batch.end(), batch.progress());
   }
 
   private Batch batch(byte[] request, long items, String end, double progress) {
@@ -188,13 +226,17 @@ final class ExportSource implements ImportSource {
     if (storedOfBatch == 0 || signal != Signal.TRACES) {
       return Optional.of(batch);
     }
-    byte[] rest = UnsentSpans.of(batch.body(), target);
+    byte[] rest = ExistingItems.aroundSpans(target, batch.body()).removeFrom(batch.body());
     return Optional.of(batch(rest, batch.items(), batch.end(), batch.progress()));
   }
 
   @Override
   public List<Count> compare() {
-    return List.of(new Count(noun() + "s", manifest.items(), countOnTarget() - position.baseline));
+    long added = countOnTarget() - position.baseline;
+    if (overlap == Overlap.SKIP) {
+      notices.print("skipped " + Formats.count(skippedItems, noun()) + " that the target had");
+    }
+    return List.of(new Count(noun() + "s", manifest.items(), skippedItems + added));
   }
 
   /**
@@ -205,16 +247,23 @@ final class ExportSource implements ImportSource {
     if (manifest.files().isEmpty()) {
       return 0;
     }
-    Manifest.Range range =
-        Manifest.Range.closed(
-            manifest.files().stream().mapToLong(DataFile::firstUnixNano).min().orElseThrow(),
-            manifest.files().stream().mapToLong(DataFile::lastUnixNano).max().orElseThrow());
-    String query = signal == Signal.METRICS ? manifest.request().query() : "";
-    return new TargetCounts(target).count(signal.inApi(), query, range.inApi());
+    return new TargetCounts(target).count(signal.inApi(), targetQuery(), rangeOf(manifest.files()));
+  }
+
+  private String targetQuery() {
+    return signal == Signal.METRICS ? manifest.request().query() : "";
+  }
+
+  private static TimeRange rangeOf(List<DataFile> files) {
+    return Manifest.Range.closed(
+            files.stream().mapToLong(DataFile::firstUnixNano).min().orElseThrow(),
+            files.stream().mapToLong(DataFile::lastUnixNano).max().orElseThrow())
+        .inApi();
   }
 
   @Override
   public void close() throws IOException {
+    existing = null;
     if (reader != null) {
       reader.close();
       reader = null;

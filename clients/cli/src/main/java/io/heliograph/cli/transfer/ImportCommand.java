@@ -43,6 +43,11 @@ public final class ImportCommand extends TransferCommand {
       description = "import an export even if the target has data in its time range")
   private boolean isAppending;
 
+  @Option(
+      names = "--skip-existing",
+      description = "import only the items that the target lacks, to fill a gap")
+  private boolean isSkipping;
+
   @Option(names = "--rate", paramLabel = "N", description = "maximum items per second")
   private double itemsPerSecond = Double.POSITIVE_INFINITY;
 
@@ -61,6 +66,11 @@ public final class ImportCommand extends TransferCommand {
   }
 
   private ImportSource source(HeliographClient client) throws IOException {
+    if (isSkipping && (isAppending || !Files.exists(Path.of(location)))) {
+      throw new ParameterException(
+          command.commandLine(),
+          "--skip-existing needs an export as the source, and excludes --append");
+    }
     if (location.matches("(?i)https?://.*")) {
       return serverSource.open(location, client, retries, output.notices());
     }
@@ -69,7 +79,13 @@ public final class ImportCommand extends TransferCommand {
           command.commandLine(),
           "--match, --since, --until and --source-* need the URL of a Prometheus as the source");
     }
-    return ExportSource.open(Path.of(location), client, isAppending, output.notices());
+    ExportSource.Overlap overlap =
+        isAppending ? ExportSource.Overlap.APPEND : ExportSource.Overlap.REJECT;
+    return ExportSource.open(
+        Path.of(location),
+        client,
+        isSkipping ? ExportSource.Overlap.SKIP : overlap,
+        output.notices());
   }
 
   @Override

@@ -27,6 +27,11 @@ public interface ImportSource extends Closeable {
    */
   String start(String position) throws IOException, InterruptedException;
 
+  /** False if the source finds out by itself what an earlier run has sent. */
+  default boolean resumesFromPosition() {
+    return true;
+  }
+
   /** Returns the next batch; empty at the end. */
   Optional<Batch> next() throws IOException, InterruptedException;
 

@@ -117,7 +117,10 @@ final class Importer {
 
   private State start(StateFile<State> file) throws IOException, InterruptedException {
     Optional<State> saved = file.read();
-    if (saved.isEmpty()) {
+    if (saved.isEmpty()
+        || (!source.resumesFromPosition()
+            && saved.get().source.equals(source.identity())
+            && saved.get().target.equals(target.name))) {
       String position = retries.run(() -> source.start(""));
       State first = new State(source.identity(), target.name, position, 0, 0, List.of());
       file.write(first);
