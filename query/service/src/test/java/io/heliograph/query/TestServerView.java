@@ -79,7 +79,9 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
     }
 
     @Override
-    public void check(String kind, String json) {}
+    public String check(String kind, String json) {
+      return json;
+    }
 
     @Override
     public void checkUsable(String tenant, DocumentKey key, String json) {}

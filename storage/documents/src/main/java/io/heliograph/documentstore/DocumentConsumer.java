@@ -50,12 +50,17 @@ final class DocumentConsumer implements LogConsumer {
   /** The number of time frames since the last commit. */
   private long timeFrames;
 
-  DocumentConsumer(Path directory, LongSupplier nanoTime, DocumentFeed feed, DiskSpace disk) {
+  DocumentConsumer(
+      Path directory,
+      LongSupplier nanoTime,
+      DocumentFeed feed,
+      DiskSpace disk,
+      DocumentFilter filter) {
     this.disk = disk;
     this.directory = directory;
     this.nanoTime = nanoTime;
     this.feed = feed;
-    this.documents = new DocumentState();
+    this.documents = new DocumentState(filter);
     this.files = DocumentFiles.open(directory, documents);
     this.committed = documents.log().ends();
     this.committedNanos = nanoTime.getAsLong();
@@ -198,7 +203,7 @@ final class DocumentConsumer implements LogConsumer {
 
   @Override
   public void rollBack() {
-    DocumentState last = new DocumentState();
+    DocumentState last = new DocumentState(documents.filter());
     files = DocumentFiles.open(directory, last);
     committed = last.log().ends();
     timeFrames = 0;

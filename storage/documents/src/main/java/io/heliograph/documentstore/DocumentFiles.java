@@ -6,6 +6,7 @@ import io.heliograph.documentstore.FileCatalogue.Forgotten;
 import io.heliograph.documentstore.Rejections.RejectedChange;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -123,6 +124,10 @@ final class DocumentFiles {
               + " commits");
     }
     nextCommit = span.last() + 1;
+    read(path, documents, true);
+  }
+
+  private void read(Path path, DocumentState documents, boolean mayRewrite) {
     byte[] bytes;
     try {
       bytes = catalogue(path);
@@ -131,9 +136,34 @@ final class DocumentFiles {
       return;
     }
     FileCatalogue catalogue = DocumentFile.decode(path, bytes);
-    List<StoredVersion> versions = DocumentFile.versions(path, catalogue, bytes.length);
+    List<StoredVersion> written = DocumentFile.versions(path, catalogue, bytes.length);
+    List<StoredVersion> versions =
+        written.stream().map(version -> version.filtered(documents.filter())).toList();
+    if (mayRewrite && !versions.equals(written)) {
+      rewrite(path, catalogue, versions);
+      // After a failure, the path may have either content.
+      read(path, documents, false);
+      return;
+    }
     documents.load(catalogue, versions);
     files.add(DocumentFile.of(path, catalogue, versions));
+  }
+
+  private static void rewrite(Path path, FileCatalogue old, List<StoredVersion> versions) {
+    FileCatalogue catalogue =
+        new FileCatalogue(
+            old.log(),
+            old.rejections(),
+            old.forgotten(),
+            versions.stream().map(Entry::of).toList());
+    try {
+      DurableFiles.writeAtomically(path, FileLayout.encode(catalogue.encode(), versions));
+    } catch (IOException | StorageException e) {
+      log.warn(
+          "cannot rewrite {}; its removed content is not served, but stays on disk until the next startup",
+          path,
+          e);
+    }
   }
 
   private byte[] catalogue(Path path) {

@@ -31,6 +31,15 @@ final class DocumentState {
   private final List<StoredVersion> uncommitted = new ArrayList<>();
   private final List<Forgotten> forgotten = new ArrayList<>();
   private long uncommittedBytes;
+  private final DocumentFilter filter;
+
+  DocumentState(DocumentFilter filter) {
+    this.filter = filter;
+  }
+
+  DocumentFilter filter() {
+    return filter;
+  }
 
   /** Loads a file's content. Files must be loaded in commit order. */
   void load(FileCatalogue file, List<StoredVersion> versions) {
@@ -87,7 +96,8 @@ final class DocumentState {
     }
     return switch (documents.decide(change, frame.receivedUnixNanos(), frame.requestId())) {
       case Decision.Settled(ChangeResult settled) -> settled;
-      case Decision.Accepted(StoredVersion newVersion) -> {
+      case Decision.Accepted(StoredVersion accepted) -> {
+        StoredVersion newVersion = accepted.filtered(filter);
         add(documents, newVersion);
         yield new ChangeResult.Done(newVersion.version());
       }

@@ -19,8 +19,9 @@ public final class DocumentStore implements AutoCloseable {
   private final DocumentFeed feed = new DocumentFeed();
   private final DocumentConsumer consumer;
 
-  private DocumentStore(Path directory, LongSupplier nanoTime, DiskSpace disk) {
-    this.consumer = new DocumentConsumer(directory, nanoTime, feed, disk);
+  private DocumentStore(
+      Path directory, LongSupplier nanoTime, DiskSpace disk, DocumentFilter filter) {
+    this.consumer = new DocumentConsumer(directory, nanoTime, feed, disk, filter);
   }
 
   /**
@@ -30,12 +31,13 @@ public final class DocumentStore implements AutoCloseable {
    * @throws io.heliograph.storage.file.StorageException if the directory can't be used
    */
   public static DocumentStore open(Path directory, LongSupplier nanoTime) {
-    return open(directory, nanoTime, DiskSpace.UNLIMITED);
+    return open(directory, nanoTime, DiskSpace.UNLIMITED, DocumentFilter.NONE);
   }
 
   /** Opens a store that postpones its commits while the disk is exhausted. */
-  public static DocumentStore open(Path directory, LongSupplier nanoTime, DiskSpace disk) {
-    return new DocumentStore(directory, nanoTime, disk);
+  public static DocumentStore open(
+      Path directory, LongSupplier nanoTime, DiskSpace disk, DocumentFilter filter) {
+    return new DocumentStore(directory, nanoTime, disk, filter);
   }
 
   /** The log consumer that feeds it. */

@@ -1,5 +1,8 @@
 package io.heliograph.documentstore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.StorageException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -75,5 +78,35 @@ final class StoredVersion {
         }
       }
     }
+  }
+
+  /** A filtered copy in memory, or this version if it is unaffected or corrupt. */
+  StoredVersion filtered(DocumentFilter filter) {
+    if (version.isDeleted() || !filter.appliesTo(version.key())) {
+      return this;
+    }
+    Document document;
+    try {
+      document = read();
+    } catch (CorruptFileException e) {
+      // Reads of this version fail too, and report it.
+      return this;
+    }
+    String kept = filter.filter(tenant, document);
+    if (kept.equals(document.json())) {
+      return this;
+    }
+    byte[] bytes = kept.getBytes(UTF_8);
+    DocumentVersion resized =
+        new DocumentVersion(
+            version.key(),
+            version.version(),
+            version.changedUnixNanos(),
+            version.principal(),
+            bytes.length,
+            false,
+            version.title(),
+            version.folder());
+    return new StoredVersion(tenant, resized, requestId, StoredJson.of(bytes));
   }
 }

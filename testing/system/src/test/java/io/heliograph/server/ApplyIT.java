@@ -12,9 +12,11 @@ import io.heliograph.cli.apply.ExportDocumentsCommand;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.text.Terminal;
 import io.heliograph.client.HeliographClient;
+import io.heliograph.query.alert.AlertDocuments;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,21 @@ class ApplyIT {
               counter: true
               good: {metricSource: {type: Prometheus, spec: {query: good_total}}}
               total: {metricSource: {type: Prometheus, spec: {query: all_total}}}
+      """;
+
+  private static final String SECRET =
+      "apiVersion: v1\nkind: Secret\nmetadata: {name: swordfish}\nstringData: {key: swordfish}\n";
+  private static final String RULES =
+      """
+      apiVersion: monitoring.coreos.com/v1
+      kind: PrometheusRule
+      metadata: {name: shop}
+      spec:
+        groups:
+          - name: shop
+            rules:
+              - {alert: Down, for: 1h, expr: 'absent_over_time({job="a"}[5m])'}
+              - {alert: Slow, expr: vector(1) > 2, annotations: {see: 'apiVersion: openslo/v1'}}
       """;
 
   @TempDir static Path data;
@@ -232,7 +249,10 @@ class ApplyIT {
             write("member.json", "{\"expression\": \"up\",\n\"titel\": \"x\"}"),
             write("null.json", "{\"expression\": \"up\",\n\"threshold\": {\"value\": null}}"),
             write("package.json", "{\"name\": \"x\"}"),
-            write("other/good.json", dashboard("Twice")),
+            write("nan.json", "{\"expression\": NaN}"),
+            write("two.json", "{} {}"),
+            write("open.json", "{\"a\": [1"),
+            write("text.json", "{\"expression\": \"up\", \"threshold\": {\"value\": \"n/a\"}}"),
             write(
                 "both.yml",
                 "groups:\n- name: g\n  rules: [{record: r, expr: 'rate({a=\"b\"}[1m])'}]"),
@@ -245,15 +265,18 @@ class ApplyIT {
             "config/member.json: 2:1: ",
             "config/null.json: 2:24: null",
             "config/package.json: 1:1: unknown content",
-            "dashboard/good is also defined by config/good.json",
+            "config/text.json: 1:36: threshold.value: not a number",
             "config/both.yml: 3:",
-            "config/slo.yml:7:");
+            "config/slo.yml:7:")
+        .doesNotContain("Feature", "`");
     for (Path file : unreadable) {
       Files.delete(file);
     }
 
     write("query.json", "{\"title\": \"x\", \"language\": \"traceql\",\n\"expression\": \"{}\"}");
     write("hook.json", webhook("${secret:missing}"));
+    write("slo.yml", OPENSLO);
+    write("checkout.json", "{\"targetPercent\": 99}");
     write("period.json", "{\"signal\": \"logs\",\n\"period\": \"soon\"}");
     apply(1);
 
@@ -261,6 +284,7 @@ class ApplyIT {
         .contains(
             "config/query.json: 2:1: expression: is a span query",
             "config/hook.json: 2:",
+            "slo/checkout is also defined by config/checkout.json",
             "set HELIOGRAPH_APPLY_SECRET_MISSING",
             "config/period.json: 2:1: period");
     assertThat(versions()).isEmpty();
@@ -403,5 +427,92 @@ class ApplyIT {
           assertThat(get("/prometheus/api/v1/query?query=" + query)).contains(",\"2\"]");
           assertThat(get("/prometheus/api/v1/alerts")).contains("3 lines", "firing");
         });
+  }
+
+  @Test
+  void manifest_isAppliedByObject_andRemovedAlertsAreListed() throws Exception {
+    write("all.yaml", String.join("---\n", SECRET, OPENSLO, RULES, SECRET));
+    write("secret.yaml", SECRET);
+    write("provider.yaml", "apiVersion: 1\nproviders: [{name: default}]");
+    apply(0);
+    assertThat(output).contains("3 Secret").doesNotContain("swordfish");
+    assertThat(versions()).containsOnlyKeys("rule-file/all", "slo/checkout", "apply-source/config");
+    assertThat(get(GatedServer.API + "documents/rule-file/all"))
+        .contains("Down")
+        .doesNotContain("swordfish", "checkout");
+    apply(0, "--dry-run");
+
+    write("all.yaml", RULES.replace("Down", "Absent") + "---\n" + SECRET.replace("key", "new"));
+    apply(DRIFT, "--dry-run");
+    assertThat(output).contains("remove alert Down").doesNotContain("swordfish");
+    apply(0, "--source=config", "--prune");
+    assertThat(output)
+        .contains("remove alert Down", "remove burn rate alerts of checkout")
+        .doesNotContain("alert Slow");
+  }
+
+  @Test
+  void emptyOrPartlyUnderstoodFile_removesNothing() throws Exception {
+    write("a.json", dashboard("A"));
+    write("all.yaml", RULES);
+    apply(0);
+    Map<String, Integer> before = versions();
+
+    for (String text :
+        List.of(
+            "",
+            "# failed\n---\n",
+            "groups:",
+            "groups: [{name: shop}]",
+            SECRET,
+            OPENSLO,
+            SECRET + RULES,
+            RULES + "---\n" + RULES.replace("PrometheusRule", "PrometheusRules"),
+            RULES + "---\n" + RULES.replace("spec:", "sepc:"),
+            RULES + "---\n" + SECRET.replace("key: ", "key: *"),
+            String.join("---\n", RULES, OPENSLO, OPENSLO.replace("kind: SLO", "kind: SOL")))) {
+      write("all.yaml", text);
+      apply(1, "--source=config", "--prune");
+      assertThat(output).contains("config/all.yaml").doesNotContain("swordfish");
+    }
+
+    assertThat(versions()).isEqualTo(before);
+    write("all.yaml", "groups: []");
+    apply(0, "--force");
+    assertThat(output).contains("remove alert Down", "remove alert Slow");
+  }
+
+  @Test
+  void equalAndNonLatinFileNames_getStableNames() throws Exception {
+    Path first = write("b/overview.json", dashboard("First"));
+    apply(0);
+    write("a/overview.json", dashboard("Second"));
+    write("x".repeat(200) + ".json", dashboard("Long"));
+    for (String name : List.of("订单", "заказы")) {
+      // A URI works in any locale.
+      Files.writeString(
+          Path.of(URI.create(work.toUri() + "config/" + URLEncoder.encode(name, UTF_8) + ".json")),
+          dashboard(name));
+    }
+    apply(0);
+    assertThat(versions()).hasSize(6).containsEntry("dashboard/overview", 1);
+    apply(0, "--dry-run");
+
+    Files.delete(first);
+    apply(0, "--source=config", "--prune");
+    assertThat(output).contains("delete dashboard/overview", "1 changed, 4 unchanged");
+  }
+
+  @Test
+  void documentsApi_storesOnlyRules_andRejectsAnEmptyFile() throws Exception {
+    editInUi("rule-file/a", AlertDocuments.ruleFileJson(RULES + "---\n" + SECRET));
+    assertThat(get(GatedServer.API + "documents/rule-file/a"))
+        .contains("Down")
+        .doesNotContain("swordfish");
+
+    Map<String, String> headers =
+        GatedServer.with(bearer(gated.admin, tenant), "If-None-Match", "*");
+    assertThat(gated.send("PUT", GatedServer.API + "documents/rule-file/b", "{}", headers).body())
+        .contains("the file is empty");
   }
 }

@@ -19,7 +19,6 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads a rule file: documents in the format of Prometheus and Loki, or Kubernetes manifests with
@@ -37,12 +36,19 @@ public final class RuleFile {
   /** The others are those of lokitool and of Loki's operator, and are ignored. */
   private static final List<String> FILE_FIELDS = List.of("groups", "namespace", "tenantID");
 
+  /** Prometheus's fields of a group, then those of Thanos and Mimir. */
   private static final List<String> FIELDS =
-      List.of("name", "interval", "query_offset", "limit", "labels", "rules");
-
-  /** The extra field is for Thanos; the operator does not pass it to Prometheus. */
-  private static final List<String> OPERATOR_FIELDS =
-      Stream.concat(FIELDS.stream(), Stream.of("partial_response_strategy")).toList();
+      List.of(
+          "name",
+          "interval",
+          "query_offset",
+          "limit",
+          "labels",
+          "rules",
+          "partial_response_strategy",
+          "source_tenants",
+          "evaluation_delay",
+          "align_evaluation_time_on_interval");
 
   /**
    * Parsing options.
@@ -58,20 +64,23 @@ public final class RuleFile {
   private final Problems problems;
   private final List<RuleGroup> groups = new ArrayList<>();
   private final Set<String> groupKeys = new HashSet<>();
-  private final List<KubernetesObject> skippedObjects = new ArrayList<>();
+  private final List<FileObject> skippedObjects = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
   /** The language that the current document declares. */
   private Optional<Language> declared = Optional.empty();
 
-  private RuleFile(String file, String text, Options options, RuleLanguages languages) {
+  private boolean isPrometheusRule;
+  private boolean hasRuleObject;
+
+  private RuleFile(String file, FileObjects objects, Options options, RuleLanguages languages) {
     this.file = file;
     this.options = options;
     this.languages = languages;
     this.problems = new Problems(file);
     try {
-      Optional<Language> ofFile = declaredLanguage(text);
-      YamlMapping.parseAll(text).forEach(document -> addDocument(document, ofFile));
+      Optional<Language> ofFile = objects.declaredLanguage();
+      objects.all().forEach(object -> add(object, ofFile));
     } catch (FileSyntaxException e) {
       problems.report("", e);
     }
@@ -84,9 +93,9 @@ public final class RuleFile {
    * @throws RuleFileException if the file is unreadable or invalid
    */
   public static List<RuleGroup> read(Path file, Options options, Consumer<String> warnings) {
-    String text;
+    FileObjects objects;
     try {
-      text = YamlText.decode(Files.readAllBytes(file));
+      objects = new FileObjects(YamlText.decode(Files.readAllBytes(file)));
     } catch (IOException e) {
       throw new RuleFileException(
           List.of(
@@ -94,39 +103,54 @@ public final class RuleFile {
     } catch (FileSyntaxException e) {
       throw new RuleFileException(List.of(file + ": " + e.getMessage()));
     }
-    return reader(file.toString(), text, options, true).groups(warnings);
+    RuleFile reader = reader(file.toString(), objects, options, true);
+    for (FileObject object : reader.skippedObjects) {
+      reader.warn(object.value().position(), object.kind() + " " + object.name() + " is skipped");
+    }
+    return reader.groups(warnings);
   }
 
   /**
    * Parses the content of a file. If all its expressions are valid in both languages, it must
-   * declare one.
+   * declare one, or be a {@code PrometheusRule}.
    *
-   * @param warnings as in {@link #read}
+   * @param warnings as in {@link #read}, except for skipped objects
    * @throws RuleFileException if the content is invalid
    */
   public static List<RuleGroup> parse(
       String file, String text, Options options, Consumer<String> warnings) {
-    return reader(file, text, options, false).groups(warnings);
+    try {
+      return parse(file, new FileObjects(text), options, warnings);
+    } catch (FileSyntaxException e) {
+      throw new RuleFileException(List.of(file + ": " + e.getMessage()));
+    }
   }
 
-  /** Reads the text again if an expression's language depends on the others. */
+  /** The same for a file whose YAML is already parsed. */
+  public static List<RuleGroup> parse(
+      String file, FileObjects objects, Options options, Consumer<String> warnings) {
+    return reader(file, objects, options, false).groups(warnings);
+  }
+
+  /** Reads the rules again if an expression's language depends on the others. */
   private static RuleFile reader(
-      String file, String text, Options options, boolean defaultsToPromql) {
+      String file, FileObjects objects, Options options, boolean defaultsToPromql) {
     RuleLanguages first = new RuleLanguages(Set.of(), defaultsToPromql);
-    RuleFile reader = new RuleFile(file, text, options, first);
+    RuleFile reader = new RuleFile(file, objects, options, first);
     return first.hasAmbiguous()
-        ? new RuleFile(file, text, options, new RuleLanguages(first.found(), defaultsToPromql))
+        ? new RuleFile(file, objects, options, new RuleLanguages(first.found(), defaultsToPromql))
         : reader;
   }
 
   private List<RuleGroup> groups(Consumer<String> sink) {
     problems.requireNone();
-    if (groups.isEmpty() && !skippedObjects.isEmpty()) {
-      KubernetesObject first = skippedObjects.getFirst();
+    if (!hasRuleObject && !skippedObjects.isEmpty()) {
+      FileObject first = skippedObjects.getFirst();
       problems.report(
-          first.fields().position("kind"),
-          "kind: %s (expected: PrometheusRule, or Loki's AlertingRule or RecordingRule)"
-              .formatted(first.kind()));
+          first.value().mapping().position("kind"),
+          first.kind().isEmpty()
+              ? "a configuration or test file (expected: groups of rules)"
+              : "kind: %s (expected: %s)".formatted(first.kind(), FileObject.RULE_KINDS));
       problems.requireNone();
     }
     warnings.forEach(sink);
@@ -138,7 +162,7 @@ public final class RuleFile {
   }
 
   /** A comment declares the language, because Prometheus and Loki reject unknown fields. */
-  private static Optional<Language> declaredLanguage(String text) {
+  static Optional<Language> declaredLanguage(String text) {
     Optional<Language> language = Optional.empty();
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
@@ -155,28 +179,27 @@ public final class RuleFile {
     return language;
   }
 
-  private void addDocument(YamlMapping document, Optional<Language> ofFile) {
-    if (!KubernetesObject.isManifest(document)) {
-      declared = ofFile;
-      addGroups(file, document, FIELDS);
-      return;
-    }
-    for (KubernetesObject object : KubernetesObject.in(document)) {
-      if (object.hasRules()) {
-        declared = object.hasLokiRules() ? Optional.of(Language.LOGQL) : ofFile;
-        // The operator writes one file per object, so two objects may use the same group name.
-        addGroups(file + "#" + object.key(), object.fields().mapping("spec"), OPERATOR_FIELDS);
-      } else {
+  private void add(FileObject object, Optional<Language> ofFile) {
+    YamlMapping fields = object.value().mapping();
+    declared = object.hasLokiRules() ? Optional.of(Language.LOGQL) : ofFile;
+    isPrometheusRule = object.kind().equals("PrometheusRule");
+    if (!object.hasRules()) {
+      if (!object.isList()) {
         skippedObjects.add(object);
-        warn(object.fields().position(), object.kind() + " " + object.name() + " is skipped");
       }
+    } else if (object.kind().isEmpty() || !fields.mappings("groups").isEmpty()) {
+      addGroups(file, fields);
+    } else {
+      // The operator writes one file per object, so two objects may use the same group name.
+      addGroups(file + "#" + object.key(), fields.mapping("spec"));
     }
   }
 
-  private void addGroups(String source, YamlMapping parent, List<String> groupFields) {
+  private void addGroups(String source, YamlMapping parent) {
+    hasRuleObject = true;
     requireOnly(parent, FILE_FIELDS);
     for (YamlMapping fields : parent.mappings("groups")) {
-      requireOnly(fields, groupFields);
+      requireOnly(fields, FIELDS);
       groups.add(group(source, fields));
     }
   }
@@ -202,7 +225,14 @@ public final class RuleFile {
         DurationField.read(fields, "interval")
             .filter(Duration::isPositive)
             .orElse(options.interval);
-    Optional<Duration> offset = DurationField.read(fields, "query_offset");
+    Optional<Duration> offset =
+        DurationField.read(fields, "query_offset")
+            .or(() -> DurationField.read(fields, "evaluation_delay"));
+    if (!fields.texts("source_tenants").isEmpty()) {
+      warn(
+          fields.position("source_tenants"),
+          "source_tenants is ignored: the group queries only its own tenant");
+    }
     int limit = fields.count("limit");
     List<Rule> rules = rules(name, fields.mappings("rules"), labels);
     boolean hasLogql =
@@ -227,7 +257,7 @@ public final class RuleFile {
         requireOnly(fields, RuleParser.FIELDS);
         Consumer<String> sink = warning -> warn(fields.position("expr"), where + warning);
         new RuleParser(problems, where, fields)
-            .parse(labels, text -> languages.parse(text, declared, sink))
+            .parse(labels, text -> languages.parse(text, declared, isPrometheusRule, sink))
             .ifPresent(rules::add);
       } catch (FileSyntaxException e) {
         problems.report(where, e);

@@ -57,9 +57,14 @@ final class RuleLanguages {
    * Parses an expression.
    *
    * @param declared the language that the file declares
+   * @param isPrometheusRule makes PromQL the default; Alloy also loads LogQL from such objects
    * @throws IllegalArgumentException if the expression is invalid, or its language is undecidable
    */
-  RuleExpression parse(String text, Optional<Language> declared, Consumer<String> warnings) {
+  RuleExpression parse(
+      String text,
+      Optional<Language> declared,
+      boolean isPrometheusRule,
+      Consumer<String> warnings) {
     if (declared.isPresent()) {
       return declared.get() == Language.LOGQL ? logql(text) : PromqlExpression.parse(text);
     }
@@ -78,7 +83,7 @@ final class RuleLanguages {
       return promql;
     }
     hasAmbiguous = true;
-    if (context.size() > 1 || (context.isEmpty() && !defaultsToPromql)) {
+    if (context.size() > 1 || (context.isEmpty() && !defaultsToPromql && !isPrometheusRule)) {
       throw new IllegalArgumentException(
           AMBIGUOUS + (context.isEmpty() ? "; " : "; use one language per file, and ") + REMEDY);
     }

@@ -75,7 +75,7 @@ class RuleFileFormsTest {
         "kind: PrometheusRule;spec: {group: []} | 2:8: unknown field group (expected: one of groups,",
         "kind: PrometheusRule;spec: {groups: [{name: g, rules: [{alert: A}]}]} | 2:35: group",
         "groups: [{name: g}];---;groups: [{name: g}] | 3:10: groupname: \"g\" is repeated",
-        "groups: [{name: g, partial_response_strategy: warn}] | field partial_response_strategy",
+        "groups: [{name: g, partial_response: warn}] | field partial_response",
         "&a {kind: List, items: [*a]} | recursive alias",
         "&a {<<: *a} | recursive alias"
       })

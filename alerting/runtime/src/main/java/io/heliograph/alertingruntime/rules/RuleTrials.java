@@ -2,7 +2,6 @@ package io.heliograph.alertingruntime.rules;
 
 import io.grpc.StatusRuntimeException;
 import io.heliograph.alerting.delivery.ReceiverTestResult;
-import io.heliograph.alerting.document.UserRule;
 import io.heliograph.alerting.message.NotificationMessage;
 import io.heliograph.alerting.notification.NotifierConfig;
 import io.heliograph.alerting.notification.ReceiverDraft;
@@ -57,14 +56,13 @@ public final class RuleTrials implements AlertTester {
   }
 
   @Override
-  public void check(String kind, String json) {
+  public String check(String kind, String json) {
     switch (kind) {
       case AlertDocuments.RULE -> {
         var _ = AlertDocuments.rule(json);
       }
       case AlertDocuments.RULE_FILE -> {
-        var _ =
-            UserRule.ofFile(kind, AlertDocuments.ruleFile(json).getText(), Duration.ofMinutes(1));
+        return RuleFileFilter.accept(json);
       }
       case AlertDocuments.SLO -> {
         var _ = Objective.of(AlertDocuments.slo(json));
@@ -79,6 +77,7 @@ public final class RuleTrials implements AlertTester {
         // Other kinds of documents are not validated.
       }
     }
+    return json;
   }
 
   @Override

@@ -83,9 +83,8 @@ public final class ApplyCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "secrets: no directory " + secrets);
     }
     try (HeliographClient client = server.connectStrongly(author.name())) {
-      SortedMap<DocumentId, Definition> definitions =
-          DefinitionFiles.read(directory, client, problems, notices());
-      return problems.isEmpty() ? apply(plan(name, definitions, client), client) : fail();
+      DefinitionFiles files = DefinitionFiles.read(directory, client, problems, notices());
+      return problems.isEmpty() ? apply(plan(name, files, client), client) : fail();
     } finally {
       spec.commandLine().getOut().flush();
     }
@@ -96,11 +95,7 @@ public final class ApplyCommand implements Callable<Integer> {
     if (prunes && source == null) {
       throw new ParameterException(spec.commandLine(), "--prune needs --source");
     }
-    String name =
-        source != null
-            ? source
-            : DocumentId.validName(
-                String.valueOf(directory.toAbsolutePath().normalize().getFileName()));
+    String name = source != null ? source : directoryName();
     if (!name.matches(DocumentId.NAME)) {
       throw new ParameterException(
           spec.commandLine(), "source: '" + name + "' (expected: letters, digits and -_.)");
@@ -108,15 +103,26 @@ public final class ApplyCommand implements Callable<Integer> {
     return name;
   }
 
-  private Plan plan(
-      String name, SortedMap<DocumentId, Definition> definitions, HeliographClient client) {
+  private String directoryName() {
+    Path path = directory.toAbsolutePath().normalize();
+    String name = DocumentId.validName(String.valueOf(path.getFileName()));
+    return name.matches(DocumentId.NAME)
+        ? name
+        : DocumentNames.qualified(DocumentNames.path(path.resolveSibling(""), path));
+  }
+
+  private Plan plan(String name, DefinitionFiles files, HeliographClient client) {
     ServerDocuments documents = new ServerDocuments(client);
-    Plan plan = new Plan(documents, new AppliedVersions(name, documents), notices());
+    AppliedVersions applied = new AppliedVersions(name, documents);
+    SortedMap<DocumentId, Definition> definitions =
+        DocumentNames.assign(files.definitions(), documents, applied, problems);
+    Plan plan = new Plan(documents, applied, notices());
     definitions.values().forEach(plan::add);
     new SecretValues(environment.variables(), Optional.ofNullable(secrets))
         .of(definitions.values(), documents, problems)
         .forEach(plan::addSecret);
     plan.addRemovals(definitions.keySet(), prunes);
+    plan.findEmptiedFiles(files.withoutRules());
     return plan;
   }
 
@@ -151,7 +157,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
   private static void printDifference(Plan plan, Page page) {
     for (Change change : plan.changes()) {
-      page.line(Formats.printable(change.toString()));
+      change.summary().forEach(line -> page.line(Formats.printable(line)));
       change.difference().forEach(line -> page.line("  " + Formats.printable(line)));
     }
     plan.newSecrets().forEach(id -> page.line("create " + id));

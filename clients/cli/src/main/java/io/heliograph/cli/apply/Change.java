@@ -4,8 +4,10 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import io.heliograph.api.v1.CheckDocumentRequest;
 import io.heliograph.api.v1.DocumentInfo;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The creation, update or deletion of one document.
@@ -31,6 +33,23 @@ record Change(
         .setKey(id.key())
         .setJson(definition.map(one -> one.json().toString()).orElse(""))
         .build();
+  }
+
+  /** The rules that the document no longer has afterwards. */
+  List<String> removedRules() {
+    if (stored.isEmpty()) {
+      return List.of();
+    }
+    List<String> rules = new ArrayList<>(RuleNames.of(id, storedText));
+    definition.ifPresent(
+        one -> RuleNames.of(id, id.kind().comparable(one.json())).forEach(rules::remove));
+    return rules;
+  }
+
+  /** A line for the change, and one for each rule that it removes. */
+  Stream<String> summary() {
+    return Stream.concat(
+        Stream.of(toString()), removedRules().stream().map(rule -> "  remove " + rule));
   }
 
   /** An update as a unified diff from the server to the file, without credentials. */

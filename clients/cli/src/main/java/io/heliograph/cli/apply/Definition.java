@@ -7,9 +7,22 @@ import tools.jackson.databind.JsonNode;
  * A document as a file defines it.
  *
  * @param json the normalized content
+ * @param path see {@link DocumentNames#path}; empty if the name does not come from the file
  * @param writtenJson the text of the file; empty if the file has another format
  */
-record Definition(DocumentId id, JsonNode json, String file, String writtenJson) {
+record Definition(DocumentId id, JsonNode json, String file, String path, String writtenJson) {
+
+  /** This definition under the name that only its file can have. */
+  Definition qualified() {
+    return path.isEmpty()
+        ? this
+        : new Definition(
+            new DocumentId(id.kind(), DocumentNames.qualified(path)),
+            json,
+            file,
+            path,
+            writtenJson);
+  }
 
   /** Prefixes a validation error with the file and the position of its subject. */
   String problem(String message) {

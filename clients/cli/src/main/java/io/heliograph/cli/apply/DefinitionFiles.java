@@ -3,8 +3,10 @@ package io.heliograph.cli.apply;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.alerting.rulefile.FileObjects;
 import io.heliograph.alerting.rulefile.RuleFile;
 import io.heliograph.alerting.rulefile.RuleFileException;
+import io.heliograph.alerting.rulefile.RuleGroup;
 import io.heliograph.api.v1.ImportSlosRequest;
 import io.heliograph.api.v1.ImportSlosResponse;
 import io.heliograph.api.v1.ImportedSlo;
@@ -18,12 +20,11 @@ import io.heliograph.syntax.file.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -34,15 +35,12 @@ import tools.jackson.databind.JsonNode;
  */
 final class DefinitionFiles {
 
-  private static final Pattern OPENSLO = Pattern.compile("(?im)^[^#\\r\\n]*apiVersion\\W+openslo");
-  private static final Pattern RULE_TESTS = Pattern.compile("(?m)^rule_files:");
-  private static final RuleFile.Options RULE_OPTIONS =
-      new RuleFile.Options(Duration.ofMinutes(1), false);
-
   private final Path root;
   private final List<String> problems;
   private final Notices notices;
-  private final SortedMap<DocumentId, Definition> definitions = new TreeMap<>();
+  private final List<Definition> definitions = new ArrayList<>();
+  private final Map<DocumentId, Path> withoutRules = new TreeMap<>();
+  private final Map<String, Integer> skippedKinds = new TreeMap<>();
   private final ImportSlosRequest.Builder openSlo =
       ImportSlosRequest.newBuilder().setValidateOnly(true);
 
@@ -56,17 +54,36 @@ final class DefinitionFiles {
    * @param client converts OpenSLO files
    * @param problems receives the errors of all files
    */
-  static SortedMap<DocumentId, Definition> read(
+  static DefinitionFiles read(
       Path root, HeliographClient client, List<String> problems, Notices notices) {
     DefinitionFiles files = new DefinitionFiles(root, problems, notices);
     files.addDirectory(root);
     if (files.openSlo.getFilesCount() > 0) {
       files.addOpenSlo(client);
     }
-    if (files.definitions.isEmpty() && problems.isEmpty()) {
-      problems.add(root + ": no definitions (expected: .json, .yaml, .yml or .rules files)");
+    if (!files.skippedKinds.isEmpty()) {
+      notices.print(
+          "skipped objects for other programs: "
+              + files.skippedKinds.entrySet().stream()
+                  .map(kind -> kind.getValue() + " " + kind.getKey())
+                  .collect(Collectors.joining(", ")));
     }
-    return files.definitions;
+    if (files.definitions.isEmpty() && problems.isEmpty()) {
+      problems.add(
+          root
+              + ": no definitions (expected: rules, dashboards, receivers or SLOs in .json, .yaml, .yml or .rules files)");
+    }
+    return files;
+  }
+
+  /** The definitions under their short names, which may be invalid or equal. */
+  List<Definition> definitions() {
+    return definitions;
+  }
+
+  /** The YAML files without any rule, by the names that their rule files could have. */
+  Map<DocumentId, Path> withoutRules() {
+    return withoutRules;
   }
 
   private void addDirectory(Path directory) {
@@ -105,8 +122,14 @@ final class DefinitionFiles {
 
   private void addJson(Path file, String text) {
     JsonNode json = JsonText.parse(text);
-    boolean isGrafana = Dashboards.isGrafana(json);
-    if (!isGrafana && (json.has("groups") || json.has("kind") || OPENSLO.matcher(text).find())) {
+    boolean isOtherObject =
+        json.has("apiVersion") && !json.path("kind").asString("Dashboard").startsWith("Dashboard");
+    boolean isGrafana = !isOtherObject && Dashboards.isGrafana(json);
+    if (!isGrafana
+        && (json.has("groups")
+            || json.has("kind")
+            || json.has("apiVersion")
+            || json.path(0).has("kind"))) {
       addYaml(file, text);
       return;
     }
@@ -120,7 +143,13 @@ final class DefinitionFiles {
       if (kind == DocumentKind.DASHBOARD) {
         Dashboards.check(content);
       }
-      add(new Definition(id(kind, name(file)), content, file.toString(), text));
+      definitions.add(
+          new Definition(
+              id(kind, name(file)),
+              content,
+              file.toString(),
+              DocumentNames.path(root, file),
+              text));
     } catch (IllegalArgumentException e) {
       String message = String.valueOf(e.getMessage());
       throw new FileSyntaxException(JsonText.locate(text, message), message);
@@ -141,18 +170,41 @@ final class DefinitionFiles {
   }
 
   private void addYaml(Path file, String text) {
-    if (OPENSLO.matcher(text).find()) {
-      openSlo.addFiles(
-          SloFile.newBuilder().setName(file.toString()).setContent(ByteString.copyFromUtf8(text)));
-    } else if (RULE_TESTS.matcher(text).find()) {
-      notices.print(file + ": skipped, because it only refers to rule files");
-    } else {
-      var _ = RuleFile.parse(file.toString(), text, RULE_OPTIONS, notices::print);
-      // Rule files in different directories often have the same name.
-      String path = root.relativize(file).toString().replaceFirst("^rule-file/", "");
-      String lines = text.lines().map(line -> line + "\n").collect(Collectors.joining());
-      JsonNode json = JsonText.object().put("text", lines);
-      add(new Definition(id(DocumentKind.RULE_FILE, path), json, file.toString(), ""));
+    FileObjects objects = new FileObjects(text);
+    objects.requireIdentified();
+    objects.skippedKinds().forEach(kind -> skippedKinds.merge(kind, 1, Integer::sum));
+    objects
+        .unsupportedKinds()
+        .forEach(kind ->
+            notices.print(
+                file + ": the kind " + kind + " is not supported, so its alerts are not applied"));
+    objects
+        .openSloText()
+        .ifPresent(slos ->
+            openSlo.addFiles(
+                SloFile.newBuilder()
+                    .setName(file.toString())
+                    .setContent(ByteString.copyFromUtf8(slos))));
+    List<RuleGroup> groups =
+        objects.hasRules()
+            ? RuleFile.parse(file.toString(), objects, RuleNames.OPTIONS, notices::print)
+            : List.of();
+    // Rule files in different directories often have the same name.
+    String path = root.relativize(file).toString().replaceFirst("^rule-file/", "");
+    JsonNode json = JsonText.object().put("text", objects.rulesText());
+    Definition rules =
+        new Definition(
+            id(DocumentKind.RULE_FILE, path),
+            json,
+            file.toString(),
+            DocumentNames.path(root, file),
+            "");
+    if (objects.hasRules()) {
+      definitions.add(rules);
+    }
+    if (groups.stream().allMatch(group -> group.rules().isEmpty())) {
+      withoutRules.put(rules.id(), file);
+      withoutRules.put(rules.qualified().id(), file);
     }
   }
 
@@ -164,22 +216,14 @@ final class DefinitionFiles {
       problems.addAll(response.getErrorsList());
       for (ImportedSlo slo : response.getSlosList()) {
         DocumentId id = new DocumentId(DocumentKind.SLO, slo.getName());
-        add(new Definition(id, JsonText.parse(Json.of(slo.getSlo())), "OpenSLO files", ""));
+        definitions.add(
+            new Definition(id, JsonText.parse(Json.of(slo.getSlo())), "OpenSLO files", "", ""));
       }
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
         throw e;
       }
       problems.add(String.valueOf(e.getStatus().getDescription()).replaceFirst("^files: ", ""));
-    }
-  }
-
-  private void add(Definition definition) {
-    Definition other = definitions.putIfAbsent(definition.id(), definition);
-    if (other != null) {
-      problems.add(
-          "%s: %s is also defined by %s; rename one of them"
-              .formatted(definition.file(), definition.id(), other.file()));
     }
   }
 

@@ -1,8 +1,12 @@
 package io.heliograph.cli.apply;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.heliograph.alerting.rulefile.FileObjects;
 import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertRule;
 import io.heliograph.api.v1.RetentionRule;
@@ -57,6 +61,10 @@ enum DocumentKind {
     if (this == DASHBOARD && Dashboards.isGrafana(json)) {
       return Dashboards.unwrapped(json);
     }
+    if (this == RULE_FILE) {
+      // A server of an earlier release may still have the other objects of a manifest.
+      return JsonText.object().put("text", new FileObjects(comparable(json)).rulesText());
+    }
     return prototype == null
         ? json
         : JsonText.parse(Json.of(merge(json, prototype.newBuilderForType())));
@@ -67,8 +75,46 @@ enum DocumentKind {
       JsonFormat.parser().merge(json.toString(), message);
       return message;
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+      String path = invalidMember(json, message.getDescriptorForType());
+      String reason =
+          String.valueOf(e.getMessage())
+              .replaceFirst("^[\\w.]+Exception: ", "")
+              .replaceFirst("^Cannot find field.*", "unknown member")
+              .replaceFirst("^Not a double value", "not a number")
+              .replaceFirst("^Not an u?int\\d+ value", "not a whole number in range");
+      throw new IllegalArgumentException(
+          path.isEmpty() ? reason : path.substring(1) + ": " + reason, e);
     }
+  }
+
+  /** Protobuf's errors name no member. Returns a path such as {@code .routes[1].name}, or none. */
+  private static String invalidMember(JsonNode json, Descriptor type) {
+    for (int i = 0; json.isArray() && i < json.size(); i++) {
+      String path = invalidMember(json.path(i), type);
+      if (!path.isEmpty()) {
+        return "[" + i + "]" + path;
+      }
+    }
+    for (var member : json.properties()) {
+      String name = member.getKey();
+      try {
+        JsonFormat.parser()
+            .merge(
+                JsonText.object().set(name, member.getValue()).toString(),
+                DynamicMessage.newBuilder(type));
+      } catch (InvalidProtocolBufferException e) {
+        return "."
+            + name
+            + type.getFields().stream()
+                .filter(field -> field.getName().equals(name) || field.getJsonName().equals(name))
+                .filter(
+                    field -> field.getType() == FieldDescriptor.Type.MESSAGE && !field.isMapField())
+                .map(field -> invalidMember(member.getValue(), field.getMessageType()))
+                .findFirst()
+                .orElse("");
+      }
+    }
+    return "";
   }
 
   /** The text that is compared, and shown in a difference. */

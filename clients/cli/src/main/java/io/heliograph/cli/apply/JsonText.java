@@ -51,9 +51,16 @@ final class JsonText {
     try {
       return MAPPER.readTree(text);
     } catch (JacksonException e) {
-      throw new FileSyntaxException(
-          position(e.getLocation()), "invalid JSON: " + e.getOriginalMessage());
+      throw new FileSyntaxException(position(e.getLocation()), "invalid JSON: " + reason(e));
     }
+  }
+
+  /** Omits the parser's options and classes, and unquoted words, which may be secrets. */
+  private static String reason(JacksonException e) {
+    return e.getOriginalMessage()
+        .replaceFirst("(?s)^Trailing token.*", "more content after the first value")
+        .replaceFirst("(?s)^Unrecognized token.*", "a word without quotes")
+        .replaceFirst("(?s)(: | \\(|, )[^:(,]*(`|Feature|\\[Source).*", "");
   }
 
   /** Parses JSON that the server has accepted, which may have duplicate members. */

@@ -7,8 +7,10 @@ import io.heliograph.api.v1.PutSecretRequest;
 import io.heliograph.cli.option.Notices;
 import io.heliograph.cli.text.Formats;
 import io.heliograph.client.HeliographClient;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -93,9 +95,11 @@ final class Plan {
       if (stored.isEmpty()) {
         applied.remove(id.toString());
       } else if (!prunes) {
-        notices.print(id + " has no file any more; --prune deletes it");
+        notices.print(id + " is no longer defined; --prune deletes it");
       } else if (applied.contains(stored.get()) && !applied.isOfOtherSource(id.toString())) {
-        changes.add(new Change(id, stored, "", Optional.empty()));
+        changes.add(
+            new Change(
+                id, stored, id.kind().comparable(server.read(stored.get())), Optional.empty()));
       } else {
         notices.print(id + " is not deleted, because a user or another source has taken it over");
         applied.remove(id.toString());
@@ -107,6 +111,20 @@ final class Plan {
       conflicts.add(
           "%d of the %d documents of the source %s would be deleted; check the directory"
               .formatted(deleted, total, applied.source()));
+    }
+  }
+
+  /** A file that still exists but has lost all its rules suggests that its generator failed. */
+  void findEmptiedFiles(Map<DocumentId, Path> withoutRules) {
+    for (Change change : changes) {
+      Path file = withoutRules.get(change.id());
+      if (file != null
+          && change.definition().stream().allMatch(one -> one.file().equals(file.toString()))
+          && !change.removedRules().isEmpty()) {
+        conflicts.add(
+            "%s has no rules any more, so all rules of %s would be removed"
+                .formatted(file, change.id()));
+      }
     }
   }
 
@@ -175,10 +193,13 @@ final class Plan {
           DeleteDocumentRequest.newBuilder()
               .setKey(change.id().key())
               .setBaseVersion(change.baseVersion());
-      var _ = client.deleteDocument(request.build());
+      client
+          .deleteDocument(request.build())
+          .getWarningsList()
+          .forEach(warning -> notices.print(change.id() + ": " + warning));
       applied.remove(change.id().toString());
     }
-    progress.accept(change.toString());
+    change.summary().forEach(progress);
   }
 
   private void storeSecret(

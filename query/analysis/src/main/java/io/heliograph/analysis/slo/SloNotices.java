@@ -5,6 +5,7 @@ import static io.heliograph.analysis.slo.objective.DurationFields.text;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import com.google.common.base.CharMatcher;
 import io.heliograph.analysis.slo.objective.BurnAlert;
 import io.heliograph.analysis.slo.objective.LatencyThreshold;
 import io.heliograph.analysis.slo.objective.MetricSelector;
@@ -19,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Builds the notices that explain why an SLO's figures may be incomplete or inexact. */
 final class SloNotices {
@@ -53,6 +55,12 @@ final class SloNotices {
     }
     if (objective.spans().orElse(null) instanceof RequestSelection requests) {
       requests.threshold().flatMap(LatencyThreshold::notice).ifPresent(notices::add);
+      Stream.of(requests.service(), requests.operation(), requests.environment())
+          .filter(name -> !name.equals(CharMatcher.whitespace().trimFrom(name)))
+          .map(
+              "The name \"%s\" starts or ends with white space, and matches only requests with exactly that name."
+                  ::formatted)
+          .forEach(notices::add);
     }
     for (BurnAlert alert : objective.alerts()) {
       if (alert.burnRate() * objective.budget() >= 1) {

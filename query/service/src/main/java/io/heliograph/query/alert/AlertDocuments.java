@@ -1,5 +1,6 @@
 package io.heliograph.query.alert;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -24,7 +25,7 @@ public final class AlertDocuments {
   /** Parsing JSON with many small values takes about 100 times its length in memory. */
   private static final int LENGTH_MAX = 1 << 16;
 
-  private static final int RULE_FILE_LENGTH_MAX = 1 << 18;
+  private static final int RULE_FILE_LENGTH_MAX = 1 << 19;
 
   private AlertDocuments() {}
 
@@ -34,6 +35,10 @@ public final class AlertDocuments {
 
   public static AlertRuleFile ruleFile(String json) {
     return read(json, AlertRuleFile.newBuilder(), RULE_FILE_LENGTH_MAX).build();
+  }
+
+  public static String ruleFileJson(String text) {
+    return "{\"text\":\"" + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + "\"}";
   }
 
   public static AlertReceiver receiver(String json) {

@@ -23,9 +23,10 @@ public interface AlertTester {
    * Validates the JSON of an alerting document, and accepts all other kinds. A rule with an invalid
    * expression is also accepted: the error appears in the rule's health.
    *
+   * @return the JSON to store, which for a rule file has only its rules
    * @throws IllegalArgumentException with the reason, if the document is invalid
    */
-  void check(String kind, String json);
+  String check(String kind, String json);
 
   /**
    * Checks that a valid document would also work: a rule's expression is valid, and a receiver may

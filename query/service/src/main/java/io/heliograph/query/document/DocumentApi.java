@@ -133,9 +133,9 @@ public final class DocumentApi implements BindableService {
   private PutDocumentResponse put(String tenant, PutDocumentRequest request)
       throws InterruptedException {
     DocumentKey key = DocumentRequests.key(request.getKey());
-    check(tenant, key, Optional.of(request.getJson()));
+    String json = check(tenant, key, Optional.of(request.getJson())).orElseThrow();
     DocumentChange change =
-        new DocumentChange(key, request.getBaseVersion(), Principal.current(), request.getJson());
+        new DocumentChange(key, request.getBaseVersion(), Principal.current(), json);
     DocumentInfo saved = change(tenant, change, request.getRequestId());
     return PutDocumentResponse.newBuilder().setInfo(saved).build();
   }
@@ -144,7 +144,7 @@ public final class DocumentApi implements BindableService {
     DocumentKey key = DocumentRequests.key(request.getKey());
     DocumentRequests.checkWritable(tenant);
     Optional<String> json = Optional.of(request.getJson()).filter(text -> !text.isEmpty());
-    check(tenant, key, json);
+    var _ = check(tenant, key, json);
     return ApiErrors.checked(
         "json",
         () -> {
@@ -156,7 +156,7 @@ public final class DocumentApi implements BindableService {
   private DeleteDocumentResponse delete(String tenant, DeleteDocumentRequest request)
       throws InterruptedException {
     DocumentKey key = DocumentRequests.key(request.getKey());
-    check(tenant, key, Optional.empty());
+    var _ = check(tenant, key, Optional.empty());
     DocumentChange change =
         new DocumentChange(key, request.getBaseVersion(), Principal.current(), null);
     DocumentInfo saved = change(tenant, change, request.getRequestId());
@@ -165,18 +165,18 @@ public final class DocumentApi implements BindableService {
 
   /**
    * @param json empty for a deletion
+   * @return the JSON to store
    */
-  private void check(String tenant, DocumentKey key, Optional<String> json) {
-    if (json.isPresent()) {
-      DocumentRequests.checkJson(json.get());
-      checkAlert(key, json.get());
-    }
-    checks.forEach(check -> check.check(tenant, key, json));
+  private Optional<String> check(String tenant, DocumentKey key, Optional<String> json) {
+    json.ifPresent(DocumentRequests::checkJson);
+    Optional<String> accepted = json.map(text -> checkAlert(key, text));
+    checks.forEach(check -> check.check(tenant, key, accepted));
+    return accepted;
   }
 
-  private void checkAlert(DocumentKey key, String json) {
+  private String checkAlert(DocumentKey key, String json) {
     try {
-      alerts.check(key.kind(), json);
+      return alerts.check(key.kind(), json);
     } catch (IllegalArgumentException e) {
       throw ApiErrors.invalid("json", String.valueOf(e.getMessage()));
     }

@@ -60,7 +60,7 @@ public final class YamlText {
     } catch (MarkedYamlEngineException e) {
       throw new FileSyntaxException(
           FilePosition.of(e.getProblemMark()),
-          "invalid YAML: %s (expected: %s)".formatted(e.getProblem(), advice(text, e)));
+          "invalid YAML: %s (expected: %s)".formatted(problem(e), advice(text, e)));
     } catch (ReaderException e) {
       throw new FileSyntaxException(
           FilePosition.of(text, Math.max(0, text.indexOf(e.getCodePoint()))),
@@ -69,6 +69,11 @@ public final class YamlText {
       throw new FileSyntaxException(
           new FilePosition(1, 1), "invalid YAML: " + e.getMessage() + " (expected: YAML 1.2)");
     }
+  }
+
+  /** An undefined alias or tag may be an unquoted password. */
+  private static String problem(MarkedYamlEngineException e) {
+    return e.getProblem().replaceFirst("(?s)(undefined (alias|tag handle)).*", "$1");
   }
 
   private static void checkDepth(String text) {
@@ -85,7 +90,7 @@ public final class YamlText {
   }
 
   /** Repairs spacing only if necessary. A valid file keeps all white space in its values. */
-  private static String normalized(String text) {
+  static String normalized(String text) {
     String repaired = YamlSpacing.repair(text);
     return repaired.equals(text)
             || isYaml(

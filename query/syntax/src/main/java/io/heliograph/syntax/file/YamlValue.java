@@ -1,6 +1,7 @@
 package io.heliograph.syntax.file;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -98,6 +99,22 @@ public final class YamlValue {
    */
   public YamlMapping mapping() {
     return new YamlMapping(this);
+  }
+
+  /**
+   * The first field with a name in any letter case, unless it is null. Unlike {@link #mapping},
+   * this accepts any value, and follows no merge keys.
+   */
+  public Optional<YamlValue> find(String name) {
+    return node instanceof MappingNode mapping
+        ? mapping.getValue().stream()
+            .filter(field ->
+                field.getKeyNode() instanceof ScalarNode key
+                    && key.getValue().equalsIgnoreCase(name))
+            .map(field -> new YamlValue(field.getValueNode()))
+            .filter(value -> !value.isNull())
+            .findFirst()
+        : Optional.empty();
   }
 
   /** Creates an error at the position of this value. */

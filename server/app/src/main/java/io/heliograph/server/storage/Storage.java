@@ -1,5 +1,6 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.alertingruntime.rules.RuleFileFilter;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
@@ -203,7 +204,9 @@ public final class Storage implements AutoCloseable {
                 environment.guard(),
                 SeriesThinner.COMPILER));
     DocumentStore documents =
-        open.add(DocumentStore.open(directory.documents(), nanoTime, environment.guard().disk()));
+        open.add(
+            DocumentStore.open(
+                directory.documents(), nanoTime, environment.guard().disk(), new RuleFileFilter()));
     IngestLog ingestLog = open.add(log.open(consumers(traces, logs, metrics, documents)));
     return new Storage(
         open,

@@ -34,9 +34,9 @@ public final class OpenSloImport {
           "displayName labels op value target targetPercent timeSliceTarget timeSliceWindow ratioMetric ratioMetrics indicator indicatorRef sli sliRef compositeWeight"
               .split(" "));
 
-  private final SpecObjects objects = new SpecObjects();
   private final Map<String, Slo> slos = new LinkedHashMap<>();
   private final Set<String> errors = new LinkedHashSet<>();
+  private final SpecObjects objects = new SpecObjects(errors);
   private int objectiveCount;
 
   private OpenSloImport() {}

@@ -32,6 +32,14 @@ final class SpecObjects {
   private final ListMultimap<String, SpecValue> byKind = ArrayListMultimap.create();
   private final Map<Key, SpecValue> byName = new HashMap<>();
   private final Set<String> notices = new LinkedHashSet<>();
+  private final Set<String> errors;
+
+  /**
+   * @param errors receives the objects that are not understood
+   */
+  SpecObjects(Set<String> errors) {
+    this.errors = errors;
+  }
 
   /**
    * Adds a file's objects: its documents, or the items of a top-level list or Kubernetes List.
@@ -55,6 +63,13 @@ final class SpecObjects {
   private void add(SpecValue object) {
     String kind = kind(object);
     String version = object.find("apiVersion").map(SpecValue::keyword).orElse("openslo");
+    if (!KINDS.contains(kind)
+        && version.startsWith("openslo")
+        && object.find("apiVersion").isPresent()) {
+      errors.add(
+          object.at("unknown kind '" + kind + "' (expected: an OpenSLO kind, such as SLO or SLI)"));
+      return;
+    }
     if (!KINDS.contains(kind) || !version.startsWith("openslo")) {
       notice(object, "skipped an object that is not an OpenSLO object");
       return;

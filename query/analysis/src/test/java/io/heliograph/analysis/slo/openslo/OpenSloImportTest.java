@@ -171,7 +171,8 @@ class OpenSloImportTest {
           Ref: checkout-  ; Ref: other-  ; a.yaml:13:17: indicatorRef: 'other-errors'
           isRolling: false; isRolling: on; a rolling window with a calendar
           "5.."           ; “5..”        ; a.yaml:37:18: query: 1:
-          kind: SLO       ; kind: Widget ; no SLO found
+          kind: SLO       ; kind: Widget ; a.yaml:2:1: unknown kind 'widget'
+          kind: SLO       ; kind: Service; no SLO found
           kind: SLO       ; kind: [SLO   ; invalid YAML
           """)
   void invalid_file_is_rejected_with_its_position(String part, String replacement, String message) {

@@ -1,0 +1,67 @@
+package io.heliograph.alertingruntime.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.documentstore.DocumentChange;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.alert.AlertDocuments;
+import io.heliograph.storage.DiskSpace;
+import io.heliograph.storage.LogPosition;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RuleFileFilterTest {
+
+  private static final DocumentKey KEY = new DocumentKey("rule-file", "shop", "");
+  private static final String RULES = "groups:\n- name: g\n";
+  private static final String CLEAN = AlertDocuments.ruleFileJson(RULES);
+  private static final String MIXED =
+      AlertDocuments.ruleFileJson(
+          RULES + "---\n{apiVersion: v1, \"kind\": Secret, data: {key: swordfish}}");
+
+  private static void change(DocumentStore store, int base, @Nullable String json) {
+    store
+        .consumer()
+        .apply(
+            new DocumentChange(KEY, base, "ann", json).toFrame("t", base + 1, new UUID(1, base)),
+            new LogPosition(0, base));
+  }
+
+  private static List<String> history(DocumentStore store) {
+    return store.versions("t", KEY).reversed().stream()
+        .map(one -> store.read("t", KEY, one.version()).orElseThrow().json())
+        .toList();
+  }
+
+  @Test
+  void historyOfADeletedDocument_isCleanedOnDisk(@TempDir Path directory) {
+    try (DocumentStore release = DocumentStore.open(directory, () -> 0)) {
+      change(release, 0, MIXED);
+      change(release, 1, "not JSON");
+      change(release, 2, null);
+    }
+
+    DocumentStore.open(directory, () -> 0, DiskSpace.UNLIMITED, new RuleFileFilter()).close();
+
+    try (DocumentStore unfiltered = DocumentStore.open(directory, () -> 0)) {
+      assertThat(history(unfiltered)).containsExactly(CLEAN, "not JSON", "");
+      assertThat(unfiltered.versions("t", KEY))
+          .allMatch(one -> one.changedUnixNanos() == one.version());
+    }
+  }
+
+  @Test
+  void changes_areCleanedBeforeTheLog_andWhenAReleaseHasLoggedThem(@TempDir Path directory) {
+    assertThat(RuleFileFilter.accept(MIXED)).isEqualTo(CLEAN);
+    try (DocumentStore store =
+        DocumentStore.open(directory, () -> 0, DiskSpace.UNLIMITED, new RuleFileFilter())) {
+      change(store, 0, MIXED);
+      assertThat(history(store)).containsExactly(CLEAN);
+    }
+  }
+}
