@@ -3,6 +3,7 @@ package io.heliograph.query;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.reflect.Reflection;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
@@ -14,10 +15,13 @@ import io.heliograph.query.shard.transport.Roster;
 import io.heliograph.query.shard.transport.ShardProtocol;
 import io.heliograph.query.shard.transport.ShardRequest;
 import io.heliograph.query.shard.transport.ShardResponse;
+import io.heliograph.retention.RetentionApi;
+import io.heliograph.retention.RetentionHost;
 import io.heliograph.testkit.release.Releases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,9 +41,17 @@ class ReleasedShardProtocolTest {
 
   /** The methods of a server with all features. */
   static List<ShardMethod> methods(Path directory) {
+    RetentionHost unused =
+        Reflection.newProxy(
+            RetentionHost.class,
+            (_, method, _) -> {
+              throw new AssertionError("listing the shard methods called " + method);
+            });
     try (QueryFixture server =
         new QueryFixture(directory, QueryFixture.Setup.DEFAULT.with(_ -> Analyses.features()))) {
-      return server.shardMethods();
+      List<ShardMethod> methods = new ArrayList<>(server.shardMethods());
+      RetentionApi.feature(unused).shardMethods().get().forEach(methods::add);
+      return methods;
     }
   }
 
