@@ -1,6 +1,7 @@
 #!/bin/sh
 # Runs the clients of every release against a running server, built as the release had them, from its
-# own proto/. Prints what test.sh prints, and fails when one is not ok.
+# own proto/. Prints what test.sh prints, and fails when one is not ok. Leaves out a client whose
+# sources equal the current ones, which test.sh runs, or those of a release that has already run.
 #
 # usage: clients/released.sh OTLP_GRPC_ENDPOINT OTLP_HTTP_ENDPOINT QUERY_ENDPOINT
 #     the endpoints are URLs such as http://127.0.0.1:4317
@@ -8,12 +9,13 @@
 set -eu
 
 [ $# -eq 3 ] || [ "$*" = --build ] || {
-  sed -n '5,7s/^# //p' "$0" >&2
+  sed -n '6,8s/^# //p' "$0" >&2
   exit 2
 }
 clients=$(dirname -- "$(readlink -f -- "$0")")
 root=$(dirname -- "$clients")
 failed=
+tested_releases=
 # Maven runs for seconds: the second compiler would cost more than it gains. Nobody debugs these programs.
 export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1" GOFLAGS="${GOFLAGS:-} -ldflags=-w"
 
@@ -57,21 +59,61 @@ lend_libraries() {
   fi
 }
 
+# Whether a client has the same sources in two commits, or in one commit and the working tree.
+has_same_sources() {
+  commands=ui/src/home/commands
+  case $1 in
+    java) inputs="proto/heliograph pom.xml" ;;
+    python | go) inputs="proto/heliograph clients/generate.sh $commands/$1.sh" ;;
+    javascript) inputs=$commands/node.sh ;;
+    collector) inputs=$commands/collector.yaml ;;
+    curl) inputs=$commands/curl.sh ;;
+    *) inputs=. ;;
+  esac
+  # shellcheck disable=SC2086 # no path has a blank
+  git -C "$root" diff --quiet "$2" ${3:+"$3"} -- "clients/$1" clients/test.sh clients/copied.sh clients/shown.sh $inputs
+}
+
+# Sets selected to the clients of a release that no other tested version has.
+select_clients() {
+  all=$(git -C "$root" show "$1:clients/test.sh" | sed -n 's/^for client in \(.*\); do$/\1/p')
+  [ -n "$all" ] || {
+    echo "not ok $1: clients/test.sh has no line 'for client in ...; do'; adapt clients/released.sh"
+    failed=yes
+  }
+  selected=
+  for client in $all; do
+    for other in '' $tested_releases; do
+      if has_same_sources "$client" "$1" "$other"; then
+        echo "$1: the client $client is the same as in ${other:-the current sources}" >&2
+        continue 2
+      fi
+    done
+    selected="$selected $client"
+  done
+}
+
 for directory in "$root"/clients/query-client/src/test/resources/released/*/; do
   release=$(basename -- "$directory")
   if ! git -C "$root" cat-file -e "$release^{commit}" 2>/dev/null; then
     echo "skipped: clients of $release: this clone's history does not have it"
     continue
   fi
+  select_clients "$release"
+  tested_releases="$tested_releases $release"
+  [ -n "$selected" ] || continue
   tree=$root/target/released/$release
   [ -d "$tree" ] || unpack "$release" "$tree"
   if [ "$1" = --build ]; then
-    build_java_client "$tree" || failed=yes
+    case "$selected " in
+      *" java "*) build_java_client "$tree" || failed=yes ;;
+    esac
     continue
   fi
   lend_libraries "$tree"
   results=$tree/results.txt
-  if ! sh "$tree/clients/test.sh" "$@" >"$results"; then
+  sed "s/^for client in .*; do\$/for client in$selected; do/" "$tree/clients/test.sh" >"$tree/clients/selected.sh"
+  if ! sh "$tree/clients/selected.sh" "$@" >"$results"; then
     failed=yes
     grep -q '^not ok ' "$results" || echo "not ok clients: exited early" >>"$results"
   fi
