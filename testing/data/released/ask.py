@@ -14,7 +14,7 @@ import urllib.request
 from collections.abc import Iterator
 from typing import Any
 
-OMITTED = {"statistics", "stats", "nextCursor", "cursor", "elapsedNanos", "metrics"}
+OMITTED = {"statistics", "stats", "nextCursor", "cursor", "elapsedNanos"}
 # Fields that a release lacks.
 OMITTED |= {"percentileError", "percentileAccuracy", "valueCounts", "minValueCount"}
 API = "/api/heliograph/v1"
@@ -82,6 +82,13 @@ def prometheus(url: str, parameters: dict[str, Any]) -> Any:
     return response
 
 
+def tempo(url: str, parameters: dict[str, Any]) -> Any:
+    response = get(url, parameters)
+    # Tempo's name for statistics. In the native API, this field has results.
+    response.pop("metrics", None)
+    return response
+
+
 def results(root: str, start: int, end: int, subjects: list[str]) -> dict[str, Any]:
     nanos = {"start": start, "end": end}
     seconds = {"start": start / 1e9, "end": end / 1e9}
@@ -93,7 +100,7 @@ def results(root: str, start: int, end: int, subjects: list[str]) -> dict[str, A
     return {
         "services": get(f"{root}{API}/services", nanos),
         "traces": {one: trace(root, one) for one in subjects if not one.startswith("/")},
-        "span counts": get(f"{root}/tempo/api/metrics/query", {"q": span_counts, **seconds}),
+        "span counts": tempo(f"{root}/tempo/api/metrics/query", {"q": span_counts, **seconds}),
         "record counts": get(f"{root}{LOKI}/query", {"query": record_counts, "time": end}),
         "records with a word": get(
             f"{root}{LOKI}/query_range", {"query": f'{streams} |= "timeout"', **nanos, "limit": 200}

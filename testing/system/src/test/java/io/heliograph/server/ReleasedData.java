@@ -3,13 +3,23 @@ package io.heliograph.server;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.luben.zstd.ZstdInputStream;
+import io.heliograph.server.archive.Restoration;
+import io.heliograph.server.config.Settings;
+import io.heliograph.storage.ServerClock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A release's fixture: its data directory, the query program and its arguments, and the results
@@ -20,9 +30,49 @@ final class ReleasedData {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path release;
+  private final InstantSource clock;
+  private final Map<String, String> defaults;
 
-  ReleasedData(Path release) {
+  /**
+   * Retention rules would remove data whatever the settings are. A fixture with the file {@code
+   * time} therefore runs with the default retention, on a clock that starts at that time.
+   */
+  ReleasedData(Path release) throws IOException {
     this.release = release;
+    Path time = release.resolve("time");
+    if (Files.exists(time)) {
+      Instant start = Instant.parse(Files.readString(time).strip());
+      this.clock = InstantSource.offset(InstantSource.system(), Instant.now().until(start));
+      // Detection was off for the recording. It would add deploys to the responses.
+      this.defaults = Map.of("detection.enabled", "false");
+    } else {
+      this.clock = InstantSource.system();
+      this.defaults = ReleasedDataIT.KEEP_ALL;
+    }
+  }
+
+  /** Starts a server on which none of the data has expired. */
+  HeliographServer start(Path dataDirectory, Map<String, String> others) {
+    return startAfter(Duration.ZERO, dataDirectory, others);
+  }
+
+  HeliographServer startAfter(Duration downtime, Path dataDirectory, Map<String, String> others) {
+    return HeliographServer.start(
+        settings(dataDirectory, others),
+        UnaryOperator.identity(),
+        InstantSource.offset(clock, downtime));
+  }
+
+  Restoration.Outcome restore(Path dataDirectory, Map<String, String> others)
+      throws InterruptedException {
+    return Restoration.run(
+        settings(dataDirectory, others), Optional.empty(), ServerClock.of(clock));
+  }
+
+  private Settings settings(Path dataDirectory, Map<String, String> others) {
+    Map<String, String> keys = new HashMap<>(defaults);
+    keys.putAll(others);
+    return RunningServer.settings(dataDirectory, keys);
   }
 
   /** Makes the directory {@code data} in another one. */

@@ -7,7 +7,6 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.heliograph.archive.log.RunMarks.Ending;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
-import io.heliograph.server.archive.Restoration;
 import io.heliograph.server.storage.DirectoryVerifier;
 import io.heliograph.storage.shard.Shard;
 import io.heliograph.storage.shard.ShardMap;
@@ -21,10 +20,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,7 +54,10 @@ class ReleasedDataIT {
 
   static List<Path> releases() throws IOException {
     try (Stream<Path> found = Files.list(RELEASES)) {
-      return found.filter(Files::isDirectory).sorted().toList();
+      return found
+          .filter(release -> Files.exists(release.resolve("data.tar.zst")))
+          .sorted()
+          .toList();
     }
   }
 
@@ -69,7 +69,7 @@ class ReleasedDataIT {
     data.unpack(directory);
     Path stored = directory.resolve("data");
     assertThat(corruption(stored)).isEmpty();
-    try (HeliographServer server = RunningServer.start(stored, KEEP_ALL)) {
+    try (HeliographServer server = data.start(stored, Map.of())) {
       assertThat(answersThatDiffer(release, data, server)).isEmpty();
     }
     assertThat(corruption(stored)).isEmpty();
@@ -82,13 +82,13 @@ class ReleasedDataIT {
     data.unpack(directory);
     Path stored = directory.resolve("data");
     // The release was killed: its stores take what only its log has.
-    RunningServer.start(stored, KEEP_ALL).close();
+    data.start(stored, Map.of()).close();
     MoreFiles.deleteRecursively(stored.resolve("ingest-log"), RecursiveDeleteOption.ALLOW_INSECURE);
-    try (HeliographServer server = RunningServer.start(stored, KEEP_ALL)) {
+    try (HeliographServer server = data.start(stored, Map.of())) {
       assertThat(answersThatDiffer(release, data, server)).allMatch(ReleasedDataIT::isOfTheGap);
       assertThat(post(server.otlpHttpPort(), "/v1/traces", TRACE)).isEqualTo("{}");
     }
-    try (HeliographServer server = RunningServer.start(stored, KEEP_ALL)) {
+    try (HeliographServer server = data.start(stored, Map.of())) {
       assertThat(answersThatDiffer(release, data, server)).allMatch(ReleasedDataIT::isOfTheGap);
       assertThat(post(server.queryPort(), "/api/heliograph/v1/TraceService/ListServices", "{}"))
           .contains("\"name\":\"joined\"");
@@ -97,19 +97,22 @@ class ReleasedDataIT {
 
   /** Release 2aa342c did not record that it stopped. */
   @ParameterizedTest
-  @CsvSource({"2aa342c, UNRECORDED", "77075f8, CLEAN", "f3fa060, CLEAN"})
+  @CsvSource({
+    "2aa342c, UNRECORDED",
+    "77075f8, CLEAN",
+    "f3fa060, CLEAN",
+    "f3fa060-retention, CLEAN"
+  })
   void archive_restores_to_the_same_responses(String name, Ending ending) throws Exception {
     Path release = RELEASES.resolve(name);
     ReleasedData data = new ReleasedData(release);
     data.unpack("archive.tar.zst", directory);
-    Map<String, String> keys = new HashMap<>(KEEP_ALL);
-    keys.put("object-store.url", directory.resolve("archive").toString());
+    Map<String, String> keys = Map.of("object-store.url", directory.resolve("archive").toString());
     Path restored = directory.resolve("restored");
 
-    assertThat(Restoration.run(RunningServer.settings(restored, keys), Optional.empty()).ending())
-        .isEqualTo(ending);
+    assertThat(data.restore(restored, keys).ending()).isEqualTo(ending);
 
-    try (HeliographServer server = RunningServer.start(restored, keys)) {
+    try (HeliographServer server = data.start(restored, keys)) {
       assertThat(answersThatDiffer(release, data, server)).isEmpty();
     }
   }
