@@ -130,6 +130,7 @@ record Alerting(
                 leaderIncidents,
                 new StoredCauses(stores),
                 () -> lease.epoch() != 0 && dependencies.areDocumentsReady().getAsBoolean(),
+                settings.duration(ConfigKey.ALERTS_ROOT_CAUSE_TIMEOUT),
                 clock));
     ServerRules.Dependencies ruleDependencies =
         new ServerRules.Dependencies(

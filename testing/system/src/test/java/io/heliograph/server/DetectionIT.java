@@ -63,10 +63,9 @@ class DetectionIT {
 
   private final CompletableFuture<Notification> notification = new CompletableFuture<>();
   private long spans;
-  private long faultSentNanos;
 
   /** The annotations that a webhook received, and the incident that the API listed then. */
-  private record Notification(Struct annotations, Incident listed, long receivedNanos) {
+  private record Notification(Struct annotations, Incident listed) {
     String annotation(String name) {
       return annotations.getFieldsOrThrow(name).getStringValue();
     }
@@ -113,7 +112,12 @@ class DetectionIT {
     HttpServer webhook =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     Map<String, String> settings =
-        Map.of("alerts.webhooks", "http://127.0.0.1:" + webhook.getAddress().getPort() + "/");
+        Map.of(
+            "alerts.webhooks",
+            "http://127.0.0.1:" + webhook.getAddress().getPort() + "/",
+            // Longer than the test, so that the analysis is in time on any machine.
+            "alerts.root-cause-timeout",
+            "10m");
     try (HeliographServer server = RunningServer.start(directory, settings);
         ServerClient sender = ServerClient.of(server)) {
       ManagedChannel channel =
@@ -141,9 +145,7 @@ class DetectionIT {
               .merge(new String(exchange.getRequestBody().readAllBytes(), UTF_8), message);
           notification.complete(
               new Notification(
-                  message.getFieldsOrThrow("commonAnnotations").getStructValue(),
-                  listed,
-                  System.nanoTime()));
+                  message.getFieldsOrThrow("commonAnnotations").getStructValue(), listed));
           exchange.sendResponseHeaders(200, -1);
           exchange.close();
         });
@@ -157,13 +159,9 @@ class DetectionIT {
     assertThat(first.annotation("summary"))
         .isEqualTo(listed.getTitle())
         .matches("ledger: \\d+ % errors in Post");
-    // On an overloaded machine, the notification stops waiting for the analysis after 5 s.
-    boolean mayLackCause = first.receivedNanos() - faultSentNanos >= 5 * SECOND;
-    if (first.annotations().containsFields("root_cause") || !mayLackCause) {
-      assertThat(first.annotation("root_cause"))
-          .startsWith("The likely root cause is ledger: \"Post\" fails")
-          .isEqualTo("%s (%s).", listed.getCause(), CauseSentence.inUtc(listed.getCauseRange()));
-    }
+    assertThat(first.annotation("root_cause"))
+        .startsWith("The likely root cause is ledger: \"Post\" fails")
+        .isEqualTo("%s (%s).", listed.getCause(), CauseSentence.inUtc(listed.getCauseRange()));
     assertThat(first.annotation("description")).isEqualTo(listed.getSummary());
   }
 
@@ -180,7 +178,6 @@ class DetectionIT {
     for (long at = fault - HISTORY_SECONDS; at < fault; at += 3_600) {
       sender.send(request(at, (int) Math.min(3_600, fault - at), 0.01));
     }
-    faultSentNanos = System.nanoTime();
     sender.send(request(fault, FAULT_SECONDS, 0.5));
 
     ListIncidentsRequest open = ListIncidentsRequest.newBuilder().setOpen(true).build();

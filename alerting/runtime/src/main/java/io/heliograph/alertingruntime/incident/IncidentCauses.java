@@ -34,9 +34,6 @@ public final class IncidentCauses implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(IncidentCauses.class);
 
-  /** The longest time that a notification waits for its root cause. */
-  static final Duration WAIT = Duration.ofSeconds(5);
-
   /** The polling interval while no notification waits. */
   private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -69,6 +66,7 @@ public final class IncidentCauses implements AutoCloseable {
   private final Incidents incidents;
   private final Analysis analysis;
   private final BooleanSupplier isLeader;
+  private final Duration timeout;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
   private final Thread worker =
@@ -92,11 +90,13 @@ public final class IncidentCauses implements AutoCloseable {
       Incidents incidents,
       Analysis analysis,
       BooleanSupplier isLeader,
+      Duration timeout,
       InstantSource clock,
       LongSupplier nanoTime) {
     this.incidents = incidents;
     this.analysis = analysis;
     this.isLeader = isLeader;
+    this.timeout = timeout;
     this.clock = clock;
     this.nanoTime = nanoTime;
     this.deadlines = CacheBuilder.newBuilder().expireAfterAccess(RETRY_INTERVAL).build();
@@ -112,11 +112,16 @@ public final class IncidentCauses implements AutoCloseable {
    * Starts the thread.
    *
    * @param isLeader whether this server may write incidents now
+   * @param timeout the longest time that a notification waits for its root cause
    */
   public static IncidentCauses start(
-      Incidents incidents, Analysis analysis, BooleanSupplier isLeader, InstantSource clock) {
+      Incidents incidents,
+      Analysis analysis,
+      BooleanSupplier isLeader,
+      Duration timeout,
+      InstantSource clock) {
     IncidentCauses started =
-        new IncidentCauses(incidents, analysis, isLeader, clock, System::nanoTime);
+        new IncidentCauses(incidents, analysis, isLeader, timeout, clock, System::nanoTime);
     started.worker.start();
     return started;
   }
@@ -144,7 +149,7 @@ public final class IncidentCauses implements AutoCloseable {
   }
 
   private long beginWait() {
-    long deadline = nanoTime.getAsLong() + WAIT.toNanos();
+    long deadline = nanoTime.getAsLong() + timeout.toNanos();
     busyUntilNanos = deadline;
     wake.release();
     return deadline;

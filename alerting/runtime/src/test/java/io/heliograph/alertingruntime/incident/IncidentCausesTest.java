@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** When incidents are analysed, which results are stored, and how long notifications wait. */
 class IncidentCausesTest {
 
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final String RISK = "The likely root cause is risk (";
   private static final String TENANT = "default";
   private static final Instant START = Instant.parse("2026-10-02T09:30:00Z");
@@ -53,7 +54,9 @@ class IncidentCausesTest {
   void open(@TempDir Path directory) {
     documents = DocumentStore.open(directory, () -> 0);
     incidents = new Incidents(documents, this::change);
-    causes = new IncidentCauses(incidents, this::analyse, () -> isLeader, clock, clock::nanoTime);
+    causes =
+        new IncidentCauses(
+            incidents, this::analyse, () -> isLeader, TIMEOUT, clock, clock::nanoTime);
   }
 
   @AfterEach
@@ -166,7 +169,7 @@ class IncidentCausesTest {
     assertThat(causes.ofIncident(TENANT, "a").isPending()).isTrue();
 
     causes.analyseNext();
-    lookAfter(IncidentCauses.WAIT);
+    lookAfter(TIMEOUT);
 
     assertThat(causes.ofIncident(TENANT, "a")).isEqualTo(Cause.UNKNOWN);
     assertThat(requests).hasSize(1);

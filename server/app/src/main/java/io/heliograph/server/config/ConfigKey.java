@@ -337,6 +337,11 @@ public enum ConfigKey {
       Kind.PAIRS,
       "",
       "Labels added to this server's alerts, such as region=eu"),
+  ALERTS_ROOT_CAUSE_TIMEOUT(
+      "alerts.root-cause-timeout",
+      Kind.DURATION,
+      "5s",
+      "Longest time that a first notification waits for its root cause"),
   DETECTION_ENABLED("detection.enabled", Kind.SWITCH, "true", "Enable anomaly detection"),
   DASHBOARDS_FILES(
       "dashboards.files",
