@@ -12,6 +12,7 @@ import io.heliograph.ingestlog.Outcomes;
 import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.SizeCutoff;
+import io.heliograph.ingestlog.retry.JoinedRequests;
 import io.heliograph.ingestlog.store.FrameReader;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.deletion.PointDeletion;
@@ -267,7 +268,9 @@ final class PointIngest implements LogConsumer {
       }
       log.spans().pass(frame, spanMetrics(frame, position));
       IngestFrame fresh = log.retries().filter(frame, position);
-      if (fresh != null) {
+      if (frame.kind() == FrameKind.METRICS && !frame.equals(fresh)) {
+        takeWithRepeats(frame, position);
+      } else if (fresh != null) {
         dispatch(fresh, position);
       }
       log.end(frame, position);
@@ -284,7 +287,7 @@ final class PointIngest implements LogConsumer {
 
   private void dispatch(IngestFrame frame, LogPosition position) {
     switch (frame.kind()) {
-      case METRICS -> take(frame, position);
+      case METRICS -> take(frame, position, false);
       case TRACES -> countSpans(frame, position);
       case LOGS -> log.spans().takeRecords(frame, position, frames);
       case DELETION -> delete(frame, position);
@@ -358,7 +361,8 @@ final class PointIngest implements LogConsumer {
                 metrics.array(),
                 0,
                 metrics.size()),
-            position);
+            position,
+            false);
       }
 
       @Override
@@ -394,7 +398,15 @@ final class PointIngest implements LogConsumer {
     return catalog.tenant(frame.tenant()).orElseGet(() -> catalog.add(frame.tenant()));
   }
 
-  private void take(IngestFrame frame, LogPosition position) {
+  /** A repeated request may restore values that were overwritten, so it is applied too. */
+  private void takeWithRepeats(IngestFrame frame, LogPosition position) {
+    List<IngestFrame> requests = JoinedRequests.separate(frame);
+    for (int i = 0; i < requests.size(); i++) {
+      take(requests.get(i), position, log.retries().hasRemoved(position, i));
+    }
+  }
+
+  private void take(IngestFrame frame, LogPosition position, boolean isRepeated) {
     Tenant tenant = tenant(frame, position);
     if (tenant == null) {
       return;
@@ -415,7 +427,8 @@ final class PointIngest implements LogConsumer {
         new FrameApplier.Bounds(
             acceptedTimes(tenant.name(), received),
             Windows.begin(Windows.of(time)) - Backfill.AGE_NANOS,
-            limits(tenant, time));
+            limits(tenant, time),
+            isRepeated);
     FrameApplier.Records records =
         new FrameApplier.Records(tenant.limited(), log.limits(), backfill);
     try {
@@ -425,11 +438,7 @@ final class PointIngest implements LogConsumer {
         long dropped = tenant.limited().droppedAtLimit(received);
         warnings.dropped(tenant.name(), dropped, bounds.limits().reached(), seriesLimit());
       }
-      // Dropped points may be sent again once the limit is raised. Only an overflow series would
-      // count a repeated point twice.
-      if (applied.beyondLimits() + applied.tooOld() > 0 && !generation.hasOverflow()) {
-        log.retries().invalidate(FrameKind.METRICS, tenant.name());
-      }
+
       if (applied.endsGeneration()) {
         ending.add(tenant);
       }

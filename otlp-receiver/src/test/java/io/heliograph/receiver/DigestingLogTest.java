@@ -26,11 +26,10 @@ class DigestingLogTest {
 
   @Test
   void logRequest_thatOtherEventsCannotProduce_hasADigest() {
-    assertThat(hasDigest(at(SECOND + 1_000))).as("microseconds").isTrue();
-    assertThat(hasDigest(at(0).setObservedTimeUnixNano(SECOND + 1)))
-        .as("a line of a file")
+    assertThat(hasDigest(observedAfter(SECOND + 1_000, 9_000))).as("a fine clock").isTrue();
+    assertThat(hasDigest(at(SECOND + 1), at(SECOND + 1), at(SECOND + 2)))
+        .as("in the last record")
         .isTrue();
-    assertThat(hasDigest(at(SECOND), at(SECOND), at(SECOND + 1))).as("in the last record").isTrue();
     assertThat(hasDigest(at(SECOND + MILLI), at(SECOND + 2 * MILLI))).as("two times").isTrue();
     assertThat(hasDigest(inSpan(at(SECOND), 1), inSpan(at(SECOND), 2))).as("two spans").isTrue();
     assertThat(hasDigest(at(0).addAttributes(attribute("log.record.uid", "01ARZ")))).isTrue();
@@ -50,8 +49,20 @@ class DigestingLogTest {
   }
 
   @Test
+  void logRequest_fromOneTickOfACoarseClock_hasNone() {
+    long tick = SECOND + 123_456_700;
+    assertThat(hasDigest(at(tick))).isFalse();
+    assertThat(hasDigest(at(tick), at(tick))).isFalse();
+    assertThat(hasDigest(at(0).setObservedTimeUnixNano(tick))).as("a line of a file").isFalse();
+    assertThat(hasDigest(observedAfter(tick, 0))).isFalse();
+    assertThat(hasDigest(observedAfter(tick - 700, 700))).as("in microseconds").isFalse();
+    assertThat(hasDigest(observedAfter(tick - 456_700, 456_700))).as("in milliseconds").isFalse();
+    assertThat(hasDigest(observedAfter(tick, 15_625_000))).as("observed a tick later").isFalse();
+  }
+
+  @Test
   void equalFrames_ofOneRequest_differ_andTheirRetriesDoNot() {
-    IngestFrame frame = frame(at(SECOND + 1));
+    IngestFrame frame = frame(at(SECOND + 1), at(SECOND + 2));
 
     digesting.appendAll(List.of(frame, frame), _ -> {});
     digesting.appendAll(List.of(frame.receivedAt(9), frame.receivedAt(9)), _ -> {});
@@ -64,7 +75,7 @@ class DigestingLogTest {
   void disabled_addsNoDigest() {
     isEnabled = false;
 
-    assertThat(hasDigest(at(SECOND + 1))).isFalse();
+    assertThat(hasDigest(at(SECOND + 1), at(SECOND + 2))).isFalse();
   }
 
   private boolean hasDigest(LogRecord.Builder... records) {
@@ -87,6 +98,10 @@ class DigestingLogTest {
     return LogRecord.newBuilder()
         .setTimeUnixNano(unixNanos)
         .setBody(AnyValue.newBuilder().setStringValue("order rejected"));
+  }
+
+  private static LogRecord.Builder observedAfter(long unixNanos, long nanos) {
+    return at(unixNanos).setObservedTimeUnixNano(unixNanos + nanos);
   }
 
   private static LogRecord.Builder inSpan(LogRecord.Builder record, int spanId) {

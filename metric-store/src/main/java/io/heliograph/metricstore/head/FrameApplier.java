@@ -38,8 +38,11 @@ public final class FrameApplier {
    *
    * @param times the accepted timestamps; other points are too old or too new
    * @param backfillEndUnixNanos earlier points count as a {@link Backfill}
+   * @param isRepeated whether the store has had this request before. Its points then replace
+   *     earlier ones, but add to no overflow series
    */
-  public record Bounds(TimeRange times, long backfillEndUnixNanos, SeriesLimits limits) {}
+  public record Bounds(
+      TimeRange times, long backfillEndUnixNanos, SeriesLimits limits, boolean isRepeated) {}
 
   /** The tenant's state that records a frame's old points, and those that exceed a limit. */
   public record Records(LimitedPoints limited, LimitHistory history, Backfill backfill) {}
@@ -108,7 +111,7 @@ public final class FrameApplier {
     private final Slice bytes = new Slice();
     private Generation generation = new Generation(0);
     private PointBuffer buffer = generation.buffer();
-    private Bounds bounds = new Bounds(TimeRange.ALL, 0, new SeriesLimits(0, 0, () -> 0));
+    private Bounds bounds = new Bounds(TimeRange.ALL, 0, new SeriesLimits(0, 0, () -> 0), false);
     private Records records = new Records(new LimitedPoints(), new LimitHistory(), new Backfill());
     private String tenant = "";
     private long receivedUnixNanos;
@@ -225,6 +228,7 @@ public final class FrameApplier {
             point.flags(),
             PointReader.presence(point) | share,
             PointReader.valueBits(point));
+        dropIfUnchanged();
       }
     }
 
@@ -273,6 +277,14 @@ public final class FrameApplier {
           bytes.wrap(encoded.array(), 0, encoded.size()),
           share,
           point.exemplarCount() > 0);
+      dropIfUnchanged();
+    }
+
+    /** Keeps a retry out of the counts of stored points. Queries see one point either way. */
+    private void dropIfUnchanged() {
+      if (bounds.isRepeated() && buffer.removeLastIfUnchanged()) {
+        accepted--;
+      }
     }
 
     /** Returns the point's series, or NONE if the point is dropped. */
@@ -286,10 +298,17 @@ public final class FrameApplier {
         tooNewOfMetric++;
         return SeriesFinder.NONE;
       }
+      boolean mayBeSummed = bounds.isRepeated() && finder.isSummable();
+      if (mayBeSummed && records.history().hasOverflowed(tenant, finder.currentMetric(), time)) {
+        return SeriesFinder.NONE;
+      }
       int firstNewSeries = generation.seriesCount();
       int series = finder.series(point.attributes());
       share = 0;
       if (series == SeriesFinder.NONE) {
+        if (mayBeSummed) {
+          return SeriesFinder.NONE;
+        }
         series = finder.overflow();
         if (series == SeriesFinder.NONE) {
           rejectedOfMetric++;

@@ -234,11 +234,6 @@ public final class Generation implements SeriesIndex {
     return weight;
   }
 
-  /** Whether any point went to an overflow series. Must not be called while a frame is applied. */
-  public boolean hasOverflow() {
-    return overflowSeriesCount > 0;
-  }
-
   /** The weight without the overflow series. Must not be called while a frame is applied. */
   public int weightWithoutOverflow() {
     return (int) ((long) weight * (seriesCount - overflowSeriesCount) / Math.max(1, seriesCount));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The metrics and timestamps of the points that exceeded a series limit, by tenant. It depends only
@@ -87,6 +88,14 @@ public final class LimitHistory {
                         && range.upperEndpoint() - PADDING_NANOS > startUnixNanos))
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** Whether an overflow series may have a point of a metric with this time. */
+  synchronized boolean hasOverflowed(String tenant, Metric metric, long unixNanos) {
+    Map<LimitEffect, RangeSet<Long>> effects = tenants.getOrDefault(tenant, Map.of());
+    return Stream.of(tracked(metric), Optional.<Metric>empty())
+        .map(each -> effects.get(new LimitEffect(each, true)))
+        .anyMatch(ranges -> ranges != null && ranges.contains(unixNanos));
   }
 
   /** Removes the times that have expired. */

@@ -45,6 +45,9 @@ public final class PointBuffer {
    */
   private static final int ENCODED = 1 << 5;
 
+  /** The number of a series' latest points among which a repeated one is searched. */
+  private static final int LOOKBACK_POINTS = 128;
+
   private Chunk[] chunks = new Chunk[4];
   private int[] lastOfSeries = new int[64];
   private int[] exemplarPoints = new int[16];
@@ -114,6 +117,39 @@ public final class PointBuffer {
     add(series, time, copyToSlab(bytes), bytes.length(), presence | ENCODED);
   }
 
+  /** Takes back the point that was just appended, if the recent one that it replaces is equal. */
+  boolean removeLastIfUnchanged() {
+    int last = count - 1;
+    int earlier = previous(last);
+    for (int i = 0; i < LOOKBACK_POINTS && earlier >= 0 && time(earlier) != time(last); i++) {
+      earlier = previous(earlier);
+    }
+    if (earlier < 0 || !areEqual(earlier, last)) {
+      return false;
+    }
+    if (exemplarPointCount > 0 && exemplarPoints[exemplarPointCount - 1] == last) {
+      exemplarPointCount--;
+    }
+    int[] flags = chunks[last >>> CHUNK_SHIFT].flags;
+    if (flags != null) {
+      flags[last & CHUNK - 1] = 0;
+    }
+    lastOfSeries[series(last)] = previous(last) + 1;
+    count = last;
+    return true;
+  }
+
+  private boolean areEqual(int one, int other) {
+    if (time(one) != time(other)
+        || presence(one) != presence(other)
+        || isEncoded(one) != isEncoded(other)) {
+      return false;
+    }
+    return isEncoded(one)
+        ? encoded(one, new Slice()).contentEquals(encoded(other, new Slice()))
+        : value(one) == value(other) && start(one) == start(other) && flags(one) == flags(other);
+  }
+
   private int indexOf(long start) {
     if (start == 0) {
       return 0;
@@ -150,7 +186,7 @@ public final class PointBuffer {
     if (chunkIndex == chunks.length) {
       chunks = Arrays.copyOf(chunks, 2 * chunkIndex);
     }
-    if ((count & CHUNK - 1) == 0) {
+    if (chunks[chunkIndex] == null) {
       chunks[chunkIndex] = new Chunk(spares.points());
     }
     if (series >= lastOfSeries.length) {

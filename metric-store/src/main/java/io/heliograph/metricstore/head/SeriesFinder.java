@@ -82,6 +82,11 @@ final class SeriesFinder {
     }
   }
 
+  /** Whether the points of the current metric can go to an overflow series. */
+  boolean isSummable() {
+    return isSummable;
+  }
+
   /** The metric of the last call of {@link #metric}. */
   Metric currentMetric() {
     int ordinal = ordinals[PartKind.METRIC.index()];

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * A log that gives a digest to each export request whose bytes can only arrive again as a retry.
- * Spans have IDs, and a data point is identified by its series and time. Log records need {@link
- * LogRequestIdentity evidence}. Thread-safe.
+ * A log that gives a digest to each export request whose repetition adds no items. Spans have IDs,
+ * and a data point is identified by its series and time. Log records need {@link LogRequestIdentity
+ * evidence}. Thread-safe.
  */
 public final class DigestingLog extends ForwardingLog {
   private final IngestLog log;

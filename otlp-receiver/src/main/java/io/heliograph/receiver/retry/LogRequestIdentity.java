@@ -12,19 +12,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches for evidence that other events cannot produce the bytes of a log request. Most requests
- * have it in their first record. Confined to one thread.
+ * have it in their first two records. Confined to one thread.
  *
- * <p>A time finer than a millisecond is evidence, and so is {@code log.record.uid}. A time in
- * milliseconds or a trace context is not enough by itself: a loop logs the same line twice within
- * one millisecond and one span, and an SDK without batching exports each as a request. Two records
- * that differ in such a time or context are evidence.
+ * <p>{@code log.record.uid} is evidence, and so are two records that differ in a sub-second time or
+ * a trace context. One time is not, however many digits it has: a loop logs the same line twice
+ * within one tick of the clock, and an SDK without batching exports each as a request.
  */
 final class LogRequestIdentity {
   private static final long MILLISECOND_NANOS = 1_000_000;
   private static final long SECOND_NANOS = 1_000_000_000;
+
+  /** Two readings in one tick can differ by less than this, if one was rounded. */
+  private static final long ROUNDING_NANOS = 2_000;
+
+  /** The shortest tick of a timer interrupt on Windows. */
+  private static final long COARSE_TICK_NANOS = 500_000;
+
   private static final byte[] UID = "log.record.uid".getBytes(UTF_8);
 
-  /** The first record that had a time in milliseconds or a trace context. */
+  /** The first record that had a sub-second time or a trace context. */
   private @Nullable Occasion first;
 
   /** When and where a record was logged. The IDs are 0 if it has none. */
@@ -32,6 +38,15 @@ final class LogRequestIdentity {
     boolean isFinerThan(long unitNanos) {
       return Long.remainderUnsigned(unixNanos, unitNanos) != 0
           || Long.remainderUnsigned(observedUnixNanos, unitNanos) != 0;
+    }
+
+    /** Whether the clock advanced between the two times, by less than a coarse clock can. */
+    boolean showsFineClock() {
+      long distance = Math.abs(observedUnixNanos - unixNanos);
+      return distance >= ROUNDING_NANOS
+          && distance < COARSE_TICK_NANOS - ROUNDING_NANOS
+          && unixNanos % MILLISECOND_NANOS != 0
+          && observedUnixNanos % MILLISECOND_NANOS != 0;
     }
 
     boolean hasContext() {
@@ -62,7 +77,7 @@ final class LogRequestIdentity {
 
   private boolean recordHasEvidence(Slice record) {
     Occasion occasion = occasionOf(record);
-    if (occasion.isFinerThan(MILLISECOND_NANOS)) {
+    if (occasion.showsFineClock()) {
       return true;
     }
     if (occasion.isFinerThan(SECOND_NANOS) || occasion.hasContext()) {

@@ -84,6 +84,15 @@ public final class RetryFilter {
     return fresh.isEmpty() ? null : JoinedRequests.join(fresh);
   }
 
+  /**
+   * Whether {@link #filter} has just removed a request.
+   *
+   * @param index its place among the {@linkplain JoinedRequests#separate requests} of its frame
+   */
+  public boolean hasRemoved(LogPosition position, int index) {
+    return replayable.contains(new Duplicate(position, index));
+  }
+
   private boolean isNew(IngestFrame request) {
     UUID digest = request.requestId();
     return digest == null
@@ -104,17 +113,12 @@ public final class RetryFilter {
 
   private void invalidate(IngestFrame deletion) {
     try {
-      invalidate(FrameKind.of(RowDeletion.of(deletion).signal()), deletion.tenant());
+      DigestWindow window = windows.get(FrameKind.of(RowDeletion.of(deletion).signal()));
+      if (window != null) {
+        window.invalidate(deletion.tenant());
+      }
     } catch (CorruptBytesException | IllegalArgumentException e) {
       // The store reports the malformed deletion, and deletes nothing.
-    }
-  }
-
-  /** Makes a tenant's earlier requests of a kind new again, because the store lacks their items. */
-  public void invalidate(FrameKind kind, String tenant) {
-    DigestWindow window = windows.get(kind);
-    if (window != null) {
-      window.invalidate(tenant);
     }
   }
 
