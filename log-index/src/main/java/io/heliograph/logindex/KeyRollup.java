@@ -7,6 +7,8 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.storage.rollup.SliceDeletion;
+import io.heliograph.storage.rollup.SummaryEntry;
 import java.time.Duration;
 import java.util.Set;
 
@@ -53,5 +55,11 @@ enum KeyRollup implements RollupKind<KeySummary> {
   @Override
   public void decode(ByteInput in, KeySummary summary) {
     summary.decode(in);
+  }
+
+  @Override
+  public boolean delete(KeySummary summary, KeySummary deleted, SliceDeletion deletion) {
+    return summary.removeIf(
+        key -> deletion.removes(new SummaryEntry().withKey(key.level(), key.key().utf8())));
   }
 }

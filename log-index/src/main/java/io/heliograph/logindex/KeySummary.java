@@ -9,6 +9,7 @@ import io.heliograph.storage.page.Bytes;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The attribute keys of some pages, unless they are too many. Confined to one thread. */
@@ -61,6 +62,10 @@ final class KeySummary {
   void add(KeySummary other) {
     overflowIf(other.isOverflowed);
     add(other.keys);
+  }
+
+  boolean removeIf(Predicate<TypedKey> isRemoved) {
+    return keys.removeIf(isRemoved);
   }
 
   private void overflowIf(boolean isTooLarge) {

@@ -60,7 +60,7 @@ final class RecordIntake implements PageStoreConsumer.Intake<RecordRows> {
 
   @Override
   public PageEdit deletion(Filter filter, TimeRange range) {
-    return new RecordDeletion(RecordQuery.of(filter, range, ScanOrder.NEWEST_FIRST));
+    return new RecordDeletion(filter, RecordQuery.of(filter, range, ScanOrder.NEWEST_FIRST));
   }
 
   /** Adds the visited records to a stripe. */

@@ -70,6 +70,7 @@ import io.heliograph.tracestore.search.JoinScan;
 import io.heliograph.tracestore.search.SearchGaps;
 import io.heliograph.tracestore.search.SlowestTraces;
 import io.heliograph.tracestore.search.SpanCopier;
+import io.heliograph.tracestore.search.SpanDeletion;
 import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.SpanSamples;
 import io.heliograph.tracestore.search.SpanScan;
@@ -493,11 +494,11 @@ public final class TraceStore implements AutoCloseable {
         tenant,
         budget,
         reads -> {
-          ThinnedNames thinned =
-              ThinnedNames.of(serviceRollups.view(tenant), reads.snapshot().partitions());
+          ThinnedNames thinned = ThinnedNames.of(rollups, reads, new SpanDeletion(filter, range));
           return among
               .map(labels -> ExclusiveLabels.among(reads, filter, range, thinned::mayHave, labels))
-              .orElseGet(() -> ExclusiveLabels.find(reads, filter, range, thinned::mayHave));
+              .orElseGet(() ->
+                  ExclusiveLabels.find(reads, filter, range, thinned::mayHave, thinned.deleted()));
         });
   }
 

@@ -2,12 +2,14 @@ package io.heliograph.tracestore;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.storage.rollup.SliceDeletion;
 import io.heliograph.tracestore.page.SpanPage;
 
 /** A kind of rollup for tests: the number of spans of each duration. */
@@ -57,5 +59,10 @@ enum SpansByDuration implements RollupKind<Multiset<Long>> {
     while (in.remaining() > 0) {
       counts.add(in.zigzag(), in.size());
     }
+  }
+
+  @Override
+  public boolean delete(Multiset<Long> summary, Multiset<Long> deleted, SliceDeletion deletion) {
+    return Multisets.removeOccurrences(summary, deleted);
   }
 }

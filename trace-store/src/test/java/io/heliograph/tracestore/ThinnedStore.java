@@ -142,6 +142,7 @@ final class ThinnedStore implements AutoCloseable {
   void restart(FaultFileSystem next) {
     files = next;
     store.restart(next);
+    spans().rollups().declare(KINDS);
   }
 
   /** Continues on a new disk from a snapshot, which has no derived files. */

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ThinningTest {
 
@@ -207,22 +209,46 @@ class ThinningTest {
     assertThat(counts.thinned()).singleElement().matches(range -> !range.isEstimated());
   }
 
-  @Test
-  void deletion_discardsTheFrozenRollupsOnlyWhereItRemovesSpans() throws IOException {
-    var before = thinned.counts(TimeRange.ALL);
-    thin(10, 1);
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 10})
+  void deletion_editsEvictedRollups_andKeepsTheirOtherCounts(int keptTraces) throws IOException {
+    thin(keptTraces, 1);
     thinned.evictAll();
     thinned.rollUp();
+    SealedUnit before = thinned.units().getFirst();
     delete("other");
-    assertThat(thinned.counts(TimeRange.ALL)).isEqualTo(before);
+    assertThat(thinned.units()).containsExactly(before);
 
     delete("even");
+    thinned.restart(thinned.files.powerLoss(1));
+    thinned.settle();
+    assertThat(thinned.units().getFirst().name()).startsWith(before.name() + "-edit-");
     thinned.evictAll();
-    thinned.rollUp();
+
     var after = thinned.counts(TimeRange.ALL);
-    assertThat(after.result().toString()).contains("odd").doesNotContain("even");
-    assertThat(after.thinned()).singleElement().matches(range -> !range.isEstimated());
-    assertThat(files("/traces-frozen")).isEmpty();
+    assertThat(after.result().toString()).contains("odd", "spanCount=60").doesNotContain("even");
+    assertThat(after.thinned()).isEmpty();
+    thinned.rollUp();
+    assertThat(files("/traces-frozen"))
+        .hasSize(2)
+        .allMatch(file -> file.toString().contains("-edit-"));
+    thinned.restore();
+    assertThat(thinned.counts(TimeRange.ALL)).isEqualTo(after);
+  }
+
+  @Test
+  void spanMetricsOfRemovedSpans_areDeletedWithTheirName() {
+    Filter even = Filter.equal(Field.intrinsic("name"), Value.of("even"));
+    thin(1, 1);
+
+    Listing<SpanLabel> labels =
+        store.read(budget ->
+            thinned
+                .spans()
+                .exclusiveLabels(TestStore.TENANT, even, TimeRange.ALL, Optional.empty(), budget));
+
+    assertThat(labels.entries())
+        .containsExactly(new SpanLabel(SpanLabel.Kind.OPERATION, "shop", "even"));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.storage.rollup.SliceDeletion;
 import io.heliograph.storage.rollup.Summaries;
 import io.heliograph.storage.table.LongNumbers;
 import java.util.List;
@@ -95,5 +96,10 @@ public enum PatternRollup implements RollupKind<PatternSummary> {
   public void decode(ByteInput in, PatternSummary summary) {
     PatternSummaryCodec.read(in, _ -> true, summary);
     summary.limitMemory();
+  }
+
+  @Override
+  public boolean delete(PatternSummary summary, PatternSummary deleted, SliceDeletion deletion) {
+    return new PatternDeletion(summary, deleted, deletion).apply();
   }
 }

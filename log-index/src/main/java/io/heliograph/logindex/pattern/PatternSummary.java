@@ -35,7 +35,7 @@ final class PatternSummary {
     return templates;
   }
 
-  /** Read-only. */
+  /** The counts of each group. Only a deletion changes the map. */
   Map<Group, SummaryCounts> groups() {
     return groups;
   }

@@ -3,6 +3,7 @@ package io.heliograph.logindex.search;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.record.RecordPageCopy;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -12,9 +13,9 @@ import io.heliograph.storage.partition.maintenance.PageEdit;
 /**
  * Deletes the records that match a query. Only one page is decoded at a time.
  *
- * @param query selects the records; its sort order is ignored
+ * @param query the compiled filter and the range; its sort order is ignored
  */
-public record RecordDeletion(RecordQuery query) implements PageEdit {
+public record RecordDeletion(Filter filter, RecordQuery query) implements PageEdit {
 
   @Override
   public Candidates candidates() {

@@ -80,7 +80,7 @@ class ThinnedAnswersTest {
     }
   }
 
-  private static io.heliograph.api.v1.TimeRange range(long start, long end) {
+  static io.heliograph.api.v1.TimeRange range(long start, long end) {
     return io.heliograph.api.v1.TimeRange.newBuilder()
         .setStartUnixNano(start)
         .setEndUnixNano(end)
@@ -106,7 +106,7 @@ class ThinnedAnswersTest {
         .endsWith(ending);
   }
 
-  private static List<Message> summaries(QueryFixture front, io.heliograph.api.v1.TimeRange range) {
+  static List<Message> summaries(QueryFixture front, io.heliograph.api.v1.TimeRange range) {
     var traces = front.stub(TraceServiceGrpc.TraceServiceBlockingStub.class);
     var dependencies = front.stub(DependencyServiceGrpc.DependencyServiceBlockingStub.class);
     var listed =

@@ -2,7 +2,9 @@ package io.heliograph.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.api.v1.AdminServiceGrpc;
 import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.GetLogHistogramRequest;
 import io.heliograph.api.v1.ListSlowQueriesRequest;
 import io.heliograph.api.v1.LogServiceGrpc.LogServiceBlockingStub;
@@ -86,5 +88,21 @@ class SlowQueriesTest {
     assertThat(queries.getFirst().getRequest()).contains("heartbeat");
     assertThat(queries.getFirst().getPlan(0).getUnits()).isPositive();
     assertThat(listed(QueryFixture.TENANT, 0)).hasSize(2);
+  }
+
+  @Test
+  void deletion_clears_the_searches_for_its_text() {
+    fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos() / 2);
+    runQuery("order");
+    fixture.nanosPerLook.set(0);
+    assertThat(listed(QueryFixture.TENANT, 0)).hasSize(1);
+
+    var _ =
+        Ticks.until(
+            AdminServiceGrpc.newFutureStub(fixture.channel())
+                .deleteLogRecords(DeleteLogRecordsRequest.newBuilder().setQuery("order").build()),
+            fixture::tick);
+
+    assertThat(listed(QueryFixture.TENANT, 0)).isEmpty();
   }
 }

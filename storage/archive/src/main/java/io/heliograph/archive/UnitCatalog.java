@@ -4,6 +4,7 @@ import io.heliograph.archive.layout.ArchiveKeys;
 import io.heliograph.archive.layout.UnitCommit;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.StoredObject;
+import io.heliograph.storage.partition.format.Thinned;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tracks which of this server's units are known to be in the archive. Modified by the archive's
@@ -98,10 +100,29 @@ final class UnitCatalog {
 
   /** The commit of the unit's latest revision in the archive; empty if it has none. */
   Optional<ArchiveKeys.Unit> latest(LocalUnit local) throws IOException {
-    return store.list(local.revisions()).stream()
+    return commits(local.revisions()).min(Comparator.comparingLong(ArchiveKeys.Unit::items));
+  }
+
+  /**
+   * The newest commit that can replace a unit's missing object. Unlike {@link #latest}, it can have
+   * the name that a later edit of the summaries gave the unit.
+   */
+  Optional<ArchiveKeys.Unit> successor(LocalUnit local) throws IOException {
+    String edits = local.revisions().replaceFirst("(" + Thinned.EDIT + "\\d+)?/$", Thinned.EDIT);
+    String oldest = local.revisions().startsWith(edits) ? local.revisions() : edits;
+    Optional<ArchiveKeys.Unit> edited =
+        commits(edits)
+            .filter(commit -> commit.key().compareTo(oldest) > 0)
+            .min(
+                Comparator.comparingLong(ArchiveKeys.Unit::items)
+                    .thenComparing(ArchiveKeys.Unit::key, Comparator.reverseOrder()));
+    return edited.isPresent() ? edited : latest(local);
+  }
+
+  private Stream<ArchiveKeys.Unit> commits(String prefix) throws IOException {
+    return store.list(prefix).stream()
         .map(StoredObject::key)
         .filter(ArchiveKeys::isCommit)
-        .flatMap(key -> ArchiveKeys.asUnit(key).stream())
-        .min(Comparator.comparingLong(ArchiveKeys.Unit::items));
+        .flatMap(key -> ArchiveKeys.asUnit(key).stream());
   }
 }

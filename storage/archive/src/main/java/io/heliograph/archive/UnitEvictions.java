@@ -123,7 +123,7 @@ final class UnitEvictions {
 
   private boolean replace(LocalUnit local) throws IOException, InterruptedException {
     Optional<ArchiveKeys.Unit> latest =
-        catalog.latest(local).filter(commit -> commit.items() <= local.unit().items());
+        catalog.successor(local).filter(commit -> commit.items() <= local.unit().items());
     Optional<UnitCommit> commit =
         latest.isEmpty() ? Optional.empty() : UnitCommit.read(context.store(), latest.get().key());
     if (commit.isEmpty()) {

@@ -16,6 +16,8 @@ import io.heliograph.objectstore.FaultyObjectStore.Fate;
 import io.heliograph.objectstore.FaultyObjectStore.Operation;
 import io.heliograph.objectstore.FaultyObjectStore.Plan;
 import io.heliograph.storage.UnixNanos;
+import io.heliograph.storage.partition.format.Thinned;
+import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import java.io.IOException;
@@ -199,6 +201,27 @@ final class ArchiverTest {
     assertThat(holder.units.sealed().getFirst().remote()).contains(onlyCommit().object());
     assertThat(onlyCommit().object().key()).isNotEqualTo(key);
     assertThat(holder.units.rows(1)).isEqualTo(ROWS);
+  }
+
+  @Test
+  void evictedObjectThatIsGone_isReplacedByTheLatestEditOfItsSummaries() throws Exception {
+    passHours(2, holder);
+    RemoteObject old = onlyCommit().object();
+    for (long offset : List.of(9L, 10L)) {
+      String key = old.key().replace("/20-1/", "/" + Thinned.edited("20-1", offset) + "/");
+      var _ = bucket.create(key, bucket.get(old.key()).orElseThrow());
+      var _ =
+          bucket.create(
+              ArchiveKeys.commitOf(key),
+              new UnitCommit(new UUID(0, 1), ROWS.size(), new RemoteObject(key, old.sizeBytes()))
+                  .encode());
+    }
+    bucket.delete(old.key());
+
+    holder.round();
+
+    assertThat(holder.units.sealed().getFirst().remote().orElseThrow().key())
+        .contains(Thinned.edited("20-1", 10));
   }
 
   @Test

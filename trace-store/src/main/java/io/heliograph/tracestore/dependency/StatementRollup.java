@@ -6,12 +6,14 @@ import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.storage.rollup.SliceDeletion;
 import io.heliograph.storage.rollup.TimeSlice;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.PageRelations;
 import io.heliograph.tracestore.page.PageSums;
 import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.tracestore.red.KeyDeletion;
 import io.heliograph.tracestore.red.RedKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -112,6 +114,25 @@ public final class StatementRollup implements RollupKind<Map<RedKey, StatementSu
   @Override
   public void decode(ByteInput in, Map<RedKey, StatementSums> edges) {
     forEachEdge(in, (edge, encoded) -> of(edges, edge).decode(encoded));
+  }
+
+  @Override
+  public boolean delete(
+      Map<RedKey, StatementSums> edges,
+      Map<RedKey, StatementSums> deleted,
+      SliceDeletion deletion) {
+    Map<RedKey, StatementSums> before = Map.copyOf(edges);
+    edges.clear();
+    boolean isChanged = !deleted.isEmpty();
+    for (Map.Entry<RedKey, StatementSums> edge : before.entrySet()) {
+      StatementSums sums = edge.getValue();
+      sums.subtract(deleted.getOrDefault(edge.getKey(), new StatementSums()));
+      isChanged |= sums.mask((RedKey.Calls) edge.getKey(), deletion);
+      if (sums.hasOverflowed() || !sums.statements().isEmpty()) {
+        KeyDeletion.apply(edge.getKey(), deletion).ifPresent(key -> of(edges, key).add(sums));
+      }
+    }
+    return isChanged || !edges.keySet().equals(before.keySet());
   }
 
   private static void forEachEdge(ByteInput in, BiConsumer<RedKey, ByteInput> visitor) {

@@ -2,7 +2,11 @@ package io.heliograph.tracestore.dependency;
 
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.rollup.SliceDeletion;
+import io.heliograph.storage.rollup.SummaryEntry;
+import io.heliograph.tracestore.red.KeyDeletion;
 import io.heliograph.tracestore.red.Red;
+import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.span.SpanRef;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Collection;
@@ -20,6 +24,18 @@ final class StatementSums {
 
   /** Requests whose operation is unknown are summed in this many groups, each with an example. */
   private static final int UNNAMED_GROUPS = 16;
+
+  /** The fields from which a statement can have free text. */
+  private static final Set<String> SOURCES =
+      Set.of(
+          "name",
+          "db.query.text",
+          "db.statement",
+          "db.query.summary",
+          "url.full",
+          "http.url",
+          "url.path",
+          "http.target");
 
   /** Requests that one weighted {@link RepeatedCalls} can represent. */
   private record Alike(String service, String operation, String statement, int count, int group) {
@@ -62,6 +78,47 @@ final class StatementSums {
     other.statements().forEach(calls -> add(calls.copy()));
     other.repeats().forEach(this::add);
     limit();
+  }
+
+  /** Takes back calls that were added. */
+  void subtract(StatementSums other) {
+    other.statements.forEach((text, calls) ->
+        statements.computeIfPresent(
+            text, (_, own) -> own.red().subtract(calls.red()) ? own : null));
+    other.repeats.forEach((alike, calls) ->
+        repeats.computeIfPresent(
+            alike,
+            (_, own) ->
+                Math.round(own.weight() - calls.weight()) > 0
+                    ? own.plusRequests(calls.times(-1))
+                    : null));
+    repeats.values().removeIf(calls -> !statements.containsKey(calls.statement()));
+  }
+
+  /** Masks the texts that a deletion finds, and returns whether there were any. */
+  boolean mask(RedKey.Calls edge, SliceDeletion deletion) {
+    SummaryEntry entry = KeyDeletion.entry(edge);
+    Map<String, StatementCalls> oldStatements = Map.copyOf(statements);
+    Map<Alike, RepeatedCalls> oldRepeats = Map.copyOf(repeats);
+    statements.clear();
+    repeats.clear();
+    oldStatements.forEach(
+        (text, calls) -> add(calls.withText(deletion.masked(entry, SOURCES, text))));
+    for (RepeatedCalls calls : oldRepeats.values()) {
+      boolean isNameFound =
+          KeyDeletion.findsName(KeyDeletion.entry(edge), calls.operation(), deletion);
+      add(
+          new RepeatedCalls(
+              calls.request(),
+              calls.service(),
+              isNameFound ? SliceDeletion.MASK : calls.operation(),
+              deletion.masked(entry, SOURCES, calls.statement()),
+              calls.count(),
+              calls.weight(),
+              calls.nanos()));
+    }
+    return !statements.keySet().equals(oldStatements.keySet())
+        || !repeats.keySet().equals(oldRepeats.keySet());
   }
 
   private void limit() {

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.red;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.util.function.LongConsumer;
@@ -120,6 +121,13 @@ public final class Red {
     errors += other.errors;
     nanos += other.nanos;
     durations.include(other.durations);
+  }
+
+  /** Takes back spans that were counted here, and returns whether any span is left. */
+  @CanIgnoreReturnValue
+  public boolean subtract(Red other) {
+    include(other.portion(-1));
+    return normalize();
   }
 
   /** Multiplies the weight of each span, to estimate a total from a sample. */

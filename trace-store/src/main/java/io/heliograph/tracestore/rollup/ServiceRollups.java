@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
+import io.heliograph.storage.rollup.FrozenDeletion;
 import io.heliograph.storage.rollup.FrozenRollups;
 import io.heliograph.storage.rollup.Rollup;
 import io.heliograph.storage.rollup.RollupUpdater;
@@ -82,6 +83,17 @@ public final class ServiceRollups implements RollupUpdater {
           "service rollup of {} is incomplete; queries will count only the spans that thinning keeps",
           partition.directory());
     }
+  }
+
+  @Override
+  public void delete(FrozenDeletion deletion) {
+    deletion
+        .load(ServiceFiles.FROZEN_NAME, ServiceFormat.INSTANCE)
+        .ifPresent(rollup ->
+            deletion.keep(
+                ServiceFiles.FROZEN_NAME,
+                ServiceFormat.INSTANCE,
+                ServiceDeletion.apply(rollup, deletion)));
   }
 
   /** The partition's stored rollup, if it is whole and was joined with all but recent spans. */

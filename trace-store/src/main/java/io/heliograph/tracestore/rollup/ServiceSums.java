@@ -46,6 +46,11 @@ final class ServiceSums {
     return calls.computeIfAbsent(key, _ -> new Red(_ -> {}));
   }
 
+  /** The cells of a table, as a mutable map. */
+  Map<Integer, Red> cells(RedTable table) {
+    return table == RedTable.SPANS ? spans : calls;
+  }
+
   long storedSpanCount() {
     return spans.values().stream().mapToLong(Red::storedSpanCount).sum();
   }

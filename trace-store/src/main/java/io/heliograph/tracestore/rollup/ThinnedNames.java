@@ -1,40 +1,64 @@
 package io.heliograph.tracestore.rollup;
 
+import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.partition.maintenance.PageEdit;
+import io.heliograph.storage.rollup.FrozenDeletion;
+import io.heliograph.storage.rollup.Rollup;
+import io.heliograph.storage.rollup.Rollups;
+import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.wire.trace.OtherNames;
 import io.heliograph.wire.trace.SpanLabel;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The names in a tenant's thinned partitions, including those of the removed spans. Span metrics
  * with these names count spans that can no longer be examined. Immutable.
  *
+ * @param labels the names that remain after a deletion
+ * @param deleted the names that it erases
  * @param isComplete false if a partition has no frozen rollup, or one that lacks some names
  */
-public record ThinnedNames(Set<SpanLabel> labels, boolean isComplete) {
+public record ThinnedNames(Set<SpanLabel> labels, Set<SpanLabel> deleted, boolean isComplete) {
 
-  /** Reads the keys of the frozen rollups. */
-  public static ThinnedNames of(RollupView rollups, List<PartitionReader> partitions) {
-    Set<RedKey> keys = new HashSet<>();
-    boolean isComplete = true;
-    for (PartitionReader partition : partitions) {
-      if (partition.isThinned()) {
-        Optional<ServiceHeader> header =
-            rollups.read(partition, RedTable.SPANS, rollup -> Optional.of(rollup.header()));
-        header.ifPresent(found -> keys.addAll(found.keys()));
-        isComplete &= header.isPresent();
+  /** Reads the keys of the frozen rollups, and previews a deletion's effect on them. */
+  public static ThinnedNames of(Rollups rollups, TraceReads reads, PageEdit edit) {
+    Set<SpanLabel> deleted = new HashSet<>();
+    Set<SpanLabel> labels = new HashSet<>();
+    List<PartitionReader> unread = new ArrayList<>(reads.snapshot().partitions());
+    unread.removeIf(partition -> !partition.isThinned());
+    reads.run(() -> {
+      for (PartitionReader partition : List.copyOf(unread)) {
+        reads.budget().checkTime();
+        try {
+          FrozenDeletion deletion = rollups.preview(partition, edit, reads.budget()::checkTime);
+          deletion
+              .load(ServiceFiles.FROZEN_NAME, ServiceFormat.INSTANCE)
+              .ifPresent(rollup -> {
+                addLabels(rollup, deleted);
+                addLabels(ServiceDeletion.apply(rollup, deletion), labels);
+                unread.remove(partition);
+              });
+        } catch (CorruptFileException e) {
+          // The result is incomplete, and the deletion itself reports the partition.
+        }
       }
-    }
-    Set<SpanLabel> labels = keys.stream().flatMap(ThinnedNames::labels).collect(Collectors.toSet());
+    });
+    deleted.removeIf(label -> label.value().isEmpty() || labels.contains(label));
+    boolean isComplete = unread.isEmpty();
     return new ThinnedNames(
         labels,
+        deleted,
         isComplete && labels.stream().noneMatch(label -> label.value().equals(OtherNames.NAME)));
+  }
+
+  private static void addLabels(Rollup<ServiceHeader> rollup, Set<SpanLabel> labels) {
+    rollup.header().keys().stream().flatMap(ThinnedNames::labels).forEach(labels::add);
   }
 
   private static Stream<SpanLabel> labels(RedKey key) {

@@ -84,15 +84,23 @@ public final class ExclusiveLabels {
    * The values of the matching spans that no other span has. An incomplete read finds fewer.
    *
    * @param isInThinnedSpans whether a span that retention rules removed may have had a value
+   * @param ofThinnedSpans the values that the deletion erases from the summaries of such spans
    * @throws IllegalArgumentException if the filter is malformed
    */
   public static Listing<SpanLabel> find(
-      TraceReads reads, Filter filter, TimeRange range, Predicate<SpanLabel> isInThinnedSpans) {
+      TraceReads reads,
+      Filter filter,
+      TimeRange range,
+      Predicate<SpanLabel> isInThinnedSpans,
+      Set<SpanLabel> ofThinnedSpans) {
     ExclusiveLabels search =
         new ExclusiveLabels(reads, new SpanDeletion(filter, range), isInThinnedSpans);
     reads.run(
         COLLECTING_SHARE,
-        () -> reads.forEachPage(search.deletion.candidates(), range, search::collect));
+        () -> {
+          ofThinnedSpans.forEach(label -> search.add(label.kind(), label.service(), label.value()));
+          reads.forEachPage(search.deletion.candidates(), range, search::collect);
+        });
     return search.exclusive(search.labels);
   }
 

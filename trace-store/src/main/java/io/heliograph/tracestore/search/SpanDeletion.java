@@ -21,6 +21,7 @@ import io.heliograph.tracestore.span.SpanFilter;
  */
 public final class SpanDeletion implements PageEdit {
 
+  private final Filter bound;
   private final Candidates candidates;
   private final PageFilter filter;
   private final TimeRange range;
@@ -30,10 +31,15 @@ public final class SpanDeletion implements PageEdit {
    * @throws IllegalArgumentException if the filter is malformed
    */
   public SpanDeletion(Filter filter, TimeRange range) {
-    Filter bound = SpanFilter.bind(filter);
+    this.bound = SpanFilter.bind(filter);
     this.candidates = CandidateDerivation.derive(bound, SpanFields.INSTANCE);
     this.filter = PageFilter.compile(bound);
     this.range = range;
+  }
+
+  @Override
+  public Filter filter() {
+    return bound;
   }
 
   @Override

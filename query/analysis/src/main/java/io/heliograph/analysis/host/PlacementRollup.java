@@ -11,6 +11,8 @@ import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.storage.rollup.SliceDeletion;
+import io.heliograph.storage.rollup.SummaryEntry;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -76,5 +78,12 @@ public enum PlacementRollup implements RollupKind<Set<Bytes>> {
       int length = in.size();
       summary.add(Bytes.copyOf(in.array(), in.skip(length), length));
     }
+  }
+
+  /** There are no counts to show whether other rows have the resource of a deleted row. */
+  @Override
+  public boolean delete(Set<Bytes> summary, Set<Bytes> deleted, SliceDeletion deletion) {
+    return summary.removeIf(
+        resource -> deletion.removes(new SummaryEntry().withResource(resource, Placement.KEYS)));
   }
 }

@@ -48,6 +48,10 @@ final class RecentQueries {
     }
   }
 
+  synchronized void clear(String tenant) {
+    byTenant.remove(tenant);
+  }
+
   /** Returns a tenant's queries, newest first. */
   synchronized List<SlowQuery> latest(String tenant, int limit) {
     TenantQueries kept = byTenant.get(tenant);

@@ -2,6 +2,7 @@ package io.heliograph.query.admin;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.GetQueryPlanRequest;
 import io.heliograph.api.v1.PlanStep;
 import io.heliograph.api.v1.SlowQuery;
@@ -57,6 +58,10 @@ public final class SlowQueries implements CompletedCall.Listener {
 
   @Override
   public void ended(CompletedCall call) {
+    if (call.request() instanceof DeleteLogRecordsRequest) {
+      // It has the text that was deleted. Other deletions take no query slot, and do not get here.
+      return;
+    }
     if (call.cost().nanos() >= threshold.toNanos() || !call.exceeded().isEmpty()) {
       SlowQuery query = describe(call);
       recent.add(call.tenant(), query);
@@ -102,5 +107,10 @@ public final class SlowQueries implements CompletedCall.Listener {
   /** Returns a tenant's latest slow queries, newest first. */
   List<SlowQuery> latest(String tenant, int limit) {
     return recent.latest(tenant, limit);
+  }
+
+  /** Clears a tenant's list for a deletion, because the searches before it have its text. */
+  void clear(String tenant) {
+    recent.clear(tenant);
   }
 }

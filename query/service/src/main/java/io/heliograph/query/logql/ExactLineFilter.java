@@ -95,7 +95,7 @@ public final class ExactLineFilter {
       throw ApiErrors.invalid(
           FIELD, "matches every stream (expected: a matcher that requires a non-empty value)");
     }
-    LogKeys known = logs.keys(call, range);
+    LogKeys known = logs.keysWithThinned(call, range);
     List<String> gaps = logs.gapWarnings(call, range);
     requireComplete(known.statistics(), gaps);
     ExactLineFilter exact = new ExactLineFilter(query, known.keys(), Fit.EXACT);

@@ -16,10 +16,13 @@ import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Precondition;
 import io.heliograph.query.call.StoreWaits;
+import io.heliograph.query.promql.AttributeNaming;
 import io.heliograph.query.records.line.LineFilters;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.attribute.ValueType;
+import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.PageCounts;
@@ -28,7 +31,10 @@ import io.heliograph.storage.view.StorageTotals;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The log records of all shards, with the results that one index with all of them would give.
@@ -159,6 +165,23 @@ public final class Logs {
   /** The attribute keys of the pages that have a record in the range. */
   public LogKeys keys(Call call, TimeRange range) {
     return catalogue.keys(call, range);
+  }
+
+  /** As {@link #keys}, with the string attributes of labels that only thinned records had. */
+  public LogKeys keysWithThinned(Call call, TimeRange range) {
+    LogKeys stored = keys(call, range);
+    Set<String> labels =
+        stored.keys().stream()
+            .map(key -> AttributeNaming.label(key.key()))
+            .collect(Collectors.toSet());
+    Stream<AttributeKey> thinned =
+        catalogue.knownKeys(call, range).stream()
+            .flatMap(known -> known.keys().stream())
+            .filter(key ->
+                key.types().stream().allMatch(type -> type == ValueType.STRING)
+                    && !labels.contains(AttributeNaming.label(key.key())));
+    return new LogKeys(
+        Stream.concat(stored.keys().stream(), thinned).toList(), stored.statistics());
   }
 
   /** Returns the translation of LogQL to filters that are valid on every shard. */

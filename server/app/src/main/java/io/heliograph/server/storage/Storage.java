@@ -1,6 +1,7 @@
 package io.heliograph.server.storage;
 
 import io.heliograph.alertingruntime.rules.RuleFileFilter;
+import io.heliograph.analysis.Analyses;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
@@ -193,6 +194,8 @@ public final class Storage implements AutoCloseable {
             new ColumnCache(config.columnCacheBytes()));
     TraceStore traces = open.add(TraceStore.open(config.traces(), directory.traces(), pages));
     LogIndex logs = open.add(LogIndex.open(config.logs(), directory.logs(), pages));
+    traces.rollups().declare(Analyses.spanRollups());
+    logs.rollups().declare(Analyses.logRollups());
     MetricStore metrics =
         open.add(
             MetricStore.open(

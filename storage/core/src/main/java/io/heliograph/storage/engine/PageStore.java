@@ -34,7 +34,9 @@ import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.storage.lifetime.Lifetime;
 import io.heliograph.storage.partition.RemotePartitions;
+import io.heliograph.storage.partition.maintenance.FrozenEditor;
 import io.heliograph.storage.partition.maintenance.PageEdit;
+import io.heliograph.storage.partition.maintenance.PartitionDeleter;
 import io.heliograph.storage.remote.SealedStore;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.thinning.DecisionPart;
@@ -60,6 +62,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The partitions and live rows of one signal, for all tenants.
@@ -101,6 +104,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   /** The log's time, derived from the frames received since the store was opened. */
   private OptionalLong logUnixNanos = OptionalLong.empty();
 
+  private volatile FrozenEditor frozenEditor = FrozenEditor.NONE;
   private long lastMaintenanceNanos;
   private boolean wasDiskFull;
   private boolean needsSealingRetry;
@@ -426,10 +430,24 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
         views.stripesOf(tenant).stream()
             .filter(stripe -> stripe.logPartition() == end.partition())
             .toList();
-    Deletion deletion =
-        new Deletion(new Deletion.Rows(tenant, end, edit), affected, environment.clock(), whenDone);
+    // A deletion that resumes at startup is queued before the editor is set.
+    PartitionDeleter deleter =
+        new PartitionDeleter(
+            edit, end.offset(), rows -> frozenEditor.edit(rows), environment.clock());
+    Deletion deletion = new Deletion(new Deletion.Rows(tenant, end, deleter), affected, whenDone);
     deletions.add(deletion);
-    return deletion.outcome().thenApply(rows -> new DeletedRows(rows, views.missing(tenant)));
+    return deletion
+        .outcome()
+        .thenApply(rows ->
+            new DeletedRows(
+                rows,
+                Stream.concat(views.missing(tenant).stream(), deletion.warnings().stream())
+                    .toList()));
+  }
+
+  /** Sets how deletions edit frozen rollups. Must be called before the first {@link #work}. */
+  public void editFrozenWith(FrozenEditor editor) {
+    frozenEditor = editor;
   }
 
   /**

@@ -11,6 +11,7 @@ import io.heliograph.storage.partition.PackedPartition;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.Stubs;
 import io.heliograph.storage.partition.format.PartitionManifest;
+import io.heliograph.storage.partition.format.Thinned;
 import io.heliograph.storage.remote.PackedUnit;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.SealedStore;
@@ -84,9 +85,14 @@ final class SealedPartitions implements SealedStore {
   }
 
   private static String name(Lane lane, PartitionManifest manifest) {
-    return manifest.id().logPartition()
-        + ("-" + digits(manifest.id().startOffset()) + "-" + digits(manifest.state().endOffset()))
-        + ("-lane-" + lane.index() + "-of-" + lane.count());
+    String name =
+        manifest.id().logPartition()
+            + ("-"
+                + digits(manifest.id().startOffset())
+                + "-"
+                + digits(manifest.state().endOffset()))
+            + ("-lane-" + lane.index() + "-of-" + lane.count());
+    return Thinned.edited(name, manifest.thinned().map(Thinned::editOffset).orElse(0L));
   }
 
   private static String digits(long offset) {

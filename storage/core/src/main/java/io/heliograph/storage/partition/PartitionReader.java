@@ -90,6 +90,11 @@ public final class PartitionReader {
     return state.rows() + thinned.removedRows();
   }
 
+  /** See {@link Thinned#editOffset}. */
+  public long editOffset() {
+    return thinned.editOffset();
+  }
+
   /** The part of a range, with inclusive bounds, in which retention rules have removed rows. */
   public Optional<ThinnedRange> thinnedIn(long minTime, long maxTime) {
     return thinned.range().flatMap(range -> range.within(minTime, maxTime));

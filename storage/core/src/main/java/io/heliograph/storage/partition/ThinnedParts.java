@@ -14,9 +14,13 @@ import java.util.Optional;
  * @param localBytes their size
  */
 record ThinnedParts(
-    Optional<ThinnedRange> range, long removedRows, List<String> localNames, long localBytes) {
+    Optional<ThinnedRange> range,
+    long removedRows,
+    long editOffset,
+    List<String> localNames,
+    long localBytes) {
 
-  static final ThinnedParts NONE = new ThinnedParts(Optional.empty(), 0, List.of(), 0);
+  static final ThinnedParts NONE = new ThinnedParts(Optional.empty(), 0, 0, List.of(), 0);
 
   private static final String PREFIX = Thinned.ROLLUPS + "/";
 
@@ -32,6 +36,7 @@ record ThinnedParts(
             new ThinnedRange(
                 manifest.signal(), thinned.firstUnixNanos(), thinned.lastUnixNanos(), false)),
         thinned.removedRows(),
+        thinned.editOffset(),
         files.stream().map(file -> file.name().substring(PREFIX.length())).toList(),
         files.stream().mapToLong(PartitionManifest.FileEntry::sizeBytes).sum());
   }

@@ -37,6 +37,12 @@ public record Coverage(long endOffset, long fingerprint, long revision) {
     return new Coverage(endOffset, fingerprint, revision(closed, closed.rows()));
   }
 
+  /** The coverage of a frozen rollup once a deletion has removed some rows of its partition. */
+  Coverage without(PartitionReader thinned, long deletedRows) {
+    return new Coverage(
+        endOffset, fingerprint, revision(thinned.state(), thinned.unthinnedRows() - deletedRows));
+  }
+
   /** Whether the page at an offset is covered, provided that the partition still matches. */
   public boolean covers(long pageOffset) {
     return revision != 0 || pageOffset < endOffset;

@@ -7,8 +7,10 @@ import io.heliograph.storage.file.DurableFiles;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.file.StorageException;
+import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.UnknownVersionException;
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.partition.format.Thinned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +44,7 @@ public final class FrozenRollups implements RollupUpdater {
 
   private int pausedUpdates;
 
-  private record Copied(long unthinnedRows, boolean isEvicted) {}
+  private record Copied(long unthinnedRows, long editOffset, boolean isEvicted) {}
 
   /**
    * @param store the store's directory
@@ -60,8 +62,30 @@ public final class FrozenRollups implements RollupUpdater {
     RollupFile.write(file, format, rollup);
   }
 
-  private Path copy(Path partition, String name) {
-    return root.resolve(name).resolve(store.relativize(partition));
+  private Path copy(PartitionReader partition, String name) {
+    return root.resolve(Thinned.edited(name, partition.editOffset()))
+        .resolve(store.relativize(partition.directory()));
+  }
+
+  /**
+   * Reads a whole rollup for a deletion, which discards it if the result is empty. A local read
+   * that can be retried therefore throws. For an evicted partition, an empty result only starts its
+   * download.
+   */
+  <H> Optional<Rollup<H>> load(PartitionReader partition, String name, RollupFormat<H> format) {
+    if (partition.isEvicted() || !partition.frozenNames().contains(name)) {
+      return read(partition, name, format, rollup -> Optional.of(rollup.load()));
+    }
+    try (ReadableFile file = partition.openFrozen(name)) {
+      return Optional.of(RollupFile.read(file, format, Rollup::load))
+          .filter(rollup -> rollup.coverage().isWhole(partition));
+    } catch (CorruptFileException | UnknownVersionException e) {
+      LOG.warn("cannot edit frozen rollup {}; the deletion discards it: {}", name, e.toString());
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new StorageUnavailableException(
+          "cannot read frozen rollups of " + partition.directory(), e);
+    }
   }
 
   /** Applies a function to a frozen rollup; empty if the partition has no readable one. */
@@ -72,7 +96,7 @@ public final class FrozenRollups implements RollupUpdater {
       Function<Rollup<H>, Optional<T>> reader) {
     Function<Rollup<H>, Optional<T>> ifValid =
         rollup -> rollup.coverage().isWhole(partition) ? reader.apply(rollup) : Optional.empty();
-    Path copy = copy(partition.directory(), name);
+    Path copy = copy(partition, name);
     if (partition.isEvicted() && Files.exists(copy)) {
       try {
         return RollupFile.read(copy, format, ifValid);
@@ -126,7 +150,8 @@ public final class FrozenRollups implements RollupUpdater {
     }
     for (PartitionPages each : pages.partitions()) {
       PartitionReader partition = each.partition();
-      Copied wanted = new Copied(partition.unthinnedRows(), partition.isEvicted());
+      Copied wanted =
+          new Copied(partition.unthinnedRows(), partition.editOffset(), partition.isEvicted());
       if (partition.isThinned() && !wanted.equals(current.get(partition.directory()))) {
         try {
           boolean hasDownloaded = download(partition);
@@ -148,14 +173,18 @@ public final class FrozenRollups implements RollupUpdater {
   /** Makes a partition's copies match its object, and returns whether it downloaded any. */
   private boolean download(PartitionReader partition) throws IOException {
     List<String> names = partition.isEvicted() ? partition.frozenNames() : List.of();
-    if (names.isEmpty() && Files.isDirectory(root)) {
+    List<Path> wanted = names.stream().map(name -> copy(partition, name)).toList();
+    if (Files.isDirectory(root)) {
       for (Path kind : FileLinks.children(root)) {
-        Files.deleteIfExists(kind.resolve(store.relativize(partition.directory())));
+        Path copy = kind.resolve(store.relativize(partition.directory()));
+        if (!wanted.contains(copy)) {
+          Files.deleteIfExists(copy);
+        }
       }
     }
     boolean hasDownloaded = false;
     for (String name : names) {
-      Path copy = copy(partition.directory(), name);
+      Path copy = copy(partition, name);
       if (!Files.exists(copy)) {
         Files.createDirectories(requireNonNull(copy.getParent()));
         try (ReadableFile file = partition.openFrozen(name)) {

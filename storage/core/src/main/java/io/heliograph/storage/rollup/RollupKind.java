@@ -3,7 +3,6 @@ package io.heliograph.storage.rollup;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.index.Candidates;
-import io.heliograph.storage.page.PageReader;
 import java.time.Duration;
 
 /**
@@ -12,7 +11,7 @@ import java.time.Duration;
  *
  * @param <S> a summary: a mutable accumulator that one thread uses at a time
  */
-public interface RollupKind<S> {
+public interface RollupKind<S> extends DeletableSummaries<S> {
 
   /** Names the kind's directory: lower-case letters, digits and hyphens. Unique within a store. */
   String id();
@@ -22,9 +21,6 @@ public interface RollupKind<S> {
 
   /** Returns an empty summary. */
   S newSummary();
-
-  /** Adds the rows of a page to summaries, in the background or for a query. */
-  void summarize(PageReader page, PageSlices<S> slices);
 
   /** Adds {@code other} to a summary, without changing it or sharing its mutable state. */
   void merge(S summary, S other);

@@ -32,6 +32,9 @@ public interface RollupUpdater {
       TenantPages pages, PartitionReader partition, Path directory, Runnable progress)
       throws IOException {}
 
+  /** Edits and keeps the rollups that {@link #freeze} wrote. May be called from any thread. */
+  default void delete(FrozenDeletion deletion) {}
+
   /** Writes the rollups that are in memory. */
   void save() throws IOException;
 }

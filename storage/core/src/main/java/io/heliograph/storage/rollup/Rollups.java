@@ -6,6 +6,9 @@ import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.partition.maintenance.FrozenEditor;
+import io.heliograph.storage.partition.maintenance.PageEdit;
+import io.heliograph.storage.partition.maintenance.PageEdits;
 import io.heliograph.storage.partition.maintenance.RollupFreezer;
 import io.heliograph.storage.search.SearchSnapshot;
 import java.io.IOException;
@@ -55,6 +58,28 @@ public final class Rollups {
     this.builtIn = List.copyOf(builtIn);
     this.regular = new UpdaterGroup(builtIn, List.of(frozen), times);
     this.onDemand = new UpdaterGroup(List.of(), List.of(), times);
+    store.editFrozenWith(this::delete);
+  }
+
+  /**
+   * Declares the kinds that thinned partitions can have. Must be called before the store gets its
+   * first frame or tick, because a deletion discards the frozen rollups of unknown kinds.
+   */
+  public void declare(List<RollupKind<?>> frozenKinds) {
+    frozenKinds.forEach(this::of);
+  }
+
+  /** Prepares to compute a deletion's effect on a thinned partition, without changing it. */
+  public FrozenDeletion preview(PartitionReader partition, PageEdit edit, Runnable progress) {
+    return new FrozenDeletion(
+        frozen, times, PageEdits.of(partition, edit, Long.MAX_VALUE, progress));
+  }
+
+  private FrozenEditor.Result delete(PageEdits rows) {
+    FrozenDeletion deletion = new FrozenDeletion(frozen, times, rows);
+    builtIn.forEach(updater -> updater.delete(deletion));
+    kinds.values().forEach(kind -> deletion.edit(kind.format().kind()));
+    return deletion.result();
   }
 
   /** See {@link RollupReader#read}. */

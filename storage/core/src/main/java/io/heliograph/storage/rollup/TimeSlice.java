@@ -2,6 +2,9 @@ package io.heliograph.storage.rollup;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The summary of the rows of one partition in an aligned interval. Immutable.
@@ -80,6 +83,20 @@ public record TimeSlice(
         isKept
             ? parts.stream().map(part -> part.prune(keptSince, bytesPerRow)).toList()
             : List.of());
+  }
+
+  /** The slices without parts, oldest first. */
+  Stream<TimeSlice> leaves() {
+    return parts.isEmpty() ? Stream.of(this) : parts.stream().flatMap(TimeSlice::leaves);
+  }
+
+  /** Replaces the tables of some {@link #leaves}. The slices above them must be summed again. */
+  TimeSlice edit(Function<TimeSlice, Optional<List<SliceTable>>> editor) {
+    if (parts.isEmpty()) {
+      return editor.apply(this).map(changed -> with(changed, parts)).orElse(this);
+    }
+    List<TimeSlice> edited = parts.stream().map(part -> part.edit(editor)).toList();
+    return edited.equals(parts) ? this : with(List.of(), edited);
   }
 
   /** Returns a copy whose tables are in memory. */

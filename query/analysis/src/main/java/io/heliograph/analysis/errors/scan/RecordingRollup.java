@@ -6,6 +6,7 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.storage.rollup.SliceDeletion;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,6 +65,10 @@ record RecordingRollup(ExceptionStore store) implements RollupKind<RecordingRoll
     private long firstUnixNanos = Long.MAX_VALUE;
 
     private long lastUnixNanos = Long.MIN_VALUE;
+
+    Map<Long, VariantSample> byId() {
+      return byId;
+    }
 
     private VariantSample of(long variantId) {
       return byId.computeIfAbsent(variantId, _ -> new VariantSample());
@@ -167,6 +172,11 @@ record RecordingRollup(ExceptionStore store) implements RollupKind<RecordingRoll
           sample.raiseLevels(levels.level, levels.requiredLevel);
           VariantSample.decodeRecordings(recordings, sample.level(), sample::add);
         });
+  }
+
+  @Override
+  public boolean delete(Samples samples, Samples deleted, SliceDeletion deletion) {
+    return new ExceptionDeletion(store, deletion).fromRecordings(samples.byId, deleted.byId);
   }
 
   /** Visits each variant of a slice's details, with its encoded recordings. */

@@ -8,6 +8,7 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;
+import io.heliograph.storage.rollup.SliceDeletion;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -97,5 +98,10 @@ record VariantRollup(ExceptionStore store) implements RollupKind<VariantRollup.V
       var _ = in.skip(length);
       summary.stacks.computeIfAbsent(hash, _ -> Bytes.copyOf(in.array(), start, length));
     }
+  }
+
+  @Override
+  public boolean delete(Variants summary, Variants deleted, SliceDeletion deletion) {
+    return new ExceptionDeletion(store, deletion).fromVariants(summary, deleted);
   }
 }

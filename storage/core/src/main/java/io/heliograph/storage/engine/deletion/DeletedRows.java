@@ -6,7 +6,7 @@ import java.util.List;
  * The outcome of a deletion.
  *
  * @param count the number of deleted rows
- * @param unread descriptions of corrupt files or directories, which may still contain matching rows
+ * @param unread warnings about data that may still match, such as corrupt files
  */
 public record DeletedRows(long count, List<String> unread) {
   public DeletedRows {

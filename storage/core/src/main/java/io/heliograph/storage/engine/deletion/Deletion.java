@@ -6,9 +6,8 @@ import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionManifest;
-import io.heliograph.storage.partition.maintenance.PageEdit;
+import io.heliograph.storage.partition.maintenance.PartitionDeleter;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,11 +50,15 @@ public final class Deletion {
    *
    * @param end the first frame whose rows are kept
    */
-  public record Rows(String tenant, LogPosition end, PageEdit edit) {}
+  public record Rows(String tenant, LogPosition end, PartitionDeleter deleter) {}
+
+  private static final String THINNED_WARNING =
+      "retention rules have thinned this range, and its summaries can match a deletion only by service,"
+          + " name and text; if patterns, errors or services still show deleted text, delete by that text";
 
   private final Rows rows;
   private final List<Stripe<?>> allStripes;
-  private final InstantSource clock;
+
   private final Runnable whenDone;
   private final CompletableFuture<Long> outcome = new CompletableFuture<>();
 
@@ -81,12 +84,10 @@ public final class Deletion {
    * @param stripes the tenant's stripes in all lanes
    * @param whenDone runs when all rows are deleted, even if {@link #outcome} has already failed
    */
-  public Deletion(
-      Rows rows, List<? extends Stripe<?>> stripes, InstantSource clock, Runnable whenDone) {
+  public Deletion(Rows rows, List<? extends Stripe<?>> stripes, Runnable whenDone) {
     this.rows = rows;
     this.allStripes = List.copyOf(stripes);
     this.stripes = new ArrayDeque<>(stripes);
-    this.clock = clock;
     this.whenDone = whenDone;
   }
 
@@ -96,6 +97,15 @@ public final class Deletion {
    */
   public CompletableFuture<Long> outcome() {
     return outcome;
+  }
+
+  /** Warns if the deletion's range has rows that only summaries still count. */
+  public List<String> warnings() {
+    boolean hasThinnedRows =
+        allStripes.stream()
+            .flatMap(stripe -> stripe.history().partitions().stream())
+            .anyMatch(partition -> rows.deleter().meetsThinnedRows(partition.reader()));
+    return hasThinnedRows ? List.of(THINNED_WARNING) : List.of();
   }
 
   /** Whether a partition may still contain matching rows. May be called from any thread. */
@@ -186,7 +196,7 @@ public final class Deletion {
     for (SealedPartition partition : stripe.history().partitions()) {
       if (awaits(partition) && !unread.contains(partition.reader().directory())) {
         if (!partition.reader().isEvicted()) {
-          return write(stripe, new DeletionPart.Sealed(partition, rows.edit(), end, clock));
+          return write(stripe, new DeletionPart.Sealed(partition, rows.deleter()));
         }
         evicted.add(partition);
       }
@@ -196,11 +206,11 @@ public final class Deletion {
     }
     LivePartition live = stripe.live();
     if (live != null && live.id().startOffset() < end && !done.contains(live.directory())) {
-      return write(stripe, new DeletionPart.Live(live.reader(), rows.edit(), end));
+      return write(stripe, new DeletionPart.Live(live.reader(), rows.deleter().edit(), end));
     }
     return evicted.isEmpty()
         ? Optional.empty()
-        : write(stripe, new EvictedDeletionPart(evicted, rows.edit(), end, clock));
+        : write(stripe, new EvictedDeletionPart(evicted, rows.deleter()));
   }
 
   private Optional<Step> write(Stripe<?> stripe, DeletionPart next) {

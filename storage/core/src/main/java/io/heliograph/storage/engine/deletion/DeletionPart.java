@@ -1,6 +1,5 @@
 package io.heliograph.storage.engine.deletion;
 
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.PageAddress;
@@ -8,13 +7,14 @@ import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.maintenance.EditedPages;
 import io.heliograph.storage.partition.maintenance.PageEdit;
+import io.heliograph.storage.partition.maintenance.PartitionDeleter;
 import io.heliograph.storage.partition.maintenance.PartitionRewriter;
 import io.heliograph.storage.search.TimeRange;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -71,20 +71,32 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
     return TimeRange.closed(edit.minTimeUnixNanos(), edit.maxTimeUnixNanos());
   }
 
+  /**
+   * Replaces a partition by its rewritten copy, if there is one, and returns the rows that it lost.
+   */
+  static long install(
+      Stripe<?> stripe, SealedPartition partition, PageEdit edit, OptionalLong rewritten) {
+    // A masked text changes its whole slice, which can extend beyond the deletion's range.
+    TimeRange changed = partition.reader().isThinned() ? TimeRange.ALL : times(edit);
+    if (rewritten.isPresent() && !stripe.replace(partition, changed)) {
+      // Retention has dropped the partition in the meantime.
+      PartitionRewriter.discard(partition);
+      return 0;
+    }
+    return rewritten.orElse(0);
+  }
+
   /** A sealed partition, which is rewritten. */
   final class Sealed implements DeletionPart {
 
     private final SealedPartition partition;
-    private final PageEdit edit;
-    private final long belowOffset;
-    private final InstantSource clock;
+    private final PartitionDeleter deleter;
+    private OptionalLong rewritten = OptionalLong.empty();
     private long deletedRows;
 
-    Sealed(SealedPartition partition, PageEdit edit, long belowOffset, InstantSource clock) {
+    Sealed(SealedPartition partition, PartitionDeleter deleter) {
       this.partition = partition;
-      this.edit = edit;
-      this.belowOffset = belowOffset;
-      this.clock = clock;
+      this.deleter = deleter;
       partition.reader().retain();
     }
 
@@ -95,17 +107,12 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
 
     @Override
     public void write() {
-      long now = UnixNanos.of(clock.instant());
-      deletedRows = PartitionRewriter.rewrite(partition, edit, belowOffset, now);
+      rewritten = deleter.rewrite(partition, partition.reader().directory());
     }
 
     @Override
     public Progress takeOver(Stripe<?> stripe) {
-      if (deletedRows > 0 && !stripe.replace(partition, times(edit))) {
-        // Retention has dropped the partition in the meantime.
-        PartitionRewriter.discard(partition);
-        deletedRows = 0;
-      }
+      deletedRows = install(stripe, partition, deleter.edit(), rewritten);
       return Progress.DONE;
     }
 

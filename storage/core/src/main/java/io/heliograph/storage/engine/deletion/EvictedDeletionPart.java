@@ -1,18 +1,16 @@
 package io.heliograph.storage.engine.deletion;
 
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.maintenance.FetchedPartition;
-import io.heliograph.storage.partition.maintenance.PageEdit;
-import io.heliograph.storage.partition.maintenance.PartitionRewriter;
+import io.heliograph.storage.partition.maintenance.PartitionDeleter;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -24,23 +22,19 @@ import org.jspecify.annotations.Nullable;
 final class EvictedDeletionPart implements DeletionPart {
 
   private final List<SealedPartition> partitions;
-  private final PageEdit edit;
-  private final long belowOffset;
-  private final InstantSource clock;
+  private final PartitionDeleter deleter;
   private final List<Path> cleared = new ArrayList<>();
   private @Nullable SealedPartition matched;
   private @Nullable FetchedPartition copy;
   private @Nullable Unread unread;
+  private OptionalLong rewritten = OptionalLong.empty();
   private long deletedRows;
   private boolean isTakenOver;
   private volatile boolean isClosed;
 
-  EvictedDeletionPart(
-      List<SealedPartition> partitions, PageEdit edit, long belowOffset, InstantSource clock) {
+  EvictedDeletionPart(List<SealedPartition> partitions, PartitionDeleter deleter) {
     this.partitions = List.copyOf(partitions);
-    this.edit = edit;
-    this.belowOffset = belowOffset;
-    this.clock = clock;
+    this.deleter = deleter;
   }
 
   @Override
@@ -68,7 +62,7 @@ final class EvictedDeletionPart implements DeletionPart {
 
   private void scan(SealedPartition partition) {
     requireOpen();
-    if (PartitionRewriter.hasRows(partition.reader(), edit, belowOffset, this::requireOpen)) {
+    if (deleter.changes(partition.reader(), this::requireOpen)) {
       copy = FetchedPartition.of(partition, this::requireOpen);
       matched = partition;
     } else {
@@ -85,7 +79,7 @@ final class EvictedDeletionPart implements DeletionPart {
   @Override
   public void write() {
     if (copy != null) {
-      deletedRows = copy.rewrite(edit, belowOffset, UnixNanos.of(clock.instant()));
+      rewritten = copy.rewrite(deleter);
     }
   }
 
@@ -100,11 +94,7 @@ final class EvictedDeletionPart implements DeletionPart {
   public Progress takeOver(Stripe<?> stripe) {
     SealedPartition stub = matched;
     if (stub != null) {
-      if (deletedRows > 0 && !stripe.replace(stub, DeletionPart.times(edit))) {
-        // Retention has dropped the partition in the meantime.
-        PartitionRewriter.discard(stub);
-        deletedRows = 0;
-      }
+      deletedRows = DeletionPart.install(stripe, stub, deleter.edit(), rewritten);
       cleared.add(stub.reader().directory());
     }
     isTakenOver = true;

@@ -95,6 +95,9 @@ public final class ManifestJson {
     json.writeNumberField("thinnedRows", thinned.removedRows());
     json.writeNumberField("firstThinnedUnixNanos", thinned.firstUnixNanos());
     json.writeNumberField("lastThinnedUnixNanos", thinned.lastUnixNanos());
+    if (thinned.editOffset() > 0) {
+      json.writeNumberField("editOffset", thinned.editOffset());
+    }
   }
 
   /** Appends the checksum to the members. */
@@ -220,7 +223,8 @@ public final class ManifestJson {
         Math.toIntExact(number(members, "thinningRewrites")),
         number(members, "thinnedRows"),
         number(members, "firstThinnedUnixNanos"),
-        number(members, "lastThinnedUnixNanos"));
+        number(members, "lastThinnedUnixNanos"),
+        members.containsKey("editOffset") ? number(members, "editOffset") : 0);
   }
 
   private static String text(Map<String, String> members, String name) {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 
 /**
  * A local copy of an evicted partition, next to its stub, used as the source of a rewrite. It is
@@ -86,11 +87,11 @@ public final class FetchedPartition implements AutoCloseable {
     return directory.resolve(name);
   }
 
-  /** Like {@link PartitionRewriter#rewrite}, but the new partition replaces the stub. */
-  public long rewrite(PageEdit edit, long belowOffset, long nowUnixNanos) {
+  /** Like {@link PartitionDeleter#rewrite}, but the new partition replaces the stub. */
+  public OptionalLong rewrite(PartitionDeleter deleter) {
     SealedPartition copy = open();
     try {
-      return PartitionRewriter.rewrite(copy, target, edit, belowOffset, nowUnixNanos);
+      return deleter.rewrite(copy, target);
     } finally {
       copy.close();
     }

@@ -1,6 +1,7 @@
 package io.heliograph.storage.partition.maintenance;
 
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -23,6 +24,11 @@ public interface PageEdit {
   /** The latest event time of a row to delete. */
   default long maxTimeUnixNanos() {
     return Long.MAX_VALUE;
+  }
+
+  /** Selects the rows that only summaries still count, because thinning has removed them. */
+  default Filter filter() {
+    return Filter.NONE;
   }
 
   /**

@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
 /**
  * The pages of a partition that lose rows, with the rows that they keep. Confined to one thread.
  */
-final class PageEdits {
+public final class PageEdits {
 
   private final PartitionReader reader;
   private final PageEdit edit;
@@ -29,6 +29,29 @@ final class PageEdits {
   PageEdits(PartitionReader reader, PageEdit edit) {
     this.reader = reader;
     this.edit = edit;
+  }
+
+  /**
+   * Finds all rows to delete in the frames below an offset.
+   *
+   * @param progress runs before each page, and may throw to cancel
+   */
+  public static PageEdits of(
+      PartitionReader reader, PageEdit edit, long belowOffset, Runnable progress) {
+    PageEdits edits = new PageEdits(reader, edit);
+    for (PageAddress page : candidates(reader, edit, belowOffset)) {
+      progress.run();
+      edits.scan(page);
+    }
+    return edits;
+  }
+
+  public PartitionReader partition() {
+    return reader;
+  }
+
+  public PageEdit edit() {
+    return edit;
   }
 
   /** The pages of frames below an offset that may contain rows to delete. */
@@ -63,8 +86,15 @@ final class PageEdits {
     return kept.keySet();
   }
 
-  long deletedRows() {
+  public long deletedRows() {
     return deletedRows;
+  }
+
+  /** Passes each page that loses rows to a visitor, with those rows. */
+  public void forEachDeleted(BiConsumer<PageReader, RowSet> visitor) {
+    kept.forEach((page, rows) ->
+        visitor.accept(
+            open(page), RowSet.all(page.summary().rowCount()).where(row -> !rows.contains(row))));
   }
 
   /** Passes each page that loses some but not all rows to a visitor, in log order. */

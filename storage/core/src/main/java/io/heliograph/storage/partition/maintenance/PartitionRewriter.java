@@ -7,7 +7,6 @@ import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PartitionFiles;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
-import io.heliograph.storage.partition.format.PartitionManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,52 +26,11 @@ public final class PartitionRewriter {
   private PartitionRewriter() {}
 
   /**
-   * Writes a copy of a partition without the rows that {@code edit} selects, if there are any.
-   * {@link SealedPartition#replaceByRewritten} installs the copy.
-   *
-   * @param old the partition, which must stay open during the call
-   * @param belowOffset the offset from which the rows of frames are kept unchanged; no page spans
-   *     this offset
-   * @return the number of deleted rows; 0 if no copy was written
-   * @throws io.heliograph.storage.file.CorruptFileException if the old partition is corrupt
-   */
-  public static long rewrite(
-      SealedPartition old, PageEdit edit, long belowOffset, long nowUnixNanos) {
-    return rewrite(old, old.reader().directory(), edit, belowOffset, nowUnixNanos);
-  }
-
-  /**
-   * @param target the directory of the partition to replace
-   */
-  static long rewrite(
-      SealedPartition old, Path target, PageEdit edit, long belowOffset, long nowUnixNanos) {
-    PageEdits edits = new PageEdits(old.reader(), edit);
-    PageEdits.candidates(old.reader(), edit, belowOffset).forEach(edits::scan);
-    if (!edits.pages().isEmpty()) {
-      PartitionManifest manifest = old.manifest();
-      // Frozen rollups are not copied, because they may have text of the deleted rows.
-      write(
-          old.reader(),
-          PartitionFiles.rewritten(target),
-          edits.pages(),
-          edits::write,
-          partition ->
-              PartitionSealer.seal(
-                  partition,
-                  manifest.signal(),
-                  manifest.tenant(),
-                  manifest.thinned(),
-                  nowUnixNanos));
-    }
-    return edits.deletedRows();
-  }
-
-  /**
-   * Whether {@link #rewrite} would write a partition; reads pages until one has a row to delete.
+   * Whether a partition has a row to delete. Reads pages until it finds one.
    *
    * @param progress runs before each page, and may throw to cancel the search
    */
-  public static boolean hasRows(
+  static boolean hasRows(
       PartitionReader partition, PageEdit edit, long belowOffset, Runnable progress) {
     PageEdits edits = new PageEdits(partition, edit);
     for (PageAddress page : PageEdits.candidates(partition, edit, belowOffset)) {

@@ -4,7 +4,6 @@ import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.file.DurableFiles;
 import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PartitionFiles;
 import io.heliograph.storage.partition.PartitionReader;
@@ -60,11 +59,7 @@ public record PartitionThinner(
    */
   private Optional<Path> thin(SealedPartition partition, SealedPartition source)
       throws IOException {
-    PageEdits edits = new PageEdits(source.reader(), edit);
-    for (PageAddress page : PageEdits.candidates(source.reader(), edit, Long.MAX_VALUE)) {
-      progress.run();
-      edits.scan(page);
-    }
+    PageEdits edits = PageEdits.of(source.reader(), edit, Long.MAX_VALUE, progress);
     PartitionManifest old = source.manifest();
     int rewrites = old.thinned().map(Thinned::rewrites).orElse(0);
     if (edits.deletedRows() == 0

@@ -1,0 +1,156 @@
+package io.heliograph.storage.rollup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.heliograph.storage.partition.maintenance.FrozenEditor;
+import io.heliograph.storage.partition.maintenance.PageEdits;
+import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Applies a deletion to the frozen rollups of one partition, in memory. Confined to one thread. */
+public final class FrozenDeletion {
+
+  private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
+
+  private final FrozenRollups frozen;
+  private final RowTimes times;
+  private final PageEdits rows;
+  private final EntryFilter filter;
+  private final TimeRange range;
+  private final Map<String, FrozenEditor.Writer> files = new HashMap<>();
+  private final Map<RollupKind<?>, CachedHour> latestHours = new HashMap<>();
+  private final Map<DeletableSummaries<?>, Map<Long, ?>> deletedByKind = new HashMap<>();
+  private boolean hasChanges;
+
+  private record CachedHour(long number, SliceDeletion.Hour<?> summaries) {}
+
+  FrozenDeletion(FrozenRollups frozen, RowTimes times, PageEdits rows) {
+    this.frozen = frozen;
+    this.times = times;
+    this.rows = rows;
+    this.filter = new EntryFilter(rows.edit().filter());
+    this.range = TimeRange.closed(rows.edit().minTimeUnixNanos(), rows.edit().maxTimeUnixNanos());
+  }
+
+  EntryFilter filter() {
+    return filter;
+  }
+
+  TimeRange range() {
+    return range;
+  }
+
+  /** Reads a frozen rollup; empty if the partition has none, or an unusable one. */
+  public <H> Optional<Rollup<H>> load(String name, RollupFormat<H> format) {
+    return frozen.load(rows.partition(), name, format);
+  }
+
+  /** Adds a rollup to the files of the rewritten partition. */
+  public <H> void keep(String name, RollupFormat<H> format, Rollup<H> rollup) {
+    Coverage coverage = rollup.coverage().without(rows.partition(), rows.deletedRows());
+    files.put(
+        name,
+        path ->
+            RollupFile.write(
+                path, format, new Rollup<>(coverage, rollup.header(), rollup.hours())));
+  }
+
+  /** The files of the rewritten partition. One that could not be edited may have deleted text. */
+  FrozenEditor.Result result() {
+    return new FrozenEditor.Result(
+        files, hasChanges || !files.keySet().containsAll(rows.partition().frozenNames()));
+  }
+
+  <S> void edit(RollupKind<S> kind) {
+    String name = KindRollups.directoryName(kind);
+    KindFormat<S> format = new KindFormat<>(kind);
+    load(name, format).ifPresent(rollup -> keep(name, format, edit(rollup, format, kind)));
+  }
+
+  /** Edits the narrowest slices, and sums the wider ones again, so that all widths agree. */
+  public <H, S> Rollup<H> edit(
+      Rollup<H> rollup, Summaries<S> summaries, DeletableSummaries<S> kind) {
+    Map<Long, S> deleted = deleted(rollup, summaries, kind);
+    Function<TimeSlice, Optional<List<SliceTable>>> editor =
+        leaf -> {
+          S summary = summaries.create();
+          summaries.decode(leaf.tables(), summary);
+          S ofRows = deleted.getOrDefault(leaf.firstUnixNanos(), summaries.create());
+          boolean isChanged =
+              kind.delete(
+                  summary,
+                  ofRows,
+                  new SliceDeletion(this, leaf.firstUnixNanos(), leaf.lastUnixNanos()));
+          hasChanges |= isChanged;
+          return isChanged ? Optional.of(summaries.encode(summary)) : Optional.empty();
+        };
+    return new Rollup<>(
+        rollup.coverage(),
+        rollup.header(),
+        rollup.hours().stream().map(hour -> hour.edit(editor).summed(summaries)).toList());
+  }
+
+  /** The summaries of the deleted rows, by the first time of their slice. */
+  @SuppressWarnings("unchecked") // each value was computed for its key
+  private <S> Map<Long, S> deleted(
+      Rollup<?> rollup, Summaries<S> summaries, DeletableSummaries<S> kind) {
+    return (Map<Long, S>)
+        deletedByKind.computeIfAbsent(kind, _ -> summarize(rollup, summaries, kind));
+  }
+
+  private <S> Map<Long, S> summarize(
+      Rollup<?> rollup, Summaries<S> summaries, DeletableSummaries<S> kind) {
+    NavigableSet<Long> starts = new TreeSet<>(Set.of(Long.MIN_VALUE));
+    rollup.hours().stream()
+        .flatMap(TimeSlice::leaves)
+        .forEach(leaf -> starts.add(leaf.firstUnixNanos()));
+    Map<Long, S> bySlice = new HashMap<>();
+    rows.forEachDeleted((page, selected) ->
+        kind.summarize(
+            page,
+            adder ->
+                TimeGroups.forEach(
+                    selected,
+                    times.of(page),
+                    time -> requireNonNull(starts.floor(time)),
+                    (start, members, _, _) ->
+                        adder.accept(
+                            members, bySlice.computeIfAbsent(start, _ -> summaries.create())))));
+    return bySlice;
+  }
+
+  @SuppressWarnings("unchecked") // each value was computed for its key
+  <S> SliceDeletion.Hour<S> hour(RollupKind<S> kind, long unixNanos) {
+    long number = Math.floorDiv(unixNanos, HOUR_NANOS);
+    CachedHour cached = latestHours.get(kind);
+    if (cached == null || cached.number != number) {
+      cached = new CachedHour(number, readHour(kind, number));
+      latestHours.put(kind, cached);
+    }
+    return (SliceDeletion.Hour<S>) cached.summaries;
+  }
+
+  private <S> SliceDeletion.Hour<S> readHour(RollupKind<S> kind, long number) {
+    KindFormat<S> format = new KindFormat<>(kind);
+    Rollup<Integer> rollup = load(KindRollups.directoryName(kind), format).orElse(Rollup.empty(0));
+    Map<Long, S> deleted = deleted(rollup, format, kind);
+    SliceDeletion.Hour<S> sums = new SliceDeletion.Hour<>(kind.newSummary(), kind.newSummary());
+    rollup.hours().stream()
+        .filter(hour -> Math.floorDiv(hour.firstUnixNanos(), HOUR_NANOS) == number)
+        .flatMap(TimeSlice::leaves)
+        .forEach(leaf -> {
+          format.decode(leaf.tables(), sums.stored());
+          kind.merge(
+              sums.deleted(), deleted.getOrDefault(leaf.firstUnixNanos(), kind.newSummary()));
+        });
+    return sums;
+  }
+}
