@@ -42,6 +42,9 @@ public sealed interface LogEntry {
       long afterUnixNanos,
       long beforeUnixNanos)
       implements LogEntry {
+    /** The start time of a loss that an operator has accepted. 0 would mean the preceding frame. */
+    public static final long ALL_HISTORY = 1;
+
     public Gap {
       requireNonNull(reason, "reason");
       requireNonNull(detail, "detail");
@@ -53,6 +56,11 @@ public sealed interface LogEntry {
                 + toOffset
                 + ") (expected: from < to)");
       }
+    }
+
+    /** Whether this is only the frame that declares such a loss, which all replicas read alike. */
+    public boolean isDeclared() {
+      return afterUnixNanos == ALL_HISTORY && toOffset == fromOffset + 1;
     }
   }
 

@@ -37,7 +37,7 @@ final class MissingFrames {
     }
     long after = gap.afterUnixNanos() == 0 ? lastUnixNanos : gap.afterUnixNanos();
     int last = lastOf(gap.partition());
-    if (last >= 0 && gaps.get(last).beforeUnixNanos() >= after) {
+    if (last >= 0 && gaps.get(last).beforeUnixNanos() >= after && !gap.isDeclared()) {
       Gap first = gaps.get(last);
       replace(last, between(first, gap.toOffset(), first.afterUnixNanos(), gap.beforeUnixNanos()));
       return;

@@ -5,7 +5,9 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -16,7 +18,17 @@ final class LostHistory {
 
   private static final String TENANT = "_lost";
 
+  /** Other servers write to a discarded shard until they have read the new map. */
+  private static final Duration MAP_DELAY = Duration.ofSeconds(10);
+
   private LostHistory() {}
+
+  /** The frame for the data of another shard. Its payload is that shard's number. */
+  static IngestFrame discarded(int shard, long unixNanos) {
+    ByteOutput payload = new ByteOutput(2);
+    payload.varint(shard);
+    return TimeFrames.frame(TENANT, unixNanos, payload);
+  }
 
   static IngestFrame frame(long unixNanos) {
     return TimeFrames.frame(TENANT, unixNanos, new ByteOutput(0));
@@ -27,17 +39,22 @@ final class LostHistory {
     if (frame.kind() != FrameKind.TIME || !frame.tenant().equals(TENANT)) {
       return new LogEntry.Delivered(position, frame);
     }
-    String detail =
-        "the shard of topic %s lost its data from before %s"
-            .formatted(topic, Instant.EPOCH.plusNanos(frame.receivedUnixNanos()));
-    // A start time of 0 would mean the time of the preceding frame.
+    boolean isDiscarded = frame.payloadLength() > 0;
+    long endUnixNanos = frame.receivedUnixNanos() + (isDiscarded ? MAP_DELAY.toNanos() : 0);
+    String subject =
+        isDiscarded
+            ? "the discarded shard "
+                + new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength())
+                    .varint()
+            : "the shard of topic " + topic;
+    String detail = subject + " lost its data from before " + Instant.EPOCH.plusNanos(endUnixNanos);
     return new LogEntry.Gap(
         position.partition(),
         position.offset(),
         position.offset() + 1,
         LogEntry.GapReason.TRUNCATED,
         detail,
-        1,
-        frame.receivedUnixNanos());
+        LogEntry.Gap.ALL_HISTORY,
+        endUnixNanos);
   }
 }

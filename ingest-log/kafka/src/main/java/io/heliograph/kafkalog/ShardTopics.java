@@ -121,8 +121,18 @@ public final class ShardTopics implements AutoCloseable {
    * @throws TopicException if the topic cannot be read or written
    */
   public void declareHistoryLost(String topic, long unixNanos) throws InterruptedException {
+    declare(topic, LostHistory.frame(unixNanos));
+  }
+
+  /** The same for the data of another shard, whose keys this topic's shard takes over. */
+  public void declareDiscarded(String topic, int shard, long unixNanos)
+      throws InterruptedException {
+    declare(topic, LostHistory.discarded(shard, unixNanos));
+  }
+
+  private void declare(String topic, IngestFrame loss) throws InterruptedException {
     CompletableFuture<AppendResult> result = new CompletableFuture<>();
-    connect(topic).append(LostHistory.frame(unixNanos), result::complete);
+    connect(topic).append(loss, result::complete);
     if (result.join() instanceof AppendResult.Rejected) {
       throw new TopicException(config.withTopic(topic), "cannot be written");
     }

@@ -53,13 +53,20 @@ public final class Archive implements AutoCloseable {
       UUID writer,
       ArchiveConfig config,
       IngestLog log,
-      boolean isChecked) {
+      boolean isChecked,
+      boolean mayTakeOver) {
     this.store = store;
     this.timeline = timeline;
     this.writer = writer;
     this.config = config;
     this.isChecked = isChecked;
-    this.shipping = new FencedShipping(store, timeline, errors);
+    Optional<RunClaim> claim =
+        log instanceof FileIngestLog
+            ? Optional.of(
+                new RunClaim(
+                    store, timeline, writer, mayTakeOver ? Long.MAX_VALUE : log.endOffset(0)))
+            : Optional.empty();
+    this.shipping = new FencedShipping(store, timeline, claim, errors);
     this.shipper =
         log instanceof FileIngestLog fileLog
             ? Optional.of(
@@ -84,10 +91,10 @@ public final class Archive implements AutoCloseable {
     UUID writer = UUID.randomUUID();
     Optional<Timeline> noted = Timelines.noted(store, root, log.incarnation());
     if (noted.isPresent()) {
-      return new Archive(store, noted.get(), writer, config, log, false);
+      return new Archive(store, noted.get(), writer, config, log, false, mayTakeOver);
     }
     Timeline entered = Timelines.enter(store, root, log.incarnation(), writer, mayTakeOver);
-    return new Archive(store, entered, writer, config, log, true);
+    return new Archive(store, entered, writer, config, log, true, mayTakeOver);
   }
 
   static void check(ObjectStore store) throws IOException {
@@ -112,7 +119,13 @@ public final class Archive implements AutoCloseable {
     if (shared.isPresent()) {
       String prefix = ArchiveKeys.log(timeline.number());
       SharedLogShipper log =
-          new SharedLogShipper(store, prefix, shared.get(), shippingInterval(), clock::nanoTime);
+          new SharedLogShipper(
+              store,
+              prefix,
+              shared.get(),
+              this::snapshotOffset,
+              shippingInterval(),
+              clock::nanoTime);
       shipper = Optional.of(log);
       threads.add(start("log-shipper", () -> shipShared(log, clock)));
     } else {
@@ -125,6 +138,10 @@ public final class Archive implements AutoCloseable {
             () -> shipper.map(LogShipper::wholeFromOffset).orElse(0L));
     archiver = rounds;
     threads.add(start("archive", () -> runRounds(rounds, afterRound, clock)));
+  }
+
+  private long snapshotOffset() throws IOException {
+    return RestorePoint.neededOffset(store, timeline);
   }
 
   private interface Loop {
@@ -167,35 +184,27 @@ public final class Archive implements AutoCloseable {
   /** Ships the log periodically. On shutdown, ships the remainder and records a clean stop. */
   private void shipLocal(LogShipper log, ServerClock clock) throws InterruptedException {
     RunMarks marks = new RunMarks(store, timeline.number());
-    shipUntilStopped(log, Optional.of(marks), clock);
-    shipping.attempt(
-        FencedShipping.TASK,
-        () -> {
-          if (log.shipAll()) {
-            marks.stopped(log.shippedOffset());
-          }
-        });
+    shipUntilStopped(log, clock);
+    shipping.attempt(() -> {
+      if (log.shipAll()) {
+        marks.stopped(log.shippedOffset());
+      }
+    });
   }
 
   /** Records no stop, because other servers may continue the log. */
   private void shipShared(SharedLogShipper log, ServerClock clock) throws InterruptedException {
     try (log) {
-      shipUntilStopped(log, Optional.empty(), clock);
-      shipping.attempt(FencedShipping.TASK, log::shipAll);
+      shipUntilStopped(log, clock);
+      shipping.attempt(log::shipAll);
     }
   }
 
-  /**
-   * @param marks where the start is recorded, which is retried in each round until it succeeds
-   */
-  private void shipUntilStopped(LogShipper log, Optional<RunMarks> marks, ServerClock clock)
-      throws InterruptedException {
-    boolean isMarked = marks.isEmpty();
+  private void shipUntilStopped(LogShipper log, ServerClock clock) throws InterruptedException {
     long nextNanos;
     do {
       long startNanos = clock.nanoTime();
-      isMarked = isMarked || shipping.attempt("recording the start", marks.orElseThrow()::started);
-      shipping.attempt(FencedShipping.TASK, log::ship);
+      shipping.attempt(log::ship);
       nextNanos = startNanos + log.interval(shippingInterval()).toNanos();
     } while (clock.awaitNextRound(stopping, Duration.ofNanos(nextNanos - clock.nanoTime())));
     if (Thread.interrupted()) {

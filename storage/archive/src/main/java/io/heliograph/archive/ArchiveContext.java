@@ -67,7 +67,7 @@ record ArchiveContext(
   /** A store's gaps that other servers may not share. */
   Stream<LogEntry.Gap> ownGaps(ArchivedStore archived) {
     return archived.gaps().get().stream()
-        .filter(gap -> gap.toOffset() > timeline.restoredBelowOffset());
+        .filter(gap -> gap.toOffset() > timeline.restoredBelowOffset() && !gap.isDeclared());
   }
 
   /**

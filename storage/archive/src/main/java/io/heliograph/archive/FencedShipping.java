@@ -5,6 +5,7 @@ import io.heliograph.archive.log.LogShipper;
 import io.heliograph.objectstore.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,13 +28,19 @@ final class FencedShipping implements AutoCloseable {
 
   private final ObjectStore store;
   private final Timeline timeline;
+  private final Optional<RunClaim> claim;
   private final TaskErrors errors;
   private final ReentrantLock lock = new ReentrantLock(true);
   private final ExecutorService onDemand =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("log-backup").daemon().factory());
   private volatile boolean isSuperseded;
 
-  FencedShipping(ObjectStore store, Timeline timeline, TaskErrors errors) {
+  /**
+   * @param claim empty in a cluster, whose servers all write
+   */
+  FencedShipping(
+      ObjectStore store, Timeline timeline, Optional<RunClaim> claim, TaskErrors errors) {
+    this.claim = claim;
     this.store = store;
     this.timeline = timeline;
     this.errors = errors;
@@ -45,18 +52,19 @@ final class FencedShipping implements AutoCloseable {
   }
 
   void requireOwnership() throws IOException {
-    isSuperseded = Timelines.isSuperseded(store, timeline);
+    isSuperseded =
+        Timelines.isSuperseded(store, timeline) || (claim.isPresent() && !claim.get().isHeld());
     if (isSuperseded) {
       throw Timelines.foreign(store);
     }
   }
 
   /** Runs an upload, and returns whether it succeeded. */
-  boolean attempt(String task, TaskErrors.Work upload) throws InterruptedException {
+  boolean attempt(TaskErrors.Work upload) throws InterruptedException {
     lock.lockInterruptibly();
     try {
       return errors.attempt(
-          task,
+          TASK,
           () -> {
             requireOwnership();
             upload.run();
@@ -84,13 +92,12 @@ final class FencedShipping implements AutoCloseable {
 
   private boolean shipAll(LogShipper log) throws InterruptedException {
     AtomicBoolean isWhole = new AtomicBoolean();
-    return attempt(
-            TASK,
-            () -> {
-              isWhole.set(log.shipAll());
-              // A server that took over during the upload has not read it.
-              requireOwnership();
-            })
+    return attempt(() -> {
+      // A full disk makes the log release frames, which the shipper then skips.
+      isWhole.set(log.shipAll() && log.wholeFromOffset() < log.shippedOffset());
+      // A server that took over during the upload has not read it.
+      requireOwnership();
+    })
         && isWhole.get();
   }
 

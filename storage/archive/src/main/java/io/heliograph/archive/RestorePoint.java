@@ -92,20 +92,26 @@ public record RestorePoint(Timeline timeline, String key, SnapshotCommit commit)
             Math.max(
                 end, ArchiveKeys.asUnit(unit.key()).map(ArchiveKeys.Unit::endOffset).orElse(0L));
       }
-      end = Math.max(end, newestSnapshotEnd(store, timeline));
+      end = Math.max(end, newestCommit(store, timeline).map(SnapshotCommit::endOffset).orElse(0L));
     }
     return end;
   }
 
-  private static long newestSnapshotEnd(ObjectStore store, Timeline timeline) throws IOException {
+  /** The first offset that a timeline's newest snapshot needs; 0 if it has none. */
+  static long neededOffset(ObjectStore store, Timeline timeline) throws IOException {
+    return newestCommit(store, timeline).map(SnapshotCommit::neededOffset).orElse(0L);
+  }
+
+  private static Optional<SnapshotCommit> newestCommit(ObjectStore store, Timeline timeline)
+      throws IOException {
     for (ArchiveKeys.Snapshot name : snapshots(store, timeline).reversed()) {
       try {
-        return SnapshotCommit.read(store, name.key()).map(SnapshotCommit::endOffset).orElse(0L);
+        return SnapshotCommit.read(store, name.key());
       } catch (CorruptFileException e) {
         // Skip the corrupt snapshot, as a restore would.
       }
     }
-    return 0;
+    return Optional.empty();
   }
 
   public Instant taken() {

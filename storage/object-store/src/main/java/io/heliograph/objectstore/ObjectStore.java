@@ -42,6 +42,11 @@ public interface ObjectStore extends AutoCloseable {
   /** The objects whose keys begin with {@code prefix}, in the order of their keys. */
   List<StoredObject> list(String prefix) throws IOException;
 
+  /** The same, but only the objects whose keys sort after {@code start}. */
+  default List<StoredObject> listAfter(String prefix, String start) throws IOException {
+    return list(prefix).stream().filter(object -> object.key().compareTo(start) > 0).toList();
+  }
+
   /** Deletes an object, if it exists. */
   void delete(String key) throws IOException;
 

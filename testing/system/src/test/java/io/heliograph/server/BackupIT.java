@@ -29,6 +29,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -167,6 +168,29 @@ class BackupIT {
     String[] objects = log.list();
     original.server.close();
     assertThat(log.list()).containsExactlyInAnyOrder(objects);
+  }
+
+  @Test
+  void only_one_of_a_directory_and_its_file_copies_writes() throws Exception {
+    startOriginal().server.close();
+    Path from = directory.resolve("original");
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, directory.resolve("copy").resolve(from.relativize(file)));
+      }
+    }
+    Node original = start("original");
+    assertThat(original.delete("apple")).doesNotContain(NOT_BACKED_UP);
+
+    Node copy = start("copy");
+    assertThat(copy.delete("apple")).contains(NOT_BACKED_UP);
+    copy.run("servers").failsWith("HeliographBackupForeignWriter");
+    assertThat(original.delete("apple")).doesNotContain(NOT_BACKED_UP);
+    copy.server.close();
+
+    keys.put("object-store.take-over", "true");
+    var _ = start("copy").delete("apple");
+    assertThat(original.delete("apple")).contains("taken over");
   }
 
   @Test

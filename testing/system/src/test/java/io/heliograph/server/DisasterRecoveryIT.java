@@ -15,6 +15,7 @@ import io.heliograph.kafkabrokers.LocalBrokers;
 import io.heliograph.server.archive.Restoration;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.testkit.Rounds;
+import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
@@ -235,6 +236,46 @@ class DisasterRecoveryIT {
     for (String path : List.of("logs?limit=1", "traces?limit=1", "logs?start=1&end=2")) {
       assertThat(client.get(API + path).body()).as(path).contains("lost its data from before");
     }
+  }
+
+  @Test
+  void problems_of_a_shard_reach_the_front_and_its_data_can_be_discarded() throws Exception {
+    HeliographServer front = cluster.start("front", 0);
+    ServerClient client = client(front);
+    HeliographServer one = cluster.start("one", 1);
+    cluster.start("two", 2);
+    cluster.awaitSnapshots(3);
+    add(client, 1, 2);
+    awaitAllShards(client);
+    Transfers.send(
+        client,
+        IntStream.rangeClosed(1, 60)
+            .mapToObj(id -> Transfers.span(id, 1, "old", 0))
+            .toArray(Span.Builder[]::new));
+    Callable<String> delete =
+        () -> client.postQuery(API + "AdminService/DeleteLogRecords", "{\"query\": \"x\"}").body();
+    assertThat(delete.call()).isEqualToIgnoringWhitespace("{}");
+
+    cluster.takeOverArchive(1);
+    assertThat(delete.call()).contains("not yet backed up (shard 1: ").doesNotContain("shard 2");
+    Transfers.run(front, "default", "servers")
+        .failsWith("shard 1: one: HeliographBackupForeignWriter");
+    long lost = client.status().getShards(1).getStores(0).getItemCount();
+    assertThat(lost).isPositive();
+
+    one.close();
+    Transfers.run(front, "default", "shards", "remove", "1", "--discard-data").succeeds();
+    awaitAllShards(client);
+    assertThat(client.get(API + "services").body())
+        .contains("the discarded shard 1", "\"spanCount\":\"" + (60 - lost) + "\"");
+    ServerClient other = open.add(ServerClient.of(front, "other"));
+    ClusterFixture.send(items, other, 60);
+    items.check(other);
+    Transfers.run(front, "default", "servers").succeeds();
+
+    Transfers.run(front, "default", "shards", "remove", "2", "--discard-data").succeeds();
+    assertThat(client.get(API + "services").body()).contains("the discarded shard 2");
+    Transfers.run(front, "default", "shards", "add", "2").failsWith("its discarded data");
   }
 
   private void assertLacksHistory(HeliographServer front) {

@@ -144,6 +144,17 @@ final class RecoverableCluster implements AutoCloseable {
     generation++;
   }
 
+  /** Begins the next timeline of a shard, as another cluster would. */
+  void takeOverArchive(int shard) throws IOException {
+    try (ObjectStore store = archive(shard)) {
+      int next = Timeline.all(store).getLast().number() + 1;
+      var _ =
+          store.create(
+              ArchiveKeys.timeline(next),
+              new Timeline(next, new UUID(1, 1), new UUID(2, 2), 0).encode());
+    }
+  }
+
   void deleteObjects(Predicate<String> keys) throws IOException {
     try (ObjectStore store = archive(0)) {
       for (StoredObject object : store.list("")) {

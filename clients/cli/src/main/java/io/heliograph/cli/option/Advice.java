@@ -55,7 +55,10 @@ public record Advice(String address, boolean isTls, boolean hasToken) {
     }
     if (!isTls) {
       return Optional.of(
-          server("closed the connection") + " (if it uses TLS: --server https://" + address + ")");
+          server("closed the connection")
+              + " (it may be overloaded or restarting; if it uses TLS: --server https://"
+              + address
+              + ")");
     }
     String reason = causes.isEmpty() ? description : String.valueOf(causes.getLast().getMessage());
     if (has(causes, CertificateException.class)) {
@@ -72,7 +75,7 @@ public record Advice(String address, boolean isTls, boolean hasToken) {
                 has(causes, SSLException.class)
                     ? "aborted the TLS connection: " + reason
                     : "closed the connection")
-            + " (if it requires a client certificate: "
+            + " (it may be overloaded or restarting; if it requires a client certificate: "
             + CERTIFICATE
             + "; if it does not use TLS: --server http://"
             + address

@@ -8,6 +8,7 @@ import io.heliograph.client.HeliographClient;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code heliograph shards remove NUMBER...}. */
@@ -20,6 +21,11 @@ final class RemoveShardsCommand extends ServerCommand {
   @Parameters(paramLabel = "NUMBER", arity = "1..*", description = "number of a shard")
   private List<Integer> removed = new ArrayList<>();
 
+  @Option(
+      names = "--discard-data",
+      description = "give up their data for good, so that they leave the map at once")
+  private boolean isDiscarding;
+
   RemoveShardsCommand(Environment environment) {
     super(environment);
   }
@@ -27,7 +33,11 @@ final class RemoveShardsCommand extends ServerCommand {
   @Override
   public Integer call() {
     try (HeliographClient client = server.connect()) {
-      ChangeShardsRequest request = ChangeShardsRequest.newBuilder().addAllRemove(removed).build();
+      ChangeShardsRequest request =
+          ChangeShardsRequest.newBuilder()
+              .addAllRemove(removed)
+              .setDiscardData(isDiscarding)
+              .build();
       new ShardMapView(client.changeShards(request).getMap()).print(output);
       return ExitStatus.FOUND;
     }

@@ -59,6 +59,7 @@ record ShardMapView(ListShardsResponse map) {
               ? "the start"
               : Formats.timeSeconds(period.getStartUnixNano()),
           period.getShardsList().stream()
+              .distinct()
               .sorted()
               .map(String::valueOf)
               .collect(Collectors.joining(", ")));

@@ -100,7 +100,7 @@ public record SeriesOwners(Periods points, Gathered gathered) {
 
   /** Appending shards moves keys only to the new ones, so an older shard has gained none. */
   private boolean hasAllKeysOf(int shard, Period earlier) {
-    return earlier.shards().contains(shard)
+    return newest().shards().lastIndexOf(shard) < earlier.shards().size()
         && Collections.indexOfSubList(newest().shards(), earlier.shards()) == 0;
   }
 

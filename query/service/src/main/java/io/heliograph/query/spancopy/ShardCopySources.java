@@ -163,22 +163,26 @@ public final class ShardCopySources implements CopySources {
   static Set<Integer> partners(Periods periods, int shard) {
     Set<Integer> partners = new TreeSet<>();
     for (Period own : periods.all()) {
-      int index = own.shards().indexOf(shard);
-      if (index < 0) {
-        continue;
-      }
-      for (Period period : periods.all()) {
-        List<Integer> other = period.shards();
-        if (index >= other.size()) {
-          partners.addAll(other);
-        } else {
-          partners.add(other.get(index));
-          partners.addAll(other.subList(Math.min(own.shards().size(), other.size()), other.size()));
+      for (int index = 0; index < own.shards().size(); index++) {
+        if (own.shards().get(index) == shard) {
+          addPartners(periods, own, index, partners);
         }
       }
     }
     partners.remove(shard);
     return partners;
+  }
+
+  private static void addPartners(Periods periods, Period own, int index, Set<Integer> partners) {
+    for (Period period : periods.all()) {
+      List<Integer> other = period.shards();
+      if (index >= other.size()) {
+        partners.addAll(other);
+      } else {
+        partners.add(other.get(index));
+        partners.addAll(other.subList(Math.min(own.shards().size(), other.size()), other.size()));
+      }
+    }
   }
 
   private List<Integer> available(Collection<Integer> sources) {

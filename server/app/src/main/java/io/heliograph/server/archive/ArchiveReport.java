@@ -127,8 +127,8 @@ public final class ArchiveReport {
     return archive
         .filter(Archive::isSuperseded)
         .map(_ ->
-            ("another server has taken over %s, so this one is not backed up, and a recovery would"
-                    + " return the other's data; stop this server, or move it to another prefix")
+            ("another server has taken over %s, or this data directory is an older copy; this server is"
+                    + " not backed up, and a recovery would return other data; stop it, or move it to another prefix")
                 .formatted(source.store().url()));
   }
 

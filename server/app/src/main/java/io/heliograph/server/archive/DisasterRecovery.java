@@ -149,7 +149,8 @@ final class DisasterRecovery {
         silence.compareTo(SILENCE_MIN) < 0;
         silence = silence.plus(POLL_INTERVAL)) {
       Thread.sleep(POLL_INTERVAL);
-      if (ShippedObjects.list(store, prefix).endOffset() > before.endOffset()) {
+      if (ShippedObjects.listFrom(store, prefix, before.endOffset()).endOffset()
+          > before.endOffset()) {
         throw new IOException(
             ("a running cluster on another topic is writing to %s; correct %s and %s, or set"
                     + " %s=true to run a copy beside it")

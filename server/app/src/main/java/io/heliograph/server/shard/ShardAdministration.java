@@ -62,7 +62,7 @@ final class ShardAdministration {
     Set<Integer> removed = Set.copyOf(request.getRemoveList());
     List<Shard> requested = requested(request, removed);
     List<Shard> added = withReadyServers(requested);
-    requireNoOlderServer();
+    requireNoOlderServer(request.getDiscardData());
     ShardMap map = currentMap();
     boolean isNow = request.getNow() && map.version() == 0;
     if (isNow
@@ -71,14 +71,35 @@ final class ShardAdministration {
           Status.UNAVAILABLE,
           "the stores lag, so it is unknown whether the cluster has data; retry later");
     }
-    ShardMap next = new ShardMapChange(added, removed).applyTo(map, starts(isNow));
+    ShardMapChange change = new ShardMapChange(added, removed);
+    ShardMap changed = change.applyTo(map, starts(isNow));
+    ShardMap next = request.getDiscardData() ? change.discardFrom(changed) : changed;
     for (Shard shard : added) {
       if (shard.number() != 0) {
         acceptTopic(shard);
       }
     }
-    if (!next.equals(map) && !(map.isSingle() && next.isSingle())) {
+    if (request.getDiscardData()) {
+      discard(removed, next, principal);
+    } else if (!next.equals(map) && !(map.isSingle() && next.isSingle())) {
       write(withFrontServers(next), principal);
+    }
+  }
+
+  /** Records the loss first, so that no result lacks the data without a warning. */
+  private void discard(Set<Integer> shards, ShardMap next, String principal)
+      throws InterruptedException {
+    long now = UnixNanos.of(dependencies.clock().instant());
+    try {
+      for (int shard : shards) {
+        sharding.topics().declareDiscarded(ShardMapChange.successor(next).topic(), shard, now);
+      }
+    } catch (TopicException e) {
+      throw failure(Status.UNAVAILABLE, e.getMessage() + "; the shard map is unchanged");
+    }
+    write(withFrontServers(next), principal);
+    for (int shard : shards) {
+      sharding.histories().recordDiscarded(shard, changes);
     }
   }
 
@@ -206,16 +227,24 @@ final class ShardAdministration {
         .toList();
   }
 
-  private void requireNoOlderServer() {
+  private void requireNoOlderServer(boolean isDiscarding) {
     List<String> older =
         dependencies.log().membership().others().stream()
-            .filter(member -> member.isRunning() && member.sharding().isEmpty())
+            .filter(Member::isRunning)
+            // The versions that report problems can also read a map with discarded shards.
+            .filter(member ->
+                member
+                    .sharding()
+                    .filter(report -> !isDiscarding || report.problems().isPresent())
+                    .isEmpty())
             .map(Member::name)
             .toList();
     if (!older.isEmpty()) {
       throw failure(
           Status.FAILED_PRECONDITION,
-          "these servers run a version without shards; upgrade or stop them first: "
+          "these servers run a version "
+              + (isDiscarding ? "that cannot discard shards" : "without shards")
+              + "; upgrade or stop them first: "
               + String.join(", ", older));
     }
   }

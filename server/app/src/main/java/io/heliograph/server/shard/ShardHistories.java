@@ -30,6 +30,9 @@ final class ShardHistories {
   /** Recorded for a shard whose first topic is unknown, and is not its current one. */
   private static final UUID UNKNOWN_TOPIC = new UUID(0, 0);
 
+  /** Recorded for a shard whose data was given up. */
+  private static final UUID DISCARDED = new UUID(0, 1);
+
   /** The servers' clocks may differ by this much. */
   private static final Duration CLOCK_SKEW_MAX = Duration.ofSeconds(30);
 
@@ -112,8 +115,27 @@ final class ShardHistories {
         return true;
       }
       topics.declareHistoryLost(shard.topic(), nowUnixNanos);
+    } else if (hasDiscardedData(shard.number(), origin)) {
+      throw new IllegalArgumentException(
+          ("shard %d still has its discarded data, which has missed all deletions since; delete its"
+                  + " topic, data directories and object store prefix first")
+              .formatted(shard.number()));
     }
     return write(shard.number(), version, origin.id(), changes);
+  }
+
+  void recordDiscarded(int shard, DocumentChanges changes) throws InterruptedException {
+    var _ = write(shard, versionOf(shard), DISCARDED, changes);
+  }
+
+  private boolean hasDiscardedData(int shard, TopicOrigin origin) {
+    return documents
+        .newest(ShardMap.TENANT, keyOf(shard))
+        .filter(newest -> isRecorded(shard, newest.version(), DISCARDED))
+        .map(newest -> Instant.EPOCH.plusNanos(newest.changedUnixNanos()))
+        .filter(discarded ->
+            origin.continuesData() || origin.start().filter(discarded::isBefore).isEmpty())
+        .isPresent();
   }
 
   private static boolean write(int shard, long baseVersion, UUID topicId, DocumentChanges changes)

@@ -54,6 +54,26 @@ record ShardMapChange(List<Shard> added, Set<Integer> removed) {
         applyTo(map.points(), starts.points()));
   }
 
+  /** The receiving shard of a changed map that takes the keys of discarded shards. */
+  static Shard successor(ShardMap changed) {
+    return changed.shard(Collections.max(changed.spans().all().getLast().shards())).orElseThrow();
+  }
+
+  /** A changed map without the removed shards, even in its past. */
+  ShardMap discardFrom(ShardMap changed) {
+    checkArgument(
+        !removed.isEmpty() && !removed.contains(0),
+        "cannot discard the data of shards %s (expected: shards to remove, other than 0)",
+        removed);
+    int successor = successor(changed).number();
+    return new ShardMap(
+        changed.version(),
+        changed.shards().stream().filter(shard -> !removed.contains(shard.number())).toList(),
+        changed.spans().replacing(removed, successor),
+        changed.logs().replacing(removed, successor),
+        changed.points().replacing(removed, successor));
+  }
+
   private Periods applyTo(Periods periods, long startUnixNanos) {
     List<Integer> shards = receiving(periods.all().getLast());
     return startUnixNanos == Starts.ALL_TIME

@@ -64,4 +64,18 @@ class ShardMapChangeTest {
     assertThatThrownBy(() -> change(List.of(), 0, 1, 2, 3).applyTo(FOUR, STARTS))
         .hasMessageContaining("no shard would receive data");
   }
+
+  @Test
+  void discarded_shard_leaves_all_periods_and_the_others_keep_their_positions() {
+    ShardMapChange change = change(List.of(), 1);
+    ShardMap map = change.discardFrom(change.applyTo(FOUR, STARTS));
+
+    assertThat(map.numbers()).containsExactly(0, 2, 3);
+    assertThat(map.points().at(499).shards()).containsExactly(0, 3, 2, 3);
+    assertThat(map.points().at(500).shards()).containsExactly(0, 3, 2);
+    assertThat(change.discardFrom(change.applyTo(ShardMap.ofCount(2), STARTS)).spans().isSingle())
+        .isTrue();
+    assertThatThrownBy(() -> change(List.of(), 0).discardFrom(FOUR))
+        .hasMessageContaining("other than 0");
+  }
 }

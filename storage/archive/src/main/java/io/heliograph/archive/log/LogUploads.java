@@ -44,12 +44,17 @@ final class LogUploads {
     return ShippedObjects.list(store, prefix).of(incarnation);
   }
 
-  /** Lists at least the objects that begin between the shipped offset and a later one. */
-  ShippedObjects listUntil(long offset) throws IOException {
-    return ShippedObjects.listBetween(store, prefix, shipped.offset(), offset).of(incarnation);
+  /** Lists the objects from the one that contains an offset. */
+  ShippedObjects listFrom(long offset) throws IOException {
+    return ShippedObjects.listFrom(store, prefix, offset).of(incarnation);
   }
 
-  /** Continues where the objects of a complete listing end. */
+  /** Lists the objects that begin at or after the shipped offset. */
+  ShippedObjects listNew() throws IOException {
+    return ShippedObjects.listAfter(store, prefix, shipped.offset()).of(incarnation);
+  }
+
+  /** Continues where the objects of a first listing end. */
   void resume(ShippedObjects all) {
     noteGapBefore(all.contiguous().lowerEndpoint());
     skipTo(all.contiguous().upperEndpoint());

@@ -5,15 +5,18 @@ import io.heliograph.objectstore.Content;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.StoredObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 
 /**
- * Empty objects that record whether the server of a shipped log is running or has stopped with
- * every frame shipped. A restore reads them to decide whether anything can be missing after the
- * last frame. Thread-safe.
+ * Objects that record whether the server of a shipped log is running or has stopped with every
+ * frame shipped. A restore reads them to decide whether anything can be missing after the last
+ * frame. Thread-safe.
  */
 public final class RunMarks {
 
+  private static final String STARTED = "started";
   private static final String STOPPED = ".stopped";
 
   private final ObjectStore store;
@@ -36,13 +39,21 @@ public final class RunMarks {
   }
 
   /** Records that the server runs, which invalidates its earlier stops. */
-  public void started() throws IOException {
-    store.put(prefix + "started", Content.of(new byte[0]));
+  public void started(UUID process) throws IOException {
+    store.put(prefix + STARTED, Content.of(process.toString().getBytes(StandardCharsets.UTF_8)));
     for (StoredObject mark : store.list(prefix)) {
       if (mark.key().endsWith(STOPPED)) {
         store.delete(mark.key());
       }
     }
+  }
+
+  /** Whether another process has recorded its start since this one did. */
+  public boolean isReplaced(UUID process) throws IOException {
+    return store
+        .get(prefix + STARTED)
+        .filter(id -> !new String(id, StandardCharsets.UTF_8).equals(process.toString()))
+        .isPresent();
   }
 
   /** Records that the server has stopped, and that its log ends at a shipped offset. */

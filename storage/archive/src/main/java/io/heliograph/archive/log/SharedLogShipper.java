@@ -29,6 +29,7 @@ public final class SharedLogShipper implements LogShipper, AutoCloseable {
   private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
 
   private final Source source;
+  private final StoredOffset snapshotOffset;
   private final CopiedExcerpts excerpts;
   private final LogUploads uploads;
   private final long checkIntervalNanos;
@@ -62,18 +63,31 @@ public final class SharedLogShipper implements LogShipper, AutoCloseable {
   public record Source(
       IngestLog log, long neededOffset, long startUnixNanos, BooleanSupplier isLeader) {}
 
+  /** An offset that is read from the object store. */
+  public interface StoredOffset {
+    long read() throws IOException;
+  }
+
   /** The last receive time, and the mean frame size, of the newest object that is known. */
   private record Latest(long unixNanos, long frameBytes) {}
 
   /**
    * Creates a shipper without making a request.
    *
+   * @param snapshotOffset reads the first offset that the newest snapshot needs; a busy log has too
+   *     many earlier objects to list them
    * @param interval the regular time between rounds
    * @param nanoTime monotonic clock
    */
   public SharedLogShipper(
-      ObjectStore store, String prefix, Source source, Duration interval, LongSupplier nanoTime) {
+      ObjectStore store,
+      String prefix,
+      Source source,
+      StoredOffset snapshotOffset,
+      Duration interval,
+      LongSupplier nanoTime) {
     this.source = source;
+    this.snapshotOffset = snapshotOffset;
     this.excerpts = new CopiedExcerpts(source.log());
     this.uploads =
         new LogUploads(
@@ -120,10 +134,10 @@ public final class SharedLogShipper implements LogShipper, AutoCloseable {
     return shippedOffset() >= endOffset;
   }
 
-  /** Skips the frames that any server has uploaded. Only the first call lists all objects. */
+  /** Skips the frames that any server has uploaded. */
   private void findResumeOffset() throws IOException {
     ShippedObjects objects =
-        hasListed ? uploads.listUntil(source.log().endOffset(0)) : uploads.list();
+        hasListed ? uploads.listNew() : uploads.listFrom(snapshotOffset.read());
     long before = shippedOffset();
     if (hasListed) {
       uploads.skipTo(objects.contiguous().upperEndpoint());

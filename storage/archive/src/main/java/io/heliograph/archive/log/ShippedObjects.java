@@ -2,10 +2,10 @@ package io.heliograph.archive.log;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.google.common.base.Strings;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
+import com.google.common.math.LongMath;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.StoredObject;
 import java.io.IOException;
@@ -35,12 +35,22 @@ public final class ShippedObjects {
     return parse(prefix, store.list(prefix));
   }
 
-  /** Lists the objects that begin between two offsets, and usually only a few others. */
-  static ShippedObjects listBetween(ObjectStore store, String prefix, long first, long last)
+  /** Lists the objects that begin at or after an offset. */
+  public static ShippedObjects listAfter(ObjectStore store, String prefix, long offset)
       throws IOException {
-    String digits =
-        Strings.commonPrefix(ShippedObject.digitsOf(first), ShippedObject.digitsOf(last));
-    return parse(prefix, store.list(prefix + digits));
+    return parse(prefix, store.listAfter(prefix, prefix + ShippedObject.digitsOf(offset)));
+  }
+
+  /** The same, and at least one earlier object if there is any, which may contain the offset. */
+  public static ShippedObjects listFrom(ObjectStore store, String prefix, long offset)
+      throws IOException {
+    for (long distance = 1_024; ; distance = LongMath.saturatedMultiply(distance, 64)) {
+      long first = Math.max(0, offset - distance);
+      ShippedObjects listed = listAfter(store, prefix, first);
+      if (first == 0 || listed.objects.stream().anyMatch(object -> object.fromOffset() < offset)) {
+        return listed;
+      }
+    }
   }
 
   private static ShippedObjects parse(String prefix, List<StoredObject> listed) throws IOException {

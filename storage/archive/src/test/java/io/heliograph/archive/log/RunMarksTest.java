@@ -6,6 +6,7 @@ import io.heliograph.archive.log.RunMarks.Ending;
 import io.heliograph.objectstore.DirectoryObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +17,7 @@ class RunMarksTest {
       throws IOException {
     RunMarks marks = new RunMarks(DirectoryObjectStore.open(directory), 1);
     assertThat(marks.ending(7)).isEqualTo(Ending.UNRECORDED);
-    marks.started();
+    marks.started(new UUID(1, 1));
     assertThat(marks.ending(7)).isEqualTo(Ending.OPEN);
 
     marks.stopped(7);
@@ -24,7 +25,7 @@ class RunMarksTest {
     assertThat(marks.ending(6)).isEqualTo(Ending.OPEN);
     assertThat(marks.ending(8)).isEqualTo(Ending.OPEN);
 
-    marks.started();
+    marks.started(new UUID(1, 1));
     assertThat(marks.ending(7)).isEqualTo(Ending.OPEN);
   }
 }

@@ -44,6 +44,7 @@ class SharedLogShipperTest {
   private SharedLogShipper first;
   private SharedLogShipper second;
   private int leader = 1;
+  private long snapshotOffset;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
@@ -72,6 +73,7 @@ class SharedLogShipperTest {
         store,
         Shipping.PREFIX,
         new SharedLogShipper.Source(shared, neededOffset, 1, () -> leader == server),
+        () -> snapshotOffset,
         ROUND,
         shipping.clock::nanoTime);
   }
@@ -190,5 +192,19 @@ class SharedLogShipperTest {
     assertShippedUntil(shipping.log.endOffset(0));
     assertThat(shipping.objects().all()).allMatch(object -> object.sizeBytes() <= 4 << 20);
     assertThat(first.interval(ROUND)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
+  }
+
+  @Test
+  void startingServer_listsOnlyFromTheNewestSnapshot() throws IOException {
+    round(first);
+    shipping.append(1_100);
+    round(first);
+    round(first);
+    snapshotOffset = shipping.log.endOffset(0) - 1;
+
+    second.ship();
+
+    assertThat(second.shippedOffset()).isEqualTo(first.shippedOffset());
+    assertThat(second.wholeFromOffset()).isBetween(1_100L, snapshotOffset);
   }
 }

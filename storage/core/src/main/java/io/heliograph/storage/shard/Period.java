@@ -4,22 +4,20 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.hash.Hashing;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The shards that receive a signal from a given time until the next period starts. Immutable.
  *
  * @param startUnixNanos inclusive; {@link Long#MIN_VALUE} for the first period
- * @param shards distinct shard numbers; their order determines the home of each key
+ * @param shards shard numbers, whose order determines the home of each key. A shard is repeated if
+ *     it has the position of a discarded one
  */
 public record Period(long startUnixNanos, List<Integer> shards) {
 
   public Period {
     shards = List.copyOf(shards);
     checkArgument(
-        !shards.isEmpty() && Set.copyOf(shards).size() == shards.size(),
-        "invalid shards of a period: %s (expected: at least one, all distinct)",
-        shards);
+        !shards.isEmpty(), "invalid shards of a period: %s (expected: at least one)", shards);
   }
 
   /** The number of the shard that receives a {@linkplain ShardKeys key}. */

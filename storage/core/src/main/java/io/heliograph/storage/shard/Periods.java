@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The periods of one signal, oldest first. Together they cover all time. Immutable.
@@ -83,5 +84,21 @@ public record Periods(List<Period> all) {
     List<Period> longer = new ArrayList<>(all);
     longer.add(new Period(Math.max(startUnixNanos, last.startUnixNanos() + 1), shards));
     return new Periods(longer);
+  }
+
+  /** Gives the keys of some shards to another in all periods. All other keys keep their homes. */
+  public Periods replacing(Set<Integer> discarded, int successor) {
+    List<Period> replaced = new ArrayList<>();
+    for (Period period : all) {
+      List<Integer> homes =
+          period.shards().stream()
+              .map(shard -> discarded.contains(shard) ? successor : shard)
+              .toList();
+      List<Integer> shards = Set.copyOf(homes).size() == 1 ? homes.subList(0, 1) : homes;
+      if (replaced.isEmpty() || !replaced.getLast().shards().equals(shards)) {
+        replaced.add(new Period(period.startUnixNanos(), shards));
+      }
+    }
+    return new Periods(replaced);
   }
 }

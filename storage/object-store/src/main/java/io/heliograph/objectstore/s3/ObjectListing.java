@@ -6,6 +6,7 @@ import io.heliograph.objectstore.StoredObject;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,12 +42,13 @@ final class ObjectListing {
     this.prefix = prefix;
   }
 
-  List<StoredObject> read(int pageKeys) throws IOException {
+  List<StoredObject> read(int pageKeys, Optional<String> startAfter) throws IOException {
     var request =
         ListObjectsV2Request.builder()
             .bucket(bucket.name())
             .prefix(bucket.prefix() + prefix)
             .maxKeys(pageKeys);
+    startAfter.ifPresent(key -> request.startAfter(bucket.prefix() + key));
     while (true) {
       ListObjectsV2Response page =
           requests.run(
@@ -60,7 +62,7 @@ final class ObjectListing {
       if (!isTruncated(page)) {
         return List.copyOf(objects.values());
       }
-      request.continuationToken(page.nextContinuationToken());
+      request.startAfter(null).continuationToken(page.nextContinuationToken());
     }
   }
 

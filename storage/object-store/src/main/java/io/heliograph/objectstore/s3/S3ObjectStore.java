@@ -191,7 +191,13 @@ public final class S3ObjectStore implements ObjectStore {
   @Override
   public List<StoredObject> list(String prefix) throws IOException {
     return new ObjectListing(clients.repeating(), requests, bucket, Keys.checkedPrefix(prefix))
-        .read(limits.pageKeys());
+        .read(limits.pageKeys(), Optional.empty());
+  }
+
+  @Override
+  public List<StoredObject> listAfter(String prefix, String start) throws IOException {
+    return new ObjectListing(clients.repeating(), requests, bucket, Keys.checkedPrefix(prefix))
+        .read(limits.pageKeys(), Optional.of(start));
   }
 
   @Override
