@@ -119,6 +119,18 @@ public abstract class ObjectStoreContractTest {
   }
 
   @Test
+  void listAfter_omitsTheKeysUpToTheStart() throws IOException {
+    for (String key : List.of("a/09-x", "a/10-x", "a/11-x", "a/12-x", "a/13-x", "b/10-x")) {
+      store.create(key, bytes(key));
+    }
+
+    assertThat(store.listAfter("a/", "a/10"))
+        .extracting(StoredObject::key)
+        .containsExactly("a/10-x", "a/11-x", "a/12-x", "a/13-x");
+    assertThat(store.listAfter("a/", "a/13-x")).isEmpty();
+  }
+
+  @Test
   void calls_withAnInvalidKey_areRejected() {
     for (String key : List.of("", "/a", "a/", "a//b", "../a", "a/.b", "a b", "ä", "a\\b")) {
       assertThatIllegalArgumentException().isThrownBy(() -> store.get(key));

@@ -20,6 +20,9 @@ class PartnersRandomizedTest {
   void partners_areExactlyTheShardsThatShareAKey() {
     for (int round = 0; round < 50; round++) {
       Periods periods = Periods.of(someShards()).then(1, someShards()).then(2, someShards());
+      if (round % 2 == 1) {
+        periods = periods.replacing(Set.of(1), 0);
+      }
       Set<Integer> sharing = new TreeSet<>();
       for (int key = 0; key < 2_000; key++) {
         List<Integer> homes = periods.homes(random.nextLong());

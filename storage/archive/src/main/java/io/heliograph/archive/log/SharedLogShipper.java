@@ -131,7 +131,8 @@ public final class SharedLogShipper implements LogShipper, AutoCloseable {
     long endOffset = source.log().endOffset(0);
     findResumeOffset();
     var _ = upload(endOffset);
-    return shippedOffset() >= endOffset;
+    // The log may end with the mark of a strong read, which is shipped only with the next frame.
+return shippedOffset() >= endOffset || excerpts.isEmptyBetween(shippedOffset(), endOffset);
   }
 
   /** Skips the frames that any server has uploaded. */

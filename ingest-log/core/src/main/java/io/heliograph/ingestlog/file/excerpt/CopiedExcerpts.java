@@ -88,7 +88,11 @@ public final class CopiedExcerpts implements AutoCloseable {
     return LogEntry.Nothing.NOTHING;
   }
 
-  /** Releases the reader and the frames that it buffers. The next cut opens another. */
+  /** Whether the last cut ended at an offset, and only offsets without a frame follow until another. */
+public boolean isEmptyBetween(long fromOffset, long toOffset) {
+return reader != null && pending == null && cutOffset == fromOffset && reader.nextOffset() >= toOffset; }
+
+/** Releases the reader and the frames that it buffers. The next cut opens another. */
   @Override
   public void close() {
     if (reader != null) {
