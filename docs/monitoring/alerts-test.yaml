@@ -84,3 +84,16 @@ tests:
         eval_time: 7m
         exp_samples:
           - {labels: '{alertname="HeliographClockNotTrusted"}', value: 1}
+
+  - interval: 1m
+    input_series:
+      - {series: 'heliograph_archive_troubles{instance="a"}', values: '0x10 1x10'}
+      - {series: 'heliograph_archive_unshipped_age_seconds{instance="b"}', values: '60x10 120+60x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="HeliographBackupFailing"}', value: 2}

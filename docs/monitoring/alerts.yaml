@@ -60,3 +60,12 @@ groups:
         annotations:
           summary: The clock of {{ $labels.instance }} jumped, differs from its cluster, or the server was down.
           description: If the clock is wrong, correct it before retention-delay has passed.
+
+      - alert: HeliographBackupFailing
+        expr: heliograph_archive_troubles > 0 or heliograph_archive_unshipped_age_seconds > 75
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Object store tasks of {{ $labels.instance }} fail, or its uploads lag.
+          description: A disaster could lose data and undo deletions. Run heliograph servers.
