@@ -7,7 +7,7 @@ import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { CopyButton } from "../controls/CopyButton";
 import { plainText } from "../controls/plainText";
-import { Failure, LoadingBar, Message } from "../controls/states";
+import { Failure, LoadingBar, Message, Strip } from "../controls/states";
 import { Chip } from "../controls/text";
 import settings from "../controls/sections.module.css";
 import { unixNanosOfMillis } from "../time/units";
@@ -55,6 +55,7 @@ function Tokens({ identity }: { readonly identity: Identity }) {
   const [made, setMade] = useState<CreatedToken>();
   const [madeCount, setMadeCount] = useState(0);
   const [doomed, setDoomed] = useState<Token>();
+  const [revocationWarnings, setRevocationWarnings] = useState<readonly string[]>([]);
   const show = (token: CreatedToken) => {
     setMade(token);
     setMadeCount(madeCount + 1);
@@ -68,8 +69,15 @@ function Tokens({ identity }: { readonly identity: Identity }) {
           A client sends its token as <code>Authorization: Bearer TOKEN</code>, or as the password
           of basic authentication. The server keeps only a hash of it.
         </p>
+        {[...revocationWarnings, ...(found.data?.warnings ?? [])].map((warning) => (
+          <Strip key={warning}>{warning}</Strip>
+        ))}
         {found.data ? (
-          <TokenTable tokens={found.data} nowMillis={found.dataUpdatedAt} revoke={setDoomed} />
+          <TokenTable
+            tokens={found.data.tokens}
+            nowMillis={found.dataUpdatedAt}
+            revoke={setDoomed}
+          />
         ) : found.error ? (
           <Failure
             what="The tokens could not be listed"
@@ -87,7 +95,11 @@ function Tokens({ identity }: { readonly identity: Identity }) {
         <Confirmation
           title={`Revoke ${plainText(doomed.name)}?`}
           action="Revoke"
-          act={() => revokeToken(http, doomed.id).then(() => found.refetch())}
+          act={() =>
+            revokeToken(http, doomed.id)
+              .then(setRevocationWarnings)
+              .then(() => found.refetch())
+          }
           close={() => setDoomed(undefined)}
         >
           Requests with this token will be rejected, and sessions created with it will end. This

@@ -1,6 +1,7 @@
 import {
   readCreateTokenResponse,
-  readToken,
+  readListTokensResponse,
+  type ListTokensResponse,
   type CreateTokenResponse as CreatedToken,
   type Token,
 } from "./generated/readers/access";
@@ -12,9 +13,11 @@ export type { CreatedToken, Token };
 export type TokenRequest = Pick<Token, "name" | "grant" | "end">;
 
 /** Those whose tenants the caller administers, by name. */
-export async function listTokens(http: HttpClient, signal?: AbortSignal): Promise<Token[]> {
-  const { tokens } = await http.call("AccessService/ListTokens", {}, signal);
-  return (tokens ?? []).map(readToken);
+export async function listTokens(
+  http: HttpClient,
+  signal?: AbortSignal,
+): Promise<ListTokensResponse> {
+  return readListTokensResponse(await http.call("AccessService/ListTokens", {}, signal));
 }
 
 export async function createToken(
@@ -29,6 +32,8 @@ export async function createToken(
   return readCreateTokenResponse(await http.call("AccessService/CreateToken", request));
 }
 
-export async function revokeToken(http: HttpClient, id: string): Promise<void> {
-  await http.call("AccessService/RevokeToken", { id });
+/** Returns a warning if the revocation is not yet backed up. */
+export async function revokeToken(http: HttpClient, id: string): Promise<readonly string[]> {
+  const { warnings } = await http.call("AccessService/RevokeToken", { id });
+  return warnings ?? [];
 }

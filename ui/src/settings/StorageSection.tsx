@@ -35,6 +35,11 @@ export function StorageSection() {
     <>
       <div className={css.text} tabIndex={0} role="region" aria-label="Storage and retention">
         <h1>Storage and retention</h1>
+        {status.problems.map(({ shard, server, alert, message }) => (
+          <Strip key={`${shard} ${server} ${alert}`}>
+            {server}: {message}
+          </Strip>
+        ))}
         {SIGNALS.filter((signal) => status.stores[signal].failure !== "").map((signal) => (
           <Strip key={signal}>
             Error in the {signal} store: {status.stores[signal].failure}
