@@ -1,6 +1,7 @@
 package io.heliograph.server.shard;
 
 import io.heliograph.documentstore.ChangeResult;
+import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
@@ -30,8 +31,8 @@ final class ShardHistories {
   /** Recorded for a shard whose first topic is unknown, and is not its current one. */
   private static final UUID UNKNOWN_TOPIC = new UUID(0, 0);
 
-  /** Recorded for a shard whose data was given up. */
-  private static final UUID DISCARDED = new UUID(0, 1);
+  /** Replaces the name of the member in the document of a shard whose data was given up. */
+  private static final String DISCARDED = "discardedTopicId";
 
   /** The servers' clocks may differ by this much. */
   private static final Duration CLOCK_SKEW_MAX = Duration.ofSeconds(30);
@@ -125,17 +126,26 @@ final class ShardHistories {
   }
 
   void recordDiscarded(int shard, DocumentChanges changes) throws InterruptedException {
-    var _ = write(shard, versionOf(shard), DISCARDED, changes);
+    String json = documentOf(shard).replace("topicId", DISCARDED);
+    var _ =
+        changes.change(
+            ShardMap.TENANT,
+            new DocumentChange(keyOf(shard), versionOf(shard), "", json),
+            UUID.randomUUID());
   }
 
   private boolean hasDiscardedData(int shard, TopicOrigin origin) {
+    String json = documentOf(shard);
+    return json.contains(DISCARDED)
+        && (origin.continuesData() || json.contains(origin.id().toString()));
+  }
+
+  private String documentOf(int shard) {
     return documents
         .newest(ShardMap.TENANT, keyOf(shard))
-        .filter(newest -> isRecorded(shard, newest.version(), DISCARDED))
-        .map(newest -> Instant.EPOCH.plusNanos(newest.changedUnixNanos()))
-        .filter(discarded ->
-            origin.continuesData() || origin.start().filter(discarded::isBefore).isEmpty())
-        .isPresent();
+        .flatMap(newest -> documents.read(ShardMap.TENANT, newest.key(), newest.version()))
+        .map(Document::json)
+        .orElse(jsonOf(UNKNOWN_TOPIC));
   }
 
   private static boolean write(int shard, long baseVersion, UUID topicId, DocumentChanges changes)

@@ -132,7 +132,7 @@ public final class SharedLogShipper implements LogShipper, AutoCloseable {
     findResumeOffset();
     var _ = upload(endOffset);
     // The log may end with the mark of a strong read, which is shipped only with the next frame.
-return shippedOffset() >= endOffset || excerpts.isEmptyBetween(shippedOffset(), endOffset);
+    return shippedOffset() >= endOffset || excerpts.isEmptyBetween(shippedOffset(), endOffset);
   }
 
   /** Skips the frames that any server has uploaded. */

@@ -88,11 +88,17 @@ public final class CopiedExcerpts implements AutoCloseable {
     return LogEntry.Nothing.NOTHING;
   }
 
-  /** Whether the last cut ended at an offset, and only offsets without a frame follow until another. */
-public boolean isEmptyBetween(long fromOffset, long toOffset) {
-return reader != null && pending == null && cutOffset == fromOffset && reader.nextOffset() >= toOffset; }
+  /**
+   * Whether the last cut ended at an offset, and only offsets without a frame follow until another.
+   */
+  public boolean isEmptyBetween(long fromOffset, long toOffset) {
+    return reader != null
+        && pending == null
+        && cutOffset == fromOffset
+        && reader.nextOffset() >= toOffset;
+  }
 
-/** Releases the reader and the frames that it buffers. The next cut opens another. */
+  /** Releases the reader and the frames that it buffers. The next cut opens another. */
   @Override
   public void close() {
     if (reader != null) {
