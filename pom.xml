@@ -85,6 +85,11 @@
     <test.jvm.options>-ea -Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
     <!-- Test JVMs per module. Each loads and compiles the same classes, so only modules with long tests set 2. -->
     <test.forks>1</test.forks>
+    <!-- JUnit tag expressions for unit tests and for *IT classes. Without the profile fast or slow, all tests run. -->
+    <test.tags/>
+    <it.tags/>
+    <!-- The sources that Error Prone skips. The launcher sets it to check only some modules, or none. -->
+    <errorprone.excluded>none</errorprone.excluded>
     <!-- Set by the profile coverage. -->
     <coverage.agent/>
   </properties>
@@ -191,7 +196,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:AvoidValueSetter:OFF -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EmptyBlockTag:OFF -Xep:EscapedEntity:OFF -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:RemoveUnusedImports:ERROR</arg>
+              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*|${errorprone.excluded} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:AvoidValueSetter:OFF -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EmptyBlockTag:OFF -Xep:EscapedEntity:OFF -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:RemoveUnusedImports:ERROR</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -204,6 +209,7 @@
           <configuration>
             <argLine>${jvm.options} ${test.jvm.options} @{coverage.agent}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <groups>${test.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>false</redirectTestOutputToFile>
           </configuration>
@@ -213,6 +219,7 @@
           <configuration>
             <argLine>${jvm.options} ${test.jvm.options} @{coverage.agent}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <groups>${it.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
@@ -316,18 +323,30 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- "heliograph test MODULE" builds a module's dependencies without testing them. -->
+    <!-- The two tiers. Every test is in exactly one. -->
+    <profile>
+      <id>fast</id>
+      <properties><test.tags>!slow</test.tags><it.tags>smoke</it.tags></properties>
+    </profile>
+    <profile>
+      <id>slow</id>
+      <properties><test.tags>slow</test.tags><it.tags>!smoke</it.tags></properties>
+    </profile>
+    <!-- Skips the unit tests of the modules that "heliograph test" has not selected. -->
     <profile>
       <id>unselected</id>
       <activation>
         <property><name>heliograph.test.selected</name></property>
         <file><missing>${basedir}/target/selected</missing></file>
       </activation>
-      <properties>
-        <skipTests>true</skipTests>
-        <skipITs>true</skipITs>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+            <configuration><skip>true</skip></configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>coverage</id>

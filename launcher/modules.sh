@@ -51,7 +51,7 @@ owning_modules() {
   while IFS= read -r file; do
     case $file in
       pom.xml | .mvn/*) java_modules ;;
-      heliograph) echo launcher ;;
+      heliograph | .ci/* | testing/slow-tests.txt) echo launcher ;;
       proto/heliograph/*) echo ui ;;
     esac
     for module in $known; do
@@ -60,30 +60,20 @@ owning_modules() {
   done | sort -u
 }
 
-# The modules on standard input and all that depend on them, in build order. The system tests depend
-# on every module and are no unit tests, so they are selected only by a change of their own.
-with_dependents() {
-  given=$(cat)
-  artifacts=
-  for module in $(java_modules); do
-    if printf '%s\n' "$given" | grep -qxF "$module" || depends_on "$module" "$artifacts"; then
-      artifacts="$artifacts $(artifact_of "$module")"
-      echo "$module"
-    fi
+# The names of the *IT classes in the given modules.
+integration_tests_of() {
+  for module in "$@"; do
+    find "$root/$module/src/test" -name '*IT.java' 2>/dev/null | sed 's|.*/||; s|\.java$||'
   done
-  printf '%s\n' "$given" | grep -x 'ui\|launcher' || true
 }
 
-depends_on() {
-  [ "$1" != testing/system ] || return 1
-  for artifact in $2; do
-    ! grep -qF "<artifactId>$artifact</artifactId>" "$root/$1/pom.xml" || return 0
-  done
-  return 1
+# The names that "heliograph test --slow" takes.
+slow_tests() {
+  awk '/^[^#]/ { print $1 }' "$root/testing/slow-tests.txt"
 }
 
-# Marks the given Java modules for the profile "unselected" of pom.xml, which skips the tests of
-# all others.
+# Marks the given Java modules for the profile "unselected" of pom.xml, which skips the unit tests
+# of all others.
 mark_selected() {
   for module in $(java_modules); do
     rm -f "$root/$module/target/selected"

@@ -135,21 +135,3 @@ packager() {
   "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m -cp "$(for_packager class_path_of packaging)" \
     io.heliograph.packaging.Packager "$@"
 }
-
-# For test.sh, after the Java modules and the UI: makes each package of what was built, installs it,
-# and counts the results, which stay in packages.txt.
-test_packages() {
-  say "testing the packages"
-  ! maven_has_passed "$java_output" || for_packager take_checked_packager
-  results=$stamps/packages.txt
-  sh "$root/packaging/test/test.sh" >"$results" || true
-  cat "$results"
-  count_lines "$results"
-  grep -q '^done$' "$results" || failed=$((failed + 1))
-}
-
-take_checked_packager() {
-  begin_stamp "$stamps/java" packager_sources
-  collect_jars target
-  end_stamp "$stamps/java"
-}

@@ -1,23 +1,53 @@
-# Summarizes test reports: counts and durations.
+# Runs the stages of "heliograph test", and summarizes their reports in the directory $results.
 
-# Runs a part of the tests and keeps how long it took: its name, then its command.
-timed() {
-  part=$1
+# Runs a command in a subshell: the stage's name, then the command. Keeps its times, its failure, and
+# its standard output, where scripts print a line "ok", "not ok" or "skipped:" for each test.
+stage() (
+  name=$1
   shift
+  say "stage: $name"
   began=$(date +%s)
-  "$@"
-  printf '%s\t%s\n' $(($(date +%s) - began)) "$part" >>"$times"
+  { ("$@") || echo "failed stage: $name" >>"$results/failed-stages"; } | tee "$results/$name.txt"
+  # Its second line is the user and system time of all child processes, such as "1m2.5s 0m0.3s".
+  times >"$results/$name.cpu"
+  awk -F '[ms ]+' -v elapsed=$(($(date +%s) - began)) -v name="$name" \
+    'NR == 2 { printf "%7d %7d  %s\n", ($1 + $3) * 60 + $2 + $4, elapsed, name }' \
+    "$results/$name.cpu" >>"$results/times"
+)
+
+# Prints the times, the failures, the text $1 and a closing line. Further arguments are the outputs
+# of stages, and JUnit reports. Fails if a test or a stage has failed.
+summarize() {
+  omitted=$1
+  shift
+  echo "seconds of the slowest test classes:"
+  slowest_suites "$@"
+  echo "    CPU elapsed  seconds by stage; some stages overlap"
+  awk -v elapsed=$(($(date +%s) - run_began)) \
+    '{ print; cpu += $1 } END { printf "%7d %7d  total\n", cpu, elapsed }' "$results/times"
+  [ -z "$allowed_skips" ] ||
+    unexpected_skips "$allowed_skips" "$@" | sed 's/^/not ok unexpectedly /' >"$results/skips.txt"
+  repeat_failed_tests "$@" | cat - "$results/failed-stages" | tee "$results/failures"
+  [ -z "$omitted" ] || echo "$omitted"
+  # shellcheck disable=SC2046 # three numbers
+  set -- $(count_suites "$@")
+  failed=$(($2 + $(count_lines 'not ok')))
+  [ "$failed" -gt 0 ] || failed=$(grep -c . "$results/failed-stages" || true)
+  echo "$(($1 + $(count_lines ok))) passed, $failed failed, $(($3 + $(count_lines skipped:))) skipped"
+  [ "$failed" -eq 0 ]
 }
 
-# How long each part took, and the ten test classes and files that took longest.
-print_times() {
-  echo "seconds of each part:"
-  awk -F '\t' '{ printf "%7d  %s\n", $1, $2; sum += $1 } END { printf "%7d  all\n", sum }' "$times"
-  echo "seconds of the slowest test classes:"
-  # shellcheck disable=SC2046 # the names are ours and have no spaces
-  slowest_suites $(cd "$root" && find . -path ./ui/node_modules -prune -o \
-    \( -path './*/target/*-reports/TEST-*.xml' -o -path './ui/test-output/*.xml' \) -print |
-    sed "s|^\.|$root|")
+# Prints why a run of Maven failed: the errors in its output $1, and the crash files of any JVM.
+repeat_java_failures() {
+  [ -e "$1" ] && ! grep -q '^\[INFO] BUILD SUCCESS' "$1" || return 0
+  say "why Maven failed (full output: $1)"
+  awk '/<<< (FAILURE|ERROR)!/ { left = 6 }
+    /COMPILATION ERROR|Failed to execute goal/ { left = 12 }
+    left > 0 { print; left-- }' "$1" | head -n 200
+  find "$root" -path '*/target/*-reports/*' -name '*.dump*' | while IFS= read -r dump; do
+    say "$dump:"
+    head -n 20 "$dump"
+  done
 }
 
 slowest_suites() {
@@ -38,37 +68,18 @@ current_test='
 # the files given, and the cases of JUnit reports.
 repeat_failed_tests() {
   for report in "$@"; do
+    module=${report#"$root"/}
+    module=${module%/*/*}
     [ ! -e "$report" ] || awk "$current_test"'
-      /^not ok / { print }
-      /<(failure|error)[ >]/ { print "not ok " test ": " substr(value("message"), 1, 200) }' "$report"
+      FILENAME !~ /\.xml$/ && /^not ok / { print }
+      /<(failure|error)[ >]/ { print "not ok " module ": " test ": " substr(value("message"), 1, 200) }' \
+      "module=${module%/target}" "$report"
   done
 }
 
-# Adds the results that a script has printed, one a line.
+# How many lines of the stages' outputs start with the word $1.
 count_lines() {
-  passed=$((passed + $(grep -c '^ok ' "$1" || true)))
-  failed=$((failed + $(grep -c '^not ok ' "$1" || true)))
-  skipped=$((skipped + $(grep -c '^skipped: ' "$1" || true)))
-}
-
-# Adds the JUnit reports' counts. A run that fails without a failed test, or leaves no report,
-# counts as one.
-count_reports() {
-  status=$1
-  what=$2
-  shift 2
-  counts=$(count_suites "$@")
-  # shellcheck disable=SC2086 # three numbers
-  set -- $counts
-  passed=$((passed + $1))
-  failed=$((failed + $2))
-  skipped=$((skipped + $3))
-  if [ "$status" -ne 0 ] && [ "$2" -eq 0 ]; then
-    say "$what failed"
-    failed=$((failed + 1))
-  elif [ "$status" -eq 0 ] && [ $(($1 + $2 + $3)) -eq 0 ]; then
-    passed=$((passed + 1))
-  fi
+  cat "$results"/*.txt | grep -c "^$1 " || true
 }
 
 # Prints how many tests have passed, failed and been skipped in the test suites of JUnit reports.
@@ -85,7 +96,8 @@ count_suites() {
 # The opening tags of the test suites of JUnit reports, one a line.
 suites() {
   for report in "$@"; do
-    [ ! -e "$report" ] || tr '\n' ' ' <"$report" | sed 's/<testsuite /\n&/g' | grep '^<testsuite '
+    [ ! -e "$report" ] || tr '\n' ' ' <"$report" | sed 's/<testsuite /\n&/g' | sed -n '/^<testsuite /p'
+    echo
   done | sed 's/>.*//'
 }
 

@@ -1,4 +1,4 @@
-# A server in the background on ports that are free, for train.sh and test.sh: $server is its process
+# A server in the background on ports that are free, for train.sh and stages.sh: $server is its process
 # and $server_output the file that it writes to.
 
 free_ports="--otlp-grpc-address 127.0.0.1:0 --otlp-http-address 127.0.0.1:0 --query-address 127.0.0.1:0"

@@ -36,7 +36,7 @@ jobs:
       - name: Run the tests
         run: |
           cat .ci/allowed-skips.txt .github/allowed-skips.txt >"$RUNNER_TEMP/allowed-skips.txt"
-          ./heliograph test --part ${{ matrix.part }} --coverage \
+          ./heliograph test --all --part ${{ matrix.part }} --coverage \
             --third-party "$RUNNER_TEMP/third-party" --allowed-skips "$RUNNER_TEMP/allowed-skips.txt"
       - uses: actions/upload-artifact@v4
         if: always()
@@ -45,8 +45,9 @@ jobs:
           path: |
             **/target/*-reports/
             **/target/site/jacoco/
-            target/launcher/times.txt
+            target/test-results/
             ui/test-output/*.xml
+            ui/test-output/failures/
             ui/test-output/coverage/
 
   package:

@@ -7,7 +7,7 @@ set -eu
 cd "$(dirname -- "$0")/../.."
 tools=target/lint
 # The Python sources.
-set -- bench/lab testing/data testing/docs testing/corpus/errors/*.py
+set -- .ci/slow_tests.py bench/lab testing/data testing/docs testing/corpus/errors/*.py
 
 check() {
   name=$1
@@ -35,8 +35,8 @@ else
 fi
 
 if command -v python3 >/dev/null && install_python_tools >&2; then
-  check "ruff check" "$tools/bin/ruff" check --quiet --no-cache --line-length 100 "$@"
-  check "ruff format" "$tools/bin/ruff" format --quiet --no-cache --line-length 100 --diff "$@"
+  check "ruff check" "$tools/bin/ruff" check --quiet --no-cache --line-length 100 "$@" .ci/*_test.py
+  check "ruff format" "$tools/bin/ruff" format --quiet --no-cache --line-length 100 --diff "$@" .ci/*_test.py
   check mypy "$tools/bin/mypy" --strict --no-error-summary --cache-dir "$tools/cache" "$@"
 else
   echo "skipped: lint: no python3 with venv"

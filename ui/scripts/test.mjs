@@ -1,7 +1,6 @@
 // Runs all checks of the UI: types, lint, unit tests, build, size budget and browser tests.
-//   --quick     stop after the unit tests
-//   --built     dist is up to date
-//   --only=X    run one stage: lint, unit, or browser (needs an up-to-date dist)
+//   --only=X    run one stage: lint, unit, smoke or browser; the last two need an up-to-date dist
+//   FILE...     the files of the stage browser; all by default
 //   --coverage  write the unit tests' coverage to test-output/coverage
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -20,11 +19,12 @@ const vitest = (project, ...args) =>
 const stages = {
   lint: [npmRun("typecheck"), npmRun("lint")],
   unit: [vitest("unit", ...(has("--coverage") ? ["--coverage"] : []))],
-  browser: [["node", "scripts/budget.mjs"], vitest("browser")],
+  smoke: [["node", "scripts/budget.mjs"], vitest("smoke")],
+  browser: [vitest("browser", ...process.argv.filter((option) => option.endsWith(".test.ts")))],
 };
 const only = process.argv.find((option) => option.startsWith("--only="))?.slice("--only=".length);
 if (only !== undefined && !Object.hasOwn(stages, only)) {
-  console.error(`ui test: --only=${only} (expected: lint, unit or browser)`);
+  console.error(`ui test: --only=${only} (expected: lint, unit, smoke or browser)`);
   process.exit(2);
 }
 
@@ -33,12 +33,9 @@ if (only !== undefined) {
   await runAll(...stages[only]);
 } else {
   await runAll(...stages.lint, ...stages.unit);
-  if (!has("--quick")) {
-    if (!has("--built")) {
-      await runAll(npmRun("build", "--logLevel", "warn"));
-    }
-    await runAll(...stages.browser);
-  }
+  await runAll(npmRun("build", "--logLevel", "warn"));
+  await runAll(...stages.smoke);
+  await runAll(...stages.browser);
 }
 console.log("ui test: all steps passed");
 

@@ -1,0 +1,177 @@
+# Tests "heliograph test" on a copy of this repository's POMs, with a stub of Maven. Prints
+# a line "ok" or "not ok" for each test.
+#
+# usage: sh launcher/runner-test.sh
+set -eu
+
+parts=$(dirname -- "$(readlink -f -- "$0")")
+repository=$(dirname -- "$parts")
+root=$(mktemp -d)
+trap 'rm -rf "$root"' EXIT
+# shellcheck source=launcher/modules.sh
+. "$parts/modules.sh"
+
+cp -R "$repository/pom.xml" "$repository/heliograph" "$parts" "$root/"
+for module in $(java_modules); do
+  mkdir -p "$root/$module"
+  cp "$repository/$module/pom.xml" "$root/$module/"
+done
+
+# Takes the test's name, the expected words, then a command that prints one per line.
+prints() {
+  name=$1
+  expected=$2
+  shift 2
+  actual=$("$@" | xargs)
+  if [ "$actual" = "$expected" ]; then
+    echo "ok launcher: $name"
+  else
+    echo "not ok launcher: $name: '$actual' instead of '$expected'"
+  fi
+}
+
+affected_by() {
+  printf '%s\n' "$@" | owning_modules
+}
+
+prints "a module is named by its folder" query/promql modules_named query/promql/
+prints "a module is named by its last folder" query/promql modules_named promql
+prints "a module is named by its artifact" ingest-log/kafka modules_named kafka-log
+prints "a folder names its modules" "ingest-log/core ingest-log/kafka" modules_named ingest-log
+prints "an unknown name selects nothing" "" modules_named 'prom*'
+prints "a change selects its module" query/gateway affected_by query/gateway/src/A.java
+prints "changes of the UI and the launcher select them" "launcher ui" affected_by ui/a.ts heliograph
+prints "a change of the docs selects nothing" "" affected_by docs/alerts.md
+prints "a change of the root POM selects every Java module" "$(java_modules | sort | xargs)" affected_by pom.xml
+
+changes_on_a_branch() (
+  cd "$root"
+  export GIT_CONFIG_GLOBAL=/dev/null GIT_AUTHOR_NAME=test GIT_AUTHOR_EMAIL=test@example.com \
+    GIT_COMMITTER_NAME=test GIT_COMMITTER_EMAIL=test@example.com
+  git init -q -b main && git add . && git commit -qm first && git switch -qc topic
+  touch committed && git add committed && git commit -qm second
+  echo >>pom.xml
+  touch untracked
+  changed_files
+)
+prints "committed, modified and new files count as changed" "committed pom.xml untracked" changes_on_a_branch
+
+modules_of_workflow() {
+  sed -n 's/^ *part: \[\(.*\)]$/\1/p' "$repository/.github/workflows/ci.yml" | tr -d , | xargs -n 1 |
+    while read -r part; do modules_of_part "$part"; done | sort
+}
+
+prints "the workflow's parts test every module once" "$(all_modules | sort | xargs)" modules_of_workflow
+
+# The commits that fetch-conformance.sh downloads but CONTRIBUTING.md does not list.
+unlisted_commits() {
+  sed -n 's/^fetch \([^ ]*\) \(.......\).*/\1,.*| \2 |/p' "$repository/testing/fetch-conformance.sh" |
+    while read -r row; do grep -q "$row" "$repository/CONTRIBUTING.md" || echo "$row"; done
+}
+
+prints "the conformance suites are fetched at the documented commits" "" unlisted_commits
+
+printf '%s\n' '# comment' 'trace-store 1' 'AIT 1' 'a.test.ts 1' 'docs 1' >"$root/testing/slow-tests.txt"
+mkdir -p "$root/testing/system/src/test"
+touch "$root/testing/system/src/test/AIT.java"
+
+# Prints what "heliograph test" selects for the given options, with "java" for all Java modules.
+plan_of() (
+  . "$parts/say.sh"
+  . "$parts/test.sh"
+  changed_files() { printf '%s\n' testing/system/A.java ui/a.ts; }
+  read_test_options "$@" 2>&1
+  plan_tests 2>/dev/null
+  echo "$tier | $unit_tests | $integration_tests | $stages $browser_files | $linted" | xargs |
+    sed "s,$(java_modules | xargs),java,g"
+)
+
+tools="launcher packages docs clients released-clients"
+prints "the default is the fast tier" "fast | java | AIT | ui-unit browser launcher |" plan_of
+prints "--lint adds the linters" "fast | java | AIT | ui-unit browser launcher | java ui launcher" plan_of --lint
+prints "--all runs both tiers" "| java | AIT | ui-unit browser slow-browser $tools | java ui launcher" plan_of --all
+prints "--long alone runs both tiers" "$(plan_of --all)" plan_of --long
+prints "the part tools runs its stages" "| | | $tools | launcher" plan_of --all --part tools
+prints "the part system selects its module" "| testing/system | AIT | | testing/system" plan_of --part system
+prints "--quick starts no server" "fast | testing/system | | ui-unit | testing/system ui" plan_of --quick
+prints "--slow runs only its tests" "slow | trace-store | AIT | slow-browser docs test/a.test.ts |" \
+  plan_of --slow trace-store,AIT,a.test.ts,docs
+prints "two selections are rejected" \
+  "heliograph: choose one of --all (or --part), --quick, --slow and a list of modules" plan_of --quick ui
+
+mkdir -p "$root/java/bin"
+echo 'JAVA_VERSION="99"' >"$root/java/release"
+printf '#!/bin/sh\n' | tee "$root/java/bin/java" >"$root/java/bin/javac"
+# Like Maven with --fail-never, it exits with 0 when tests fail.
+cat >"$root/mvnw" <<'END'
+#!/bin/sh
+cd "$(dirname -- "$0")"
+echo "$*" >>calls
+case $* in
+  *' verify') mkdir -p proto/target/surefire-reports && cd proto/target/surefire-reports && eval "$TESTS" ;;
+  *' package '*)
+    [ "$TESTS" != 'do not compile' ] || exit 1
+    version=$(./heliograph version)
+    for module in server/app clients/demo clients/cli packaging; do
+      mkdir -p $module/target
+      touch $module/target/classpath.txt "$module/target/heliograph-$(basename $module | sed s/app/server/)-${version#* }.jar"
+    done
+    echo '[INFO] BUILD SUCCESS'
+    ;;
+esac
+END
+chmod +x "$root/mvnw" "$root"/java/bin/*
+export HELIOGRAPH_JAVA_HOME="$root/java"
+
+# Runs "heliograph test". Takes a pattern for the lines to print, the script that stands in for
+# Maven's tests, then options.
+summary() {
+  pattern=$1 tests=$2
+  shift 2
+  rm -f "$root/calls"
+  { TESTS=$tests "$root/heliograph" test "$@" 2>"$root/errors" || echo "status $?"; } | grep -E "$pattern|^status"
+}
+
+passing="echo '[INFO] BUILD SUCCESS'; cp '$root/passed.xml' TEST-a.xml"
+cat >"$root/passed.xml" <<'END'
+<testsuites tests="7"><testsuite name="ATest" time="3" tests="4"
+ errors="0" skipped="1" failures="0"><testcase name="a" classname="ATest" time="99">
+<skipped/></testsuite><testsuite name="BTest" time="12.5" tests="3" skipped="1">
+<testcase name="b" classname="BTest">
+<skipped message="m"></testsuite></testsuites>
+END
+cat >"$root/failed.xml" <<'END'
+<testsuite name="CTest" tests="3" errors="1" failures="1">
+<testcase classname="CTest" name="c">
+<failure message="too slow" type="Error">
+<testcase name="d" classname="CTest">
+<error message="closed">
+END
+printf '%s\n' '# reason' '' 'BTest:' >"$root/allowed"
+
+prints "reports are counted, and the slowest classes come first" "12.5 BTest 3.0 ATest 5 passed, 0 failed, 2 skipped" \
+  summary 'Test$|passed|BUILD' "$passing" --slow AIT
+"$root/heliograph" verify
+prints "tested jars run without another build" 1 grep -c ' package ' "$root/calls"
+prints "an unknown slow test is rejected" "status 1" summary . "$passing" --slow AIT,BIT
+prints "a skip that is not allowed fails" "not ok unexpectedly skipped: ATest: a 5 passed, 1 failed, 2 skipped status 1" \
+  summary '^not ok|passed' "$passing" --slow AIT --allowed-skips "$root/allowed"
+prints "failed tests are named" \
+  "not ok proto: CTest: c: too slow not ok proto: CTest: d: closed 1 passed, 2 failed, 0 skipped status 1" \
+  summary '^not ok|passed' "cp '$root/failed.xml' TEST-c.xml" --slow AIT
+prints "a JVM that dies fails the run, with Maven's error and the crash file" \
+  "Failed to execute goal crashed failed stage: java 0 passed, 1 failed, 0 skipped status 1" \
+  summary 'unrelated|ailed|crashed' "echo unrelated; echo Failed to execute goal; echo crashed >1.dump" --slow AIT
+prints "nothing is tested after a failed build" "failed stage: build status 1" \
+  summary '^failed' 'do not compile' --slow AIT
+
+mkdir -p "$root/testing/lint"
+echo "printf '%s\n' 'ok a' 'not ok b' 'skipped: c'" >"$root/testing/lint/lint.sh"
+echo "test_launcher() { :; }" >>"$root/launcher/stages.sh"
+prints "the results of scripts are counted" "1 passed, 2 failed, 1 skipped status 1" \
+  summary passed '' launcher --allowed-skips "$root/allowed"
+
+mkdir -p "$root/query/promql/target/classes/io" "$root/query/logql/target/classes/io"
+summary passed "$passing" promql >/dev/null
+prints "a linted module is compiled again" "$root/query/logql/target/classes/io" find "$root/query" -name io
+prints "Error Prone skips only the other modules" "|query/logql|" grep -oE '[|]query/(prom|log)ql[|]' "$root/calls"
