@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ class BodyFieldsRandomizedTest {
 
   /** Conditions on body fields match the reference model, for pages in every state. */
   @Test
+  @Tag("slow")
   void anyCondition_equalsTheModel() {
     LogIndexConfig config = SmallConfig.of(8, Duration.ofSeconds(40));
     try (LogIndexFixture fixture = new LogIndexFixture(config, directory)) {

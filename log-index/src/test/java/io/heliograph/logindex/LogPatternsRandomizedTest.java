@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class LogPatternsRandomizedTest {
 
   /** Patterns match the reference model, for pages in every state. */
   @Test
+  @Tag("slow")
   void anyPatterns_equalTheModel() {
     LogIndexConfig config = SmallConfig.of(50, Duration.ofSeconds(40));
     try (LogIndexFixture fixture = new LogIndexFixture(config, directory)) {

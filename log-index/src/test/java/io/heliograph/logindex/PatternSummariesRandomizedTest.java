@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class PatternSummariesRandomizedTest {
   private int summarizedReads;
 
   @Test
+  @Tag("slow")
   void summaries_equalAScan_withLateDataDeletionsAndRestarts() throws IOException {
     int rounds = Rounds.of(14, 60);
     try (LogIndexFixture fixture =

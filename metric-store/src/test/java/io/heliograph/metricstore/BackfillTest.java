@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class BackfillTest {
   /** 800 series pass a limit of 100, while 40 live series and another tenant keep their room. */
   @ParameterizedTest
   @CsvSource({"100, 1000000, 1000000", "1000000, 100, 1000000", "1000000, 1000000, 120"})
+  @Tag("slow")
   void churn_withinTheLimitAtAnyTime_isStoredBesideLiveSeries(int tenant, int metric, int server) {
     StoreHarness harness = open(tenant, metric);
     harness.append(
@@ -100,6 +102,7 @@ class BackfillTest {
   }
 
   @Test
+  @Tag("slow")
   void year_sentSeriesBySeries_isSealedIntoOneBlockPerDay() {
     StoreHarness harness = open(MANY, MANY);
     for (int pod = 0; pod < 3; pod++) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -38,6 +39,7 @@ class CachedSelectionRandomizedTest {
   private int regularSeries;
 
   @Test
+  @Tag("slow")
   void views_underRandomUse_haveTheSeriesAndNumbersOfAFreshRead() {
     SplittableRandom random = Seeds.random("views_underRandomUse");
     RandomMetrics metrics = new RandomMetrics(random);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ class FlippedBlockBitTest {
       new StoreHarness(StoreHarness.CONFIG, () -> sound.path("/metrics"));
 
   @Test
+  @Tag("slow")
   void flipped_bit_is_reported_and_never_changes_a_result() throws IOException {
     send("a");
     harness.pass(Duration.ofHours(3));

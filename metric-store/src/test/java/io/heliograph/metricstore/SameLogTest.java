@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -126,6 +127,7 @@ class SameLogTest {
   }
 
   @Test
+  @Tag("slow")
   void stores_fedWithTheSameLog_haveTheSameBlocksAndAnswers() throws IOException {
     SplittableRandom random = Seeds.random("stores_fedWithTheSameLog_haveTheSameBlocksAndAnswers");
     requireTheSame(log(random, false, Rounds.of(FRAMES / 2, FRAMES)), random, 40);
@@ -140,6 +142,7 @@ class SameLogTest {
 
   /** This log ends just after size retention has dropped all but a few large blocks. */
   @Test
+  @Tag("slow")
   void stores_withFewBlocksLeftByRetention_areTheSame() throws IOException {
     SplittableRandom random =
         Seeds.random("stores_fedWithTheSameSpans_makeTheSameMetrics", 0x2926fdb133f686aeL);

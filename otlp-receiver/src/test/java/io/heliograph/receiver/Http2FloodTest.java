@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -61,12 +62,14 @@ final class Http2FloodTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void settings_areCutOff(Port port) throws IOException {
     assertCutOff(port, 2_000_000, number -> frame(Http2Socket.SETTINGS, 0, 0, NOTHING));
   }
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void pings_areCutOff(Port port) throws IOException {
     assertCutOff(port, 1_000_000, number -> frame(Http2Socket.PING, 0, 0, new byte[8]));
   }

@@ -24,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests each requirement of OTLP/HTTP. */
@@ -159,6 +160,7 @@ final class HttpIngestTest {
   }
 
   @Test
+  @Tag("slow")
   void tooLarge_is413_plainAndCompressed() throws IOException {
     byte[] large = Requests.largeLogs(OpenReceiver.MAX_REQUEST_BYTES + 1).toByteArray();
 
@@ -170,6 +172,7 @@ final class HttpIngestTest {
   }
 
   @Test
+  @Tag("slow")
   void compressionBomb_is413_andLeavesNothingReserved() throws IOException {
     byte[] bomb = gzip(new byte[256 << 20]);
 

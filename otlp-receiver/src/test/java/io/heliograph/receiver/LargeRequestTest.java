@@ -20,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +33,7 @@ final class LargeRequestTest {
       LargeRequest.toEachPath(30 << 20, 1_700_000_000, Seeds.random("LargeRequestTest"));
 
   @Test
+  @Tag("slow")
   void eachPath_takes30Megabytes() {
     for (LargeRequest request : REQUESTS) {
       try (MountedReceiver receiver = new MountedReceiver(request.path())) {

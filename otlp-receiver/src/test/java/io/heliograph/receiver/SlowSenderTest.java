@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of nearly idle connections are all closed, while other clients are served. */
@@ -37,11 +38,13 @@ final class SlowSenderTest {
   }
 
   @Test
+  @Tag("slow")
   void thousandsOnTheGrpcPort_areCut() throws Exception {
     assertAllCut(open.receiver.grpcPort(), List.of("", "PRI * HTTP"));
   }
 
   @Test
+  @Tag("slow")
   void thousandsOnTheHttpPort_areCut() throws Exception {
     assertAllCut(
         open.receiver.httpPort(),

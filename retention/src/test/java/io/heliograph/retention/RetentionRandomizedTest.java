@@ -42,6 +42,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +130,7 @@ class RetentionRandomizedTest {
 
   @ParameterizedTest
   @CsvSource({"1, false", "1, true", "3, false", "3, true"})
+  @Tag("slow")
   void storedItems_areThoseOfAPlainEvaluation(
       int shards, boolean rulesChange, @TempDir Path directory) throws InterruptedException {
     SplittableRandom seeds = Seeds.random("retention rules " + shards + rulesChange);

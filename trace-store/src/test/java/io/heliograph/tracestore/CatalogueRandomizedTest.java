@@ -41,6 +41,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lists of services, operations, keys and values agree with a list of all spans. */
@@ -51,6 +52,7 @@ class CatalogueRandomizedTest {
   private final ReferenceTraces reference = new ReferenceTraces();
 
   @Test
+  @Tag("slow")
   void listings_afterAnyStage_agreeWithReference() {
     try (TestStore store = new TestStore(TestStore.SMALL, FaultFileSystem.create())) {
       for (int round = 0; round < 25; round++) {

@@ -27,6 +27,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The longest traces where too many match for all of them to be looked up. */
@@ -52,6 +53,7 @@ class LongestTracesRandomizedTest {
 
   /** Pages overlap in time in any way, and the fragments of a trace are in any of them. */
   @Test
+  @Tag("slow")
   void search_whileTracesGrowAndSpansAreDeleted_agreesWithReference() {
     sendTraces(SHOP, 1_700);
     for (int round = 0; round < 25; round++) {
@@ -97,6 +99,7 @@ class LongestTracesRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void slowest_ofManyPages_skipsThoseWithoutALongSpan() {
     sendTraces(SHOP, 400 * PAGE_SPANS);
     store.pass(Duration.ofMinutes(2));

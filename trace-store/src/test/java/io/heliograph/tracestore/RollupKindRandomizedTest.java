@@ -36,6 +36,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The summaries of a kind equal those of the spans sent, whatever its rollups cover. */
@@ -62,6 +63,7 @@ class RollupKindRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void anyRangeAndStep_afterAnyStage_agreesWithTheSpansSent() throws IOException {
     for (int round = 0; round < ROUNDS; round++) {
       // Dense bursts keep their 10 s slices, and sparse or late spans only their hours.

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Queries give the same results with and without rollups, and read no pages that they cover. */
@@ -153,6 +154,7 @@ class RollupsTest {
   }
 
   @Test
+  @Tag("slow")
   void anyRangeAndStep_afterAnyStage_agreesWithTheSpansSent() throws IOException {
     for (int round = 0; round < 30; round++) {
       // Dense bursts keep their 10 s slices, and sparse or late spans only their hours.

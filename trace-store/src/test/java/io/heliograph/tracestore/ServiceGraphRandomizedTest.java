@@ -41,6 +41,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The service graph is the same wherever the spans of a call are stored. */
@@ -64,6 +65,7 @@ class ServiceGraphRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void graph_withLateSpans_afterAnyStage_hasEveryCall() throws IOException {
     for (int round = 0; round < Rounds.of(12, 60); round++) {
       generate(8);

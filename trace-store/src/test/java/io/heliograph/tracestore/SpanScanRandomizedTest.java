@@ -26,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scan results match a list of all spans, wherever their traces are stored. */
@@ -59,6 +60,7 @@ class SpanScanRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void scan_overEveryStageOfStoring_showsEachSpanOnceWithItsTrace() {
     try (TestStore store = new TestStore(TestStore.SMALL, FaultFileSystem.create())) {
       for (int round = 0; round < 60; round++) {

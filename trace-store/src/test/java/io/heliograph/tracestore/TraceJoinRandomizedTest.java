@@ -42,6 +42,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -72,6 +73,7 @@ class TraceJoinRandomizedTest {
   private int ambiguousTraces;
 
   @Test
+  @Tag("slow")
   void join_overEveryStageOfStoring_hasTheNeededSpansOfEachTraceOnce() {
     try (TestStore store = new TestStore(TestStore.SMALL, FaultFileSystem.create())) {
       for (int round = 0; round < Rounds.of(25, 60); round++) {

@@ -6,6 +6,7 @@ import io.heliograph.detection.Traffic.Change;
 import io.heliograph.detection.detector.Detector;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests steps that are distorted by ingestion rather than by the behavior of the services. */
@@ -117,6 +118,7 @@ class DataQualityTest {
 
   /** It has nearly all spans, but is one service of five. */
   @Test
+  @Tag("slow")
   void endOfABatch_isAttributedToItsService() {
     Traffic traffic = independentServices().with("report", "export", 5_000);
     traffic.feed(detector, 2 * Traffic.DAY);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.heliograph.detection.Traffic.Change;
 import io.heliograph.detection.detector.Detector;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DetectorTest {
@@ -19,6 +20,7 @@ class DetectorTest {
           .calling("shop", "payment");
 
   @Test
+  @Tag("slow")
   void baselineTraffic_hasNoIncident() {
     assertThat(traffic.feed(detector, 7 * Traffic.DAY)).isEmpty();
   }

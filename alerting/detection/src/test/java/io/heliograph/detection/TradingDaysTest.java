@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two services that have calls only while a market is open, and a job that runs at 03:00 UTC. */
@@ -67,6 +68,7 @@ class TradingDaysTest {
   }
 
   @Test
+  @Tag("slow")
   void daylightSavingChange_opensNoIncident_withATimeZone() {
     use();
     trade(6);

@@ -6,6 +6,7 @@ import io.heliograph.cli.text.Terminal;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -94,6 +95,7 @@ class HostileAnswersTest {
 
   @ParameterizedTest
   @MethodSource("commands")
+  @Tag("slow")
   void command_prints_nothing_that_a_terminal_acts_on(String command) {
     String[] arguments = command.replace("T", SampleTelemetry.TRACE_ID).split(" ", -1);
     int printed = 0;

@@ -4,6 +4,7 @@ import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SearchBoxRandomizedTest {
@@ -57,6 +58,7 @@ class SearchBoxRandomizedTest {
 
   /** Any input is either parsed or rejected with a position. */
   @Test
+  @Tag("slow")
   void anyText_isParsedOrRejectedWithItsPosition() {
     for (int round = 0; round < ROUNDS; round++) {
       SearchBoxVerdict.check(text());

@@ -30,6 +30,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class ChangesRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void spans_agreeWithTheList() {
     try (QueryFixture fixture = AnalysisFixture.server(directory)) {
       CorrelationServiceBlockingStub api = fixture.stub(CorrelationServiceBlockingStub.class);

@@ -48,6 +48,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -314,6 +315,7 @@ class HostApiTest {
     "full, disk_utilization, 0.8, hostmetrics, /, ''",
     "exporter, disk_utilization, 0.8, node_exporter, /, ''",
   })
+  @Tag("slow")
   void aValue_comesFromOneReporter_andNamesItsDevicesAndItsUncertainty(
       String name,
       String measure,
@@ -348,6 +350,7 @@ class HostApiTest {
   }
 
   @Test
+  @Tag("slow")
   void podsOfOneName_areSeparateInTwoClusters_butNotAfterAMove() {
     assertThat(list(request().setRange(LAB).setPods(true).setContains("db")).getHostsList())
         .extracting(
@@ -393,6 +396,7 @@ class HostApiTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void trends_endWithTheUsage_ofCpuAndMemory(boolean pods) {
     List<Host> hosts = list(request().setPods(pods).setWithTrends(true)).getHostsList();
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ class LastingFaultTest {
   }
 
   @Test
+  @Tag("slow")
   void fault_isAChangeAsLongAsItLasts() {
     ChangeStory story = outage("lasting");
     for (Duration length : new Duration[] {Duration.ofMinutes(5), Duration.ofMinutes(15)}) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class ThinnedDiskTest {
   @Test
   @Timeout(value = 1, unit = TimeUnit.HOURS)
   @SuppressWarnings("SystemOut") // The figures are published.
+  @Tag("slow")
   void ninetyDays_takeAtMost15PercentOfTheDisk() throws IOException {
     try (QueryFixture server = AnalysisFixture.server(directory)) {
       ShopTraffic traffic = new ShopTraffic(Seeds.random("ThinnedDiskTest"));

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +121,7 @@ class OpenApiTest {
   }
 
   @Test
+  @Tag("slow")
   void parameters_areThoseThatTheRouteAccepts() throws Exception {
     Pattern rejection = Pattern.compile("unknown parameter \\(expected: ([^)]+)\\)");
     SoftAssertions softly = new SoftAssertions();

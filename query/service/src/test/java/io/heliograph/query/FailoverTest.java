@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -198,6 +199,7 @@ class FailoverTest {
 
   /** More is missed than one message holds, and the second move is in the middle of a frame. */
   @Test
+  @Tag("slow")
   void tail_thatMovesBetweenServers_givesEachRecordOnce() throws IOException {
     try (TwoServers servers = halfBehind(IMPATIENT)) {
       TailLogsRequest.Builder request =

@@ -12,6 +12,7 @@ import io.heliograph.query.filter.FilteredItem;
 import io.heliograph.syntax.RegexBudget;
 import java.util.Collections;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,7 @@ class RegexLimitsTest {
         "search → %s → /RE/",
         "search → %s → a:/RE/"
       })
+  @Tag("slow")
   void query_language(String language, String frame, String part) throws Exception {
     String one = part.replace("RE", LARGE) + " ";
 
@@ -96,6 +98,7 @@ class RegexLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void long_lists_and_many_small_expressions_are_accepted() throws Exception {
     parse("PromQL", "up{a=~`" + "pod-12345|".repeat(12_000) + "x`}");
     parse("PromQL", "up{" + "a=~`api-.*`,".repeat(1_000) + "}");

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ class ResultCacheRandomizedTest {
   private final SplittableRandom random = Seeds.random("ResultCacheRandomizedTest");
 
   @Test
+  @Tag("slow")
   void cached_responses_equal_uncached_ones(@TempDir Path directory) {
     try (QueryFixture fixture = new QueryFixture(directory, setup())) {
       fixture.enqueue(Lanes.frame(2, fixture.clock.unixNanos()));

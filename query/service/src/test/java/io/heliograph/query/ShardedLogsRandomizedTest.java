@@ -28,6 +28,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class ShardedLogsRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void everyRead_givesTheResponseOfOneServer() {
     int rounds = Rounds.of(4, 40);
     for (int round = 0; round < rounds; round++) {

@@ -58,6 +58,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -117,6 +118,7 @@ class ShardedMetricsTest {
   }
 
   @Test
+  @Tag("slow")
   void rangeQueries_areTheSame() {
     for (String query : QUERIES) {
       for (TimeRange range : RANGES) {
@@ -153,6 +155,7 @@ class ShardedMetricsTest {
   }
 
   @Test
+  @Tag("slow")
   void lists_areTheSame() {
     for (TimeRange range : RANGES) {
       for (int limit : List.of(3, 1_000)) {

@@ -39,6 +39,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +81,7 @@ class ClusterIT {
   }
 
   @Test
+  @Tag("smoke")
   void leader_stops_server_is_killed_and_starts_empty_and_nothing_is_lost_or_duplicated()
       throws Exception {
     QuickJava java = QuickJava.open(directory.resolve("java"));

@@ -7,6 +7,7 @@ import io.heliograph.testkit.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Repeatedly kills a server during startup, ingestion, shutdown and checkpointing. Acknowledged
  * data must be found exactly once.
  */
+@Tag("smoke")
 class KillIT {
 
   /** System property: how often the process is killed. */

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,7 @@ class ReleasedDataIT {
 
   @ParameterizedTest
   @MethodSource("releases")
+  @Tag("smoke")
   void data_is_intact_and_every_response_is_unchanged_or_listed_as_corrected(Path release)
       throws Exception {
     ReleasedData data = new ReleasedData(release);

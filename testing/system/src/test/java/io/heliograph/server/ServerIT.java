@@ -50,12 +50,14 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that one server on loopback returns ingested data through every API. */
 @Timeout(120)
+@Tag("smoke")
 class ServerIT {
 
   private static final int TRACES = 40;

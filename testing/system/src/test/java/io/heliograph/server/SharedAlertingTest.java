@@ -39,6 +39,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,6 +157,7 @@ class SharedAlertingTest {
   }
 
   @Test
+  @Tag("slow")
   void alert_isNotifiedOnce_andNotAgainByTheNextLeader() throws Exception {
     first.take(1);
     heat(1);

@@ -8,6 +8,7 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.testkit.Seeds;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RedTest {
@@ -41,6 +42,7 @@ class RedTest {
   }
 
   @Test
+  @Tag("slow")
   void encoding_keepsEveryNumber() {
     SplittableRandom random = Seeds.random("RedTest");
     double[] weights = {1, 1, 7, 8, 4 / 3.0, 0x1p56};

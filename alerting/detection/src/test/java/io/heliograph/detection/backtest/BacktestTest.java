@@ -10,6 +10,7 @@ import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.BusinessCalendar;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BacktestTest {
@@ -38,6 +39,7 @@ class BacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void faultsOfABusyService_areDetected_andAStricterModelFindsFewer() {
     DetectorSettings strict = DetectorSettings.parse("alone=60,together=60");
     List<Quality> qualities = run(1, DetectorSettings.STANDARD, strict);
@@ -84,6 +86,7 @@ class BacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void sameSeed_givesTheSameResult() {
     assertThat(run(7, DetectorSettings.STANDARD)).isEqualTo(run(7, DetectorSettings.STANDARD));
     assertThat(run(7, DetectorSettings.STANDARD)).isNotEqualTo(run(8, DetectorSettings.STANDARD));

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Busy services must not be found out at the cost of false alerts of idle ones, nor vice versa. */
@@ -57,6 +58,7 @@ class FairnessTest {
   }
 
   @Test
+  @Tag("slow")
   void everyClassOfTraffic_hasFewFalseAlerts_andItsFaultsAreDetected() {
     Map<Traffic, Quality.ServiceGroup> groups = run(1);
     assertThat(groups).hasSize(3);

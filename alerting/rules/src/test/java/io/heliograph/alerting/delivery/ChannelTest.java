@@ -23,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,6 +207,7 @@ class ChannelTest {
   }
 
   @Test
+  @Tag("slow")
   void arbitraryStrings_produceMessagesWithinTheLimits() {
     SplittableRandom random = Seeds.random("ChannelTest");
     for (int round = 0; round < 30; round++) {

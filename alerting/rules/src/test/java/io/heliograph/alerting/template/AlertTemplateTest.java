@@ -10,6 +10,7 @@ import io.heliograph.templates.TemplateException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -251,6 +252,7 @@ class AlertTemplateTest {
         "{{ $x := reReplaceAll \" \" \":\" (printf \"%-999999dx\" 1) }}{{ range 1000000 }}"
             + "{{ $y := stripDomain $x }}{{ end }}"
       })
+  @Tag("slow")
   void longRunningTemplate_isAborted(String template) {
     AlertTemplate parsed = AlertTemplate.parse(template);
     assertThatThrownBy(() -> parsed.expand(sample("a", 1), CONTEXT))

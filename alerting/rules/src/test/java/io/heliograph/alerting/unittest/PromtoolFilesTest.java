@@ -6,6 +6,7 @@ import io.heliograph.alerting.unittest.RuleTests.Options;
 import io.heliograph.alerting.unittest.RuleTests.Result;
 import io.heliograph.testkit.ThirdPartyData;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class PromtoolFilesTest {
         "at-modifier-test.yml",
         "negative-offset-test.yml"
       })
+  @Tag("slow")
   void correctTests_pass(String file) {
     assertThat(run(file, "").errors()).isEmpty();
   }

@@ -15,6 +15,7 @@ import io.heliograph.api.v1.TenantCalendar;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class CalendarTest {
   }
 
   @Test
+  @Tag("slow")
   void silence_isAnIncident_exceptDuringAClosure_alsoInShadowModeAndAReplay() throws Exception {
     receive(server, START, START + 30 * HOUR, 0);
     server.score();

@@ -17,6 +17,7 @@ import io.heliograph.api.v1.IncidentLabel.Verdict;
 import io.heliograph.api.v1.ModelTrial;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class ModelTrialTest {
   }
 
   @Test
+  @Tag("slow")
   void shadow_sendsNoNotifications_andIsScoredByTheSameLabels() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, START + 2 * DAY, 0);
@@ -75,6 +77,7 @@ class ModelTrialTest {
 
   /** After a stop, after a kill, and for another server that has the same log. */
   @Test
+  @Tag("slow")
   void sameLog_givesTheSameTrial_regardlessOfRestarts() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, START + 2 * DAY, 0);
@@ -133,6 +136,7 @@ class ModelTrialTest {
   }
 
   @Test
+  @Tag("slow")
   void promotion_needsLabels_andCanBeRolledBack() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, START + 2 * DAY, 0);

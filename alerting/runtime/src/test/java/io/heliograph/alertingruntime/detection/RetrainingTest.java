@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class RetrainingTest {
   }
 
   @Test
+  @Tag("slow")
   void noiseLabels_retrainTheService_identicallyInEveryReplay() throws Exception {
     long night = START + 16 * DAY;
     try (DetectionFixture server = new DetectionFixture(directory)) {

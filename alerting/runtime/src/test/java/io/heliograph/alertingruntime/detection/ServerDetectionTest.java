@@ -13,6 +13,7 @@ import io.heliograph.api.v1.IncidentLabel.Verdict;
 import io.heliograph.api.v1.LabelIncidentResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class ServerDetectionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void failure_isDetected_afterAClockWasAhead(boolean wereSendersAheadToo) throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, end(2), 0);
@@ -110,6 +112,7 @@ class ServerDetectionTest {
 
   /** After a stop, after a kill, and for a second server that has the same series. */
   @Test
+  @Tag("slow")
   void sameSeries_trainTheSameModel_regardlessOfRestarts() throws Exception {
     byte[] expected;
     try (DetectionFixture steady =
@@ -152,6 +155,7 @@ class ServerDetectionTest {
   }
 
   @Test
+  @Tag("slow")
   void noiseLabel_raisesTheThreshold_untilItIsWithdrawn_alsoInAReplay() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, end(2), 0);

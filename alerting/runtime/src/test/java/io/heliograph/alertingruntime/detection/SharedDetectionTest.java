@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class SharedDetectionTest {
   }
 
   @Test
+  @Tag("slow")
   void incidentWithoutALeader_delaysSavingTheState_untilALeaderWritesIt() throws Exception {
     pass(600, 0);
     long beforeFault = now;
@@ -107,6 +109,7 @@ class SharedDetectionTest {
   }
 
   @Test
+  @Tag("slow")
   void labelOnAFollower_trainsBothServersIdentically_evenIfTheOtherIsAhead() throws Exception {
     pass(60, 0.3);
     TwoServices.receive(first, now, now + 20, 0.3);
@@ -123,6 +126,7 @@ class SharedDetectionTest {
   }
 
   @Test
+  @Tag("slow")
   void nightWithoutALeader_isCaughtUp_once() throws Exception {
     Decisions decisions = second.detection().decisions();
     decisions.add(

@@ -8,6 +8,7 @@ import io.heliograph.api.v1.AlertRule;
 import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.testkit.Seeds;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,7 @@ class AlertMessagesRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void mutated_documents_are_read_or_rejected() {
     int read = 0;
     for (int round = 0; round < 20_000; round++) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class WindowedRulesTest {
   /** The second query needs whole traces. */
   @ParameterizedTest
   @ValueSource(strings = {SPANS, "{ traceDuration >= 0s } | count_over_time()"})
+  @Tag("slow")
   void everySpan_countsInOneEvaluation_howeverLongItLastsAndHoweverLateItIs(String query) {
     SplittableRandom random = new SplittableRandom(1);
     long[] durations = {0, 1, 59, 60, 61, 90, 700, 3_600, 3_601, 90_000, 500_000};
@@ -171,6 +173,7 @@ class WindowedRulesTest {
         "traceql; " + SPANS + "; ''; 170",
         "traceql; " + SPANS_BY_SERVICE + "; service=b; 170"
       })
+  @Tag("slow")
   void fewerThan_firesWhenTheDataStops_andResolvesWhenItReturns(
       String language, String query, String labels, long firesAt) {
     AlertRule.Builder silence = below(language, query, 1, 10);

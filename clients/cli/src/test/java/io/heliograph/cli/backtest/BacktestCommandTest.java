@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class BacktestCommandTest {
 
   /** An operation whose calls all fail for ten minutes in the last of sixteen days. */
   @Test
+  @Tag("slow")
   void failingOperation_isAnAlertOfItsService() throws IOException {
     long fault = START + 15 * DAY + 36_000;
     StringBuilder features = new StringBuilder(HEADER);

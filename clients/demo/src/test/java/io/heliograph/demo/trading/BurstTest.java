@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Traffic increases, and nothing else changes. */
@@ -20,6 +21,7 @@ class BurstTest {
   private static final int CALLS_MIN = 500;
 
   @Test
+  @Tag("slow")
   void burst_isTenTimesTheTraffic_atNormalDurationsAndErrors() {
     SimulatedMarket usual = new SimulatedMarket(5, false).trade(TIME).close();
     SimulatedMarket market = new SimulatedMarket(5, false);

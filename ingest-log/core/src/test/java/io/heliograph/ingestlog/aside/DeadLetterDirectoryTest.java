@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DeadLetterDirectoryTest {
@@ -155,6 +156,7 @@ class DeadLetterDirectoryTest {
   }
 
   @Test
+  @Tag("slow")
   void everyBit_flipped_isReported() throws IOException {
     FaultFileSystem disk = allDeadLettered();
     Path file = disk.path("/aside/traces-0-0.frame");

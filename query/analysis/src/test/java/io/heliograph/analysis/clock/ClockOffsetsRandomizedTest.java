@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class ClockOffsetsRandomizedTest {
   private int disagreeing;
 
   @Test
+  @Tag("slow")
   void bound_containsTheInjectedOffset_onOneAndThreeShards(@TempDir Path directory) {
     try (ShardedFixture one = AnalysisFixture.cluster(directory.resolve("one"), 1);
         ShardedFixture three = AnalysisFixture.cluster(directory.resolve("three"), 3)) {

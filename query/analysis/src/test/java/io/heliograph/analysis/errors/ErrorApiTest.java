@@ -30,6 +30,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -296,6 +297,7 @@ class ErrorApiTest {
   }
 
   @Test
+  @Tag("slow")
   void shards_giveTheResultsOfOneServer_alsoWhenAFrequentGroupIsSampled() {
     SplittableRandom random = Seeds.random("error groups on shards");
     try (ShardedFixture cluster = AnalysisFixture.cluster(directory.resolve("cluster"), 3)) {

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class ErrorRollupsRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void frequentGroup_hasTheSampleOfAScan_andNoPageIsReadAfterARestart() throws IOException {
     try (QueryFixture scanning = AnalysisFixture.server(directory.resolve("scanning"))) {
       try (QueryFixture server = AnalysisFixture.server(directory.resolve("rolled-up"))) {

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,12 +62,14 @@ class ExplainRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void span_comparison_matches_the_reference() {
     check(Signal.TRACES, 3);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
+  @Tag("slow")
   void log_record_comparison_matches_the_reference(int shards) {
     check(Signal.LOGS, shards);
   }

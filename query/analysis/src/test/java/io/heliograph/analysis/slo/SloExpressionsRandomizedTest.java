@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,6 +100,7 @@ class SloExpressionsRandomizedTest {
   private final List<Event> events = new ArrayList<>();
 
   @Test
+  @Tag("slow")
   void expressions_agree_with_a_plain_count_or_are_rejected_or_flagged() {
     Map<Outcome, Integer> outcomes = new EnumMap<>(Outcome.class);
     int rounds = Rounds.of(200, 5_000);

@@ -58,6 +58,7 @@ import java.util.SplittableRandom;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class SloRandomizedTest {
       long time, String operation, boolean isCounted, boolean failed, long millis, int weight) {}
 
   @Test
+  @Tag("slow")
   void sampled_requests_with_gaps_on_three_shards_agree_with_the_reference() {
     long end = START + Rounds.of(11, 29) * DAY;
     try (ShardedFixture shards = AnalysisFixture.cluster(directory, 3)) {

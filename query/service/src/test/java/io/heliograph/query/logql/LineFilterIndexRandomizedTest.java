@@ -25,6 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +136,7 @@ class LineFilterIndexRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void results_equalAScan() {
     for (int round = 0; round < Rounds.of(400, 10_000); round++) {
       String part = part();

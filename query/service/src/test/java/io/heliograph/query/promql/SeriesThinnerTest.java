@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +69,7 @@ class SeriesThinnerTest {
   }
 
   @Test
+  @Tag("slow")
   void randomRules_leaveTheSeriesOfAPlainEvaluation_andEveryLossHasAWarning() {
     SplittableRandom random = Seeds.random("SeriesThinnerTest");
     for (int round = 0; round < Rounds.of(15, 1_000); round++) {

@@ -47,6 +47,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ class ExactPercentilesRandomizedTest {
 
   /** Each round adds late spans to earlier traces, and repeats the queries that the cache has. */
   @Test
+  @Tag("slow")
   void percentiles_withLateSpansAndTies_areThoseOfASort() {
     for (int round = 0; round < Rounds.of(4, 40); round++) {
       Set<String> failed =

@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class IntervalsRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void intervals_equalAPlainComputation(@TempDir Path directory) throws IOException {
     try (ShardedTraces both = new ShardedTraces(directory, 3, List.of(0, 1, 2))) {
       both.send(traces(120));

@@ -70,6 +70,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ class ShardedTracesRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void reads_acrossChangesOfTheMap_equalThoseOfOneServer() {
     for (List<Integer> period : PERIODS) {
       both.change(period);

@@ -43,6 +43,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,7 @@ class TraceqlRandomizedTest {
   private record Found(String traceId, List<String> spans, Map<String, KeyValue> labels) {}
 
   @Test
+  @Tag("slow")
   void results_matchTheReference() {
     try (QueryFixture fixture = new QueryFixture(directory)) {
       TraceServiceBlockingStub api = fixture.stub(TraceServiceBlockingStub.class);
@@ -89,6 +91,7 @@ class TraceqlRandomizedTest {
    * These queries run on a join by trace ID, which has only the fields and spans that they need.
    */
   @Test
+  @Tag("slow")
   void metricsOfIntervals_matchTheReference() {
     try (QueryFixture fixture = new QueryFixture(directory)) {
       TraceServiceBlockingStub api = fixture.stub(TraceServiceBlockingStub.class);
@@ -103,6 +106,7 @@ class TraceqlRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void metricsOfRoots_ofTracesInSeveralPages_areThoseOfTheReference() {
     try (QueryFixture fixture = new QueryFixture(directory)) {
       for (int round = 0; round < 6; round++) {

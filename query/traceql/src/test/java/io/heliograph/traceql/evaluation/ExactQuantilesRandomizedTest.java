@@ -28,6 +28,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares exact quantiles with a sort of the values, with so little memory that buckets split. */
@@ -49,6 +50,7 @@ class ExactQuantilesRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void quantiles_ofAwkwardValues_areThoseOfASort() {
     int passesMax = 0;
     for (int round = 0; round < Rounds.of(40, 1_000); round++) {
@@ -79,6 +81,7 @@ class ExactQuantilesRandomizedTest {
 
   /** The long form has 100 million values, all in one bucket. */
   @Test
+  @Tag("slow")
   void memory_ofManyNearlyEqualValues_isBounded() {
     int copies = Rounds.of(5_000, 100_000);
     List<ReferenceSpan> spans =
@@ -98,6 +101,7 @@ class ExactQuantilesRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void intervals_needALaterPass_onlyIfTheirValuesDoNotFit() {
     SpanSeriesQuery query =
         compile(

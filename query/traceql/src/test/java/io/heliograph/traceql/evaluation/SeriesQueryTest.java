@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SeriesQueryTest {
@@ -133,6 +134,7 @@ class SeriesQueryTest {
 
   /** A span needs little memory, but its value creates a series with one cell per step. */
   @Test
+  @Tag("slow")
   void values_beyondTheBudget_areRejected() {
     ReferenceSpan[] spans =
         IntStream.rangeClosed(1, 2_000)

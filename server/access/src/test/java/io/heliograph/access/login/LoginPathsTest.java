@@ -49,6 +49,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -342,6 +343,7 @@ class LoginPathsTest {
   }
 
   @Test
+  @Tag("slow")
   void new_key_of_the_provider_counts_at_once() {
     assertThat(logIn(STAFF)).isEqualTo("/");
     for (String algorithm : List.of("ES256", "RS256")) {
@@ -436,6 +438,7 @@ class LoginPathsTest {
 
   @ParameterizedTest
   @MethodSource("badAnswers")
+  @Tag("slow")
   void bad_response_fails_this_login_and_not_the_next(String reason, Consumer<MockProvider> fault) {
     fault.accept(provider);
     assertRejected(logIn(STAFF), "provider", reason);
@@ -446,6 +449,7 @@ class LoginPathsTest {
   }
 
   @Test
+  @Tag("slow")
   void certificate_of_the_provider_must_be_trusted() throws GeneralSecurityException {
     Ssl own = new Ssl();
     try (MockProvider secure = new MockProvider(own)) {

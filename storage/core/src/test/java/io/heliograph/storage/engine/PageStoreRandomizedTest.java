@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class PageStoreRandomizedTest {
   private long truncatedBelow;
 
   @Test
+  @Tag("slow")
   void store_on_disk_shows_every_row_once(@TempDir Path directory) {
     run(directory, 150);
   }

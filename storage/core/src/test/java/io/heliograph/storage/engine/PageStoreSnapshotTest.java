@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class PageStoreSnapshotTest {
   private final VirtualClock clock = new VirtualClock(Instant.parse("2026-01-01T00:00:00Z"));
 
   @Test
+  @Tag("slow")
   void every_snapshot_has_each_row_once() throws Exception {
     AtomicBoolean done = new AtomicBoolean();
     try (TextStore store = new TextStore(directory, clock);

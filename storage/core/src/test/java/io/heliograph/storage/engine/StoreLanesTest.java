@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -110,6 +111,7 @@ class StoreLanesTest {
   }
 
   @Test
+  @Tag("slow")
   void snapshots_haveAllRowsOfTheFramesThatTheyReport_whileLanesWork() {
     try (TextStore store = open(TextStore.CONFIG)) {
       for (int round = 0; round < 150; round++) {

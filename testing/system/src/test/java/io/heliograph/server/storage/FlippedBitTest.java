@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +61,7 @@ class FlippedBitTest {
   }
 
   @Test
+  @Tag("slow")
   void flipped_bit_is_reported_and_never_causes_a_wrong_result() throws IOException {
     FaultFileSystem sound = stopped();
     assertThat(verify(sound)).hasSize(1);

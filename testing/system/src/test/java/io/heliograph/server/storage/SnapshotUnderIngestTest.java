@@ -52,6 +52,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ class SnapshotUnderIngestTest {
 
   /** On a real disk, where Lucene maps files and links are the system's. */
   @Test
+  @Tag("slow")
   void copies_taken_during_ingest_end_with_the_same_items(@TempDir Path root) throws Exception {
     Origin origin = origin(root, thread(), thread());
     List<Path> copies = new ArrayList<>();
@@ -176,6 +178,7 @@ class SnapshotUnderIngestTest {
 
   /** Sealing does all its work between two links, and deletes what was to be next. */
   @Test
+  @Tag("slow")
   void files_that_are_replaced_while_they_are_linked_are_linked_again() throws Exception {
     Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     AtomicBoolean isHeld = new AtomicBoolean();

@@ -22,6 +22,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -56,12 +57,14 @@ class StoresOnOneLogTest {
   }
 
   @Test
+  @Tag("slow")
   void spans() {
     fillLog(Signal.TRACES);
     check(LoneStore.Spans::open);
   }
 
   @Test
+  @Tag("slow")
   void log_records() {
     fillLog(Signal.LOGS);
     check(LoneStore.Records::open);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,6 +197,7 @@ class FingerprinterTest {
   @ValueSource(
       strings = {"a.b ", "'a [{(", "a:1:in '", "x (", "1", " at ", "<a::", "panic serving "})
   @Timeout(60)
+  @Tag("slow")
   void repetitiveLines_takeLinearTime(String part) {
     String line = part.repeat(100_000 / part.length());
     for (String frame : FRAMES) {
