@@ -327,6 +327,21 @@
     <profile>
       <id>fast</id>
       <properties><test.tags>!slow</test.tags><it.tags>smoke</it.tags></properties>
+      <!-- Starting another JVM would cost about as much as these tests. -->
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+              <configuration><forkCount>1</forkCount></configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+              <configuration><forkCount>2</forkCount></configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <id>slow</id>

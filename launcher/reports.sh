@@ -51,8 +51,8 @@ repeat_java_failures() {
 }
 
 slowest_suites() {
-  suites "$@" | sed -n 's/.* name="\([^"]*\)".* time="\([0-9.]*\)".*/\2 \1/p' | sort -rn | head -n 10 |
-    awk '{ printf "%7.1f  %s\n", $1, $2 }'
+  suites "$@" | sed -n 's/.* name="\([^"]*\)".* time="\([0-9.]*\)".*/\2 \1/p' | sort -rn |
+    awk 'NR <= 10 { printf "%7.1f  %s\n", $1, $2 }'
 }
 
 # The start of an awk program that keeps the current case of a JUnit report in the variable test.

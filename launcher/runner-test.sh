@@ -71,7 +71,7 @@ unlisted_commits() {
 
 prints "the conformance suites are fetched at the documented commits" "" unlisted_commits
 
-printf '%s\n' '# comment' 'trace-store 1' 'AIT 1' 'a.test.ts 1' 'docs 1' >"$root/testing/slow-tests.txt"
+printf '%s\n' '# comment' 'trace-store 1' 'AIT 1' 'a.test.ts 1' 'docs 1' 'clients 1' >"$root/testing/slow-tests.txt"
 mkdir -p "$root/testing/system/src/test"
 touch "$root/testing/system/src/test/AIT.java"
 
@@ -164,6 +164,18 @@ prints "a JVM that dies fails the run, with Maven's error and the crash file" \
   summary 'unrelated|ailed|crashed' "echo unrelated; echo Failed to execute goal; echo crashed >1.dump" --slow AIT
 prints "nothing is tested after a failed build" "failed stage: build status 1" \
   summary '^failed' 'do not compile' --slow AIT
+
+cat >"$root/java/bin/java" <<'END'
+#!/bin/sh
+sleep 60 &
+trap 'kill $!; exit 0' TERM
+echo 'INFO ready otlp_grpc="1" otlp_http="2" query="3"'
+wait
+END
+# shellcheck disable=SC2016 # the stubs' variables
+echo 'echo "ok $3"' >"$root/clients/test.sh" && echo 'exit $TESTS' >"$root/clients/secured.sh"
+prints "a stage gets a server" "ok http://127.0.0.1:3 2 passed, 0 failed, 0 skipped" summary 'http|ailed' 0 --slow clients
+prints "a script that exits early fails its stage" "failed stage: clients status 1" summary '^failed' 1 --slow clients
 
 mkdir -p "$root/testing/lint"
 echo "printf '%s\n' 'ok a' 'not ok b' 'skipped: c'" >"$root/testing/lint/lint.sh"

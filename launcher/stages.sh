@@ -21,6 +21,7 @@ run_stages() {
     [ -z "$linted" ] || stage lint lint_modules
     ! is_planned clients released-clients || stage client-builds build_clients
   ) &
+  planned browser with_server test_ui --only=smoke &
   [ -z "$unit_tests$integration_tests" ] || stage java test_java
   wait
   # The clients mostly wait or use one core.
@@ -30,7 +31,6 @@ run_stages() {
   } &
   planned packages test_packages
   planned docs test_docs
-  planned browser with_server test_ui --only=smoke
   planned slow-browser with_server test_ui --only=browser $browser_files
   wait
 }
@@ -155,7 +155,7 @@ with_server() {
   HELIOGRAPH_JAVA_OPTS="-XX:TieredStopAtLevel=1 ${HELIOGRAPH_JAVA_OPTS:-}" exec_program "$program" \
     --data-dir "$server_data" $free_ports --set query.strong-read-timeout=30s --set warm-up=false >"$server_output" 2>&1 &
   server=$!
-  trap 'kill $server 2>/dev/null; wait; rm -rf "$server_data"' EXIT
+  trap 'kill $server 2>/dev/null || true; wait; rm -rf "$server_data"' EXIT
   trap 'exit 130' INT TERM
   status=1
   await_server 300 && query_url=http://127.0.0.1:$(server_port query) && ("$@") && status=0
