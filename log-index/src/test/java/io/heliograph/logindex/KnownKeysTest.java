@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The known keys include those of a scan, whichever pages the rollups cover. */
@@ -34,6 +35,7 @@ class KnownKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void knownKeys_includeThoseOfAScan() throws IOException {
     for (int step = 0; step < 60; step++) {
       send(random.nextLong(6 * HOUR), "key" + step, random.nextInt(1, 80));

@@ -45,6 +45,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -392,6 +393,7 @@ class LogIndexTest {
   }
 
   @Test
+  @Tag("slow")
   void hugeBody_isKeptAndFound() {
     String huge = "needle " + "ab ".repeat(10 * MIB / 3) + "tail";
     fixture.send(Requests.of("gateway", at(1, "small"), at(2, huge), at(3, "small")));
@@ -500,6 +502,7 @@ class LogIndexTest {
   }
 
   @Test
+  @Tag("slow")
   void recordWithAsManyKeysAsAllowed_isKept() {
     LogRecord.Builder record = at(1);
     for (int k = 0; k < 1 << 16; k++) {

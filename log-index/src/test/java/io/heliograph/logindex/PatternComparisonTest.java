@@ -11,6 +11,7 @@ import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class PatternComparisonTest {
    * reports this.
    */
   @Test
+  @Tag("slow")
   void manyRecords_areEstimated_butEachErrorCounts() {
     try (LogIndexFixture fixture = new LogIndexFixture(LogIndexConfig.DEFAULT, directory)) {
       long middle = LogIndexFixture.START_UNIX_NANOS + RECORDS / 2;

@@ -135,6 +135,7 @@ class SameLogTest {
 
   /** Excludes overflow series, whose sums of logarithms differ in the last bit. */
   @Test
+  @Tag("slow")
   void stores_fedWithTheSameSpans_makeTheSameMetrics() throws IOException {
     SplittableRandom random = Seeds.random("stores_fedWithTheSameSpans_makeTheSameMetrics");
     requireTheSame(log(random, true, Rounds.of(FRAMES / 5, FRAMES)), random, 1_000_000);

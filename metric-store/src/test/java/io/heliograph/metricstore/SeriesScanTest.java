@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,6 +100,7 @@ class SeriesScanTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
+  @Tag("slow")
   void anyCuts_agreeWithTheRawPoints(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     long[] cuts = random.longs(10, begin, begin + HOURS * HOUR).sorted().distinct().toArray();

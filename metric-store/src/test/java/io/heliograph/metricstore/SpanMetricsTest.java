@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the metrics that the store derives from the spans in its log. */
@@ -222,6 +223,7 @@ class SpanMetricsTest {
   }
 
   @Test
+  @Tag("slow")
   void unboundedNames_overflow_onlyInTheirService() {
     Span.Builder[] spans = new Span.Builder[10_100];
     for (int i = 0; i < spans.length; i++) {

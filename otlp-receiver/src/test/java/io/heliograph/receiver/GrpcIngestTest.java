@@ -46,6 +46,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -216,6 +217,7 @@ final class GrpcIngestTest {
   }
 
   @Test
+  @Tag("slow")
   void compressionBomb_isResourceExhausted() {
     StatusRuntimeException error =
         catchThrowableOfType(
@@ -272,6 +274,7 @@ final class GrpcIngestTest {
   }
 
   @Test
+  @Tag("slow")
   void bytesInFlight_areBounded_withBackpressure() throws Exception {
     open.close();
     open = OpenReceiver.open(OpenReceiver.MAX_REQUEST_BYTES);
@@ -343,6 +346,7 @@ final class GrpcIngestTest {
   }
 
   @Test
+  @Tag("slow")
   void manyConcurrentCallsOnOneConnection_allGetAResponse() throws Exception {
     List<com.google.common.util.concurrent.ListenableFuture<ExportTraceServiceResponse>> answers =
         new ArrayList<>();

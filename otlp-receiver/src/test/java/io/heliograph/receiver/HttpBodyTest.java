@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the responses to unusual, malicious and too many request bodies. */
@@ -103,6 +104,7 @@ final class HttpBodyTest {
   }
 
   @Test
+  @Tag("slow")
   void bytesInFlight_areBounded_withBackpressure() throws Exception {
     open.close();
     open = OpenReceiver.open(OpenReceiver.MAX_REQUEST_BYTES);

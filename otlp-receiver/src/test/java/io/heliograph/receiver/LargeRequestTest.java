@@ -129,6 +129,7 @@ final class LargeRequestTest {
 
   /** The request is rejected before it is sent, and counted. */
   @Test
+  @Tag("slow")
   void requestBeyondTheLimit_isRejectedInItsProtocol() throws Exception {
     for (LargeRequest request : REQUESTS) {
       try (MountedReceiver receiver = new MountedReceiver(request.path())) {

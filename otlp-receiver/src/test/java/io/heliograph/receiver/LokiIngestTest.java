@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -166,6 +167,7 @@ final class LokiIngestTest {
   }
 
   @Test
+  @Tag("slow")
   void bomb_isTooLarge() {
     byte[] large = new byte[OpenReceiver.MAX_REQUEST_BYTES + 1];
 

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -93,6 +94,7 @@ final class MountedOtlpTest {
   }
 
   @Test
+  @Tag("slow")
   void bodyThatIsNotOneMessage_isInvalidArgument() {
     WebClient client = WebClient.of("h2c://127.0.0.1:" + mounted.port());
     for (String body :

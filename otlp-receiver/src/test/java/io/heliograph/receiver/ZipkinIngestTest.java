@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,6 +147,7 @@ final class ZipkinIngestTest {
   }
 
   @Test
+  @Tag("slow")
   void bomb_isTooLarge() {
     byte[] bomb = MountedReceiver.gzip(new byte[OpenReceiver.MAX_REQUEST_BYTES + 1]);
 

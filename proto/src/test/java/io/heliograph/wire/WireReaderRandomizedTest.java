@@ -3,6 +3,7 @@ package io.heliograph.wire;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,6 +25,7 @@ final class WireReaderRandomizedTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void everyPrefix_acceptedLikeByGeneratedClasses(OtlpSignal signal) {
     Random random = random();
     for (int round = 0; round < 20; round++) {

@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EvictedSpansRandomizedTest {
@@ -63,6 +64,7 @@ class EvictedSpansRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void everyResult_isUnchangedByEviction_orReportsMissingData() throws IOException {
     TraceStoreConfig otherCuts =
         new TraceStoreConfig(Duration.ofSeconds(1), 17, TestStore.SMALL.pages());

@@ -132,6 +132,7 @@ class LongestTracesRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void search_again_opensNoMorePagesWhereThereAreMore() {
     sendTraces(SHOP, 1_500);
     int fewer = pagesOfSecondSearch();

@@ -80,6 +80,7 @@ class ServiceGraphRandomizedTest {
 
   /** With this many traces in a few minutes, pages are compared instead of looked up. */
   @Test
+  @Tag("slow")
   void graph_ofManyTraces_hasEveryCall_andReadsNoPageOnceRolledUp() throws IOException {
     for (int trace = 0; trace < 400; trace++) {
       unsent.addAll(traces.trace(START + random.nextLong(3 * MINUTE)));

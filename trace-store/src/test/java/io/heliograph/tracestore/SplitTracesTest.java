@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Traces that span pages are evaluated whole, but one at a time to bound memory. */
@@ -70,6 +71,7 @@ class SplitTracesTest {
   }
 
   @Test
+  @Tag("slow")
   void trace_that_needs_too_much_memory_is_skipped_and_reported_by_id() {
     sendSmallTraces();
     sendLargeTrace();
@@ -82,6 +84,7 @@ class SplitTracesTest {
   }
 
   @Test
+  @Tag("slow")
   void search_finds_the_others_if_a_trace_is_too_large_to_be_summed_up() {
     sendSmallTraces();
     sendLargeTrace();
@@ -107,6 +110,7 @@ class SplitTracesTest {
   }
 
   @Test
+  @Tag("slow")
   void join_stays_within_the_memory_limit_and_reports_a_trace_that_cannot() {
     sendSmallTraces();
     sendLargeTrace();

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,7 @@ class TraceSearchRandomizedTest {
   private final ReferenceTraces reference = new ReferenceTraces();
 
   @Test
+  @Tag("slow")
   void search_pageByPageWhileSpansArrive_agreesWithReference() {
     try (TestStore store = new TestStore(TestStore.SMALL, FaultFileSystem.create())) {
       for (int round = 0; round < Rounds.of(20, 45); round++) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -114,6 +115,7 @@ class RecoveryTest {
 
   @ParameterizedTest
   @MethodSource("faults")
+  @Tag("slow")
   void incident_endsWithTheFault_andClosesFiveMinutesLater(Change fault) {
     long start = traffic.unixSeconds();
     payment(fault, 27 * MINUTE);

@@ -3,11 +3,13 @@ package io.heliograph.bench.detection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.detection.DetectorSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FirstDayBenchTest {
 
   @Test
+  @Tag("slow")
   void tradingFirm_meetsTheTargets() {
     FirstDayScore score = new FirstDayScore(DetectorSettings.STANDARD);
     FirstDayBench.addFirm(score, 1, 1, 2);

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,7 @@ class CredentialsTest {
   }
 
   @Test
+  @Tag("slow")
   void address_withHttpsOrNoScheme_usesTls() throws IOException {
     assertThat(principal("https://", certified())).isEqualTo("token:a");
     assertThat(principal("", certified())).isEqualTo("token:a");
@@ -102,6 +104,7 @@ class CredentialsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC"})
+  @Tag("slow")
   void key_inItsOlderForm_isRead(String algorithm) throws IOException {
     Instant now = Instant.now();
     TestCertificate own =

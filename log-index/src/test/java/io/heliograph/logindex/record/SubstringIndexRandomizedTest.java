@@ -36,6 +36,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,6 +188,7 @@ class SubstringIndexRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void pageWithASubstring_isACandidate_inAnyCase() throws IOException {
     for (int round = 0; round < Rounds.of(1_500, 50_000); round++) {
       int page = random.nextInt(pages.size());

@@ -8,6 +8,7 @@ import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.testkit.Seeds;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any 64-bit values survive encoding and decoding unchanged. */
@@ -61,6 +62,7 @@ class VectorCodecRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void longs_ofEveryKind_comeBackToTheBit() {
     SplittableRandom random = Seeds.random("longs_ofEveryKind_comeBackToTheBit");
     VectorEncoder full = new VectorEncoder(Effort.FULL);
@@ -109,6 +111,7 @@ class VectorCodecRandomizedTest {
 
   /** A corrupt vector may decode to anything, but must not hang or fail in another way. */
   @Test
+  @Tag("slow")
   void corruptBytes_decoded_failAsCorruption() {
     SplittableRandom random = Seeds.random("corruptBytes_decoded_failAsCorruption");
     VectorEncoder encoder = new VectorEncoder(Effort.FULL);

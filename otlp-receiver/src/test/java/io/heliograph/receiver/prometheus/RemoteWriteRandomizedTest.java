@@ -14,6 +14,7 @@ import io.heliograph.wire.MalformedOtlpException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any input appears as Prometheus would show it. */
@@ -44,6 +45,7 @@ final class RemoteWriteRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void version1_comesBackAsSent_withoutUnsupportedFields() {
     for (int round = 0; round < ROUNDS; round++) {
       List<PrometheusSeries> series =

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -188,6 +189,7 @@ final class DefaultRulesTest {
   /** Each of these would take minutes with quadratic matching. */
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Tag("slow")
   void beginningsWithoutEnd_takeLinearTime() {
     for (String piece : PIECES) {
       String text = piece.repeat(500_000 / piece.length()) + "\n@V";

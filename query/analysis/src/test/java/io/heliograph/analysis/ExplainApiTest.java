@@ -28,6 +28,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -188,6 +189,7 @@ class ExplainApiTest {
   }
 
   @Test
+  @Tag("slow")
   void hundredThousandKeys_hideNothing() {
     CorrelationServiceBlockingStub ofTenant =
         send(

@@ -415,6 +415,7 @@ class HostApiTest {
   }
 
   @Test
+  @Tag("slow")
   void usage_countsEachDeviceOnce_underOldAndNewNames() {
     for (String host : List.of("db-1", "app-1")) {
       assertUsage(

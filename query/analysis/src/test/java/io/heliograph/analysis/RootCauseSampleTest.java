@@ -39,6 +39,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +113,7 @@ class RootCauseSampleTest {
   }
 
   @Test
+  @Tag("slow")
   void sampleIsBounded_andResultsAreEqualOnAnyNumberOfShards() {
     story.before(600, _ -> {});
     sharded.checkpoint();
@@ -171,6 +173,7 @@ class RootCauseSampleTest {
   }
 
   @Test
+  @Tag("slow")
   void highTraffic_isSampledInThreeSlices_whichFindTheCause() {
     story.sendNanos = Duration.ofSeconds(2).toNanos();
     TimeRange range = new TimeRange(FAULT_UNIX_NANOS, FAULT_UNIX_NANOS + story.sendNanos);
@@ -199,6 +202,7 @@ class RootCauseSampleTest {
   }
 
   @Test
+  @Tag("slow")
   void rareOperationThatChanged_getsASampleOfItsOwn() {
     story.before(1_500, _ -> {}).after(1_500, _ -> {});
     story.before(20, in("risk", risk -> risk.name = "recalculate"));

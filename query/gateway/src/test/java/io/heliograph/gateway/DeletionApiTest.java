@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +103,7 @@ class DeletionApiTest {
 
   /** The log orders the two, regardless of the stores' lag. */
   @Test
+  @Tag("slow")
   void deletion_covers_previously_acknowledged_data() throws Exception {
     fixture.server.isCaughtUp = false;
     Telemetry.send(fixture);
@@ -113,6 +115,7 @@ class DeletionApiTest {
   }
 
   @Test
+  @Tag("slow")
   void request_that_could_widen_the_deletion_is_rejected() throws Exception {
     String open = OF_ORDERS.substring(0, OF_ORDERS.length() - 1);
     long millis = Telemetry.START.toEpochMilli();

@@ -33,6 +33,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,6 +150,7 @@ class GatewayTest {
 
   @ParameterizedTest
   @MethodSource("paths")
+  @Tag("slow")
   void path_responds_in_its_format(String path, String type, String part) throws Exception {
     HttpResponse<String> response = fixture.get(path);
 

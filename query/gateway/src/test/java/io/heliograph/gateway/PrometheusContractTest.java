@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class PrometheusContractTest {
 
   /** Each parameter is given once with each of the values that the document has for it. */
   @Test
+  @Tag("slow")
   void operation_takesItsParameters() throws Exception {
     TreeSet<String> served = new TreeSet<>();
     for (Operation operation : contract.operations()) {

@@ -115,6 +115,7 @@ class FailoverTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ORDER_NEWEST", "ORDER_OLDEST"})
+  @Tag("slow")
   void logPages_fromAlternatingServers_equalThoseOfOneServer(SearchLogsRequest.Order order)
       throws IOException {
     try (TwoServers servers = halfBehind(IMPATIENT)) {

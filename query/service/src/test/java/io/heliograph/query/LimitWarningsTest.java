@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ class LimitWarningsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
+  @Tag("slow")
   void responses_warnOnlyForAffectedMetricsAndTimes(int shards, @TempDir Path directory) {
     try (ShardedFixture cluster = new ShardedFixture(directory, shards, SETUP)) {
       MetricServiceBlockingStub api = cluster.front().stub(MetricServiceBlockingStub.class);

@@ -37,6 +37,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +88,7 @@ class QueryLimitsTest {
 
   /** The maximum number of words in a search causes thousands of index lookups. */
   @Test
+  @Tag("slow")
   void longest_query_of_the_search_box_succeeds() {
     for (String operator : new String[] {" ", " OR "}) {
       String query = ("order" + operator).repeat(16_000 / (5 + operator.length())) + "order";

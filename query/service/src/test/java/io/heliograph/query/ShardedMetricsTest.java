@@ -131,6 +131,7 @@ class ShardedMetricsTest {
   }
 
   @Test
+  @Tag("slow")
   void instantQueries_areTheSameInTheSameOrder() {
     for (String query : Iterables.concat(QUERIES, List.of("requests_total[12m]"))) {
       for (int second : List.of(FIRST_CHANGE_SECOND + 30, SECOND_CHANGE_SECOND + 30)) {

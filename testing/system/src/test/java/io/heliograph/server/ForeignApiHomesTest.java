@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ class ForeignApiHomesTest {
   /** The gate names paths too, to say which rights they need. */
   @ParameterizedTest
   @ValueSource(strings = {"prometheus", "loki", "tempo", "jaeger", "zipkin"})
+  @Tag("slow")
   void query_paths_are_in_the_gateway_and_write_paths_in_the_receiver(String system) {
     assertThat(filesWith("(?<!ROOT \\+ )\"/" + system + "[/\"]"))
         .isNotEmpty()

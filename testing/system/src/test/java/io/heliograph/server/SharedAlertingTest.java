@@ -286,6 +286,7 @@ class SharedAlertingTest {
   }
 
   @Test
+  @Tag("slow")
   void anomalyIncident_isNotifiedOnce_whicheverServerWroteIt() throws Exception {
     write("open", 0);
     first.take(1);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class IncidentHistoryTest {
   }
 
   @Test
+  @Tag("slow")
   void acknowledgement_survives_updates_until_it_is_withdrawn() throws Exception {
     pass(86_400, HEALTHY);
     pass(120, new Phase("1.0", 24, 0, 0));

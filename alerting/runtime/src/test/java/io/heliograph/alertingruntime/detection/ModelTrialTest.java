@@ -112,6 +112,7 @@ class ModelTrialTest {
   }
 
   @Test
+  @Tag("slow")
   void halfOfTheServices_useTheCandidate() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, START + 2 * DAY, 0);

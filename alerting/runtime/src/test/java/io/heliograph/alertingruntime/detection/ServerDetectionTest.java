@@ -61,6 +61,7 @@ class ServerDetectionTest {
   }
 
   @Test
+  @Tag("slow")
   void gapInTheStore_keepsAnIncidentOpen_untilCompleteDataShowsTheRecovery() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, end(1), 0);
@@ -136,6 +137,7 @@ class ServerDetectionTest {
   }
 
   @Test
+  @Tag("slow")
   void corruptState_causesRetraining() throws Exception {
     try (DetectionFixture server = new DetectionFixture(directory)) {
       receive(server, START, end(1), 0);

@@ -140,6 +140,7 @@ class BacktestCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void calendarBesideTheFeatures_suppressesHolidayAlerts() throws IOException {
     StringBuilder features = new StringBuilder(HEADER);
     for (long now = START; now < START + 4 * DAY; now += 10) {

@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -171,6 +172,7 @@ class ServerBacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void storedSteps_getFaults_andTheTablesListDetections() throws IOException {
     console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(respond(request)));
     Path page = directory.resolve("page.html");
@@ -194,6 +196,7 @@ class ServerBacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void promotedModel_isTheOneTested() {
     useModel("alone=1000,together=1000");
     console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(respond(request)));

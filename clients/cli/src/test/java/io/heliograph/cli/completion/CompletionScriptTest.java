@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +101,7 @@ class CompletionScriptTest {
         "heliograph trace --crit | --critical-path",
         "heliograph logs service: | service:ledger service:shop"
       })
+  @Tag("slow")
   void fish_completes_the_same(String line, String completed) throws Exception {
     String test =
         "source "

@@ -8,6 +8,7 @@ import io.opentelemetry.sdk.metrics.data.LongPointData;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FaultTest {
@@ -36,6 +37,7 @@ class FaultTest {
   }
 
   @Test
+  @Tag("slow")
   void ledger_faultSwitchedOnAndOff_changesItsVersionAndBack() {
     SimulatedMarket market = new SimulatedMarket(3, false).trade(TIME);
     market.scenarios.fault().turn(true);

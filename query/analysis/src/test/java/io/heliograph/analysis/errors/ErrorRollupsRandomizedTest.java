@@ -50,6 +50,7 @@ class ErrorRollupsRandomizedTest {
   private long traces;
 
   @Test
+  @Tag("slow")
   void shardsWithRollups_agreeWithAScan_afterLateDataAndDeletions() {
     try (QueryFixture scanning = AnalysisFixture.server(directory.resolve("single"));
         ShardedFixture cluster = AnalysisFixture.cluster(directory.resolve("cluster"), 2)) {

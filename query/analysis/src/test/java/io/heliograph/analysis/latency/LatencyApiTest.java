@@ -27,6 +27,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -206,6 +207,7 @@ class LatencyApiTest {
   }
 
   @Test
+  @Tag("slow")
   void comparisons_name_the_value_and_the_hop_and_are_equal_on_shards() {
     AnalyzeLatencyRequest.Builder request =
         tickToTrade()

@@ -26,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +84,7 @@ class FastPathsRandomizedTest {
         "predict_linear(%s, time() / 7)",
         "quantile_over_time(time() / 5000, %s)"
       })
+  @Tag("slow")
   void kernel_hasTheBitsAndStatisticsOfTheStepByStepEvaluation(String function) {
     SplittableRandom random = Seeds.random(function);
     for (int round = 0; round < 15; round++) {

@@ -146,6 +146,7 @@ class ShardedTracesRandomizedTest {
 
   /** With more than 1,024 matches a shard ranks by its cached outlines. */
   @Test
+  @Tag("slow")
   void durationSearch_ofManyTraces_seesLateSpansInOtherShards() {
     List<Integer> homes = new ArrayList<>();
     List<ReferenceSpan> roots = new ArrayList<>();

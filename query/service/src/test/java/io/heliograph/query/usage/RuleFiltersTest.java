@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class RuleFiltersTest {
   }
 
   @Test
+  @Tag("slow")
   void ofServicesOperationsAndMetrics() {
     List<Resource> resources = new ArrayList<>(NAMES.stream().map(Telemetry::resource).toList());
     resources.add(Resource.getDefaultInstance());

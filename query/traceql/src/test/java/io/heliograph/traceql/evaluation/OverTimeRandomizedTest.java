@@ -31,6 +31,7 @@ import java.util.SplittableRandom;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,6 +47,7 @@ class OverTimeRandomizedTest {
   private int spanCount;
 
   @Test
+  @Tag("slow")
   void series_matchReference() {
     for (int round = 0; round < ROUNDS; round++) {
       List<ReferenceSpan> spans = spans();

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares series with those of the reference, and with those of the same tables in disorder. */
@@ -93,6 +94,7 @@ class SeriesQueryRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void series_ofRandomQueries_areThoseOfReference() {
     for (int i = 0; i < ROUNDS; i++) {
       List<List<MemorySpanTable.Row>> first = traces.next();

@@ -121,6 +121,7 @@ class SeriesQueryTest {
   }
 
   @Test
+  @Tag("slow")
   void series_beyondTheBudget_areRejected() {
     ReferenceSpan[] spans =
         IntStream.rangeClosed(1, 1_000)

@@ -8,6 +8,7 @@ import io.heliograph.traceql.evaluation.RandomQueries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ParserRandomizedTest {
@@ -44,6 +45,7 @@ class ParserRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void query_isPrinted_andReadAsTheSame() {
     for (int i = 0; i < ROUNDS; i++) {
       String text = queries.next();

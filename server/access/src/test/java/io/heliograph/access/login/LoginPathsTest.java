@@ -299,6 +299,7 @@ class LoginPathsTest {
 
   @ParameterizedTest
   @MethodSource("badClaims")
+  @Tag("slow")
   void id_token_with_a_bad_claim_is_rejected(
       String reason, UnaryOperator<JWTClaimsSet.Builder> edit) {
     provider.editIdToken(edit);

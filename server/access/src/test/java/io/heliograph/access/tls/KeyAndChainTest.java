@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ final class KeyAndChainTest {
   private static final TestCertificate RSA = ROOT.server("RSA", Instant.EPOCH, Instant.EPOCH, "a");
 
   @Test
+  @Tag("slow")
   void keys_areReadInAllThreeForms_andServe() {
     Map.of(EC.keyPem(), EC, sec1(), EC, RSA.keyPem(), RSA, pkcs1(), RSA)
         .forEach((key, own) -> {

@@ -22,6 +22,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +91,7 @@ class BasePathTest {
   }
 
   @Test
+  @Tag("slow")
   void routes_areServedWithAndWithoutThePath_overTls(@TempDir Path keys) throws IOException {
     var files = TestCa.create("test").server().write(keys, "server");
     try (IncomingTls tls =

@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Attribute lists of two levels in one page come back exactly, and each key's values alone. */
@@ -31,6 +32,7 @@ class AttributeColumnsRandomizedTest {
   private final RandomAttributes attributes = new RandomAttributes(random);
 
   @Test
+  @Tag("slow")
   void attributes_round_trip_in_order_with_their_types() throws Exception {
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
       AttributeColumnsBuilder items = new AttributeColumnsBuilder(builder, Level.ITEM);

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the requests sent and the handling of unusual responses. */
@@ -179,6 +180,7 @@ final class S3ResponsesTest {
   }
 
   @Test
+  @Tag("slow")
   void check_whoseFirstWritesGet503_passes() throws Exception {
     // The first one is stored although it fails; the third is the probe's second write.
     MockBucket bucket = new MockBucket("If-None-Match", "*");

@@ -144,6 +144,7 @@ class SnapshotUnderIngestTest {
 
   /** The background work stands still before one of its writes, a later one each time. */
   @Test
+  @Tag("slow")
   void stalled_sealing_and_rewriting_block_no_snapshot() throws Exception {
     Origin origin = origin(disk.path("/origin"), thread("stopped"), thread());
     List<Path> copies = new ArrayList<>();

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FieldTotalsTest {
@@ -30,6 +31,7 @@ class FieldTotalsTest {
 
   /** Most items have a long value of their own, so that nearly all are forgotten. */
   @Test
+  @Tag("slow")
   void distinguishingValues_areKeptWithTheirPossibleItemCounts() {
     FieldTotals totals = new FieldTotals();
     for (int page = 0; page < PAGES; page++) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -192,6 +193,7 @@ class OpenSloImportTest {
   }
 
   @Test
+  @Tag("slow")
   void mutated_files_are_imported_or_rejected_with_a_message() {
     SplittableRandom random = Seeds.random("OpenSloImportTest");
     List<String> values =
