@@ -247,6 +247,17 @@ class LogIndexTest {
     assertThat(search("order*timeout", 10).batch().entries()).isEmpty();
   }
 
+  @Test
+  void starInAWord_matchesCombiningAndPrecomposedAccents() {
+    fixture.send(
+        Requests.of("upload", at(1, "a re\u0301sume\u0301"), at(2, "a RÉSUMÉ"), at(3, "a resume")));
+    fixture.pass(Duration.ofSeconds(11));
+
+    for (String query : List.of("résu*", "*sumé", "*ésum*", "*sume\u0301", "r*é", "ré*mé")) {
+      assertThat(search(query, 10).batch().entries()).as(query).hasSize(2);
+    }
+  }
+
   /** Pages without the words of a field's name and value are skipped. */
   @Test
   void fieldInsideTheBody_isFoundByIndex() {

@@ -3,6 +3,9 @@ package io.heliograph.logindex.searchbox;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds filters from regular expressions, and checks that filters compile. */
 final class RegexFilters {
@@ -26,7 +29,7 @@ final class RegexFilters {
   static Filter word(Field field, String glob, TextRange span) throws SearchBoxException {
     StringBuilder word = new StringBuilder();
     for (String piece : glob.split("(?<=\\*)|(?=\\*)")) {
-      word.append(piece.equals("*") ? "[" + WORD + "]*" : quote(piece));
+      word.append(piece.equals("*") ? "[" + WORD + "]*" : anySpelling(piece));
     }
     return whole(
         field,
@@ -40,6 +43,19 @@ final class RegexFilters {
             + WORD
             + "](?s:.*))?",
         span);
+  }
+
+  /** A regular expression sees the text as it was sent, with precomposed or combining accents. */
+  private static String anySpelling(String text) {
+    List<String> spellings =
+        Stream.of(
+                text,
+                Normalizer.normalize(text, Normalizer.Form.NFC),
+                Normalizer.normalize(text, Normalizer.Form.NFD))
+            .distinct()
+            .map(RegexFilters::quote)
+            .toList();
+    return spellings.size() == 1 ? spellings.getFirst() : "(?:" + String.join("|", spellings) + ")";
   }
 
   /** Matches if the pattern matches a whole string of the field. */
