@@ -11,15 +11,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.grpc.Channel;
 import io.heliograph.api.v1.MetricServiceGrpc;
+import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.Panels.Panel;
 import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.testkit.Seeds;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -201,5 +205,32 @@ class ResultCacheTest {
     load(logql("sum by (at) (count_over_time({} | label_format at=`{{ now }}` [1m]))"));
 
     assertLookups(0, 0, 0);
+  }
+
+  @Test
+  void extremes_of_a_long_window_skip_a_bucket_with_only_nan() {
+    long time = fixture.clock.unixNanos();
+    for (String value : List.of("21", "NaN", "18")) {
+      time -= 15 * MINUTE;
+      LogRecord line =
+          LogRecord.newBuilder()
+              .setTimeUnixNano(time)
+              .setBody(AnyValue.newBuilder().setStringValue("degrees=" + value))
+              .build();
+      fixture.send(Signal.LOGS, QueryFixture.TENANT, Telemetry.logs("sensors", List.of(line)));
+    }
+    advance(1);
+
+    Map.of("min", 18.0, "max", 21.0)
+        .forEach((function, expected) -> {
+          String query =
+              function + "_over_time({service_name=\"sensors\"} | logfmt | unwrap degrees [2h])";
+          assertThat(
+                  ((QueryLogsResponse) load(logql(query).instant()))
+                      .getMetrics()
+                      .getSeries(0)
+                      .getValuesList())
+              .containsExactly(expected);
+        });
   }
 }

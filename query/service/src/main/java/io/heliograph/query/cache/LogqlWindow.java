@@ -99,6 +99,10 @@ record LogqlWindow(
   }
 
   private double combine(double left, double right) {
+    if (combiner != Aggregator.SUM && (Double.isNaN(left) || Double.isNaN(right))) {
+      // The extremes skip NaN, as they do within a part.
+      return Double.isNaN(left) ? right : left;
+    }
     return switch (combiner) {
       case MIN -> Math.min(left, right);
       case MAX -> Math.max(left, right);
