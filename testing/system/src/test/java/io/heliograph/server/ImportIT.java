@@ -6,8 +6,13 @@ import static io.heliograph.server.Transfers.record;
 import static io.heliograph.server.Transfers.run;
 import static io.heliograph.server.Transfers.send;
 import static io.heliograph.server.Transfers.span;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.luben.zstd.Zstd;
+import com.google.common.primitives.Ints;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.heliograph.api.v1.ListServicesRequest;
@@ -18,6 +23,10 @@ import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceResponse;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import io.opentelemetry.proto.logs.v1.LogsData;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.trace.v1.TracesData;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +34,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -33,6 +44,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code heliograph import} with failures between it and the server. The server stores every retry,
@@ -257,5 +270,59 @@ class ImportIT {
     Files.writeString(directory.resolve("manifest.json"), "{\"version\": 1}");
     run(server, "corrupt", "import", directory).failsWith("manifest.json is corrupt");
     assertThat(storedRecords("corrupt")).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"json", "json-zstd", "json-stream", "proto", "proto-zstd", "proto-stream"})
+  void files_of_the_collector_are_imported_once(String format) throws IOException {
+    Map<String, Message.Builder> messages = new LinkedHashMap<>();
+    messages.put(
+        "{'resourceLogs':[{'resource':{},'scopeLogs':[{'logRecords':[{'observedTimeUnixNano':'NOW','traceId':''},{'body':{'stringValue':'a'}}]}]}]}",
+        LogsData.newBuilder());
+    messages.put("{}", LogsData.newBuilder());
+    messages.put(
+        "{'resourceMetrics':[{'scopeMetrics':[{'metrics':[{'name':'m','histogram':{'aggregationTemporality':2,'dataPoints':[{'timeUnixNano':'NOW','count':'3','bucketCounts':['1','2'],'explicitBounds':[5]}]}}]}]}]}",
+        MetricsData.newBuilder());
+    String ids =
+        format.startsWith("json")
+            ? "'traceId':'" + "ab".repeat(16) + "','spanId':'" + "cd".repeat(8)
+            : "'traceId':'" + "Q".repeat(22) + "','spanId':'" + "Q".repeat(11);
+    messages.put(
+        "{'resourceSpans':[{'scopeSpans':[{'spans':[{"
+            + ids
+            + "','parentSpanId':'','name':'a','kind':2,'startTimeUnixNano':'NOW','endTimeUnixNano':'NOW','status':{}}]}]}]}",
+        TracesData.newBuilder());
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (var message : messages.entrySet()) {
+      String json =
+          message.getKey().replace('\'', '"').replace("NOW", "" + Transfers.BASE_UNIX_NANOS);
+      JsonFormat.parser().merge(json, message.getValue());
+      byte[] bytes =
+          format.startsWith("json")
+              ? (json + "\n").getBytes(UTF_8)
+              : message.getValue().build().toByteArray();
+      bytes = format.endsWith("zstd") ? Zstd.compress(bytes) : bytes;
+      if (format.startsWith("proto") || format.endsWith("zstd")) {
+        out.write(Ints.toByteArray(bytes.length));
+      }
+      out.write(bytes);
+    }
+    byte[] whole = format.endsWith("stream") ? Zstd.compress(out.toByteArray()) : out.toByteArray();
+    Path file = Files.createDirectory(directory.resolve("shop")).resolve("data");
+
+    Files.write(file, Arrays.copyOf(whole, whole.length - 3));
+    run(server, format, "import", directory).failsWith("invalid or truncated OTLP");
+    assertThat(storedRecords(format)).isZero();
+
+    Files.write(file, whole);
+    run(server, format, "import", directory).succeeds();
+    Invocation again = run(server, format, "import", directory);
+    again.succeeds();
+    assertThat(again.toString().replaceAll("\\s+", " "))
+        .contains("spans 1 1", "log records 2 2", "data points 1 1");
+    run(server, format + "-file", "import", file, "--state=" + directory.resolve("state"))
+        .succeeds();
+    assertThat(storedRecords(format + "-file")).isEqualTo(2);
   }
 }

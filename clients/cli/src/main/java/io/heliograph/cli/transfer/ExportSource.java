@@ -80,15 +80,24 @@ final class ExportSource implements ImportSource {
     this.notices = notices;
   }
 
-  /** Opens an export, and verifies its checksums. */
-  static ExportSource open(
-      Path directory, HeliographClient target, Overlap overlap, Notices notices)
+  /** Verifies an export, or files without a manifest, and returns a source for each signal. */
+  static List<ImportSource> open(
+      Path location, HeliographClient target, Overlap overlap, Notices notices) throws IOException {
+    Optional<Manifest> written =
+        Files.isDirectory(location) ? Manifest.read(location) : Optional.empty();
+    if (written.isPresent()) {
+      verify(location, written.get(), notices);
+    }
+    List<Manifest> manifests =
+        written.isPresent() ? List.of(written.get()) : CollectorFiles.scan(location);
+    return manifests.stream()
+        .<ImportSource>map(
+            manifest -> new ExportSource(location, manifest, target, overlap, notices))
+        .toList();
+  }
+
+  private static void verify(Path directory, Manifest manifest, Notices notices)
       throws IOException {
-    Manifest manifest =
-        Manifest.read(directory)
-            .orElseThrow(() ->
-                new TransferException(
-                    directory + " is not an export: it has no " + Manifest.FILE_NAME));
     if (manifest.request().format() == Manifest.Format.FLAT) {
       throw new TransferException(
           directory
@@ -103,7 +112,6 @@ final class ExportSource implements ImportSource {
       verify(directory.resolve(file.name()), file.sha256());
     }
     manifest.missing().forEach(reason -> notices.print("the export is incomplete: " + reason));
-    return new ExportSource(directory, manifest, target, overlap, notices);
   }
 
   private static void verify(Path file, String sha256) throws IOException {
@@ -160,10 +168,10 @@ final class ExportSource implements ImportSource {
       RequestReader messages = reader;
       if (messages == null) {
         Path file = directory.resolve(manifest.files().get(position.file).name());
+        boolean hasOneSignal = manifest.request().format() == Manifest.Format.PROTOBUF;
         messages =
-            manifest.request().format() == Manifest.Format.PROTOBUF
-                ? new ProtobufFile(file, signal)
-                : new JsonLinesReader(file, signal);
+            new RequestReader(
+                new OtlpFile(file, hasOneSignal ? Optional.of(signal) : Optional.empty()), signal);
         reader = messages;
         messages.skip(position.message);
         if (overlap == Overlap.SKIP) {

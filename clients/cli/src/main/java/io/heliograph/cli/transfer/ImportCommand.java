@@ -35,12 +35,10 @@ public final class ImportCommand extends TransferCommand {
 
   @Parameters(
       paramLabel = "SOURCE",
-      description = "directory that heliograph export has written, or URL of a Prometheus")
+      description = "an export, files of the Collector's file exporter, or the URL of a Prometheus")
   private String location = "";
 
-  @Option(
-      names = "--append",
-      description = "import an export even if the target has data in its time range")
+  @Option(names = "--append", description = "import even if the target has data in its time range")
   private boolean isAppending;
 
   @Option(
@@ -65,14 +63,14 @@ public final class ImportCommand extends TransferCommand {
     this.serverSource = serverSource;
   }
 
-  private ImportSource source(HeliographClient client) throws IOException {
+  private List<ImportSource> sources(HeliographClient client) throws IOException {
     if (isSkipping && (isAppending || !Files.exists(Path.of(location)))) {
       throw new ParameterException(
           command.commandLine(),
           "--skip-existing needs an export as the source, and excludes --append");
     }
     if (location.matches("(?i)https?://.*")) {
-      return serverSource.open(location, client, retries, output.notices());
+      return List.of(serverSource.open(location, client, retries, output.notices()));
     }
     if (serverSource.isGiven()) {
       throw new ParameterException(
@@ -94,10 +92,20 @@ public final class ImportCommand extends TransferCommand {
       throw new ParameterException(
           command.commandLine(), "rate: " + itemsPerSecond + " (expected: more than 0)");
     }
+    List<ImportSource> sources = sources(client);
+    int status = ExitStatus.FOUND;
+    for (int i = 0; i < sources.size(); i++) {
+      status = Math.max(status, transfer(sources.get(i), i == 0 ? "" : "." + i, client));
+    }
+    return status;
+  }
+
+  private int transfer(ImportSource source, String stateSuffix, HeliographClient client)
+      throws IOException, InterruptedException {
     String target = server.address() + (tenant().isEmpty() ? "" : ", tenant " + tenant());
-    try (ImportSource source = source(client);
+    try (source;
         IngestClient writes = server.connectForIngest();
-        StateFile<Importer.State> file = openState(source.identity() + target)) {
+        StateFile<Importer.State> file = openState(source.identity() + target, stateSuffix)) {
       Importer.Target connections = new Importer.Target(target, client, writes);
       Importer.State state =
           new Importer(source, connections, retries, output.notices(), itemsPerSecond).run(file);
@@ -106,11 +114,11 @@ public final class ImportCommand extends TransferCommand {
   }
 
   /** Each source and target has its own default file. */
-  private StateFile<Importer.State> openState(String transfer) throws IOException {
+  private StateFile<Importer.State> openState(String transfer, String suffix) throws IOException {
     String name =
         "import-" + Hashing.sha256().hashString(transfer, UTF_8).toString().substring(0, 12);
     Path directory = Path.of(Files.isDirectory(Path.of(location)) ? location : "");
-    Path file = stateFile != null ? stateFile : directory.resolve(name + ".json");
+    Path file = stateFile != null ? Path.of(stateFile + suffix) : directory.resolve(name + ".json");
     try {
       return StateFile.open(file, Importer.State.class);
     } catch (FileSystemException e) {

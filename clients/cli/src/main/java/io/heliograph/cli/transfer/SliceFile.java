@@ -89,7 +89,7 @@ record SliceFile(Optional<DataFile> file, QueryStatistics statistics) {
         switch (request.format()) {
           case OTLP -> gzip(request.signal().jsonLine(otlp));
           case FLAT -> gzip(FlatJson.lines(request.signal(), otlp));
-          case PROTOBUF -> ProtobufFile.encode(otlp);
+          case PROTOBUF -> OtlpFile.encode(otlp);
         });
   }
 

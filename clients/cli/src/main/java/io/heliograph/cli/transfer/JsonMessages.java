@@ -2,55 +2,46 @@ package io.heliograph.cli.transfer;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireType;
 import io.heliograph.wire.WireWriter;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.InputStream;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.zip.GZIPInputStream;
-import tools.jackson.core.JacksonException;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Reads a file of OTLP JSON lines. Unlike the server, it rejects unknown members, which would be
+ * Converts OTLP JSON to protobuf. Unlike the server, it rejects unknown members, which would be
  * lost. Confined to one thread.
  */
-final class JsonLinesReader implements RequestReader {
+final class JsonMessages {
 
   private static final JsonFactory JSON = new JsonFactory();
-  private static final Set<String> ITEM_FIELDS = Set.of("spans", "log_records", "data_points");
 
   /** A field of an OTLP message, with the fields of its own type by JSON name. */
   private record Field(
-      int tag,
-      FieldDescriptor.Type type,
-      boolean isId,
-      boolean isItem,
-      Map<String, Field> fields) {}
+      int tag, FieldDescriptor.Type type, boolean isId, Map<String, Field> fields) {}
 
-  private final Path file;
-  private final Map<String, Field> requestFields;
+  private static final Map<Signal, Map<String, Field>> REQUEST_FIELDS =
+      Maps.toMap(
+          List.of(Signal.values()),
+          signal -> fields(signal.data().getDescriptorForType(), new HashMap<>()));
+
   private final JsonParser json;
   private final WireWriter out = new WireWriter();
-  private long lineCount;
-  private long itemCount;
 
-  JsonLinesReader(Path file, Signal signal) throws IOException {
-    this.file = file;
-    this.requestFields = fields(signal.data().getDescriptorForType(), new HashMap<>());
-    this.json =
-        JSON.createParser(
-            ObjectReadContext.empty(), new GZIPInputStream(Files.newInputStream(file), 1 << 16));
+  JsonMessages(InputStream in) {
+    this.json = JSON.createParser(ObjectReadContext.empty(), in);
   }
 
   private static Map<String, Field> fields(
@@ -67,73 +58,59 @@ final class JsonLinesReader implements RequestReader {
                 WireType.tag(field.getNumber(), field.getLiteType().getWireType()),
                 field.getType(),
                 field.getName().endsWith("_id"),
-                ITEM_FIELDS.contains(field.getName()),
                 isMessage ? fields(field.getMessageType(), known) : Map.of()));
       }
     }
     return fields;
   }
 
-  @Override
-  public long messageCount() {
-    return lineCount;
-  }
-
-  @Override
-  public long itemCount() {
-    return itemCount;
-  }
-
-  @Override
-  public void skip(long lines) {
-    for (; lineCount < lines && json.nextToken() != null; lineCount++) {
-      json.skipChildren();
+  /** Returns the next message; empty at the end. */
+  Optional<OtlpFile.Entry> next() {
+    if (json.nextToken() == null) {
+      return Optional.empty();
     }
-  }
-
-  @Override
-  public byte[] read(int sizeBytes) {
+    String first = firstName();
+    Signal signal =
+        Stream.of(Signal.values())
+            .filter(one -> REQUEST_FIELDS.getOrDefault(one, Map.of()).containsKey(first))
+            .findFirst()
+            .orElse(Signal.LOGS);
     out.reset();
-    try {
-      while (out.size() < sizeBytes && json.nextToken() != null) {
-        lineCount++;
-        members(requestFields, true);
-      }
-      return out.toByteArray();
-    } catch (JacksonException | IllegalArgumentException e) {
-      throw new TransferException(
-          "%s, line %d: invalid OTLP JSON: %s".formatted(file, lineCount, e.getMessage()), e);
-    }
+    members(REQUEST_FIELDS.getOrDefault(signal, Map.of()), first);
+    return Optional.of(new OtlpFile.Entry(signal, out.toByteArray()));
   }
 
-  private void members(Map<String, Field> fields, boolean isRequest) {
+  private @Nullable String firstName() {
     checkArgument(
         json.isExpectedStartObjectToken(), "%s (expected: an object)", json.currentToken());
-    for (String name = json.nextName(); name != null; name = json.nextName()) {
+    return json.nextName();
+  }
+
+  private void members(Map<String, Field> fields, @Nullable String first) {
+    for (String name = first; name != null; name = json.nextName()) {
       Field field = fields.get(name);
       if (field == null) {
         throw new IllegalArgumentException("unknown member " + name);
       }
       if (json.nextToken() != JsonToken.START_ARRAY) {
-        value(field, isRequest);
+        value(field);
         continue;
       }
       while (json.nextToken() != JsonToken.END_ARRAY) {
-        value(field, isRequest);
+        value(field);
       }
     }
   }
 
-  private void value(Field field, boolean isResource) {
+  private void value(Field field) {
+    if (json.hasToken(JsonToken.VALUE_NULL)) {
+      return;
+    }
     int tag = field.tag;
     switch (field.type) {
       case MESSAGE -> {
-        itemCount += field.isItem ? 1 : 0;
         out.begin(tag);
-        if (isResource) {
-          out.varint(OtlpTag.ResourceItems.IMPORTED, lineCount);
-        }
-        members(field.fields, false);
+        members(field.fields, firstName());
         out.end();
       }
       case STRING -> out.string(tag, json.getString());
@@ -157,10 +134,5 @@ final class JsonLinesReader implements RequestReader {
 
   private long unsigned() {
     return Long.parseUnsignedLong(json.getString());
-  }
-
-  @Override
-  public void close() {
-    json.close();
   }
 }
