@@ -8,9 +8,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.heliograph.cli.HeliographCli;
+import io.heliograph.kafkabrokers.ReservedPorts;
 import io.heliograph.testkit.Repository;
-import io.heliograph.testkit.prometheus.PrometheusSeries;
 import io.heliograph.testkit.prometheus.RemoteWrite;
+import io.heliograph.wire.WireWriter;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -167,17 +168,110 @@ class PrometheusImportIT {
     }
   }
 
+  @Test
+  void prometheus_itself_isImportedOnce_besideOtlp() throws Exception {
+    Path program = Programs.installed("prometheus");
+    long start = Instant.now().getEpochSecond() / 7200 * 7200 - 7200 - 1800;
+    try (HeliographServer server = start("30d", 100);
+        ServerClient client = ServerClient.of(server)) {
+      for (int minute = 20; minute < 60; minute++) {
+        String points =
+            """
+            {"resourceMetrics": [{"resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "a"}}]},
+              "scopeMetrics": [{"scope": {"name": "sdk"}, "metrics": [
+                {"name": "scraped", "gauge": {"dataPoints": [{"timeUnixNano": "%1$d000000000", "asInt": 1}]}},
+                {"name": "pushed", "gauge": {"dataPoints": [{"timeUnixNano": "%1$d000123456", "asInt": 1,
+                  "attributes": [{"key": "cluster", "value": {"stringValue": "eu"}}]}]}}]}]}]}
+            """
+                .formatted(start + 60L * minute + 17);
+        assertThat(client.post("/v1/metrics", "application/json", points.getBytes(UTF_8)))
+            .isEqualTo(200);
+      }
+      Files.writeString(
+          directory.resolve("prometheus.yml"),
+          "global: {external_labels: {cluster: eu}}\nremote_read: [{url: '%s/api/v1/read', read_recent: true}]"
+              .formatted(url(server)));
+      Path log = directory.resolve("prometheus.log");
+      String address = "127.0.0.1:" + ReservedPorts.next();
+      Process prometheus =
+          new ProcessBuilder(
+                  program.toString(),
+                  "--web.listen-address=" + address,
+                  "--web.enable-remote-write-receiver",
+                  "--storage.remote.read-sample-limit=50")
+              .directory(directory.toFile())
+              .redirectErrorStream(true)
+              .redirectOutput(log.toFile())
+              .start();
+      try {
+        await().atMost(TIMEOUT).until(() -> Files.readString(log).contains("Server is ready"));
+        writeHour(address, start, "__name__", "scraped", "job", "a");
+        writeHour(address, start, "__name__", "m", "i", "1");
+        writeHour(address, start, "__name__", "m", "cluster", "eu");
+        writeHour(address, start, "__name__", "m", "cluster", "us");
+        importInProcess(server, address, "--match=m{cluster='eu'}");
+        assertThat(values(server, "sum(m)", start)).containsOnly("2");
+        importInProcess(server, address, "--match={cluster=~'eu|us'}");
+        assertThat(values(server, "sum(m)", start)).containsOnly("3");
+        assertThat(values(server, "sum(scraped)", start)).hasSize(361).containsOnly("1");
+        assertThat(values(server, "sum(pushed)", start)).containsOnly("1");
+
+        importInProcess(server, address, "--append");
+        assertThat(values(server, "sum(scraped)", start)).contains("2");
+        assertThat(values(server, "sum(pushed)", start)).contains("2");
+      } finally {
+        prometheus.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  /** Writes the value 1 for each minute. */
+  private void writeHour(String address, long start, String... labels) throws Exception {
+    WireWriter out = new WireWriter().begin(0x0A);
+    for (int i = 0; i < labels.length; i += 2) {
+      out.begin(0x0A).string(0x0A, labels[i]).string(0x12, labels[i + 1]).end();
+    }
+    for (int minute = 0; minute < 60; minute++) {
+      out.begin(0x12).float64(0x09, 1).varint(0x10, 1000 * (start + 60L * minute)).end();
+    }
+    write("http://" + address, out.end().toByteArray());
+  }
+
+  private void write(String url, byte[] body) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(url + "/api/v1/write"))
+            .POST(HttpRequest.BodyPublishers.ofByteArray(RemoteWrite.snappy(body)))
+            .build();
+    HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
+  }
+
+  private void importInProcess(HeliographServer server, String address, String option) {
+    Transfers.run(
+            server,
+            "default",
+            "import",
+            "http://" + address,
+            "--since=5h",
+            option,
+            "--state=" + directory.resolve("state" + option.hashCode()))
+        .succeeds();
+  }
+
+  /** The values of an hour, every ten seconds. */
+  private List<String> values(HeliographServer server, String query, long start) throws Exception {
+    return get(
+            url(server),
+            "query_range?step=10&query=%s&start=%d&end=%d".formatted(query, start, start + 3600))
+        .at("/result/0/values")
+        .valueStream()
+        .map(point -> point.get(1).asText())
+        .toList();
+  }
+
   private void writeHistory(String url) throws Exception {
     for (int scrape = 0; scrape < PodHistory.scrapes(); scrape++) {
-      List<PrometheusSeries> series = PodHistory.scrape(scrape);
-      HttpRequest request =
-          HttpRequest.newBuilder(URI.create(url + "/api/v1/write"))
-              .POST(
-                  HttpRequest.BodyPublishers.ofByteArray(
-                      RemoteWrite.snappy(RemoteWrite.version1(series))))
-              .build();
-      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-      assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
+      write(url, RemoteWrite.version1(PodHistory.scrape(scrape)));
     }
   }
 

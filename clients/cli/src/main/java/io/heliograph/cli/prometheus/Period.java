@@ -36,6 +36,10 @@ record Period(long startMillis, long endMillis) {
         .toList();
   }
 
+  Period widened(long millis) {
+    return new Period(Math.max(0, startMillis - millis), endMillis + millis);
+  }
+
   TimeRange toRange() {
     return TimeRange.newBuilder()
         .setStartUnixNano(MILLISECONDS.toNanos(startMillis))

@@ -10,7 +10,6 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Unlike HttpClient, HttpURLConnection also times out while a body is stalled. Immutable.
  *
  * @param url without a trailing slash
- * @param authorization the value of the Authorization header
+ * @param headers the credentials and the tenant
  */
-record PrometheusConnection(String url, Optional<String> authorization, SSLSocketFactory tls) {
+record PrometheusConnection(String url, Map<String, String> headers, SSLSocketFactory tls) {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
@@ -77,7 +76,7 @@ record PrometheusConnection(String url, Optional<String> authorization, SSLSocke
     connection.setInstanceFollowRedirects(false);
     connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
     connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
-    authorization.ifPresent(value -> connection.setRequestProperty("Authorization", value));
+    headers.forEach(connection::setRequestProperty);
     return connection;
   }
 
@@ -98,8 +97,11 @@ record PrometheusConnection(String url, Optional<String> authorization, SSLSocke
     String advice =
         switch (status) {
           case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
-              "check --source-token-file, or --source-user and --source-password-file";
-          default -> "the source must be the root URL of a Prometheus server, 2.26 or later";
+              "check --source-token-file, or --source-user and --source-password-file; Mimir also needs --source-tenant";
+          case HttpURLConnection.HTTP_BAD_REQUEST ->
+              "check the source's limits and that it serves remote read, or select less with --match and --since";
+          default ->
+              "the source must be the root URL of a Prometheus server, 2.26 or later; Thanos and VictoriaMetrics do not serve remote read";
         };
     throw new TransferException("cannot read " + endpoint + ": " + failure + "; " + advice);
   }

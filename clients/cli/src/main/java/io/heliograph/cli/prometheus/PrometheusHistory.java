@@ -14,9 +14,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,7 @@ final class PrometheusHistory {
   private final PrometheusConnection connection;
   private final List<List<LabelMatcher>> selectors;
   private final Retries retries;
-  private @Nullable Labels externalLabels;
+  private SourceConfiguration configuration = SourceConfiguration.UNKNOWN;
 
   PrometheusHistory(
       PrometheusConnection connection, List<List<LabelMatcher>> selectors, Retries retries) {
@@ -49,23 +51,35 @@ final class PrometheusHistory {
   }
 
   boolean hasSamples(Period period) throws IOException, InterruptedException {
-    return send(READ, RemoteRead.request(selectors, period, true), body -> body.read() >= 0);
+    return send(READ, RemoteRead.request(stored(), period, true), body -> body.read() >= 0);
   }
 
   /** See {@link RemoteRead#sizes}. */
   SortedMap<String, Long> sizes(Period period) throws IOException, InterruptedException {
-    return send(READ, RemoteRead.request(selectors, period, true), RemoteRead::sizes);
+    return send(READ, RemoteRead.request(stored(), period, true), RemoteRead::sizes);
   }
 
   /** The samples of the selected series that also satisfy a matcher. */
   List<SourceSeries> samples(LabelMatcher matcher, Period period)
       throws IOException, InterruptedException {
     List<List<LabelMatcher>> narrowed =
-        selectors.stream()
+        stored().stream()
             .map(selector -> Stream.concat(selector.stream(), Stream.of(matcher)).toList())
             .toList();
-    return send(
-        READ, RemoteRead.request(narrowed, period, false), body -> RemoteRead.series(all(body)));
+    try {
+      return send(
+          READ, RemoteRead.request(narrowed, period, false), body -> RemoteRead.series(all(body)));
+    } catch (TransferException e) {
+      if (period.lengthMillis() == 1
+          || !String.valueOf(e.getMessage()).contains("exceeded sample limit")) {
+        throw e;
+      }
+      List<SourceSeries> halves = new ArrayList<>();
+      for (Period half : period.split(2)) {
+        halves.addAll(samples(matcher, half));
+      }
+      return SourceSeries.merged(halves);
+    }
   }
 
   /** Selects the series here, because this endpoint does not know the external labels. */
@@ -77,7 +91,7 @@ final class PrometheusHistory {
                 Instant.ofEpochMilli(period.startMillis()),
                 Instant.ofEpochMilli(period.endMillis() - 1));
     List<SourceSeries> found = send(path, null, body -> PrometheusJson.exemplars(all(body)));
-    Labels external = found.isEmpty() ? Labels.EMPTY : externalLabels();
+    Labels external = externalLabels();
     List<SeriesMatcher> matchers = selectors.stream().map(SeriesMatcher::new).toList();
     return found.stream()
         .map(series -> new SourceSeries(external.with(series.labels()), series.items()))
@@ -85,12 +99,30 @@ final class PrometheusHistory {
         .toList();
   }
 
-  private Labels externalLabels() throws IOException, InterruptedException {
-    if (externalLabels == null) {
-      externalLabels =
-          send("/api/v1/status/config", null, body -> PrometheusJson.externalLabels(all(body)));
+  /** Must precede the reads of series. Mimir and some proxies do not serve the configuration. */
+  void readConfiguration(Consumer<String> notices) throws IOException, InterruptedException {
+    try {
+      configuration =
+          send("/api/v1/status/config", null, body -> PrometheusJson.configuration(all(body)));
+    } catch (TransferException e) {
+      if (e.getCause() != null) {
+        throw e;
+      }
+      notices.accept(
+          "note: the source does not serve /api/v1/status/config; if it has external labels, then --match, exemplars and the check for overlap may be wrong");
     }
-    return externalLabels;
+    if (configuration.readsRemotely()) {
+      notices.accept(
+          "note: the source has remote_read endpoints, and also returns their series; remove them from its configuration to import only its own");
+    }
+  }
+
+  Labels externalLabels() {
+    return configuration.externalLabels();
+  }
+
+  private List<List<LabelMatcher>> stored() {
+    return selectors.stream().flatMap(selector -> configuration.stored(selector).stream()).toList();
   }
 
   private <T> T send(String path, byte @Nullable [] request, BodyReader<T> reader)

@@ -82,11 +82,13 @@ final class PrometheusJson {
         Kind.EXEMPLAR, unixMillis, value, new Slice().wrap(out.toByteArray(), 0, out.size()));
   }
 
-  /** Reads the external labels from {@code /api/v1/status/config}. */
-  static Labels externalLabels(byte[] json) throws IOException {
+  /** Reads {@code /api/v1/status/config}. */
+  static SourceConfiguration configuration(byte[] json) throws IOException {
     try {
-      return Labels.of(
-          YamlMapping.parse(text(data(json), "yaml")).mapping("global").pairs("external_labels"));
+      YamlMapping yaml = YamlMapping.parse(text(data(json), "yaml"));
+      return new SourceConfiguration(
+          Labels.of(yaml.mapping("global").pairs("external_labels")),
+          !yaml.mappings("remote_read").isEmpty());
     } catch (FileSyntaxException e) {
       throw new IOException("invalid configuration: " + e.getMessage(), e);
     }

@@ -22,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +86,12 @@ public final class PrometheusOptions implements ServerSourceOptions {
       description = "as --key-file, for Prometheus")
   private @Nullable Path keyFile;
 
+  @Option(
+      names = "--source-tenant",
+      paramLabel = "NAME",
+      description = "X-Scope-OrgID for the source")
+  private @Nullable String tenant;
+
   public PrometheusOptions(Environment environment) {
     this.clock = environment.clock();
     this.range = new RangeOptions(environment);
@@ -92,7 +100,8 @@ public final class PrometheusOptions implements ServerSourceOptions {
   @Override
   public boolean isGiven() {
     return range.isGiven()
-        || Stream.of(selectors, tokenFile, user, passwordFile, caFile, certificateFile, keyFile)
+        || Stream.of(
+                selectors, tenant, tokenFile, user, passwordFile, caFile, certificateFile, keyFile)
             .anyMatch(option -> option != null);
   }
 
@@ -100,10 +109,18 @@ public final class PrometheusOptions implements ServerSourceOptions {
   public ImportSource open(String url, HeliographClient target, Retries retries, Notices notices) {
     List<String> texts = selectors == null ? List.of(PrometheusHistory.ALL_SERIES) : selectors;
     PrometheusConnection connection = connection(url);
+    boolean isAppending = command.commandLine().getParseResult().hasMatchedOption("--append");
     String identity =
-        String.join(" ", connection.url(), texts.toString(), typed("--since"), typed("--until"));
+        String.join(
+            " ",
+            connection.url(),
+            texts.toString(),
+            typed("--since"),
+            typed("--until"),
+            typed("--source-tenant"),
+            isAppending ? "--append" : "");
     return new PrometheusSource(
-        new PrometheusSource.Selection(identity.strip(), period(), Steps.STEP_BYTES),
+        new PrometheusSource.Selection(identity.strip(), period(), Steps.STEP_BYTES, !isAppending),
         new PrometheusHistory(connection, texts.stream().map(this::matchers).toList(), retries),
         new TargetItems(target, retries),
         clock,
@@ -137,6 +154,9 @@ public final class PrometheusOptions implements ServerSourceOptions {
   }
 
   private PrometheusConnection connection(String url) {
+    if (tenant != null && !tenant.matches("[!-~]+")) {
+      throw rejection("source-tenant: invalid (expected: ASCII characters without spaces)");
+    }
     if (url.contains("@")) {
       throw rejection("the URL must not contain credentials; use --source-user instead");
     }
@@ -146,9 +166,16 @@ public final class PrometheusOptions implements ServerSourceOptions {
         throw new URISyntaxException(url, "not a root URL");
       }
       Credentials credentials = credentials();
+      Map<String, String> headers = new HashMap<>();
+      basicAuthorization()
+          .or(credentials::authorization)
+          .ifPresent(value -> headers.put("Authorization", value));
+      if (tenant != null) {
+        headers.put("X-Scope-OrgID", tenant);
+      }
       return new PrometheusConnection(
           url.replaceFirst("/+$", ""),
-          basicAuthorization().or(credentials::authorization),
+          Map.copyOf(headers),
           credentials.sslContext().getSocketFactory());
     } catch (URISyntaxException e) {
       throw rejection("source: '" + url + "' (expected: a URL such as http://prometheus:9090)");

@@ -2,8 +2,10 @@ package io.heliograph.cli.prometheus;
 
 import io.heliograph.cli.prometheus.Steps.Position;
 import io.heliograph.cli.prometheus.Steps.Step;
+import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.transfer.ImportSource;
 import io.heliograph.cli.transfer.TransferException;
+import io.heliograph.promql.series.Labels;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -17,7 +19,8 @@ import java.util.regex.Pattern;
 
 /**
  * A running Prometheus as the source of an import. Series and time identify a sample, so sending
- * one again is harmless, also if live remote write has sent it.
+ * one again is harmless. {@link LiveOverlap} handles the series that the target also gets in other
+ * ways.
  */
 final class PrometheusSource implements ImportSource {
 
@@ -37,7 +40,7 @@ final class PrometheusSource implements ImportSource {
    * @param identity the options that select it, as typed
    * @param stepBytes see {@link Steps#STEP_BYTES}
    */
-  record Selection(String identity, Period period, long stepBytes) {}
+  record Selection(String identity, Period period, long stepBytes, boolean skipsOverlap) {}
 
   private final Selection selection;
   private final PrometheusHistory history;
@@ -83,6 +86,7 @@ final class PrometheusSource implements ImportSource {
   @Override
   public String start(String position) throws IOException, InterruptedException {
     metadata = history.metadata();
+    history.readConfiguration(notices);
     Matcher saved = POSITION.matcher(position);
     isResumed = saved.matches();
     if (isResumed) {
@@ -142,8 +146,16 @@ final class PrometheusSource implements ImportSource {
     return Optional.of(batches.remove());
   }
 
-  private void addBatches(Step step, Position before) {
-    List<WriteRequests.Request> requests = WriteRequests.of(step.series(), metadata);
+  private void addBatches(Step step, Position before) throws IOException, InterruptedException {
+    List<SourceSeries> series = step.series();
+    if (mayOverlap(step)) {
+      Labels external = history.externalLabels();
+      series =
+          series.stream()
+              .map(new LiveOverlap(step, target.of(step, external), external)::missing)
+              .toList();
+    }
+    List<WriteRequests.Request> requests = WriteRequests.of(series, metadata);
     for (int i = 0; i < requests.size(); i++) {
       Position end = i == requests.size() - 1 ? step.end() : before;
       WriteRequests.Request request = requests.get(i);
@@ -158,6 +170,10 @@ final class PrometheusSource implements ImportSource {
     }
   }
 
+  private boolean mayOverlap(Step step) {
+    return selection.skipsOverlap && !step.isOfExemplars() && !step.series().isEmpty();
+  }
+
   private double progress(Position position) {
     return 1 - (double) position.remaining().lengthMillis() / period.lengthMillis();
   }
@@ -167,16 +183,32 @@ final class PrometheusSource implements ImportSource {
   public List<Count> compare() throws IOException, InterruptedException {
     Comparison comparison = new Comparison(recent);
     Steps all = stepsFrom(new Position(period, ""));
+    long skipped = 0;
+    Labels example = Labels.EMPTY;
     long noticeMillis = clock.millis();
     for (Optional<Step> next = all.next(); next.isPresent(); next = all.next()) {
       Step step = next.get();
       if (!step.series().isEmpty()) {
-        comparison.add(step.series(), target.of(step));
+        var stored = target.of(step, history.externalLabels());
+        LiveOverlap overlap = new LiveOverlap(step, stored, history.externalLabels());
+        for (SourceSeries series : step.series()) {
+          SourceSeries expected = mayOverlap(step) ? overlap.expected(series) : series;
+          comparison.add(List.of(expected), stored);
+          if (expected.items().size() < series.items().size()) {
+            skipped += series.items().size() - expected.items().size();
+            example = series.labels();
+          }
+        }
       }
       if (clock.millis() - noticeMillis >= NOTICE_INTERVAL_MILLIS) {
         noticeMillis = clock.millis();
         notices.accept("comparing: " + (int) (100 * progress(step.end())) + "%");
       }
+    }
+    if (skipped > 0) {
+      notices.accept(
+          "skipped %s at times when the target has their series from another exporter, such as %s; if that is other data, import again with --append"
+              .formatted(Formats.count(skipped, noun()), example));
     }
     target.limitWarnings().stream().limit(LIMIT_WARNINGS_MAX).forEach(notices);
     return comparison.counts();

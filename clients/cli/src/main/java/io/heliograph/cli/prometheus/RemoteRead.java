@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -86,7 +85,7 @@ final class RemoteRead {
   /** Reads a response with samples. A series that several queries return is listed once. */
   static List<SourceSeries> series(byte[] compressed) throws IOException {
     byte[] bytes = Snappy.decode(compressed, RESPONSE_BYTES_MAX);
-    Map<Labels, SourceSeries> found = new LinkedHashMap<>();
+    List<SourceSeries> found = new ArrayList<>();
     try {
       forEach(
           new Slice().wrap(bytes, 0, bytes.length),
@@ -95,13 +94,11 @@ final class RemoteRead {
               forEach(
                   result,
                   Prompb.SERIES,
-                  series ->
-                      found.computeIfAbsent(
-                          labels(series), labels -> new SourceSeries(labels, items(series)))));
+                  series -> found.add(new SourceSeries(labels(series), items(series)))));
     } catch (MalformedOtlpException e) {
       throw malformed(e);
     }
-    return found.values().stream().filter(series -> !series.items().isEmpty()).toList();
+    return SourceSeries.merged(found);
   }
 
   private static List<Item> items(Slice series) {

@@ -109,11 +109,15 @@ final class Steps {
 
   /** Matches exactly these metrics. */
   static LabelMatcher named(Collection<String> names) {
+    return oneOf(LabelMatcher.METRIC_NAME, names);
+  }
+
+  static LabelMatcher oneOf(String label, Collection<String> values) {
     return new LabelMatcher(
-        LabelMatcher.METRIC_NAME,
+        label,
         LabelMatcher.Kind.REGEX,
-        names.stream()
-            .map(name -> name.replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0"))
+        values.stream()
+            .map(value -> value.replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0"))
             .collect(joining("|")));
   }
 }

@@ -54,25 +54,27 @@ final class TargetItems {
     return limitWarnings;
   }
 
-  Map<Labels, Set<Point>> of(Steps.Step step) throws IOException, InterruptedException {
+  /** Includes the series and the margins that {@link LiveOverlap} needs. */
+  Map<Labels, Set<Point>> of(Steps.Step step, Labels external)
+      throws IOException, InterruptedException {
     Map<Labels, Set<Point>> found = new HashMap<>();
     Function<Map<String, String>, Set<Point>> points =
         labels -> found.computeIfAbsent(Labels.of(labels), _ -> new HashSet<>());
     if (step.isOfExemplars()) {
-      addExemplars(selector(step.series()), step.period(), points);
+      addExemplars(selector(step.series(), external), step.period(), points);
     } else {
-      for (QueriedSeries series : retries.run(() -> samples(step)).getSeriesList()) {
+      for (QueriedSeries series : retries.run(() -> samples(step, external)).getSeriesList()) {
         add(series, points.apply(series.getLabelsMap()));
       }
     }
     return found;
   }
 
-  private ReadSamplesResponse samples(Steps.Step step) {
+  private ReadSamplesResponse samples(Steps.Step step, Labels external) {
     ReadSamplesRequest request =
         ReadSamplesRequest.newBuilder()
-            .addSelectors(selector(step.series()))
-            .setRange(step.period().toRange())
+            .addSelectors(selector(step.series(), external))
+            .setRange(step.period().widened(LiveOverlap.INTERVAL_MILLIS_MAX).toRange())
             .build();
     ReadSamplesResponse response = api.readSamples(request);
     if (response.getWarningsCount() > 0) {
@@ -123,7 +125,7 @@ final class TargetItems {
   }
 
   /** Selects by the series' names and by the labels that they share, such as external labels. */
-  private static String selector(List<SourceSeries> all) {
+  private static String selector(List<SourceSeries> all, Labels external) {
     Set<String> names = new TreeSet<>();
     Map<String, String> shared = new HashMap<>(all.getFirst().labels().toMap());
     for (SourceSeries series : all) {
@@ -131,8 +133,12 @@ final class TargetItems {
       shared.entrySet().removeIf(one -> !series.labels().get(one.getKey()).equals(one.getValue()));
     }
     List<LabelMatcher> matchers = new ArrayList<>(List.of(Steps.named(names)));
-    shared.forEach(
-        (name, value) -> matchers.add(new LabelMatcher(name, LabelMatcher.Kind.EQUAL, value)));
+    shared.keySet().removeIf(LiveOverlap::isRespelled);
+    shared.forEach((name, value) ->
+        matchers.add(
+            value.equals(external.get(name))
+                ? Steps.oneOf(name, List.of(value, ""))
+                : new LabelMatcher(name, LabelMatcher.Kind.EQUAL, value)));
     return matchers.stream().map(LabelMatcher::text).collect(joining(",", "{", "}"));
   }
 }

@@ -49,6 +49,9 @@ final class FakePrometheus implements AutoCloseable {
 
   final AtomicInteger largestResponseSamples = new AtomicInteger();
 
+  /** If set, the server requires this tenant and has no configuration, like Mimir. */
+  volatile Optional<String> tenant = Optional.empty();
+
   private final HttpServer server;
   private final Optional<String> authorization;
 
@@ -74,6 +77,12 @@ final class FakePrometheus implements AutoCloseable {
       Fault fault = isRead && body.length > 0 ? faults.poll() : null;
       String given = exchange.getRequestHeaders().getFirst("Authorization");
       int status = fault == Fault.UNAVAILABLE ? 503 : 200;
+      if (!tenant.equals(
+          Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Scope-OrgID")))) {
+        status = 401;
+      } else if (tenant.isPresent() && exchange.getRequestURI().getPath().endsWith("/config")) {
+        status = 404;
+      }
       exchange.getResponseHeaders().set("Connection", "close");
       exchange.sendResponseHeaders(
           authorization.equals(Optional.ofNullable(given)) ? status : 401, 0);

@@ -64,7 +64,7 @@ final class PrometheusResponseRandomizedTest {
             .allMatch(size -> size >= 0));
     attempt(() -> requireWritable(PrometheusJson.exemplars(input)));
     attempt(() -> PrometheusJson.metadata(input));
-    attempt(() -> PrometheusJson.externalLabels(input));
+    attempt(() -> PrometheusJson.configuration(input));
   }
 
   private static void requireWritable(List<SourceSeries> all) {

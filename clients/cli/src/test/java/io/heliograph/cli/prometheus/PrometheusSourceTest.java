@@ -25,6 +25,7 @@ import io.heliograph.cli.transfer.Retries;
 import io.heliograph.cli.transfer.TransferException;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.promql.series.Labels;
+import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.promql.series.Staleness;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.testkit.tls.TestCa;
@@ -67,6 +68,10 @@ class PrometheusSourceTest {
 
   @Command
   private static final class Options {
+    @CommandLine.Option(names = "--append")
+    @SuppressWarnings("UnusedVariable") // PrometheusOptions reads it from the parse result.
+    boolean isAppending;
+
     @Mixin final Retries retries = new Retries();
 
     @Mixin
@@ -118,10 +123,10 @@ class PrometheusSourceTest {
     PrometheusConnection connection =
         new PrometheusConnection(
             "http://127.0.0.1:" + prometheus.port(),
-            Optional.empty(),
+            Map.of(),
             HttpsURLConnection.getDefaultSSLSocketFactory());
     return new PrometheusSource(
-        new PrometheusSource.Selection("", new Period(NOW - 600 * MINUTE, endMillis), 4_000),
+        new PrometheusSource.Selection("", new Period(NOW - 600 * MINUTE, endMillis), 4_000, false),
         new PrometheusHistory(
             connection,
             Stream.of(selectors).map(one -> Parser.parseSelector(one).matchers()).toList(),
@@ -213,7 +218,8 @@ class PrometheusSourceTest {
       "--source-certificate-file=" + client.certificate(),
       "--source-key-file=" + client.key(),
       "--source-user=ann",
-      "--source-password-file=" + Files.writeString(directory.resolve("password"), "a b\n")
+      "--source-password-file=" + Files.writeString(directory.resolve("password"), "a b\n"),
+      "--append"
     };
     try (FakePrometheus prometheus = filled(server, Optional.of("Basic YW5uOmEgYg=="))) {
       String url = "https://127.0.0.1:" + prometheus.port() + "/";
@@ -271,6 +277,68 @@ class PrometheusSourceTest {
         .containsExactly(
             new Count("float samples", 4, 2),
             new Count("up, first missing at 2023-11-14T21:13:20.501Z", 4, 2));
+  }
+
+  @Test
+  void tenant_isSent_andTheConfigurationIsOptional() throws Exception {
+    try (FakePrometheus mimir = filled(HttpServer.create(), Optional.empty())) {
+      mimir.tenant = Optional.of("shop");
+      String url = "http://127.0.0.1:" + mimir.port();
+
+      assertThatThrownBy(() -> open(url).start("")).hasMessageContaining("--source-tenant");
+      assertThat(written(batches(open(url, "--source-tenant=shop", "--since=5h", "--append"), "")))
+          .hasSameSizeAs(all(mimir));
+      assertThat(open(url, "--source-tenant=a").identity()).isNotEqualTo(open(url).identity());
+    }
+  }
+
+  @Test
+  void selectors_matchSeriesWithTheirExternalLabels() {
+    Labels external = Labels.of("c", "e.u");
+    for (String operator : List.of("=", "!=", "=~", "!~")) {
+      for (String value : List.of("e.u", "us", "", ".+", "us|")) {
+        var selector = Parser.parseSelector("up{c" + operator + "'" + value + "'}").matchers();
+        var sent = new SourceConfiguration(external, false).stored(selector);
+        for (String own : List.of("", "e.u", "exu", "us")) {
+          Labels stored = Labels.of("__name__", "up").with("c", own);
+          assertThat(sent.stream().anyMatch(one -> new SeriesMatcher(one).matches(stored)))
+              .as("%s on %s", selector, stored)
+              .isEqualTo(new SeriesMatcher(selector).matches(external.with(stored)));
+        }
+      }
+    }
+  }
+
+  @Test
+  void overlap_isSkipped_butNotGapsOrOtherClusters() {
+    Labels own = Labels.of(Map.of("__name__", "a_bucket", "le", "1.0", "c", "eu"));
+
+    assertThat(sent(own, own, 10, 20, 60))
+        .as("remote write with a gap")
+        .containsExactly("30", "40", "50");
+    assertThat(sent(own, own, -10, 0)).as("the previous step").hasSize(6);
+    assertThat(sent(own, own, 43, 53, 63)).as("another scraper").containsExactly("10", "20", "30");
+    assertThat(sent(own, own.with("c", "").with("le", "1"), 43, 53, 63))
+        .containsExactly("10", "20", "30", "stale 43");
+    assertThat(sent(own, own.with("c", "us"), 43, 53, 63)).hasSize(6);
+    assertThat(sent(own.with("otel_scope_name", "a"), own.with("otel_scope_name", "b"), 43, 53))
+        .hasSize(6);
+  }
+
+  /** The source has samples at 10, 20 and so on to 60. */
+  private static List<String> sent(Labels source, Labels target, long... targetTimes) {
+    SourceSeries series =
+        new SourceSeries(
+            source, LongStream.rangeClosed(1, 6).mapToObj(i -> item(10 * i, 1)).toList());
+    Period period = new Period(1, 70);
+    Steps.Step step =
+        new Steps.Step(List.of(series), period, false, new Steps.Position(period, ""));
+    Set<Point> points =
+        Set.copyOf(LongStream.of(targetTimes).mapToObj(time -> new Point(time, 1)).toList());
+    return new LiveOverlap(step, Map.of(target, points), Labels.of("c", "eu"))
+        .missing(series).items().stream()
+            .map(item -> (Staleness.isMarker(item.value()) ? "stale " : "") + item.unixMillis())
+            .toList();
   }
 
   private static Item item(long unixMillis, double value) {
