@@ -252,6 +252,19 @@ class ThinningTest {
   }
 
   @Test
+  void pendingDeletion_canBeFinishedWithoutTicks_asInARestore() throws InterruptedException {
+    thin(10, 1);
+    var outcome =
+        store.delete(Filter.equal(Field.intrinsic("name"), Value.of("even")), TimeRange.ALL);
+    assertThat(outcome).isNotDone();
+
+    thinned.spans().consumer().finishDeletions();
+
+    assertThat(outcome).isCompleted();
+    assertThat(partition().rows()).isEqualTo(5);
+  }
+
+  @Test
   void deletion_overtakesARewrite() {
     thinned.decide(keeping(10, 1));
     store.tick();

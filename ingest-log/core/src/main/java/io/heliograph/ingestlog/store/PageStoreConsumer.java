@@ -93,6 +93,8 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
 
   private static final Logger LOG = LoggerFactory.getLogger(PageStoreConsumer.class);
 
+  private static final Duration DELETION_POLL_INTERVAL = Duration.ofMillis(2);
+
   private final Signal signal;
   private final PageStore<R> store;
   private final Intake<R> intake;
@@ -364,6 +366,14 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
     } catch (RuntimeException e) {
       failure = e;
       throw e;
+    }
+  }
+
+  /** Runs the pending deletions until each is done, has failed, or waits for an object or space. */
+  public void finishDeletions() throws InterruptedException {
+    while (store.isDeleting() && store.canWrite()) {
+      change(store::work);
+      Thread.sleep(DELETION_POLL_INTERVAL);
     }
   }
 

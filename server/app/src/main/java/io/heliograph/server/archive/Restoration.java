@@ -221,6 +221,9 @@ public final class Restoration {
           shipped = next;
         }
       }
+      // Otherwise the restored server would return deleted rows until it has rewritten them.
+      storage.traces().consumer().finishDeletions();
+      storage.logs().consumer().finishDeletions();
       List<String> gaps = gaps(storage, neededOffset);
       Instant last =
           Instant.ofEpochSecond(

@@ -445,6 +445,11 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
                     .toList()));
   }
 
+  /** Whether {@link #work} has a deletion that is not failed or paused. Consumer thread. */
+  public boolean isDeleting() {
+    return deletions.isWorking();
+  }
+
   /** Sets how deletions edit frozen rollups. Must be called before the first {@link #work}. */
   public void editFrozenWith(FrozenEditor editor) {
     frozenEditor = editor;
