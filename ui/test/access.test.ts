@@ -1,10 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { goByKeys } from "./support/keys";
 import { violations } from "./support/pageCheck";
 import { hasPrograms, NO_HOOK_TIMEOUT, startServer, type Program } from "./support/programs";
@@ -57,6 +58,7 @@ describe.skipIf(!hasChromium)("access", () => {
 
   test("without authentication, data loads before the identity, and warnings appear on every page", async () => {
     const server = await FixtureServer.start(tradingStore(Date.now(), 5), DIST);
+    onTestFinished(() => server.close());
     server.identity = {
       warnings: [
         "The port query is open without authentication.",
@@ -78,12 +80,11 @@ describe.skipIf(!hasChromium)("access", () => {
     await notice.getByText("The port otlp-http is open").waitFor();
     expect(await button(page, "Log out").count()).toBe(0);
     await checkPage(page, "access-warning");
-    await page.goto("about:blank");
-    await server.close();
   });
 
   test("the page Send data shows the tab of every client without scrolling", async () => {
     const server = await FixtureServer.start(tradingStore(Date.now(), 5), DIST);
+    onTestFinished(() => server.close());
     await page.goto(`${server.url}/send`);
     await page.getByRole("tab", { name: "Grafana" }).waitFor();
     expect(
@@ -91,27 +92,40 @@ describe.skipIf(!hasChromium)("access", () => {
         .getByRole("tablist", { name: "Language" })
         .evaluate((tabs) => tabs.scrollWidth - tabs.clientWidth),
     ).toBe(0);
-    await page.goto("about:blank");
-    await server.close();
   });
 
   describe.skipIf(!hasPrograms)("on a server with authentication", () => {
-    const name = "reports";
     let server: Program;
     let url: string;
     let adminToken: string;
-    let secret: string;
 
     beforeAll(async () => {
       server = await startServer({ "auth.enabled": "true" });
       url = server.url;
       adminToken = readFileSync(join(server.directory, "admin.token"), "utf8").trim();
     }, NO_HOOK_TIMEOUT);
+    beforeEach(() => allowStatus(401, 403));
     afterAll(() => server?.stop());
 
     async function logIn(token: string): Promise<void> {
       await page.getByLabel("Token", { exact: true }).fill(token);
       await page.keyboard.press("Enter");
+    }
+
+    async function openAs(token: string, path: string): Promise<void> {
+      await page.goto(url + path);
+      await logIn(token);
+      await button(page, "Log out").waitFor();
+    }
+
+    /** @returns the secret of a new token that can read the tenants lab and shop */
+    async function createReader(name: string): Promise<string> {
+      const response = await fetch(`${url}/api/heliograph/v1/AccessService/CreateToken`, {
+        method: "POST",
+        headers: { authorization: `Bearer ${adminToken}`, "content-type": "application/json" },
+        body: JSON.stringify({ name, grant: { rights: ["RIGHT_READ"], tenants: ["shop", "lab"] } }),
+      });
+      return ((await response.json()) as { secret: string }).secret;
     }
 
     const statusWith = async (token: string) =>
@@ -134,13 +148,15 @@ describe.skipIf(!hasChromium)("access", () => {
     });
 
     test("a token is made by keyboard, and its secret shown once", async () => {
+      const name = "reports";
+      await openAs(adminToken, "/tokens");
       await page.getByLabel("Name", { exact: true }).fill(name);
       for (const key of ["Tab", "Space", "Tab", "Space", "Tab", "Tab", "Tab"]) {
         await page.keyboard.press(key);
       }
       await page.keyboard.type("shop, lab\n");
       const dialog = page.getByRole("dialog", { name: `Token ${name}` });
-      secret = await dialog.locator("code").innerText();
+      const secret = await dialog.locator("code").innerText();
       await page.keyboard.press("Enter");
       await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(secret);
       await screenshot(page, "access-secret");
@@ -158,6 +174,9 @@ describe.skipIf(!hasChromium)("access", () => {
     });
 
     test("the audit log records the new token", async () => {
+      await createReader("audited");
+      await openAs(adminToken, "/tokens");
+      await page.getByTitle("Your permissions").click();
       // Records are written in the background.
       const headers = { authorization: `Bearer ${adminToken}`, "x-scope-orgid": "_audit" };
       await expect
@@ -174,7 +193,7 @@ describe.skipIf(!hasChromium)("access", () => {
     });
 
     test("the settings lead to the usage", async () => {
-      await page.goto(`${url}/settings/you`);
+      await openAs(adminToken, "/settings/you");
       await page.getByText("You are logged in as token:admin").waitFor();
       await page.getByRole("link", { name: "Usage" }).click();
       await page.getByRole("region", { name: "Usage", exact: true }).waitFor();
@@ -182,7 +201,7 @@ describe.skipIf(!hasChromium)("access", () => {
     });
 
     test("an expired session shows the login, and logging in restores the open dialog", async () => {
-      await page.goto(`${url}/alerts`);
+      await openAs(adminToken, "/alerts");
       await button(page, "Create alert").click();
       await page.getByRole("dialog").getByLabel("Name").first().fill("Half done");
       await browser.context.request.post(`${url}/auth/logout`);
@@ -202,6 +221,7 @@ describe.skipIf(!hasChromium)("access", () => {
     });
 
     test("logout prompts before it discards drafts, then clears them", async () => {
+      await openAs(adminToken, "/alerts");
       await page.evaluate(() => localStorage.setItem("heliograph.drafts", '{"/_new":"private"}'));
       await button(page, "Log out").click();
       await button(page, "Log out now").click();
@@ -211,8 +231,8 @@ describe.skipIf(!hasChromium)("access", () => {
     });
 
     test("a reader starts in their own tenant, and sees why editing is disabled", async () => {
-      await logIn(secret);
-      await button(page, `token:${name}`).waitFor();
+      await openAs(await createReader("reader"), "/");
+      await button(page, "token:reader").waitFor();
       await page.getByRole("link", { name: "Dashboards" }).click();
       expect(await button(page, "New").first().getAttribute("title")).toBe(
         "You need the write permission in tenant lab.",
@@ -233,11 +253,9 @@ describe.skipIf(!hasChromium)("access", () => {
     });
 
     test("a token is revoked after confirmation, and is then rejected", async () => {
-      await button(page, "Log out").click();
-      await page.waitForURL(`${url}/`);
-      await loginHeading(page).waitFor();
-      await page.goto(`${url}/tokens`);
-      await logIn(adminToken);
+      const name = "leaked";
+      const secret = await createReader(name);
+      await openAs(adminToken, "/tokens");
       await button(page, `Revoke ${name}`).press("Enter");
       await button(page, "Cancel").waitFor();
       await page.keyboard.press("Enter");
@@ -246,7 +264,6 @@ describe.skipIf(!hasChromium)("access", () => {
       await button(page, "Revoke").click();
       await button(page, `Revoke ${name}`).waitFor({ state: "detached" });
       expect(await statusWith(secret)).toBe(401);
-      expect(browser.complaints.filter((one) => !/status of 40[13]/.test(one))).toEqual([]);
     });
   });
 });

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { holdBack } from "./support/holdBack";
 import { outOfReach } from "./support/reach";
 
@@ -23,12 +24,15 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
 
   const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true });
   const limit = () => page.getByRole("textbox", { name: "Threshold" });
-
-  test("from a chart, with a limit that can be dragged and when it would have fired", async () => {
+  const openDialog = async () => {
     await page.goto(
       `${server.url}/metrics/explore?expr=${encodeURIComponent("sum by (job) (rate(orders_accepted_total[5m]))")}`,
     );
     await button("Create alert").click();
+  };
+
+  test("from a chart, with a limit that can be dragged and when it would have fired", async () => {
+    await openDialog();
     await page.getByText("It would have fired 2 times in the last day").waitFor();
     const handle = page.getByTitle("Drag to change the threshold");
     await handle.waitFor();
@@ -44,6 +48,7 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
   });
 
   test("a receiver is tested and created from the rule dialog", async () => {
+    await openDialog();
     await button("Add a receiver").click();
     await page.getByRole("textbox", { name: "Address" }).fill("http://127.0.0.1:1/x");
     await button("Test").click();
@@ -55,7 +60,10 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
     await page.getByText("Notifies hooks.example").waitFor();
   });
 
-  test("it is in the list once it is saved, and can be changed and deleted there", async () => {
+  test("a rule is in the list once it is saved, and can be changed and deleted there", async () => {
+    // The page reads the rule again after its deletion.
+    allowStatus(404);
+    await openDialog();
     await page.getByRole("textbox", { name: "Name" }).fill("Many orders");
     await page.getByRole("textbox", { name: "Labels" }).fill("team orders");
     await page.getByText("label: team orders (expected: name=value)").waitFor();
@@ -111,6 +119,10 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
   });
 
   test("silences and receivers have their own tabs", async () => {
+    server.documents.put("alert-receiver", "hooks", {
+      title: "Hooks",
+      url: "http://hooks.example/x",
+    });
     await page.goto(`${server.url}/alerts?view=silences`);
     await page.getByRole("textbox", { name: "Labels" }).fill("service=ledger");
     await button("Silence").click();
@@ -125,6 +137,7 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
   });
 
   test("the address of Slack becomes a secret, and its route is saved", async () => {
+    await page.goto(`${server.url}/alerts?view=receivers`);
     await button("New receiver").click();
     await page.getByRole("combobox", { name: "Receiver type" }).selectOption("Slack");
     await page.getByRole("textbox", { name: "Address" }).fill("https://hooks.example/T0KEN");

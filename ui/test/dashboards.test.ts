@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { importGrafana } from "../src/dashboards/grafana/fromGrafana";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import {
@@ -10,6 +11,7 @@ import {
   settle,
   type OpenBrowser,
 } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { holdBack } from "./support/holdBack";
 import { goByKeys } from "./support/keys";
 import { testPage } from "./support/pageCheck";
@@ -151,10 +153,11 @@ describe.skipIf(!hasChromium)("dashboards", () => {
       await openBrowser({ width: 1280, height: 800 }),
       await openBrowser({ width: 1280, height: 800 }),
     ];
-    [page, other] = [await anna.context.newPage(), await bob.blankTab()];
+    [page, other] = [await anna.blankTab(), await bob.blankTab()];
     await page.addInitScript(() => localStorage.setItem("heliograph.principal", "Анна"));
     await other.addInitScript(() => localStorage.setItem("heliograph.principal", "Bob"));
   });
+  beforeEach(() => allowStatus(404, 409));
   afterAll(async () => {
     await anna?.close();
     await bob?.close();
@@ -164,6 +167,15 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   const button = (name: string | RegExp, on = page) =>
     on.getByRole("button", { name, exact: typeof name === "string" });
   const heading = (name: string, on = page) => on.getByRole("heading", { name, exact: true });
+  /** Stores the dashboard `trading`, with one version per title. */
+  const storeTrading = (...titles: string[]) =>
+    titles.forEach((title) =>
+      server.documents.put("dashboard", "trading", { ...importGrafana(GRAFANA).dashboard, title }),
+    );
+  const openTrading = async (query = "", on = page) => {
+    storeTrading("Trading");
+    await on.goto(`${server.url}/dashboards/trading${query}`);
+  };
 
   test("a Grafana dashboard is imported, and skipped features are listed", async () => {
     await page.goto(`${server.url}/dashboards`);
@@ -192,6 +204,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   test("a variable changes the queries and is stored in the URL", async () => {
+    await openTrading();
     await button(/^job/).click();
     await page.getByText("ledger", { exact: true }).first().click();
     await page.waitForURL(/var\.job=ledger/);
@@ -199,6 +212,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   test("a panel is created in a form with a preview", async () => {
+    await openTrading();
     await button("Edit").click();
     await button("Panel").click();
     await page.getByLabel("Panel options").getByLabel("Title").fill("Accepted");
@@ -215,6 +229,8 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   test("unsaved changes survive a reload, and leaving prompts about them", async () => {
+    await openTrading("?edit=on&panel=0");
+    await page.getByLabel("Panel options").getByLabel("Title").fill("Accepted");
     await page.reload();
     await expect.poll(() => page.getByLabel("Title").inputValue()).toBe("Accepted");
     await button("Lines").click();
@@ -228,10 +244,10 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await button("Save").waitFor({ state: "detached" });
     await page.getByTitle("Logs (g l)").click();
     await page.waitForURL(/\/logs/);
-    await page.goBack();
   });
 
   test("panels are moved and sized by keyboard and mouse, and that can be undone", async () => {
+    await openTrading("?edit=on");
     const places = () =>
       page
         .locator("[style*=grid-area]")
@@ -255,6 +271,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   test("a save conflict names the other author and loses no changes", async () => {
+    await openTrading("?edit=on");
     await other.goto(`${server.url}/dashboards/trading?edit=on`);
     await other.getByLabel("Title").fill("Trading of Bob");
     await page.getByLabel("Title").fill("Trading of Anna");
@@ -276,6 +293,8 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   test("an earlier version is looked at, compared and restored", async () => {
+    storeTrading("Trading", "Orders", "Trading of Anna");
+    await other.goto(`${server.url}/dashboards/trading`);
     await button("More", other).click();
     await button("History", other).click();
     const history = other.getByLabel("History", { exact: true });
@@ -290,7 +309,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   test("variables are made in a form", async () => {
-    await other.goto(`${server.url}/dashboards/trading?edit=on&pane=variables`);
+    await openTrading("?edit=on&pane=variables", other);
     const pane = other.getByLabel("Variables", { exact: true });
     await pane.getByRole("button", { name: "Variable", exact: true }).click();
     await pane.getByLabel("Name", { exact: true }).last().fill("region");
@@ -303,7 +322,8 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await screenshot(other, "dashboard-variables-dark");
   });
 
-  test("it can be edited as text, and a mistake is named", async () => {
+  test("a dashboard can be edited as text, and a mistake is named", async () => {
+    await openTrading("?edit=on", other);
     await button("JSON", other).click();
     const write = async (text: string) => {
       await other.getByRole("textbox", { name: "Dashboard as JSON" }).click();
@@ -318,10 +338,14 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await other.getByRole("region", { name: "Panels" }).getByText("<b>plain</b>").waitFor();
     await button("Undo", other).click();
     await expect.poll(() => other.getByLabel("Title").inputValue()).toBe("Trading");
-    await button("Discard", other).click();
   });
 
   test("a deleted dashboard can be restored", async () => {
+    server.documents.put("dashboard", "trading-of-bob-copy", {
+      version: 1,
+      title: "Trading of Bob (copy)",
+      panels: [],
+    });
     await other.goto(`${server.url}/dashboards`);
     await other.getByRole("link", { name: /Trading of Bob/ }).hover();
     await button(/^Delete Trading of Bob/, other).click();
@@ -411,7 +435,10 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
   testPage(() => anna, {
     name: "dashboard-kinds",
-    url: () => `${server.url}/dashboards/estate?var.only=zone%253Deu`,
+    url: () => {
+      server.documents.put("dashboard", "estate", importGrafana(IN_ROWS).dashboard);
+      return `${server.url}/dashboards/estate?var.only=zone%253Deu`;
+    },
     ready: "[aria-label=States] rect",
   });
 
@@ -423,6 +450,11 @@ describe.skipIf(!hasChromium)("dashboards", () => {
       await page.getByRole("textbox", { name: "Query A" }).click();
       await page.keyboard.press("Control+a");
       await page.keyboard.insertText(query);
+    };
+    const addPanel = async (query: string) => {
+      await page.goto(`${server.url}/dashboards/_new`);
+      await button("Panel").click();
+      await write(query);
     };
 
     test("the builder offers variables, and looks up labels with their values", async () => {
@@ -448,6 +480,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     });
 
     test("the baseline checkbox is beside its label", async () => {
+      await addPanel("orders_accepted_total");
       const box = (await page.getByLabel("Show baseline").boundingBox())!;
       const label = (await page.getByText("Show baseline").boundingBox())!;
       expect(label.height).toBeLessThan(2 * box.height);
@@ -455,7 +488,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     });
 
     test("the legend lists series that are not drawn, and selects among them", async () => {
-      await write("topk(50, many)");
+      await addPanel("topk(50, many)");
       await preview().getByText("Top 40 of 50").waitFor();
       await legend().getByText("host-0", { exact: true }).click();
       await expect
@@ -464,7 +497,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     });
 
     test("Lines draws the percentiles of a histogram, and only Heatmap its buckets", async () => {
-      await write("sum(rate(ledger_post_duration_seconds[5m]))");
+      await addPanel("sum(rate(ledger_post_duration_seconds[5m]))");
       await legend().getByText("ledger p99").waitFor();
       await button("Heatmap").click();
       await preview().locator(".uplot").waitFor({ state: "detached" });
@@ -473,7 +506,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
 
     test("a syntax error is underlined, and a variable is not", async () => {
       const underlined = page.locator(".cm-lintRange-error").first();
-      await write("sum(rate(orders_accepted_total[5x]))");
+      await addPanel("sum(rate(orders_accepted_total[5x]))");
       await underlined.waitFor();
       await page.keyboard.press("End");
       for (const key of ["ArrowLeft", "ArrowLeft", "ArrowLeft", "Backspace", "Backspace"]) {
@@ -484,6 +517,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     });
 
     test("saving in the panel editor returns to all panels", async () => {
+      await addPanel("orders_accepted_total");
       await button("Save").click();
       await page.waitForURL(/\/dashboards\/new-dashboard/);
       await page.getByRole("region", { name: "Panels" }).waitFor();
@@ -492,7 +526,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   const looks = [
-    { name: "dashboards-list", path: "/dashboards", ready: "text=From before" },
+    { name: "dashboards-list", path: "/dashboards", ready: "text=Trading" },
     {
       name: "dashboard-edited",
       path: "/dashboards/trading?edit=on&pane=variables",
@@ -511,7 +545,14 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     { name: "you", path: "/settings/you", ready: "text=Your name" },
   ];
   for (const { name, path, ready } of looks) {
-    testPage(() => anna, { name, url: () => server.url + path, ready });
+    testPage(() => anna, {
+      name,
+      url: () => {
+        storeTrading("First", "Second", "Trading");
+        return server.url + path;
+      },
+      ready,
+    });
   }
 
   test("the rail highlights Dashboards on a built-in dashboard", async () => {
@@ -525,7 +566,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   test("e edits, but g e opens the settings", async () => {
-    await page.goto(`${server.url}/dashboards/trading`);
+    await openTrading();
     await button("Edit").waitFor();
     await page.keyboard.press("e");
     await page.waitForURL(/edit=on/);
@@ -534,6 +575,7 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   test("on a phone nothing of them is out of reach", async () => {
+    storeTrading("First", "Second", "Trading");
     await page.setViewportSize({ width: 390, height: 844 });
     for (const { name, path, ready } of sampleOf(looks, "dashboard-edited")) {
       await page.goto(server.url + path);
@@ -543,9 +585,4 @@ describe.skipIf(!hasChromium)("dashboards", () => {
       expect([name, ...(await outOfReach(page))]).toEqual([name]);
     }
   });
-
-  test("no cross-origin requests and no console errors", () =>
-    expect(
-      [...anna.complaints, ...bob.complaints].filter((one) => !/status of (400|404|409)/.test(one)),
-    ).toEqual([]));
 });

@@ -115,6 +115,4 @@ describe.skipIf(!hasChromium)("pages of data", () => {
     await page.getByText("data/metrics/set-aside/metrics-0-41.frame").waitFor();
     await page.getByText(/Keep these files, and report the error/).waitFor();
   });
-
-  test("no console errors", () => expect(browser.complaints).toEqual([]));
 });

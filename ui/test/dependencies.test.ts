@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 
 describe.skipIf(!hasChromium)("dependencies", () => {
   let server: FixtureServer;
@@ -58,10 +59,8 @@ describe.skipIf(!hasChromium)("dependencies", () => {
   });
 
   test("a dependency without calls says so", async () => {
+    allowStatus(404);
     await page.goto(`${server.url}/dependencies/database?name=gone`);
     await page.getByText("No calls in this time range").waitFor();
   });
-
-  test("no console errors", () =>
-    expect(browser.complaints.filter((one) => !/status of 404/.test(one))).toEqual([]));
 });

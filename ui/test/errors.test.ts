@@ -58,7 +58,6 @@ describe.skipIf(!hasChromium || !canRun)("error groups on a running server", () 
 
     await examples.getByRole("link").first().click();
     await page.getByLabel("Span details").getByText("reading 'discount'").first().waitFor();
-    await browser.close();
   });
 });
 
@@ -116,6 +115,5 @@ describe.skipIf(!hasChromium || url === undefined)("grouping on a running server
     const saved = await fetch(`${url}/api/heliograph/v1/error-grouping`, { headers });
     expect(await saved.json()).toEqual({ grouping: { applicationPackages: ["shop", "com.shop"] } });
     expect(await counts()).toEqual(["3", "2"]);
-    await browser.close();
   });
 });

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { errorJson, FixtureServer } from "./fixture/server";
 import { FixtureStore, tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { goByKeys } from "./support/keys";
 import { expectRejection } from "./support/rejections";
 
@@ -78,10 +79,7 @@ describe.skipIf(!hasChromium)("flows", () => {
       tradingStore(Date.parse("2026-11-24T09:30:00Z"), 300),
       DIST,
     );
-    onTestFinished(async () => {
-      await browser.blankTab();
-      await dense.close();
-    });
+    onTestFinished(() => dense.close());
     // Both ends are inside the data and between two steps.
     const range = "from=2026-11-24T09:07:41.118Z&to=2026-11-24T09:22:41.118Z";
     await page.goto(`${dense.url}/traces?q=service:ledger&view=groups&${range}`);
@@ -121,10 +119,7 @@ describe.skipIf(!hasChromium)("flows", () => {
 
   test("older results come by cursor, the longest first when asked", async () => {
     const large = await FixtureServer.start(tradingStore(Date.now(), 240), DIST);
-    onTestFinished(async () => {
-      await browser.blankTab();
-      await large.close();
-    });
+    onTestFinished(() => large.close());
     await page.goto(`${large.url}/traces`);
     await results().first().waitFor();
     const list = page.getByRole("region", { name: "Traces" });
@@ -222,14 +217,12 @@ describe.skipIf(!hasChromium)("flows", () => {
 
   test("pages are preloaded when idle, so navigation waits for no code", async () => {
     const preloading = await openBrowser(undefined, true);
-    onTestFinished(() => preloading.close());
     page = await preloading.blankTab();
-    await page.goto(`${server.url}/`);
-    await page.waitForFunction(() =>
-      performance
-        .getEntriesByType("resource")
-        .some(({ name }) => /\/SettingsPage-.*\.js$/.test(name)),
-    );
+    // The last page to load. The browser's resource timing would miss it: its buffer holds 250 entries.
+    await Promise.all([
+      page.waitForResponse(/\/SettingsPage-.*\.js$/),
+      page.goto(`${server.url}/`),
+    ]);
     const pages: string[] = [];
     // An editor comes after its page's first frame.
     const note = (request: Request) =>
@@ -276,20 +269,18 @@ describe.skipIf(!hasChromium)("flows", () => {
   });
 
   test("a missing trace is reported as not found", async () => {
+    allowStatus(404);
     await page.goto(`${server.url}/trace/${"0".repeat(31)}1`);
     await page.getByText("Trace not found").waitFor();
     await page.goto(`${server.url}/trace/xyz`);
     await page.getByText("Invalid trace ID").waitFor();
-  });
-
-  test("no cross-origin requests and no console errors", () => {
-    expect(browser.complaints.filter((one) => !/status of 40[04]/.test(one))).toEqual([]);
   });
 });
 
 describe.skipIf(!hasChromium)("an empty system", () => {
   test("from the first page to the test trace in the waterfall in one click", async () => {
     const server = await FixtureServer.start(new FixtureStore(), DIST);
+    onTestFinished(() => server.close());
     const browser = await openBrowser();
     const page = await browser.blankTab();
     const foreign: string[] = [];
@@ -329,7 +320,5 @@ describe.skipIf(!hasChromium)("an empty system", () => {
     await expect.poll(() => page.getByRole("log").getByText("accepted").count()).toBe(3);
     await screenshot(page, "send-after-dark");
     expect(foreign).toEqual([]);
-    await browser.close();
-    await server.close();
   });
 });

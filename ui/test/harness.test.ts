@@ -1,7 +1,12 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { errorJson, FixtureServer } from "./fixture/server";
 import { FixtureStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
+import { saveFailure, serverLogs } from "./support/failures";
 import { checkRejections, expectRejection } from "./support/rejections";
 import { Walk } from "./walk/Walk";
 
@@ -13,7 +18,6 @@ describe.skipIf(!hasChromium)("the harness", () => {
 
   beforeAll(async () => {
     server = await FixtureServer.start(new FixtureStore(), DIST);
-    server.failures.set(PATH, { status: 400, body: errorJson(400, "limit: too high") });
     browser = await openBrowser();
   });
   afterAll(async () => {
@@ -21,7 +25,8 @@ describe.skipIf(!hasChromium)("the harness", () => {
     await server?.close();
   });
 
-  async function send(body: string) {
+  async function send(body: string, status = 400) {
+    server.failures.set(PATH, { status, body: errorJson(status, "limit: too high") });
     const page = await browser.blankTab();
     await page.goto(`${server.url}/favicon.svg`);
     await Promise.all([
@@ -48,6 +53,51 @@ describe.skipIf(!hasChromium)("the harness", () => {
     expect(checkRejections).toThrow("did not occur");
   });
 
+  test.fails("a console error fails a test, although it allows an HTTP status", async () => {
+    allowStatus(404);
+    const page = await browser.blankTab();
+    await Promise.all([page.waitForEvent("console"), page.evaluate(() => console.error("404"))]);
+  });
+
+  test.each([1, 2])("test %i finds no page, cookie, storage or document of another", async () => {
+    expect(browser.context.pages().map((one) => one.url())).toEqual(["about:blank"]);
+    expect(server.documents.newest("dashboard")).toEqual([]);
+    const page = await browser.blankTab();
+    await page.goto(`${server.url}/favicon.svg`);
+    expect(await page.evaluate(() => [document.cookie, localStorage.length])).toEqual(["", 0]);
+
+    await page.evaluate(() => localStorage.setItem("left", (document.cookie = "left=over")));
+    await browser.context.newPage();
+    server.documents.put("dashboard", "left", {});
+  });
+
+  test("a failure keeps the screenshot, the URL, the requests and the server logs", async () => {
+    allowStatus(503);
+    await send("limit", 503);
+    const log = join(tmpdir(), `heliograph-shared-${process.pid}.log`);
+    writeFileSync(log, "shared output");
+    vi.stubEnv("TEST_SERVER_LOG", log);
+    serverLogs.set(1, () => "own output");
+    const [page] = browser.context.pages();
+    await page.goto(`${server.url}/file`);
+
+    const directory = await saveFailure("harness: example", [page]);
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      serverLogs.delete(1);
+      [directory, log].forEach((path) => rmSync(path, { recursive: true }));
+    });
+
+    const read = (file: string) => readFileSync(join(directory, file), "latin1");
+    expect(read("page-1.png").slice(1, 4)).toBe("PNG");
+    expect(read("urls.txt")).toBe(`${server.url}/file\n`);
+    expect(read("requests.txt")).toMatch(/POST .*SearchTraces \[.* after \d+ ms\] limit/);
+    expect([read("server-shared.log"), read("server-1.log")]).toEqual([
+      "shared output",
+      "own output\n",
+    ]);
+  });
+
   test("the walk follows links, and reports each kind of problem with its steps", async () => {
     const pages: Record<string, string> = {
       "/": ["empty", "alert", "value", "button"]
@@ -64,9 +114,8 @@ describe.skipIf(!hasChromium)("the harness", () => {
       const body = `<nav><a href=/>Home</a></nav><main>${content}</main>`;
       return route.fulfill({ contentType: "text/html", body });
     });
-    browser.complaints.length = 0;
     await page.clock.setFixedTime(0);
-    const walk = new Walk(browser, page, "1");
+    const walk = new Walk(page, "1");
     await walk.run([`${server.url}/`], 0, 2);
     expect([...walk.problems.keys()].sort()).toEqual([
       "broken value: NaN ms",

@@ -2,7 +2,9 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, screenshot, settle, type OpenBrowser } from "./support/browser";
 import { drawnText, recordDrawnText } from "./support/drawnText";
+import { holdBack } from "./support/holdBack";
 import { hasServer, NO_HOOK_TIMEOUT, startServer, type Program } from "./support/programs";
+import { sendJson } from "./support/shop";
 
 const MINUTE = 60_000;
 const START_MILLIS = (Math.floor(Date.now() / MINUTE) - 8) * MINUTE;
@@ -36,26 +38,25 @@ describe.skipIf(!hasChromium || !hasServer)("heatmap panels on a real server", (
   let browser: OpenBrowser;
   let page: Page;
 
-  async function send(signal: string, body: object) {
-    const response = await fetch(`${server.url}/v1/${signal}`, {
-      method: "POST",
-      headers: { "content-type": "application/json" },
-      body: JSON.stringify(body),
-    });
-    expect(response.status).toBe(200);
-  }
+  const send = (signal: string, body: object) =>
+    sendJson(`${server.url}/v1/${signal}`, "default", body);
 
   beforeAll(async () => {
     [server, browser] = await Promise.all([
       startServer({ "detection.enabled": "false" }),
       openBrowser(),
     ]);
+    await browser.context.clock.setFixedTime(START_MILLIS + 8 * MINUTE);
     await recordDrawnText(browser.context);
     page = await browser.blankTab();
     const histogram = { aggregationTemporality: 2, dataPoints };
     const metrics = [{ name: "post.duration", unit: "s", histogram }];
     await send("metrics", { resourceMetrics: [{ resource, scopeMetrics: [{ metrics }] }] });
     await send("traces", { resourceSpans: [{ resource, scopeSpans: [{ spans }] }] });
+    // A strong read waits for all stores.
+    await sendJson(`${server.url}/api/heliograph/v1/CorrelationService/FindText`, "default", {
+      text: "post",
+    });
   }, NO_HOOK_TIMEOUT);
   afterAll(async () => {
     await browser?.close();
@@ -81,16 +82,21 @@ describe.skipIf(!hasChromium || !hasServer)("heatmap panels on a real server", (
   });
 
   test("the editor's default heatmap shows a burst at its true rate", async () => {
+    // The PromQL names arrive after the catalogue, which has the OTLP names.
+    const release = await holdBack(page, "**/ListLabelValues");
+    const catalogue = page.waitForResponse("**/ListMetrics");
     await page.goto(`${server.url}/dashboards/_new`);
     await button("Panel").click();
     await button("Heatmap").click();
-    await page.locator("option[value='post.duration']").waitFor({ state: "attached" });
-    await page.getByLabel("Metric", { exact: true }).fill("post.duration");
+    await catalogue;
+    await settle(page);
+    const metric = page.getByLabel("Metric", { exact: true });
+    expect(await metric.isDisabled()).toBe(true);
+    release();
+    await metric.fill("post.duration");
     await expect.poll(() => drawnText(page)).toContain("7 per second");
-    // The query has the OTLP name if the list of PromQL names arrives after the catalogue.
-    await page.getByRole("heading", { name: /post[._]duration/ }).waitFor();
+    await page.getByRole("heading", { name: "post_duration_seconds" }).waitFor();
     await screenshot(page, "heatmap-editor");
-    expect(browser.complaints).toEqual([]);
   });
 
   test("with anomaly detection disabled, no page requests a baseline or the calendar", async () => {
@@ -102,6 +108,5 @@ describe.skipIf(!hasChromium || !hasServer)("heatmap panels on a real server", (
     await page.goto(`${server.url}/detection`);
     await page.getByText("the setting detection.enabled is false").waitFor();
     expect(await button("Calendar").count()).toBe(0);
-    expect(browser.complaints).toEqual([]);
   });
 });

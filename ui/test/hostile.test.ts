@@ -133,7 +133,4 @@ describe.skipIf(!hasChromium)("hostile telemetry", () => {
     // oxlint-disable-next-line no-control-regex
     expect(await page.locator("#root").innerText()).not.toMatch(/[\u0000-\u0008\u001b\u202e]/);
   });
-
-  test("there are no content security policy violations", () =>
-    expect(browser.complaints).toEqual([]));
 });

@@ -191,8 +191,4 @@ describe.skipIf(!hasChromium || url === undefined)("hosts and pods of a running 
     url: () => `${url}/hosts?tenant=${TENANT}&name=node-a&at=${END_SECONDS}000000000`,
     ready: ".uplot canvas",
   });
-
-  test("no console errors", () => {
-    expect(browser.complaints).toEqual([]);
-  });
 });

@@ -2,7 +2,8 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
-import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { DIST, hasChromium, openBrowser, settle, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { outOfReach } from "./support/reach";
 
 const TITLE = "ledger: 4.1 % errors in Posting/PostExecution since deploy 4.2.1";
@@ -28,6 +29,13 @@ describe.skipIf(!hasChromium)("incidents", () => {
   const banner = () =>
     page.getByRole("region", { name: "Open incidents" }).getByRole("link", { name: TITLE });
   const header = () => page.locator("main header").filter({ hasText: "All incidents" });
+  const openIncident = async () => {
+    await page.goto(`${server.url}/incidents/ledger-1`);
+    await page
+      .getByRole("img", { name: /Errors over time/ })
+      .locator("canvas")
+      .waitFor();
+  };
 
   test("the list has open incidents first, with their causes, and j, k and Enter open one", async () => {
     await page.goto(`${server.url}/incidents`);
@@ -59,6 +67,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
   });
 
   test("on a phone, the first screen has the title, state, cause and deploy, and feedback is last", async () => {
+    await openIncident();
     await page.setViewportSize({ width: 390, height: 844 });
     const parts = [
       page.getByRole("heading", { level: 1 }),
@@ -69,16 +78,18 @@ describe.skipIf(!hasChromium)("incidents", () => {
         page.getByRole("heading", { name }),
       ),
     ];
+    await Promise.all(parts.map((part) => part.waitFor()));
+    await settle(page);
     const tops: number[] = [];
     for (const part of parts) {
       tops.push((await part.boundingBox())?.y ?? NaN);
     }
-    await page.setViewportSize({ width: 1280, height: 800 });
     expect(tops).toEqual([...tops].sort((a, b) => a - b));
     expect(tops[3]).toBeLessThan(500);
   });
 
   test("the state and the cause follow the chosen time zone", async () => {
+    await openIncident();
     const hours = async () =>
       [...(await header().innerText()).matchAll(/(\d\d):\d\d(?::\d\d)?/g)].map(([, hour]) =>
         Number(hour),
@@ -88,24 +99,24 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await page.getByTitle("Time range (.)").click();
     await page.getByLabel("Time zone").selectOption("Asia/Tokyo");
     await expect.poll(hours).toEqual(utc.map((hour) => (hour + 9) % 24));
-    await page.evaluate(() => localStorage.removeItem("heliograph.zone"));
-    await page.reload();
   });
 
   test("the deploy links to the comparison of its versions", async () => {
+    await openIncident();
     expect(await page.getByRole("link", { name: "ledger 4.2.1" }).getAttribute("href")).toMatch(
       /^\/services\/ledger\?.*version=4.2.1/,
     );
   });
 
   test("an error group is linked with the incident's range", async () => {
+    await openIncident();
     const groups = page.getByRole("region", { name: "Error groups" });
     await groups.getByRole("link", { name: /PSQLException.*could not serialize/ }).click();
     await page.waitForURL(/\/errors\/0+a1\?from=\d{4}-/);
-    await page.goBack();
   });
 
   test("the root cause links to its evidence, and can be confirmed or corrected", async () => {
+    await openIncident();
     const cause = page.getByRole("region", { name: "Root cause" });
     await cause.getByText("Likely root cause").waitFor();
     await cause.getByText("93 % confidence").waitFor();
@@ -126,6 +137,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
   });
 
   test("an acknowledgement shows on the page and in the list, and can be withdrawn", async () => {
+    await openIncident();
     await button(/^Acknowledge$/).click();
     await page.getByText("acknowledged by Anna").waitFor();
     await page.getByRole("link", { name: "All incidents" }).click();
@@ -136,12 +148,14 @@ describe.skipIf(!hasChromium)("incidents", () => {
   });
 
   test("another finding is drawn when it is chosen", async () => {
+    await openIncident();
     await page.keyboard.press("j");
     await page.getByRole("img", { name: /Geometric mean latency over time/ }).waitFor();
     expect(new URL(page.url()).searchParams.get("finding")).toBe("1");
   });
 
   test("feedback can be given with a reason, and undone", async () => {
+    await openIncident();
     await button(/^Expected/).click();
     await button("load test").click();
     await button("Yes, expected").click();
@@ -162,6 +176,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
   });
 
   test("a silence is made from the incident", async () => {
+    await openIncident();
     await button("Silence").click();
     await button("4 hours").click();
     await page.getByText("Mute notifications about").waitFor({ state: "detached" });
@@ -191,6 +206,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
   });
 
   test("service and operation charts show the baseline only if one is trained", async () => {
+    allowStatus(404);
     await page.goto(`${server.url}/services/ledger`);
     await page.locator("footer").getByText("baseline").waitFor();
     await page.getByRole("link", { name: "Charts of Posting/PostExecution" }).click();
@@ -206,7 +222,6 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await page.reload();
     await page.getByRole("region", { name: "Operations" }).getByRole("link").first().waitFor();
     expect(await page.locator("footer").getByText("baseline").count()).toBe(0);
-    server.failures.clear();
   });
 
   test("the banner has the title and the cause, and both it and the page show a recovery", async () => {
@@ -234,7 +249,6 @@ describe.skipIf(!hasChromium)("incidents", () => {
       .waitFor();
     await page.getByRole("img", { name: /Geometric mean latency over time/ }).waitFor();
     await page.getByText("A rule that fired for the same service marked this as problem").waitFor();
-    await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
   test("values within the baseline are not shown as a fault while the incident is open", async () => {
@@ -252,7 +266,6 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await header().getByText("More calls must confirm the recovery").waitFor();
     await button(/NewOrderSingle now within the baseline/).waitFor();
     expect(await page.locator('[aria-label="Affected operations"] b.errorText').count()).toBe(0);
-    await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
   test("SLO alerts share one line of the banner, with the highest severity of each SLO", async () => {
@@ -276,7 +289,6 @@ describe.skipIf(!hasChromium)("incidents", () => {
         expect.stringContaining("Posting/PostExecution"),
         expect.stringMatching(/^2 SLOs are burning.*Orders \(critical\), Logins \(warning\)since/),
       ]);
-    await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
   test("many findings are collapsed, but every affected service is listed", async () => {
@@ -290,7 +302,6 @@ describe.skipIf(!hasChromium)("incidents", () => {
     expect(await button(/Posting\/PostExecution/).count()).toBe(6);
     await button("Show 4 more").click();
     expect(await button(/Posting\/PostExecution/).count()).toBe(10);
-    await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
   test("a finding of an instance names it, and is charted with its query", async () => {
@@ -310,7 +321,6 @@ describe.skipIf(!hasChromium)("incidents", () => {
       .getByRole("img", { name: /Instance latency over time/ })
       .locator("canvas")
       .waitFor();
-    await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
   test("the calendar takes days from a file and from the form, and stores them on Save", async () => {
@@ -341,11 +351,13 @@ describe.skipIf(!hasChromium)("incidents", () => {
   });
 
   test("a missing incident is reported as not found", async () => {
+    allowStatus(404);
     await page.goto(`${server.url}/incidents/nothing`);
     await page.getByText("Incident not found").waitFor();
   });
 
   test("a server without incidents lists its rules and counts firing alerts", async () => {
+    allowStatus(404);
     server.failures.set("/api/heliograph/v1/DetectionService/ListIncidents", {
       status: 404,
       body: { error: { message: "no such call" } },
@@ -353,6 +365,5 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await page.goto(`${server.url}/alerts`);
     await page.getByRole("region", { name: "List of alerts" }).getByText("SlowPosting").waitFor();
     await page.getByRole("link", { name: "1 open" }).waitFor();
-    server.failures.clear();
   });
 });

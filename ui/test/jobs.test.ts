@@ -155,6 +155,4 @@ describe.skipIf(!hasChromium)("jobs", () => {
     expect(lines.length).toBeGreaterThan(10);
     expect(new Set(lines.map((one) => one.service))).toEqual(new Set(["ledger"]));
   });
-
-  test("no console errors", () => expect(browser.complaints).toEqual([]));
 });

@@ -108,7 +108,5 @@ describe.skipIf(lens === undefined)("Zipkin's page", () => {
       await page.getByText(text, { exact: true }).waitFor();
     }
     await screenshot(page, "lens");
-    expect(browser.complaints).toEqual([]);
-    await browser.close();
   });
 });

@@ -5,6 +5,7 @@ import { FixtureServer } from "./fixture/server";
 import { FixtureStore, tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
 import { pageWithClock } from "./support/clock";
+import { allowStatus } from "./support/console";
 import { frameTimes } from "./support/frames";
 import { holdBack } from "./support/holdBack";
 import { testPage } from "./support/pageCheck";
@@ -32,6 +33,7 @@ describe.skipIf(!hasChromium)("logs", () => {
   beforeEach(async () => {
     page = await browser.blankTab();
   });
+  beforeEach(() => allowStatus(404));
   afterAll(async () => {
     await browser?.close();
     await server?.close();
@@ -227,9 +229,5 @@ describe.skipIf(!hasChromium)("logs", () => {
         (await rows().allTextContents()).every((one) => one.includes("posting deferred to outbox")),
       )
       .toBe(true);
-  });
-
-  test("no cross-origin requests and no console errors", () => {
-    expect(browser.complaints.filter((one) => !/status of 40[04]/.test(one))).toEqual([]);
   });
 });

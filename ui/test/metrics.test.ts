@@ -149,7 +149,4 @@ describe.skipIf(!hasChromium)("metrics", () => {
     expect(await series.getByRole("button").count()).toBeGreaterThan(5);
     expect(await series.getByRole("button").count()).toBeLessThan(ROWS_MAX);
   });
-
-  test("no cross-origin requests and no console errors", () =>
-    expect(browser.complaints).toEqual([]));
 });

@@ -1,11 +1,12 @@
 import { randomBytes } from "node:crypto";
 import type { Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { hashOf } from "../src/dashboards/link";
 import { testTelemetry } from "../src/home/testTrace";
 import { FixtureServer } from "./fixture/server";
 import { FixtureStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, settle, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 
 const MINUTE = 60_000;
 
@@ -21,11 +22,9 @@ describe.skipIf(!hasChromium)("a relative time range ends now", () => {
   });
   beforeEach(async () => {
     server = await FixtureServer.start(new FixtureStore(), DIST);
+    onTestFinished(() => server.close());
+    allowStatus(404);
     page = await browser.blankTab();
-  });
-  afterEach(async () => {
-    await browser.blankTab();
-    await server.close();
   });
   afterAll(() => browser?.close());
 
@@ -176,6 +175,5 @@ describe.skipIf(!hasChromium)("a relative time range ends now", () => {
     await openWithData("/traces?from=now-2h&to=now-1h");
     await page.getByText("The newest trace started").waitFor();
     expect(await page.getByText("retention").count()).toBe(0);
-    expect(browser.complaints.filter((one) => !one.includes("404"))).toEqual([]);
   });
 });

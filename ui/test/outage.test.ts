@@ -1,6 +1,7 @@
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, screenshot, settle, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { SLO, startOutage, type Outage, type Stage } from "./support/outage";
 import { TRUTH } from "./support/outageTelemetry";
 import { violations } from "./support/pageCheck";
@@ -17,7 +18,6 @@ const byService = <T>(value: (service: string) => T) =>
   Object.fromEntries(TRUTH.services.map((service) => [service, value(service)]));
 const percentIn = (text: string | null) => Number(/([\d.]+) %/.exec(text ?? "")?.[1]);
 
-// The stages follow each other, so each test needs those before it.
 describe.skipIf(!hasChromium || !hasServer)("an outage, from health to recovery", () => {
   let browser: OpenBrowser;
   let outage: Outage;
@@ -28,6 +28,7 @@ describe.skipIf(!hasChromium || !hasServer)("an outage, from health to recovery"
     outage = await startOutage(browser.context);
     page = await browser.blankTab();
   }, NO_HOOK_TIMEOUT);
+  beforeEach(() => allowStatus(404));
   afterAll(async () => {
     await browser?.close();
     await outage?.stop();
@@ -52,9 +53,18 @@ describe.skipIf(!hasChromium || !hasServer)("an outage, from health to recovery"
         attribute,
       );
 
+  /** Time cannot go back, so an earlier stage needs a new server. In the order of this file, one is enough. */
+  async function reach(stage: Stage) {
+    if (outage.isPast(stage)) {
+      await outage.stop();
+      outage = await startOutage(browser.context);
+    }
+    await outage.advanceTo(stage);
+  }
+
   /** Checks Services, the map, the SLOs and Home against the truth, and stays on Home. */
   async function expectAgreement(stage: Stage, affectedState: string) {
-    await outage.advanceTo(stage);
+    await reach(stage);
     const { faultRequests, allRequests, recentFaultShare } = outage.ledger();
     const states = byService((service) => (isAffected(service) ? affectedState : "normal"));
     const errorPercents = (faultShare: number) =>
@@ -157,7 +167,8 @@ describe.skipIf(!hasChromium || !hasServer)("an outage, from health to recovery"
   });
 
   test("fault: the changes lead to the failed span and its exception", async () => {
-    await goTo("Home", "/");
+    await reach("fault");
+    await page.goto(outage.url);
     await page.getByRole("link", { name: "Compare with the baseline" }).click();
     await page.getByRole("link", { name: /UPDATE balances.*errors up/ }).waitFor();
     await page.locator("[data-trace]").first().waitFor();
@@ -187,11 +198,11 @@ describe.skipIf(!hasChromium || !hasServer)("an outage, from health to recovery"
     await page.getByRole("link", { name: /UPDATE balances.*recovered/ }).waitFor();
     expect(await page.getByText("errors up").count()).toBe(0);
     await audit("changes-resolved", false);
-    expect(browser.complaints.filter((one) => !one.includes("404"))).toEqual([]);
   });
 
   test("Home runs no searches or analyses, and claims no health if a query fails", async () => {
-    await outage.advanceTo("resolved");
+    allowStatus(403);
+    await reach("resolved");
     const calls = new Set<string>();
     page.on("request", (request) => calls.add(new URL(request.url()).pathname.split("/").at(-1)!));
     await page.goto(outage.url);

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { FixtureStore, tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
@@ -133,8 +133,4 @@ describe.skipIf(!hasChromium)("pages", () => {
       ready,
     });
   }
-
-  test("no console errors", () => {
-    expect(browser.complaints).toEqual([]);
-  });
 });

@@ -1,17 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import {
-  afterAll,
-  afterEach,
-  beforeAll,
-  beforeEach,
-  describe,
-  expect,
-  onTestFinished,
-  test,
-} from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import {
   hasPrograms,
   NO_HOOK_TIMEOUT,
@@ -51,15 +43,15 @@ describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
   });
 
   beforeEach(async () => {
+    allowStatus(401, 403);
     browser = await openBrowser({ width: 1280, height: 800 });
     // The provider's form wants a font from the internet.
     await browser.context.route(
       ({ hostname }) => !["localhost", "127.0.0.1"].includes(hostname),
-      (route) => route.abort(),
+      (route) => route.fulfill({ contentType: "text/css", body: "" }),
     );
     page = await browser.blankTab();
   });
-  afterEach(() => browser.close());
 
   const loginPage = () => page.getByRole("heading", { name: "Log in" });
 

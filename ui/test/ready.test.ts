@@ -239,7 +239,6 @@ describe.skipIf(url === undefined)("ready-made dashboards of a running server", 
       await page.getByRole("button", { name: "Make editable copy" }).click();
       await page.waitForURL(/\/dashboards\/jvm\?/);
       await heap.getByText("shop/today a used").waitFor();
-      expect(browser.complaints).toEqual([]);
     });
   });
 });

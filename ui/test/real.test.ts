@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, screenshot } from "./support/browser";
+import { allowStatus } from "./support/console";
 
 const url = process.env.HELIOGRAPH_URL;
 if (url === undefined) {
@@ -9,6 +10,7 @@ if (url === undefined) {
 /** The first minute with a real server: everything this page sends comes back through the receiver, the stores and the query API. */
 describe.skipIf(!hasChromium || url === undefined)("a running server", () => {
   test("the test trace is sent, stored, found and shown with its logs, exemplar and metrics", async () => {
+    allowStatus(404);
     const browser = await openBrowser();
     const page = await browser.blankTab();
     await page.goto(`${url}/send`);
@@ -48,11 +50,10 @@ describe.skipIf(!hasChromium || url === undefined)("a running server", () => {
     await page.goto(`${url}/send`);
     await page.getByRole("log").getByText("accepted").first().waitFor();
     await screenshot(page, "real-send");
-    expect(browser.complaints.filter((one) => !one.includes("404"))).toEqual([]);
-    await browser.close();
   });
 
   test("a dashboard is saved, changed by two, and restored", async () => {
+    allowStatus(404, 409, 412);
     const [anna, bob] = [
       await openBrowser({ width: 1280, height: 800 }),
       await openBrowser({ width: 1280, height: 800 }),
@@ -86,9 +87,5 @@ describe.skipIf(!hasChromium || url === undefined)("a running server", () => {
     await page.getByRole("link", { name: title }).hover();
     await page.getByRole("button", { name: `Delete ${title}` }).click();
     await page.getByText(`${title} was deleted`).waitFor();
-    expect(
-      [...anna.complaints, ...bob.complaints].filter((one) => !/status of (404|409|412)/.test(one)),
-    ).toEqual([]);
-    await Promise.all([anna.close(), bob.close()]);
   });
 });

@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, screenshot, settle, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { violations } from "./support/pageCheck";
 
 const url = process.env.HELIOGRAPH_URL;
@@ -84,6 +85,7 @@ describe.skipIf(!hasChromium || url === undefined)("states and deploys on a runn
     browser = await openBrowser({ width: 1280, height: 720 });
     page = await browser.blankTab();
   });
+  beforeEach(() => allowStatus(404));
   afterAll(() => browser?.close());
 
   const open = (path: string, query = "") =>
@@ -172,6 +174,5 @@ describe.skipIf(!hasChromium || url === undefined)("states and deploys on a runn
     await open("/services/audit");
     await page.getByRole("link", { name: "0.1", exact: true }).click();
     await page.getByRole("heading", { name: "No previous version" }).waitFor();
-    expect(browser.complaints.filter((one) => !one.includes("404"))).toEqual([]);
   });
 });

@@ -1,6 +1,7 @@
-import { describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser } from "./support/browser";
 import { hasCheckout, runCheckout } from "./support/checkout";
+import { allowStatus } from "./support/console";
 
 const url = process.env.HELIOGRAPH_URL;
 
@@ -40,6 +41,8 @@ function requests(service: string, first: number, count: number, endMillis: numb
 }
 
 describe.skipIf(!hasChromium || url === undefined)("SLOs on a running server", () => {
+  beforeEach(() => allowStatus(404));
+
   test("an SLO shows whether 99.9 % is met, and one click finds the requests that failed", async () => {
     const tenant = `slos-${Date.now()}`;
     // A later span closes the span metrics' interval of the earlier ones.
@@ -116,8 +119,6 @@ describe.skipIf(!hasChromium || url === undefined)("SLOs on a running server", (
       await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
     }
     await page.getByText("No SLOs yet").waitFor();
-    expect(browser.complaints.filter((one) => !one.includes("404"))).toEqual([]);
-    await browser.close();
   });
 
   test("an SLO on an interval is previewed and saved, and explains the slow orders", async () => {
@@ -163,7 +164,6 @@ describe.skipIf(!hasChromium || url === undefined)("SLOs on a running server", (
     await page.getByRole("button", { name: "Delete" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
     await page.getByText("No SLOs yet").waitFor();
-    await browser.close();
   });
 
   test.skipIf(!hasCheckout)("Is a real application within 99.9 % this month?", async () => {
@@ -195,7 +195,6 @@ describe.skipIf(!hasChromium || url === undefined)("SLOs on a running server", (
     expect(await page.getByRole("row", { name: /Orders succeed/ }).innerText()).toMatch(
       /breached.*99\.9 %\s+99\.4 %\s+−500\.0 %/s,
     );
-    await browser.close();
     await fetch(`${url}/api/heliograph/v1/documents/slo/orders`, {
       method: "DELETE",
       headers: { ...headers, "if-match": saved.headers.get("etag") ?? "" },

@@ -1,10 +1,11 @@
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { archive } from "./fixture/archive";
 import { cluster, shards } from "./fixture/cluster";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { testPage } from "./support/pageCheck";
 
 /** The Servers page, and how other pages differ in a cluster. */
@@ -15,6 +16,10 @@ describe.skipIf(!hasChromium)("servers", () => {
   beforeAll(async () => {
     server = await FixtureServer.start(tradingStore(Date.now(), 20), DIST);
     browser = await openBrowser({ width: 1280, height: 1000 });
+  });
+  beforeEach(() => {
+    server.store.cluster = server.store.shards = undefined;
+    delete server.store.archive;
   });
   afterAll(async () => {
     await browser?.close();
@@ -158,6 +163,7 @@ describe.skipIf(!hasChromium)("servers", () => {
   testPage(() => browser, { name: "shards", url: sharded, ready: "text=Largest target" });
 
   test("a live tail that loses its server resumes from its cursor", async () => {
+    allowStatus(503);
     const page = await open("/logs", cluster(false));
     const cursors: string[] = [];
     const answers = [
@@ -176,9 +182,6 @@ describe.skipIf(!hasChromium)("servers", () => {
     await expect.poll(() => cursors).toEqual(["", "here", "here", "further"]);
     expect(await page.getByText("before the loss").count()).toBe(1);
   });
-
-  test("no console errors, except for the lagging server", () =>
-    expect(browser.complaints.filter((one) => !one.includes("503"))).toEqual([]));
 });
 
 function part(text: string, cursor: string): string {

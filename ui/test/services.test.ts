@@ -92,6 +92,4 @@ describe.skipIf(!hasChromium)("services and environments", () => {
     await page.waitForURL(/traces\?.*kafka/);
     await page.locator("[data-trace]").first().waitFor();
   });
-
-  test("no console errors", () => expect(browser.complaints).toEqual([]));
 });

@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
@@ -20,7 +20,6 @@ describe.skipIf(!hasChromium)("navigation, time range and time zone", () => {
   beforeEach(async () => {
     page = await browser.blankTab();
   });
-  afterEach(() => page.evaluate(() => localStorage.clear()));
   afterAll(async () => {
     await browser?.close();
     await server?.close();
@@ -132,11 +131,5 @@ describe.skipIf(!hasChromium)("navigation, time range and time zone", () => {
     expect(await status.textContent()).toContain("partitions: 24");
     await page.goto(`${server.url}/logs`);
     expect(await page.locator("[data-record] time").first().textContent()).toMatch(/\.\d{9}$/);
-  });
-
-  test("no console errors", async () => {
-    await page.goto(`${server.url}/incidents`);
-    await page.locator("main h1").waitFor();
-    expect(browser.complaints).toEqual([]);
   });
 });

@@ -455,6 +455,4 @@ describe.skipIf(!hasChromium)("a trace", () => {
       "OTLP JSON, Jaeger JSON or Zipkin JSON",
     );
   });
-
-  test("no console errors", () => expect(browser.complaints).toEqual([]));
 });

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { testPage } from "./support/pageCheck";
 
 const signals = [
@@ -69,6 +70,7 @@ describe.skipIf(!hasChromium)("usage", () => {
   });
 
   test("shows usage against limits and possible savings; hides tenants from users without permission", async () => {
+    allowStatus(403);
     const page = await browser.blankTab();
     await page.route("**/AdminService/ListTenantUsage", (route) =>
       route.fulfill({ status: 403, json: { error: { message: "not an administrator" } } }),

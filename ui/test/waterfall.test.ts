@@ -1,10 +1,11 @@
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { figuresOf } from "../bench/targets";
 import { generateTrace, type Shape } from "../bench/traceGenerator";
 import { FixtureServer } from "./fixture/server";
 import { FixtureStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { measureWaterfall } from "./support/measure";
 import { isSoak } from "./support/tier";
 
@@ -37,6 +38,7 @@ describe.skipIf(!hasChromium)("waterfall", () => {
     browser = await openBrowser();
     page = await browser.blankTab();
   });
+  beforeEach(() => allowStatus(404));
   afterAll(async () => {
     await browser?.close();
     await server?.close();
@@ -163,7 +165,4 @@ describe.skipIf(!hasChromium)("waterfall", () => {
       Number(await page.locator("canvas[data-frames]").getAttribute("data-frames")),
     ).toBeLessThan(100);
   });
-
-  test("no console errors", () =>
-    expect(browser.complaints.filter((one) => !one.includes("404"))).toEqual([]));
 });

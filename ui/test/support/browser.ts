@@ -2,6 +2,8 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { chromium, type BrowserContext, type Page } from "playwright-core";
+import { watchConsole } from "./console";
+import { watchRequests } from "./failures";
 import { watchRejections } from "./rejections";
 import { isFast, isSoak } from "./tier";
 
@@ -41,19 +43,21 @@ if (!hasChromium) {
 
 export interface OpenBrowser {
   readonly context: BrowserContext;
-  /** Console errors and uncaught exceptions of all pages. */
-  readonly complaints: string[];
   /**
-   * The browser's shared tab, blank and without the routes of the previous test. A tab keeps its
-   * compiled scripts, so it opens a page in half the time of a new one. Cookies and storage stay.
+   * The browser's shared tab, blank and without routes. A tab keeps its compiled scripts, so it
+   * opens a page in half the time of a new one.
    */
   blankTab(): Promise<Page>;
+  /** Leaves only the blank tab, and deletes cookies and storage. */
+  reset(): Promise<void>;
   close(): Promise<void>;
 }
 
+export const openBrowsers = new Set<OpenBrowser>();
+
 /**
- * A browser with an empty profile. A request of it that a server rejects as invalid fails the
- * running test, unless the test has called `expectRejection`.
+ * A browser with an empty profile. After each test, setup.ts checks its console and its rejected
+ * requests. It then closes a browser that the test has opened, and resets any other.
  *
  * @param preloadsPages whether the UI loads the code of all other pages when it is idle
  */
@@ -76,30 +80,45 @@ export async function openBrowser(
     await context.addInitScript("delete window.requestIdleCallback");
   }
   watchRejections(context);
+  watchConsole(context);
+  watchRequests(context);
   const [tab] = context.pages();
-  const complaints: string[] = [];
-  context.on("console", (message) => {
-    if (message.type() === "error") {
-      complaints.push(`${message.text()} ${JSON.stringify(message.location())}`);
-    }
-  });
-  context.on("weberror", (error) => complaints.push(String(error.error())));
-  return {
+  const origins = new Set<string>();
+  context.on(
+    "request",
+    (one) => one.isNavigationRequest() && origins.add(new URL(one.url()).origin),
+  );
+  const browser: OpenBrowser = {
     context,
-    complaints,
     blankTab: async () => {
-      await tab.goto("about:blank");
+      if (tab.url() !== "about:blank") {
+        await tab.goto("about:blank");
+      }
       await tab.unrouteAll({ behavior: "ignoreErrors" });
       await tab.setViewportSize(viewport);
       await tab.emulateMedia({ colorScheme: "dark" });
       await tab.mouse.move(0, 0);
       return tab;
     },
+    reset: async () => {
+      await Promise.all(context.pages().map((page) => page === tab || page.close()));
+      await browser.blankTab();
+      await context.clearCookies();
+      const session = await context.newCDPSession(tab);
+      for (const origin of origins) {
+        await session.send("Storage.clearDataForOrigin", { origin, storageTypes: "local_storage" });
+      }
+      origins.clear();
+      await session.detach();
+    },
     close: async () => {
+      openBrowsers.delete(browser);
       await context.close();
       rmSync(profile, { recursive: true, force: true });
     },
   };
+  openBrowsers.add(browser);
+  return browser;
 }
 
 /** Waits until the page shows no loading bar, has its fonts and has drawn the result. */

@@ -127,6 +127,7 @@ export async function startOutage(context: BrowserContext) {
     deployMillis,
     rollbackMillis,
     advanceTo,
+    isPast: (stage: Stage) => nowMillis > startMillis + STAGES[stage] * MINUTE,
     incidents,
     ledger,
     stop: server.stop,

@@ -6,6 +6,7 @@ import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { vi } from "vitest";
 import { DIST } from "./browser";
+import { serverLogs } from "./failures";
 import { startRelay } from "./relay";
 
 const ROOT = resolve(import.meta.dirname, "../../..");
@@ -155,7 +156,14 @@ async function start(command: string[], readyLine: RegExp) {
       timeout: START_MILLIS,
     });
     const port = Number(readyLine.exec(output)![1]);
-    return { port, directory, input: child.stdin, output: () => output, stop };
+    serverLogs.set(port, () => output);
+    return {
+      port,
+      directory,
+      input: child.stdin,
+      output: () => output,
+      stop: () => stop().finally(() => serverLogs.delete(port)),
+    };
   } catch (cause) {
     await stop();
     throw new Error(`the JVM did not become ready; its output:\n${output}`, { cause });

@@ -2,7 +2,7 @@ import type { BrowserContext, Request } from "playwright-core";
 import { expect } from "vitest";
 
 /** Invalid argument, and the Prometheus API's status for a query that cannot be executed. */
-const INVALID = new Set([400, 422]);
+export const INVALID = new Set([400, 422]);
 
 interface Expectation {
   readonly request: RegExp;

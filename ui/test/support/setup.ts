@@ -1,6 +1,40 @@
-import { afterAll, afterEach } from "vitest";
+// Vitest runs this file before each file of browser tests.
+import { basename } from "node:path";
+import { afterAll, afterEach, beforeEach } from "vitest";
+import { FixtureServer } from "../fixture/server";
+import { openBrowsers, type OpenBrowser } from "./browser";
+import { checkConsole, takeConsoleErrors } from "./console";
+import { forgetRequests, saveFailure } from "./failures";
 import { checkRejections } from "./rejections";
 
-// Vitest runs this file before each file of browser tests.
-afterEach(checkRejections);
+/** The browsers that `beforeAll` has opened. All others end with their test. */
+let shared = new Set<OpenBrowser>();
+
+beforeEach(() => {
+  shared = new Set(openBrowsers);
+  FixtureServer.resetAll();
+  takeConsoleErrors();
+  forgetRequests();
+});
+
+afterEach(async ({ task }) => {
+  const errors = [checkRejections, checkConsole].flatMap((check) => {
+    try {
+      check();
+      return [];
+    } catch (error) {
+      return [error];
+    }
+  });
+  if ((errors.length > 0 || task.result?.state === "fail") && !task.fails) {
+    const pages = [...openBrowsers].flatMap((one) => one.context.pages());
+    const name = `${basename(task.file.name, ".test.ts")} ${task.name}`;
+    console.error(`Screenshots, requests and server logs: ${await saveFailure(name, pages)}`);
+  }
+  await Promise.all([...openBrowsers].map((one) => (shared.has(one) ? one.reset() : one.close())));
+  if (errors.length > 0) {
+    throw errors[0];
+  }
+});
+
 afterAll(checkRejections);

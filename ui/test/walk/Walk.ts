@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import type { Page, Request } from "playwright-core";
 import { expect, vi } from "vitest";
-import { settle, type OpenBrowser } from "../support/browser";
+import { settle } from "../support/browser";
+import { takeConsoleErrors } from "../support/console";
 import { controlAt, readPage, type Control, type PageState } from "./inPage";
 import { routeOf } from "./routes";
 
@@ -31,7 +32,6 @@ export class Walk {
   private hasDeleted = false;
 
   constructor(
-    private readonly browser: OpenBrowser,
     private readonly page: Page,
     private readonly seed: string,
   ) {
@@ -149,8 +149,7 @@ export class Walk {
     } catch (error) {
       problems = [`dead end: ${String(error)}`];
     }
-    const logged = this.browser.complaints
-      .splice(0)
+    const logged = takeConsoleErrors()
       .filter((one) => !(this.hasDeleted && MISSING_DOCUMENT.test(one)))
       .map((one) => `console error: ${one}`);
     for (const problem of [...problems, ...logged].filter((one) => !this.problems.has(one))) {

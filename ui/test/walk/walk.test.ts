@@ -98,7 +98,7 @@ describe.skipIf(!hasChromium || !hasServer)("a random walk", () => {
     "opens every page, and finds no error message, console error or dead end",
     { timeout: TIMEOUT_MILLIS },
     async () => {
-      const walk = new Walk(browser, await browser.blankTab(), SEED);
+      const walk = new Walk(await browser.blankTab(), SEED);
       await walk.run(
         START_PATHS.map((path) => server.url + path),
         STEPS,
