@@ -6,12 +6,14 @@ import { RouterProvider } from "@tanstack/react-router";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { ApiError } from "./api/http";
+import { protectClicks } from "./shell/clicks";
 import { followSession } from "./shell/Gate";
 import { loadPagesWhenIdle, router } from "./shell/router";
 import { followFonts, followSystemTheme } from "./app/theme";
 
 followSystemTheme();
 followFonts();
+protectClicks();
 
 const queries = new QueryClient({
   defaultOptions: {

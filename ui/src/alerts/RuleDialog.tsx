@@ -155,6 +155,7 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
                   aria-invalid={isLimitInvalid}
                   title={`For example ${example}. Leave empty to fire on any value.`}
                   value={draft.limit}
+                  onFocus={() => change({ isLimitTouched: true })}
                   onChange={(event) => change({ limit: event.target.value })}
                   placeholder="any value"
                 />

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from "react";
+import { useLayoutEffect, useMemo, useState } from "react";
 import type { RulePreview as Preview } from "../api/alerting";
 import { ApiError } from "../api/http";
 import { valuesOf } from "../api/queried";
@@ -46,7 +46,7 @@ export function RulePreview({ draft, change }: RulePreviewProps) {
     <SessionRange range={range}>
       <section className={css.preview} aria-label="Preview">
         <Measured draft={draft} change={change} />
-        <div className={css.fired}>
+        <div className={`${css.fired} ${css.withStrip}`}>
           {hasInvalidLimit(draft) ? (
             <p className="text3">The preview needs a valid threshold</p>
           ) : (
@@ -80,22 +80,22 @@ function Measured({ draft, change }: RulePreviewProps) {
   const { set, error, isLoading, isEvaluated } = usePreviewSeries(draft, text);
   const unit = unitOf(draft);
   // Suggest a threshold as soon as there are values, if the rule has none.
+  const needsLimit = hasThreshold && draft.limit === "" && !draft.isLimitTouched;
   const suggested = useMemo(
     () =>
-      set && draft.limit === "" && hasThreshold && !isLoading
+      set && needsLimit && !isLoading
         ? suggestedLimit(set.names.map((_, series) => valuesOf(set.frame, series)))
         : undefined,
-    [set, draft.limit, hasThreshold, isLoading],
+    [set, needsLimit, isLoading],
   );
-  const hasLimit = useRef(draft.limit !== "");
-  useEffect(() => {
-    if (!hasLimit.current && suggested !== undefined) {
-      hasLimit.current = true;
+  // A passive effect could run after the field has received the focus.
+  useLayoutEffect(() => {
+    if (suggested !== undefined) {
       change({ limit: thresholdText(suggested, unit) });
     }
   }, [suggested, unit, change]);
   return (
-    <>
+    <div className={css.measured}>
       <div className={css.chart}>
         {set && set.names.length > 0 ? (
           <Lines set={set} unit={unit} draft={draft} change={change} />
@@ -111,7 +111,7 @@ function Measured({ draft, change }: RulePreviewProps) {
           peaks that would fire.
         </p>
       )}
-    </>
+    </div>
   );
 }
 

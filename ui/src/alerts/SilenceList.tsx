@@ -112,8 +112,9 @@ function SilenceForm() {
       "alert-silence",
       silenceOf(why.trim() || text.trim(), labelsOf(text), unixNanosOfMillis(Date.now()), nanos),
     );
-    setText("");
-    setWhy("");
+    // Text that was typed during the request stays.
+    setText((typed) => (typed === text ? "" : typed));
+    setWhy((typed) => (typed === why ? "" : typed));
   });
   return (
     <form

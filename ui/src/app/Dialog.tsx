@@ -1,4 +1,5 @@
-import { useEffect, useRef } from "react";
+import { useEffect, useRef, useState } from "react";
+import { useSession } from "./session";
 import css from "./shell.module.css";
 
 interface DialogProps {
@@ -14,6 +15,10 @@ interface DialogProps {
 /** A modal layer on the browser's own dialog element: focus stays inside, Escape and a click beside it close it. */
 export function Dialog({ label, close, isWide, isFirm, children }: DialogProps) {
   const element = useRef<HTMLDialogElement>(null);
+  const { clock } = useSession();
+  const [hasForm, setHasForm] = useState(false);
+  // A new time range can unmount the result that opened the dialog, and the form's input with it.
+  useEffect(() => (hasForm ? clock.pause() : undefined), [clock, hasForm]);
   useEffect(() => {
     const dialog = element.current;
     dialog?.showModal();
@@ -30,6 +35,7 @@ export function Dialog({ label, close, isWide, isFirm, children }: DialogProps) 
       className={css.dialog}
       data-wide={isWide}
       aria-label={label}
+      onFocus={({ currentTarget }) => setHasForm(currentTarget.querySelector("form") !== null)}
       onClose={() => element.current?.open === false && close()}
       onClick={(event) => event.target === element.current && !isFirm && close()}
     >

@@ -48,6 +48,7 @@ export class Clock {
   private reading: Reading = { nowMillis: Date.now(), listedMillis: Date.now() };
   private readonly listeners = new Set<() => void>();
   private holds = 0;
+  private pauses = 0;
   /** The page from which the current trace was opened. */
   private beforeTrace: HistoryEntry | undefined;
 
@@ -62,11 +63,15 @@ export class Clock {
   readonly refresh = (): void => this.advance(0);
 
   /** Advances to the present, for a periodic refresh. */
-  readonly tick = (): void => this.advance(LIST_INTERVAL_MILLIS);
+  readonly tick = (): void => {
+    if (this.pauses === 0) {
+      this.advance(LIST_INTERVAL_MILLIS);
+    }
+  };
 
   /** Advances to the present, unless the user would lose their position in a result. */
   readonly catchUp = (): void => {
-    if (this.holds === 0 && this.beforeTrace === undefined) {
+    if (this.holds === 0 && this.pauses === 0 && this.beforeTrace === undefined) {
       this.refresh();
     }
   };
@@ -75,6 +80,12 @@ export class Clock {
   readonly hold = (): (() => void) => {
     this.holds++;
     return () => void this.holds--;
+  };
+
+  /** Suspends `tick` and `catchUp` until the returned function is called. */
+  readonly pause = (): (() => void) => {
+    this.pauses++;
+    return () => void this.pauses--;
   };
 
   navigated(from: HistoryEntry, to: HistoryEntry): void {

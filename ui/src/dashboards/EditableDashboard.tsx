@@ -127,7 +127,7 @@ export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashb
         close={() => go({ pane: undefined })}
       />
     ) : isEditing && search.pane === "text" ? (
-      <DocumentPane dashboard={dashboard} change={copy.change} />
+      <DocumentPane dashboard={dashboard} change={copy.change} beginEdit={copy.beginEdit} />
     ) : undefined;
   return (
     <DashboardFrame

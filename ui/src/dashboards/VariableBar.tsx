@@ -18,7 +18,7 @@ export function VariableBar({ known, choose }: VariableBarProps) {
   return known
     .filter((one) => !one.variable.hidden || one.error)
     .map((one) => {
-      const { variable, values, chosen, error } = one;
+      const { variable, error } = one;
       const set = (next: readonly string[]) => choose(variable.name, next);
       return variable.filters ? (
         <Suspense key={variable.name}>
@@ -29,25 +29,8 @@ export function VariableBar({ known, choose }: VariableBarProps) {
           <span>{variable.label ?? variable.name}</span>
           {variable.several ? (
             <SeveralValues known={one} set={set} />
-          ) : values.length === 0 ? (
-            <TextValue
-              key={chosen[0]}
-              text={chosen[0] ?? ""}
-              set={(text) => set([text])}
-              name={variable.name}
-            />
           ) : (
-            <select
-              className={controls.input}
-              value={chosen[0]}
-              onChange={(event) => set([event.target.value])}
-            >
-              {[...new Set([...chosen, ...values])].map((value) => (
-                <option key={value} value={value}>
-                  {value}
-                </option>
-              ))}
-            </select>
+            <OneValue known={one} set={(text) => set([text])} />
           )}
           {error && (
             <span className="errorText" role="alert">
@@ -59,25 +42,40 @@ export function VariableBar({ known, choose }: VariableBarProps) {
     });
 }
 
-function TextValue({
-  text,
+/** A menu, or a text field if there are no values. Values that arrive do not replace a field in use. */
+function OneValue({
+  known: { variable, values, chosen },
   set,
-  name,
 }: {
-  readonly text: string;
+  readonly known: KnownVariable;
   readonly set: (text: string) => void;
-  readonly name: string;
 }) {
-  const [edited, setEdited] = useState(text);
-  return (
+  // Set while the field has the focus.
+  const [edit, setEdit] = useState<{ readonly before: string; readonly typed: string }>();
+  const [text = ""] = chosen;
+  return values.length === 0 || edit ? (
     <input
       className={controls.input}
-      aria-label={name}
-      value={edited}
-      onChange={(event) => setEdited(event.target.value)}
-      onBlur={() => edited !== text && set(edited)}
-      onKeyDown={(event) => event.key === "Enter" && set(edited)}
+      aria-label={variable.name}
+      value={edit?.typed ?? text}
+      onFocus={() => setEdit({ before: text, typed: text })}
+      onChange={(event) => setEdit({ before: edit?.before ?? text, typed: event.target.value })}
+      onBlur={() => {
+        if (edit && edit.typed !== edit.before) {
+          set(edit.typed);
+        }
+        setEdit(undefined);
+      }}
+      onKeyDown={(event) => event.key === "Enter" && event.currentTarget.blur()}
     />
+  ) : (
+    <select className={controls.input} value={text} onChange={(event) => set(event.target.value)}>
+      {[...new Set([...chosen, ...values])].map((value) => (
+        <option key={value} value={value}>
+          {value}
+        </option>
+      ))}
+    </select>
   );
 }
 

@@ -27,6 +27,8 @@ export interface WorkingCopy {
   readonly reload: () => void;
   /** @param what names the changed field, so that consecutive changes to it are undone together */
   readonly change: (next: Dashboard, what?: string) => void;
+  /** Starts an edit that changes nothing yet, so that a newer version does not replace this one. */
+  readonly beginEdit: () => void;
   readonly undo: (() => void) | undefined;
   readonly discard: () => void;
   /** Changes were made since the page was opened. */
@@ -136,6 +138,11 @@ export function useWorkingCopy(name: string, saved: (name: string) => void): Wor
     error: (isConflict ? null : saving.error) ?? (dashboard === undefined ? found.error : null),
     reload: () => void found.refetch(),
     change,
+    beginEdit: () => {
+      if (dashboard && !draft) {
+        storeDraft(tenant, name, { base: version, dashboard });
+      }
+    },
     undo:
       steps.length === 0
         ? undefined

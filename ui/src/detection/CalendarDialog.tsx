@@ -61,23 +61,26 @@ function CalendarForm({ first, close }: { readonly first: Calendar; readonly clo
         request.mutate(() => setCalendar(http, calendar), { onSuccess: close });
       }}
     >
-      <label>
-        Time zone{" "}
-        <input
-          className={controls.input}
-          list="calendar-zones"
-          required
-          spellCheck={false}
-          value={calendar.timeZone}
-          onChange={(event) => change({ ...calendar, timeZone: event.target.value })}
-        />
-      </label>
-      <datalist id="calendar-zones">
-        {Intl.supportedValuesOf("timeZone").map((zone) => (
-          <option key={zone}>{zone}</option>
-        ))}
-      </datalist>
-      <CalendarDays days={calendar.days} change={(days) => change({ ...calendar, days })} />
+      {/* The response to an import replaces the whole calendar. */}
+      <fieldset disabled={request.isPending}>
+        <label>
+          Time zone{" "}
+          <input
+            className={controls.input}
+            list="calendar-zones"
+            required
+            spellCheck={false}
+            value={calendar.timeZone}
+            onChange={(event) => change({ ...calendar, timeZone: event.target.value })}
+          />
+        </label>
+        <datalist id="calendar-zones">
+          {Intl.supportedValuesOf("timeZone").map((zone) => (
+            <option key={zone}>{zone}</option>
+          ))}
+        </datalist>
+        <CalendarDays days={calendar.days} change={(days) => change({ ...calendar, days })} />
+      </fieldset>
       {warnings.map((one) => (
         <p key={one} role="status" className="warnText">
           {plainText(one)}
@@ -109,11 +112,16 @@ function CalendarForm({ first, close }: { readonly first: Calendar; readonly clo
         <span className="grow" />
         <GuardedButton
           needs="write"
+          disabled={request.isPending}
           onClick={() => change({ ...calendar, days: [...calendar.days, NEW_DAY] })}
         >
           Add a day
         </GuardedButton>
-        <GuardedButton needs="write" onClick={() => chooser.current?.click()}>
+        <GuardedButton
+          needs="write"
+          disabled={request.isPending}
+          onClick={() => chooser.current?.click()}
+        >
           Import an .ics file
         </GuardedButton>
       </footer>

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import { plainText } from "../controls/plainText";
 import type { CodeEditor } from "./codeEditor";
 import type { EditorLanguage, Problem } from "./language";
@@ -30,7 +30,7 @@ export function QueryEditor({
   const host = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<CodeEditor>();
   const latest = useRef({ text, run, change });
-  useEffect(() => {
+  useLayoutEffect(() => {
     latest.current = { text, run, change };
   });
   const hasRun = run !== undefined;
@@ -55,7 +55,8 @@ export function QueryEditor({
       setEditor(undefined);
     };
   }, [label, placeholder, hasRun]);
-  useEffect(() => editor?.setText(text), [editor, text]);
+  // A passive effect could run after the next keystroke, and undo it.
+  useLayoutEffect(() => editor?.setText(text), [editor, text]);
   useEffect(() => {
     let isOver = false;
     void language.load().then((extension) => isOver || editor?.setLanguage(extension));

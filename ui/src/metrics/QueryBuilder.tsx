@@ -1,5 +1,6 @@
 import { X } from "lucide-react";
 import { useId, useState } from "react";
+import { isChosen } from "../controls/isChosen";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import {
@@ -134,8 +135,7 @@ function NewFilter({ labels, selector, variables, add }: NewFilterProps) {
     add({ label, operator: !isSeveral ? operator : operator.startsWith("!") ? "!~" : "=~", value });
   };
   // A regular expression may begin with a value, so only Enter completes it.
-  const isComplete = (value: string) =>
-    references.includes(value) || (!operator.endsWith("~") && values.includes(value));
+  const complete = operator.endsWith("~") ? references : [...references, ...values];
   if (label === "") {
     return (
       <select
@@ -169,7 +169,7 @@ function NewFilter({ labels, selector, variables, add }: NewFilterProps) {
         list={listId}
         aria-label={`Value of ${plainText(label)}`}
         autoFocus
-        onChange={(event) => isComplete(event.target.value) && choose(event.target.value)}
+        onChange={(event) => isChosen(event, complete) && choose(event.target.value)}
         onKeyDown={(event) => {
           if (event.key === "Enter" && event.currentTarget.value !== "") {
             choose(event.currentTarget.value);

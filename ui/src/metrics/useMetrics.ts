@@ -21,35 +21,22 @@ const STEPS = 240;
 const LISTED = 50;
 const CATALOGUE_STALE_MILLIS = 60_000;
 
-/** The metrics that were seen in the range. */
+/** The metrics that were seen in the range, and their PromQL names. A query for a metric needs both. */
 export function useCatalogue() {
   const { http, range, listKey } = useSession();
   return useQuery({
     queryKey: ["metrics", ...listKey],
-    queryFn: ({ signal }) => listMetrics(http, range, signal),
+    queryFn: async ({ signal }) => {
+      const [listed, names] = await Promise.all([
+        listMetrics(http, range, signal),
+        // Without them, queries use the OTLP names.
+        listLabelValues(http, "__name__", [], range, signal).catch(() => NONE),
+      ]);
+      return { ...listed, names };
+    },
     staleTime: CATALOGUE_STALE_MILLIS,
     placeholderData: keepPreviousData,
   });
-}
-
-function usePromqlNameList() {
-  const { http, range, listKey } = useSession();
-  return useQuery({
-    queryKey: ["metric names", ...listKey],
-    queryFn: ({ signal }) => listLabelValues(http, "__name__", [], range, signal),
-    staleTime: CATALOGUE_STALE_MILLIS,
-    placeholderData: keepPreviousData,
-  });
-}
-
-/** The Prometheus names of the metrics. */
-export function usePromqlNames(): readonly string[] {
-  return usePromqlNameList().data ?? NONE;
-}
-
-/** Whether the catalogue or the Prometheus names have neither arrived nor failed. */
-export function useIsCatalogueLoading(): boolean {
-  return [useCatalogue(), usePromqlNameList()].some((list) => list.isPending);
 }
 
 const NONE: readonly string[] = [];
@@ -82,8 +69,7 @@ export function useLabelValues(label: string, selector: string): readonly string
 
 /** The kind of the metric that an expression begins with; a gauge where that is not known. */
 export function useMetricType(expression: string): MetricType {
-  const metrics = useCatalogue().data?.metrics;
-  const names = usePromqlNames();
+  const { metrics, names = NONE } = useCatalogue().data ?? {};
   return useMemo(() => {
     const words = new Set(expression.match(/[A-Za-z_:][\w:.]*/g));
     return metrics?.find((one) => words.has(promqlName(one, names) ?? one.name))?.type ?? "gauge";

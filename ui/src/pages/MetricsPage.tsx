@@ -34,7 +34,7 @@ import {
   withDefaultWindow,
   withStepWindow,
 } from "../metrics/startQuery";
-import { useCatalogue, useGrid, usePromqlNames, useSeriesOf } from "../metrics/useMetrics";
+import { useCatalogue, useGrid, useSeriesOf } from "../metrics/useMetrics";
 import { LETTERS, useMetricsUrl, type MetricsUrl } from "../metrics/useMetricsUrl";
 import css from "../metrics/metrics.module.css";
 
@@ -49,9 +49,8 @@ const KEYS = [
 export function MetricsPage() {
   const url = useMetricsUrl();
   const catalogue = useCatalogue();
-  const names = usePromqlNames();
   const { answers, errors, isFetching, isStale, retry } = useSeriesOf(url.expressions, useGrid());
-  const metrics = catalogue.data?.metrics ?? [];
+  const { metrics = [], names = [] } = catalogue.data ?? {};
   const choose = (metric: Metric) =>
     url.setExpression(0, withStepWindow(startQuery(metric, names)));
   const joined = useMemo(() => joinedSets(answers), [answers]);

@@ -15,7 +15,7 @@ import css from "../services/services.module.css";
 
 const REFRESH_MILLIS = 15_000;
 const INCIDENTS_MAX = 100;
-const SHOWN = 5;
+const SHOWN = 3;
 
 interface Line {
   readonly key: string;
@@ -35,9 +35,10 @@ interface ServiceAlertsProps {
 
 /** A service's open incidents and firing alerts, then its resolved incidents in the time range. */
 export default function ServiceAlerts({ service, shared }: ServiceAlertsProps) {
-  const lines = useLines(service);
-  return lines.length === 0 ? null : (
+  const { lines, emptyText } = useLines(service);
+  return (
     <section className={css.alerts} aria-label="Incidents and alerts">
+      {lines.length === 0 && <p className="text3">{emptyText}</p>}
       {lines.slice(0, SHOWN).map(({ key, state, text, time, target }) => {
         const Icon = ICONS[state];
         const tone = Icon === CircleAlert ? "errorText" : "text3";
@@ -70,27 +71,27 @@ export default function ServiceAlerts({ service, shared }: ServiceAlertsProps) {
   );
 }
 
-function useLines(service: string): Line[] {
+function useLines(service: string): { readonly lines: Line[]; readonly emptyText: string } {
   const { http, range, key } = useSession();
-  const open = useOpenIncidents().data?.incidents ?? [];
+  const open = useOpenIncidents();
   const inRange = useQuery({
     queryKey: ["incidents", http.tenant, "in range", ...key],
     queryFn: ({ signal }) => listIncidents(http, range, INCIDENTS_MAX, signal),
     placeholderData: keepPreviousData,
-  }).data?.incidents;
+  });
   const groups = useQuery({
     queryKey: ["rules", http.tenant],
     queryFn: ({ signal }) => listRules(http, signal),
     refetchInterval: REFRESH_MILLIS,
-  }).data;
+  });
   // The label job has the service's namespace as a prefix.
   const isOwn = (names: readonly string[]) =>
     names.some((name) => name === service || name.endsWith(`/${service}`));
-  const current = open.filter((one) => isOwn(servicesOfIncident(one)));
-  const resolved = (inRange ?? []).filter(
+  const current = (open.data?.incidents ?? []).filter((one) => isOwn(servicesOfIncident(one)));
+  const resolved = (inRange.data?.incidents ?? []).filter(
     (one) => one.closed >= range.start && isOwn(servicesOfIncident(one)),
   );
-  const firing = boardOf(groups ?? [])
+  const firing = boardOf(groups.data ?? [])
     .filter(({ group, rule }) =>
       current.every((one) => one.rule?.name !== rule.name || one.rule.group !== group.name),
     )
@@ -107,7 +108,7 @@ function useLines(service: string): Line[] {
           target: { rule: ruleKey },
         })),
     );
-  return [
+  const lines = [
     ...current.map(({ id, title, start, silence, rule }): Line => ({
       key: id,
       state: silence !== "" ? "silenced" : rule ? "firing" : "open",
@@ -124,4 +125,11 @@ function useLines(service: string): Line[] {
       target: { id },
     })),
   ];
+  const results = [open, inRange, groups];
+  const emptyText = results.some((one) => one.isError)
+    ? "Incidents and alerts are unavailable"
+    : results.some((one) => one.isPending)
+      ? ""
+      : "No incidents or firing alerts";
+  return { lines, emptyText };
 }

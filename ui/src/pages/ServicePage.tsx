@@ -187,7 +187,7 @@ function Overview() {
           Logs
         </Link>
       </header>
-      <Suspense>
+      <Suspense fallback={<div className={css.alerts} />}>
         <ServiceAlerts service={service} shared={shared} />
       </Suspense>
       <HealthErrorStrip results={[serviceHealth, operationHealth]} />

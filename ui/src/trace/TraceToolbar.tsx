@@ -13,11 +13,12 @@ import {
 import type { KeyboardEvent } from "react";
 import type { TraceTab } from "../app/search";
 import { Button } from "../controls/Button";
+import { useFollowed } from "../controls/useFollowed";
 import { formatCount } from "../time/format";
 import { FilterMenu } from "./FilterMenu";
 import { findRows } from "./find";
 import { upperBound } from "./sorted";
-import { useFollowed, type Finding } from "./useFind";
+import type { Finding } from "./useFind";
 import { jumpTo } from "./waterfall/keyboard";
 import { useParts, useView } from "./waterfall/useView";
 import type { WaterfallView } from "./waterfall/view";

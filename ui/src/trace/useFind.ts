@@ -4,6 +4,7 @@ import { startTransition, useEffect, useMemo, useRef, useState } from "react";
 import type { AttributeMatch } from "../api/findSpans";
 import { isLeaving } from "../app/isLeaving";
 import type { TraceSearch } from "../app/search";
+import { useFollowed } from "../controls/useFollowed";
 import { findRows } from "./find";
 import type { LoadedTrace } from "./loadedTrace";
 import { useSource } from "./source";
@@ -42,23 +43,6 @@ export function useFind(trace: LoadedTrace, { find: inUrl = "" }: TraceSearch): 
     );
   };
   return { text, hits: named.length > 0 ? named : attributed, search };
-}
-
-/** A string that follows another, such as the URL's after Back. Typed input takes precedence. */
-export function useFollowed(other: string): [string, (text: string) => void] {
-  const [text, setText] = useState(other);
-  const [last, setLast] = useState(other);
-  if (last !== other) {
-    setLast(other);
-    if (!isTyping()) {
-      setText(other);
-    }
-  }
-  return [text, setText];
-}
-
-function isTyping(): boolean {
-  return document.activeElement?.matches("[data-find]") ?? false;
 }
 
 const PAUSE_MILLIS = 300;

@@ -8,6 +8,8 @@ import css from "./edit.module.css";
 interface DocumentPaneProps {
   readonly dashboard: Dashboard;
   readonly change: (dashboard: Dashboard, what: string) => void;
+  /** Called for text that is not valid yet. */
+  readonly beginEdit: () => void;
 }
 
 const JSON_LANGUAGE: EditorLanguage = {
@@ -15,7 +17,7 @@ const JSON_LANGUAGE: EditorLanguage = {
 };
 
 /** The dashboard's JSON editor. Valid input is applied as it is typed. */
-export default function DocumentPane({ dashboard, change }: DocumentPaneProps) {
+export default function DocumentPane({ dashboard, change, beginEdit }: DocumentPaneProps) {
   const current = JSON.stringify(dashboard);
   // Keeps the typed text while it corresponds to the dashboard, so whitespace and unfinished edits
   // stay.
@@ -36,6 +38,7 @@ export default function DocumentPane({ dashboard, change }: DocumentPaneProps) {
       change(parsed, "document");
     } catch (thrown) {
       setTyped({ text: next, of: current, error: messageOf(thrown) });
+      beginEdit();
     }
   };
   return (

@@ -1,14 +1,21 @@
 import { useId } from "react";
+import { isChosen } from "../../controls/isChosen";
 import controls from "../../controls/controls.module.css";
 import { startQuery } from "../../metrics/startQuery";
-import { useCatalogue, useIsCatalogueLoading, usePromqlNames } from "../../metrics/useMetrics";
+import { useCatalogue } from "../../metrics/useMetrics";
 import css from "./edit.module.css";
 
 /** Starts a query from a metric, for users who do not write PromQL. */
 export function MetricStart({ runQuery }: { readonly runQuery: (text: string) => void }) {
-  const metrics = useCatalogue().data?.metrics ?? [];
-  const names = usePromqlNames();
-  const isLoading = useIsCatalogueLoading();
+  const { data, isPending: isLoading } = useCatalogue();
+  const { metrics = [], names = [] } = data ?? {};
+  const suggestions = metrics.map((one) => one.name);
+  const choose = (name: string) => {
+    const metric = metrics.find((one) => one.name === name);
+    if (metric) {
+      runQuery(startQuery(metric, names));
+    }
+  };
   const listId = useId();
   return (
     <label className={css.legend}>
@@ -19,12 +26,8 @@ export function MetricStart({ runQuery }: { readonly runQuery: (text: string) =>
         aria-label="Metric"
         disabled={isLoading}
         placeholder={isLoading ? "Loading" : `${metrics.length} available`}
-        onChange={(event) => {
-          const metric = metrics.find((one) => one.name === event.target.value);
-          if (metric) {
-            runQuery(startQuery(metric, names));
-          }
-        }}
+        onChange={(event) => isChosen(event, suggestions) && choose(event.target.value)}
+        onKeyDown={(event) => event.key === "Enter" && choose(event.currentTarget.value)}
       />
       <datalist id={listId}>
         {metrics.map((one) => (

@@ -11,6 +11,7 @@ import { GuardedButton } from "../../controls/GuardedButton";
 import { plainText } from "../../controls/plainText";
 import { Failure, LoadingBar, Message, Strip } from "../../controls/states";
 import { StatusBar } from "../../controls/StatusBar";
+import { useFollowed } from "../../controls/useFollowed";
 import { formatCount } from "../../time/format";
 import { NEW, useDrafts } from "../local/drafts";
 import { deleteDashboard, listDashboards, restoreDashboard } from "../stored";
@@ -30,6 +31,8 @@ const NOTHING: Documents = { documents: [], total: 0, warnings: [] };
 export function DashboardsPage() {
   const { http } = useSession();
   const search = useSearch({ from: "/dashboards" });
+  // The URL changes later than the field.
+  const [filter, setFilter] = useFollowed(search.q ?? "");
   const navigate = useNavigate({ from: "/dashboards" });
   const queries = useQueryClient();
   const shared = keepShared(search);
@@ -85,10 +88,13 @@ export function DashboardsPage() {
         <input
           className={`${controls.input} ${css.find}`}
           data-query
-          value={search.q ?? ""}
+          value={filter}
           placeholder="Find by title or folder"
           aria-label="Find dashboards"
-          onChange={(event) => go({ q: event.target.value || undefined })}
+          onChange={(event) => {
+            setFilter(event.target.value);
+            go({ q: event.target.value || undefined });
+          }}
         />
         <div className={controls.segments} role="group" aria-label="Order">
           <button
