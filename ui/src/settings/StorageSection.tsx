@@ -70,7 +70,7 @@ export function StorageSection() {
             ? " in all shards together; each replica has its own copy"
             : status.cluster && " on this server; each server has its own copy"}
           . Data is deleted after its retention period, unless a retention rule matches it. When a
-          store exceeds its size limit, the oldest data is deleted first.
+          store exceeds its size limit, data with the shortest period is deleted first.
         </p>
         {SIGNALS.some((signal) => status.stores[signal].setAsideFrames.length > 0) && (
           <SetAside stores={status.stores} />

@@ -74,7 +74,7 @@ function TenantRetention() {
           </p>
           <p>
             A change removes nothing for {periodText(retention.delayNanos)}, and can be undone in
-            that time. Size limits still apply, and drop the oldest data first.{" "}
+            that time. Size limits still apply, and remove shorter periods first.{" "}
             {permissionError && `The rules are read-only. ${permissionError}`}
           </p>
         </section>
