@@ -130,6 +130,24 @@ describe.skipIf(!hasChromium)("late content", () => {
     expect(await field("Threshold").inputValue()).toBe("0");
   });
 
+  test("a saved rule that fires on any value gets no suggested threshold", async () => {
+    server.documents.put("alert-rule", "any", {
+      title: "Any order",
+      language: "promql",
+      expression: "orders_accepted_total",
+      forNanos: "0",
+    });
+    await open("/alerts");
+    await page.getByRole("button", { name: /Any order/ }).click();
+    await page.locator(".uplot canvas").waitFor();
+    // The overview is then the last result, and the note about its step shows that it is final.
+    await page.route("**/PreviewRule", (route) => route.fulfill({ json: {} }));
+    await button("Edit").click();
+    await page.getByText("The chart has one value per").waitFor();
+    await drawn();
+    expect(await field("Threshold").inputValue()).toBe("");
+  });
+
   test("an SLO's preview does not move Save", async () => {
     const release = await holdBack(page, "**/SloService/*");
     await open("/slos?dialog=create&svc=ledger");

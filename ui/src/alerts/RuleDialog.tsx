@@ -47,8 +47,8 @@ const SEVERITIES = ["critical", "warning", "info"];
 /** Edits an alert rule, with a preview of when it would have fired. */
 export default function RuleDialog({ queries, stored, close }: RuleDialogProps) {
   const { http } = useSession();
-  const [draft, setDraft] = useState(() =>
-    stored ? draftOfRule(stored.json) : draftOf(queries[0]),
+  const [draft, setDraft] = useState<RuleDraft>(() =>
+    stored ? { ...draftOfRule(stored.json), isLimitTouched: true } : draftOf(queries[0]),
   );
   /** Choosing another query resets the threshold. */
   const [chosen, setChosen] = useState(0);

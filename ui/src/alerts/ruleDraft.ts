@@ -37,7 +37,7 @@ export interface RuleDraft {
   readonly unit?: string | undefined;
   /** The threshold as typed, such as `5%`. If empty, any value fires. */
   readonly limit: string;
-  /** The user has entered the threshold's field, so no threshold may be suggested. */
+  /** The user has entered the threshold's field or saved the rule, so no threshold may be suggested. */
   readonly isLimitTouched?: boolean;
   /** Set if values are compared with the baseline instead of the threshold. */
   readonly unusual?: AnomalySide | undefined;
