@@ -132,14 +132,19 @@ public final class LogIndex implements AutoCloseable {
    * repeatedly, on a background thread.
    *
    * @param kinds the rollups that survive
+   * @param compiler compiles the filters of decisions, with the same result on every replica
    * @return false if no partition is waiting
    */
-  public boolean thin(List<RollupKind<?>> kinds, BooleanSupplier isCancelled) {
+  public boolean thin(
+      List<RollupKind<?>> kinds,
+      Function<Filter, RecordQuery> compiler,
+      BooleanSupplier isCancelled) {
     long pageBytes = config.pages().liveBytes();
     return store.thin(
         new Thinnings.Worker(
             decision ->
-                new RecordThinning(new RemovedRecords(decision), config.pageRows(), pageBytes),
+                new RecordThinning(
+                    new RemovedRecords(decision, compiler), config.pageRows(), pageBytes),
             rollups.freezer(kinds),
             isCancelled));
   }

@@ -11,6 +11,7 @@ import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.pattern.PatternRollup;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.search.RecordPredicate;
+import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.LogPosition;
@@ -168,7 +169,7 @@ class RecordThinningRandomizedTest {
     while (logs.index().thinningStatus(TENANT).partitions().stream()
         .anyMatch(ThinningStatus.Partition::isPending)) {
       logs.tick();
-      assertThat(logs.index().thin(KINDS, () -> false)).isTrue();
+      assertThat(logs.index().thin(KINDS, RecordQuery::of, () -> false)).isTrue();
       if (random.nextInt(12) == 0) {
         logs.crashAndRecover();
       }

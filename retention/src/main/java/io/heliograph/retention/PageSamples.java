@@ -3,6 +3,7 @@ package io.heliograph.retention;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.MatchedPage;
+import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RemovedRecords;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
@@ -67,6 +68,7 @@ final class PageSamples {
           (shard, call, request) -> new PageSamples(request).measure(shard, call));
 
   private final Request request;
+  private final Map<Filter, RecordQuery> queries = new ConcurrentHashMap<>();
   private final Map<Periods, Cell> cells = new ConcurrentHashMap<>();
 
   private PageSamples(Request request) {
@@ -116,7 +118,10 @@ final class PageSamples {
           matched.rows(),
           page.orderTimes(),
           page.rowSizes(),
-          decision -> new RemovedRecords(decision).in(page, budget));
+          decision ->
+              new RemovedRecords(
+                      decision, filter -> queries.computeIfAbsent(filter, LogRuleFilters::compile))
+                  .in(page, budget));
     }
 
     @Override

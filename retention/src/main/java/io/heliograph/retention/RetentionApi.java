@@ -56,7 +56,12 @@ public final class RetentionApi implements BindableService {
         .unary(
             RetentionServiceGrpc.getPreviewRetentionMethod(),
             (call, request) ->
-                new Preview(context.shards(), call, documents.read(call.tenant())).of(request))
+                new Preview(
+                        context.shards(),
+                        call,
+                        documents.read(call.tenant()),
+                        new ShardRetention(host))
+                    .of(request))
         .unary(RetentionServiceGrpc.getGetRetentionStatusMethod(), (call, _) -> status(call))
         .awaited(RetentionServiceGrpc.getKeepTraceMethod(), kept::keep)
         .awaited(RetentionServiceGrpc.getReleaseTraceMethod(), kept::release)

@@ -31,6 +31,9 @@ public interface RetentionHost {
   /** The running servers of this shard that may be too old to apply decisions. */
   List<String> olderServers();
 
+  /** Whether all running servers of this shard can execute decisions that contain LogQL. */
+  boolean doAllRunLogql();
+
   /**
    * Waits until this server's stores have applied all acknowledged frames.
    *

@@ -24,7 +24,11 @@ final class RetentionStatus {
             .filter(shard -> !shard.value().limits().retention().equals(rules.limits().retention()))
             .map(shard ->
                 "shard %d has other retention settings than this server".formatted(shard.shard()));
-    return Streams.concat(rules.readErrors().stream(), states.blockers().stream(), differing)
+    return Streams.concat(
+            rules.readErrors().stream(),
+            states.blockers().stream(),
+            states.unsupported(rules.inForce(RuleSignal.LOGS)).stream(),
+            differing)
         .toList();
   }
 

@@ -7,7 +7,6 @@ import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
 import io.heliograph.api.v1.RetentionRule;
 import io.heliograph.query.call.ApiErrors;
-import io.heliograph.query.logql.ExactLineFilter;
 import io.heliograph.query.promql.SeriesThinner;
 import io.heliograph.query.traceql.SelectedSpans;
 import io.heliograph.syntax.GoDuration;
@@ -111,7 +110,7 @@ record Rule(RuleSignal signal, String filter, double sampleRate, Duration period
     }
     switch (signal) {
       case TRACES -> SelectedSpans.validate(text, "filter");
-      case LOGS -> ExactLineFilter.validateRule(text);
+      case LOGS -> LogRuleFilters.validate(text);
       case METRICS -> SeriesThinner.validate("filter", text);
     }
     return text;

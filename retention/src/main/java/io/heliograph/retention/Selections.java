@@ -1,15 +1,9 @@
 package io.heliograph.retention;
 
-import com.google.common.base.Suppliers;
 import com.google.common.math.LongMath;
-import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.logql.ExactLineFilter;
-import io.heliograph.query.logql.ExactLineFilter.Fit;
-import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.retention.Policy.Stage;
-import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -21,12 +15,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Translates rules to the selections that the stores of spans and log records evaluate, for one
- * time range. TraceQL becomes a set of trace IDs, and LogQL a store filter. Confined to one thread.
+ * time range. TraceQL becomes a set of trace IDs. Confined to one thread.
  */
 final class Selections {
 
@@ -43,7 +36,6 @@ final class Selections {
   private final Call call;
   private final TimeRange range;
   private final Map<Rule, TraceSet> matches = new HashMap<>();
-  private final Supplier<List<AttributeKey>> keys = Suppliers.memoize(this::readKeys);
 
   private Selections(Shards shards, Call call, TimeRange range) {
     this.shards = shards;
@@ -115,11 +107,11 @@ final class Selections {
   private Choice choice(Stage stage) {
     return new Choice(
         stage.age(),
-        stage.removesUnmatched() ? Selection.ALL : selection(stage.expired(), Fit.SUBSET),
-        selection(stage.kept(), Fit.SUPERSET));
+        stage.removesUnmatched() ? Selection.ALL : selection(stage.expired()),
+        selection(stage.kept()));
   }
 
-  private Selection selection(List<Rule> rules, Fit fit) {
+  private Selection selection(List<Rule> rules) {
     return new Selection(
         TraceMatches.union(rules.stream().map(rule -> matches.getOrDefault(rule, TraceSet.EMPTY))),
         rules.stream()
@@ -129,20 +121,7 @@ final class Selections {
             .orElse(0),
         rules.stream()
             .filter(rule -> rule.signal() == RuleSignal.LOGS)
-            .map(rule -> new Selection.Records(filter(rule, fit), rule.sampleRate()))
+            .map(rule -> new Selection.Records(LogRuleFilters.of(rule.filter()), rule.sampleRate()))
             .toList());
-  }
-
-  private Filter filter(Rule rule, Fit fit) {
-    return rule.filter().isEmpty()
-        ? Filter.ALL
-        : ExactLineFilter.ofRule(rule.filter(), keys.get(), fit);
-  }
-
-  private List<AttributeKey> readKeys() {
-    Logs logs = new Logs(shards);
-    LogKeys known = logs.keys(call, range);
-    CompleteReads.require(known.statistics().warnings(), logs.gapWarnings(call, range));
-    return known.keys();
   }
 }

@@ -47,7 +47,8 @@ final class ShardRetention {
       List<String> olderServers,
       List<String> tenantsWithoutExpiry,
       List<SizePressure.EarlyThinning> earlyThinnings,
-      List<String> warnings) {
+      List<String> warnings,
+      boolean doAllRunLogql) {
 
     ThinningStatus pages(RuleSignal signal) {
       return signal == RuleSignal.TRACES ? traces : logs;
@@ -63,7 +64,21 @@ final class ShardRetention {
   /**
    * @param blockers why nothing may be appended, one sentence each
    */
-  record States(List<Partial<State>> shards, List<String> blockers) {}
+  record States(List<Partial<State>> shards, List<String> blockers) {
+
+    /** Why the filters of a policy cannot be evaluated; empty if they can. */
+    Optional<String> unsupported(Policy policy) {
+      boolean hasLogql =
+          policy.keeping().stream()
+              .anyMatch(rule -> rule.signal() == RuleSignal.LOGS && !rule.filter().isEmpty());
+      return shards.stream()
+          .filter(shard -> hasLogql && !shard.value().doAllRunLogql)
+          .findFirst()
+          .map(shard ->
+              "a server of shard %d is too old for the filters of log rules; upgrade it"
+                  .formatted(shard.shard()));
+    }
+  }
 
   record Extension(RuleSignal signal, Duration period, List<Duration> ages) {}
 
@@ -173,7 +188,8 @@ final class ShardRetention {
         Stream.concat(
                 host.expiryPause().stream(),
                 pressure.risks().stream().map(SizePressure.Risk::message))
-            .toList());
+            .toList(),
+        host.doAllRunLogql());
   }
 
   /** No tenant has the empty name, so its status tells cheaply whether the record was corrupt. */

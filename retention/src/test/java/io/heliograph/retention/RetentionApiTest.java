@@ -23,9 +23,6 @@ import io.heliograph.api.v1.RetentionRuleState;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.Telemetry;
-import io.opentelemetry.proto.common.v1.AnyValue;
-import io.opentelemetry.proto.common.v1.KeyValue;
-import io.opentelemetry.proto.common.v1.KeyValueList;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -442,52 +439,15 @@ class RetentionApiTest {
   }
 
   @Test
-  void logFilter_errsTowardsKeeping_forRecordsThatTheStoreCannotTest() {
-    long now = cluster.clock.unixNanos();
-    AnyValue map =
-        AnyValue.newBuilder()
-            .setKvlistValue(KeyValueList.newBuilder().addValues(Telemetry.text("a", "b")))
-            .build();
-    KeyValue.Builder code = KeyValue.newBuilder().setKey("http.code");
-    KeyValue number = code.setValue(AnyValue.newBuilder().setIntValue(200)).build();
-    KeyValue ratio =
-        code.setKey("ratio").setValue(AnyValue.newBuilder().setDoubleValue(0.5)).build();
-    send(
-        List.of(),
-        List.of(
-            Items.record(1, 0, now, false).addAttributes(number),
-            Items.record(2, 0, now, false).addAttributes(Telemetry.text("http.code", "200")),
-            Items.record(3, 0, now, false).addAttributes(Telemetry.text("http.code", "500")),
-            Items.record(4, 0, now, true).setBody(map).addAttributes(ratio),
-            Items.record(5, 0, now, false).clearSeverityNumber().setSeverityText("notice me"),
-            Items.record(6, 0, now, false).clearSeverityNumber()));
-    cluster.advance(ofDays(1));
+  void replicaThatCannotRunLogql_blocksLogFilters() throws InterruptedException {
+    send();
+    cluster.save("debug", "logs", DEBUG, "1d");
+    cluster.doAllRunLogql = false;
+    cluster.pass(ofDays(2));
 
-    // For each filter: the records that a short rule removes, and those that a long rule keeps.
-    Map.of(
-            "| http_code=\"200\"", List.of(2L, 2L),
-            "| http_code!=\"200\"", List.of(4L, 4L),
-            "| http_code=~\"2..\"", List.of(1L, 2L),
-            "| ratio=\"0.5\"", List.of(0L, 1L),
-            "|= \"even\"", List.of(2L, 3L),
-            "!= \"even\"", List.of(3L, 4L),
-            "| detected_level!=\"info\"", List.of(2L, 3L),
-            "| severity_text=\"\"", List.of(5L, 5L))
-        .forEach((stage, counts) -> {
-          String filter = "{service_name=\"shop\"} " + stage;
-          assertThat(
-                  List.of(
-                      preview("", "logs", filter, "2d")
-                          .getFirst()
-                          .getShortenedPerDay()
-                          .getItemCount(),
-                      preview("", "logs", filter, "9d")
-                          .getFirst()
-                          .getExtendedPerDay()
-                          .getItemCount()))
-              .as(filter)
-              .isEqualTo(counts);
-        });
+    assertThat(cluster.records()).hasSize(10);
+    assertThat(cluster.blockers()).singleElement().asString().contains("too old");
+    assertThatThrownBy(() -> preview("debug", "", "", "")).hasMessageContaining("too old");
   }
 
   @Test

@@ -71,6 +71,7 @@ final class RetentionCluster implements AutoCloseable {
   volatile Duration maxPeriod = Duration.ofDays(60);
   volatile boolean limitsSavedRules = true;
   volatile boolean isLeader = true;
+  volatile boolean doAllRunLogql = true;
 
   /** The settings that the stores get at the next restart. */
   volatile Retention logRetention = new Retention(LOGS, 0);
@@ -171,7 +172,7 @@ final class RetentionCluster implements AutoCloseable {
 
   static String json(String signal, String filter, double sampleRate, String period) {
     return "{\"signal\": \"%s\", \"filter\": \"%s\", \"sampleRate\": %s, \"period\": \"%s\"}"
-        .formatted(signal, filter.replace("\"", "\\\""), sampleRate, period);
+        .formatted(signal, filter.replace("\\", "\\\\").replace("\"", "\\\""), sampleRate, period);
   }
 
   void save(String name, String signal, String filter, String period) {
@@ -264,7 +265,7 @@ final class RetentionCluster implements AutoCloseable {
       do {
         server.tick();
       } while (shard.traces().thin(List.of(), () -> false)
-          || shard.logs().thin(List.of(), () -> false));
+          || shard.logs().thin(List.of(), LogRuleFilters::compile, () -> false));
       server.tick();
     });
   }
@@ -368,6 +369,11 @@ final class RetentionCluster implements AutoCloseable {
     @Override
     public Optional<String> expiryPause() {
       return Optional.empty();
+    }
+
+    @Override
+    public boolean doAllRunLogql() {
+      return doAllRunLogql;
     }
 
     @Override

@@ -34,6 +34,11 @@ public record RecordQuery(
         order);
   }
 
+  /** The same for all time, oldest first. */
+  public static RecordQuery of(Filter filter) {
+    return of(filter, TimeRange.ALL, ScanOrder.OLDEST_FIRST);
+  }
+
   /**
    * Returns a query for sampling a range. Its pages come in scattered order.
    *

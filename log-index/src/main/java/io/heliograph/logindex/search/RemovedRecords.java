@@ -2,15 +2,16 @@ package io.heliograph.logindex.search;
 
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.thinning.Selection;
 import io.heliograph.storage.thinning.Thinning;
 import io.heliograph.storage.thinning.TraceSet;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Function;
 
 /** Finds the log records that a decision removes. Thread-safe. */
 public final class RemovedRecords {
@@ -26,18 +27,15 @@ public final class RemovedRecords {
   /**
    * @throws IllegalArgumentException if a filter is malformed
    */
-  public RemovedRecords(Thinning decision) {
+  public RemovedRecords(Thinning decision, Function<Filter, RecordQuery> compiler) {
     this.decision = decision;
-    this.expired = samples(decision.expired());
-    this.kept = samples(decision.kept());
+    this.expired = samples(decision.expired(), compiler);
+    this.kept = samples(decision.kept(), compiler);
   }
 
-  private static List<Sample> samples(Selection selection) {
+  private static List<Sample> samples(Selection selection, Function<Filter, RecordQuery> compiler) {
     return selection.records().stream()
-        .map(some ->
-            new Sample(
-                RecordQuery.of(some.filter(), TimeRange.ALL, ScanOrder.OLDEST_FIRST),
-                some.sampleRate()))
+        .map(some -> new Sample(compiler.apply(some.filter()), some.sampleRate()))
         .toList();
   }
 

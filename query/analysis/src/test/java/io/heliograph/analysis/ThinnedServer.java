@@ -3,6 +3,7 @@ package io.heliograph.analysis;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.ThinningPart;
 import io.heliograph.ingestlog.TimeFrames;
+import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.search.TimeRange;
@@ -53,7 +54,11 @@ final class ThinnedServer {
   }
 
   static void thinRecords(QueryFixture server) {
-    while (server.shards().local().logs().thin(Analyses.logRollups(), () -> false)) {
+    while (server
+        .shards()
+        .local()
+        .logs()
+        .thin(Analyses.logRollups(), RecordQuery::of, () -> false)) {
       server.tick();
     }
   }

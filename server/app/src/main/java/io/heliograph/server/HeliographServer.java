@@ -371,7 +371,11 @@ public final class HeliographServer implements WarmUp.ScratchServer {
   }
 
   private static ServerRetention retention(Settings settings, Backend backend) {
-    return new ServerRetention(settings, backend.storage(), backend.running(), backend.clock());
+    ServerRetention retention =
+        new ServerRetention(settings, backend.storage(), backend.running(), backend.clock());
+    backend.problems().add(OutageNotice.Kind.KEPT_DATA_AT_RISK, retention::sizeRisk);
+    backend.problems().add(OutageNotice.Kind.EXPIRY_PAUSED, retention::expiryPause);
+    return retention;
   }
 
   private static List<QueryFeature> features(ServerRetention retention) {

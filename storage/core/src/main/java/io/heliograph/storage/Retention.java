@@ -8,11 +8,10 @@ import java.util.Map;
  * The age and size limits for one signal's data. Immutable.
  *
  * @param age the age after which data is dropped; zero keeps it forever
- * @param sizeBytes the total size of all tenants above which the oldest data is dropped; zero means
- *     unlimited
+ * @param sizeBytes the total size of all tenants above which data is dropped; zero means unlimited
  * @param tenantAges per-tenant overrides of {@code age}
- * @param tenantSizesBytes per-tenant sizes above which that tenant's oldest data is dropped; the
- *     data also counts towards {@code sizeBytes}. See {@link TenantValues} for {@code *}
+ * @param tenantSizesBytes per-tenant sizes above which that tenant's data is dropped; the data also
+ *     counts towards {@code sizeBytes}. See {@link TenantValues} for {@code *}
  */
 public record Retention(
     Duration age,

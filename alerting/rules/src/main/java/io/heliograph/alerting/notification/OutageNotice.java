@@ -44,6 +44,16 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
         "server",
         "has a full disk",
         "The server stores no new telemetry. Free disk space, or lower a store's max-size or retention."),
+    KEPT_DATA_AT_RISK(
+        "HeliographKeptDataAtRisk",
+        "server",
+        "has no room for the data that retention rules keep",
+        "A size limit drops that data after retention-rules.size-delay. Run heliograph servers, and raise the limit or shorten the rules."),
+    EXPIRY_PAUSED(
+        "HeliographExpiryPaused",
+        "server",
+        "expires no data",
+        "The server cannot read the retention rules, so its data grows up to the size limits. Run heliograph servers for the cause."),
     SECRETS_KEY(
         "HeliographSecretsKeyMismatch",
         "server",

@@ -314,7 +314,8 @@ public final class LogqlQueries {
     return Optional.of(new LineCondition(query, clock.instant()));
   }
 
-  static LogQuery selection(String field, String text) {
+  /** Parses a log query. Throws INVALID_ARGUMENT for any other input. */
+  public static LogQuery selection(String field, String text) {
     if (text.isBlank()) {
       return selection(field, "{}");
     }

@@ -4,6 +4,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.analysis.slo.objective.SloSeries;
 import io.heliograph.api.v1.Slo;
+import io.heliograph.cluster.Member;
+import io.heliograph.cluster.ShardingReport;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
@@ -30,6 +32,7 @@ import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.thinning.Thinning;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,6 +123,13 @@ public final class ServerRetention implements RetentionHost {
     return storage.guard().sizePressure();
   }
 
+  /** A size limit that takes data that rules keep, preferably one that has yet to do so. */
+  public Optional<String> sizeRisk() {
+    return sizePressure().risks().stream()
+        .min(Comparator.comparing(SizePressure.Risk::isDropped))
+        .map(SizePressure.Risk::message);
+  }
+
   /** Lets the stores expire their data by periods that were read after this server started. */
   void rulesRead(RulePeriods periods) {
     storage.guard().rulesRead(periods);
@@ -167,6 +177,15 @@ public final class ServerRetention implements RetentionHost {
         .sharedLog()
         .map(log -> log.membership().othersWithoutRetentionRules())
         .orElse(List.of());
+  }
+
+  /** The versions that do are those that report problems. */
+  @Override
+  public boolean doAllRunLogql() {
+    return running.sharedLog().stream()
+        .flatMap(log -> log.membership().others().stream())
+        .filter(Member::isRunning)
+        .allMatch(member -> member.sharding().flatMap(ShardingReport::problems).isPresent());
   }
 
   @Override

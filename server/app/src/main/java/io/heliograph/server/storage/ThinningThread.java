@@ -3,6 +3,7 @@ package io.heliograph.server.storage;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.logindex.LogIndex;
+import io.heliograph.retention.LogRuleFilters;
 import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.budget.LowPriorityThreads;
 import io.heliograph.tracestore.TraceStore;
@@ -43,7 +44,7 @@ public final class ThinningThread implements AutoCloseable {
     LowPriorityThreads.dropForLongWork();
     while (clock.awaitNextRound(closing, INTERVAL)) {
       var _ = traces.thin(Analyses.spanRollups(), this::isClosing);
-      var _ = logs.thin(Analyses.logRollups(), this::isClosing);
+      var _ = logs.thin(Analyses.logRollups(), LogRuleFilters::compile, this::isClosing);
     }
   }
 

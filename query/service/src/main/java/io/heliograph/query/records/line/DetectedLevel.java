@@ -11,7 +11,6 @@ import io.heliograph.storage.filter.Value;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The level of a record as Loki names it. */
@@ -72,24 +71,6 @@ enum DetectedLevel {
         .findFirst()
         .map(level -> Filter.or(level.numbers(), unnumbered))
         .orElse(Filter.ALL);
-  }
-
-  /**
-   * The records whose level passes a test.
-   *
-   * @param ofText the filter for records that have only a severity text, which may name a level
-   */
-  static Filter matching(Predicate<String> test, Filter ofText) {
-    List<Filter> all = Stream.of(values()).map(DetectedLevel::numbers).toList();
-    Filter hasText = Filter.exists(Field.intrinsic("severity_text"));
-    Filter unknown = test.test(NAMES.getLast()) ? Filter.not(hasText) : Filter.NONE;
-    Filter unnumbered =
-        Filter.and(Filter.not(new Filter.Or(all)), Filter.or(unknown, Filter.and(hasText, ofText)));
-    return new Filter.Or(
-        Stream.concat(
-                Stream.of(values()).filter(it -> test.test(it.text())).map(DetectedLevel::numbers),
-                Stream.of(unnumbered))
-            .toList());
   }
 
   private Filter numbers() {

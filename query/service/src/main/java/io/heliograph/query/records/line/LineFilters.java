@@ -136,15 +136,6 @@ public final class LineFilters {
     return filters;
   }
 
-  /**
-   * The filter for a matcher of {@code detected_level}, unless an attribute has that name.
-   *
-   * @param undecided the filter for the records whose level the store cannot test
-   */
-  public static Filter level(LabelMatcher matcher, Filter undecided) {
-    return DetectedLevel.matching(matcher.condition(), undecided);
-  }
-
   /** Also matches records without a service, whose label may come from another attribute. */
   private static Filter service(Set<String> names) {
     return any(
