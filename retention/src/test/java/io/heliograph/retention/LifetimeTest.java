@@ -9,9 +9,11 @@ import io.heliograph.api.v1.KeepTraceRequest;
 import io.heliograph.api.v1.ListMetricsRequest;
 import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.logindex.LogIndex;
 import io.heliograph.query.Telemetry;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.UnitSize;
+import io.heliograph.storage.search.TimeRange;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.nio.file.Path;
@@ -166,6 +168,23 @@ class LifetimeTest {
     cluster.limitsSavedRules = true;
     passHours(2);
     assertThat(cluster.records()).isEmpty();
+  }
+
+  @Test
+  void gap_isReportedForTheLongestPeriod_evenAfterTheLastPartitionExpires()
+      throws InterruptedException {
+    cluster.save("audit", "logs", AUDIT, "30d");
+    send(1, 1);
+    cluster.pass(ofDays(20));
+    long now = cluster.clock.unixNanos();
+    cluster.servers().front().gap(now - 1, now);
+    LogIndex logs = cluster.servers().front().shards().local().logs();
+
+    cluster.pass(ofDays(11));
+    assertThat(cluster.records()).isEmpty();
+    assertThat(logs.gapWarnings(TimeRange.ALL)).hasSize(1);
+    cluster.pass(ofDays(20));
+    assertThat(logs.gapWarnings(TimeRange.ALL)).isEmpty();
   }
 
   @Test

@@ -42,6 +42,13 @@ public record Retention(
     return tenantAges.getOrDefault(tenant, age);
   }
 
+  /** The longest age of any tenant; zero if one keeps its data forever. */
+  public Duration longestAge() {
+    return tenantAges.containsValue(Duration.ZERO)
+        ? Duration.ZERO
+        : tenantAges.values().stream().reduce(age, Retention::extend);
+  }
+
   /** An age that is at least {@code period}. Zero, which keeps data forever, stays. */
   public static Duration extend(Duration age, Duration period) {
     return age.isZero() ? age : Comparators.max(age, period);

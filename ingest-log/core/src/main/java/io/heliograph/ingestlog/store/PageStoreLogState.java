@@ -9,7 +9,6 @@ import io.heliograph.storage.engine.ConsumerState;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -27,9 +26,7 @@ final class PageStoreLogState implements ConsumerState {
 
   /** Hides the gaps whose period has expired for all tenants. */
   void reportGapsWithin(Retention retention) {
-    List<Duration> ages = new ArrayList<>(retention.tenantAges().values());
-    ages.add(retention.age());
-    longestAge = ages.contains(Duration.ZERO) ? Duration.ZERO : Collections.max(ages);
+    longestAge = retention.longestAge();
   }
 
   /** The committed log state, plus the changes since. */

@@ -512,8 +512,19 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
         new Lifetime(
             setup.signal(), config.retention(), environment.guard().rules(), ledger::extension);
     if (expired.drop(stripes.values(), lifetime, now, !deletions.isWorking())) {
+      forgetExpiredGaps(now, lifetime);
+    }
+  }
+
+  /** A gap can be older than all stored rows and still within its period. */
+  private void forgetExpiredGaps(long nowUnixNanos, Lifetime lifetime) {
+    Duration age =
+        Retention.extend(retention().longestAge(), lifetime.rules().longest(setup.signal()));
+    if (lifetime.rules().isKnown() && age.isPositive()) {
       notes.forget(
-          stripes.values().stream().mapToLong(Stripe::earliestUnixNanos).reduce(now, Math::min));
+          stripes.values().stream()
+              .mapToLong(Stripe::earliestUnixNanos)
+              .reduce(nowUnixNanos - age.toNanos(), Math::min));
     }
   }
 
