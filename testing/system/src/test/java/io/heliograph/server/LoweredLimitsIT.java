@@ -90,7 +90,8 @@ class LoweredLimitsIT {
     String name = "shard-" + shard;
     return RunningServer.start(
         directory.resolve(name),
-        cluster.settings(name, shard, Map.of("traces.retention", retention)));
+        cluster.settings(
+            name, shard, Map.of("traces.retention", retention, "ingest-log.kafka.replicas", "1")));
   }
 
   private static void send(ServerClient client) throws Exception {
