@@ -39,7 +39,8 @@ class ReleasedDataIT {
 
   /** The data is of one day, which is long ago some day. */
   static final Map<String, String> KEEP_ALL =
-      Map.of("traces.retention", "3650d", "logs.retention", "3650d", "metrics.retention", "3650d");
+      Map.of(
+          "traces.retention", "18250d", "logs.retention", "18250d", "metrics.retention", "18250d");
 
   private static final String TRACE =
       """
