@@ -1,5 +1,6 @@
 package io.heliograph.server.shard;
 
+import io.grpc.Status;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentChange;
@@ -117,10 +118,12 @@ final class ShardHistories {
       }
       topics.declareHistoryLost(shard.topic(), nowUnixNanos);
     } else if (hasDiscardedData(shard.number(), origin)) {
-      throw new IllegalArgumentException(
-          ("shard %d still has its discarded data, which has missed all deletions since; delete its"
-                  + " topic, data directories and object store prefix first")
-              .formatted(shard.number()));
+      throw Status.FAILED_PRECONDITION
+          .withDescription(
+              ("shard %d still has its discarded data, which has missed all deletions since; delete its"
+                      + " topic, data directories and object store prefix first")
+                  .formatted(shard.number()))
+          .asRuntimeException();
     }
     return write(shard.number(), version, origin.id(), changes);
   }
