@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,13 +26,13 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 
 /** Shared setup for cluster tests, each with its own topic. */
-record ClusterFixture(List<String> brokers, String topic, Path directory) {
+public record ClusterFixture(List<String> brokers, String topic, Path directory) {
 
   static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private static final AtomicInteger TOPICS = new AtomicInteger();
 
-  ClusterFixture(LocalBrokers brokers, Path directory) {
+  public ClusterFixture(LocalBrokers brokers, Path directory) {
     this(brokers.addresses(), "log-" + TOPICS.incrementAndGet(), directory);
   }
 
@@ -44,7 +45,7 @@ record ClusterFixture(List<String> brokers, String topic, Path directory) {
   }
 
   /** The settings of a server of a sharded cluster, with the keys that all its servers share. */
-  Map<String, String> settings(String name, int shard, Map<String, String> others) {
+  public Map<String, String> settings(String name, int shard, Map<String, String> others) {
     Map<String, String> settings = settings(name, others);
     settings.put("cluster.shard", Integer.toString(shard));
     settings.put("cluster.token-file", keyFile("cluster.token", "c"));
@@ -89,6 +90,20 @@ record ClusterFixture(List<String> brokers, String topic, Path directory) {
   /** A server in this process, whose data is in the directory of its name. */
   HeliographServer start(String name, Map<String, String> others) {
     return RunningServer.start(directory.resolve(name), settings(name, others));
+  }
+
+  /** Deletes topics, and waits until they are gone. */
+  public void deleteTopics(Predicate<String> names)
+      throws ExecutionException, InterruptedException {
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", String.join(",", brokers)))) {
+      admin
+          .deleteTopics(admin.listTopics().names().get().stream().filter(names).toList())
+          .all()
+          .get();
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> admin.listTopics().names().get().stream().noneMatch(names));
+    }
   }
 
   /** Does what retention would, to all that the topic has now. */

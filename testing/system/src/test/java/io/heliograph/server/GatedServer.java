@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** A server that requires authentication, with request helpers. Thread-safe. */
-final class GatedServer implements AutoCloseable {
+public final class GatedServer implements AutoCloseable {
 
   static final String API = "/api/heliograph/v1/";
 
@@ -74,7 +74,7 @@ final class GatedServer implements AutoCloseable {
     return more;
   }
 
-  static Channel with(Channel channel, Map<String, String> headers) {
+  public static Channel with(Channel channel, Map<String, String> headers) {
     Metadata metadata = new Metadata();
     headers.forEach((name, value) ->
         metadata.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
@@ -146,7 +146,7 @@ final class GatedServer implements AutoCloseable {
         HttpResponse.BodyHandlers.ofString());
   }
 
-  static HttpRequest request(
+  public static HttpRequest request(
       int port, String method, String path, String json, Map<String, String> headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))

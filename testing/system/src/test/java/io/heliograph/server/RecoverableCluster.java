@@ -29,7 +29,6 @@ import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 
 /**
  * Cluster servers in this JVM that share a bucket, and can be destroyed with their topics. Each
@@ -166,15 +165,7 @@ final class RecoverableCluster implements AutoCloseable {
   }
 
   void deleteTopics(Predicate<String> names) throws Exception {
-    try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers.addresses().getFirst()))) {
-      admin
-          .deleteTopics(admin.listTopics().names().get().stream().filter(names).toList())
-          .all()
-          .get();
-      await()
-          .atMost(ClusterFixture.TIMEOUT)
-          .until(() -> admin.listTopics().names().get().stream().noneMatch(names));
-    }
+    fixture.deleteTopics(names);
   }
 
   /** Servers that start from now on use topics with other names. */

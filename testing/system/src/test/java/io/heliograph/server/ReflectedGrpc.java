@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** Calls the methods listed by gRPC reflection, using JSON. Thread-safe. */
-final class ReflectedGrpc {
+public final class ReflectedGrpc {
 
   private final Map<String, com.google.protobuf.Descriptors.MethodDescriptor> methods;
 
@@ -38,7 +38,7 @@ final class ReflectedGrpc {
   }
 
   /** Queries a server for its services. */
-  static ReflectedGrpc of(Channel server) throws Exception {
+  public static ReflectedGrpc of(Channel server) throws Exception {
     ServerReflectionResponse services =
         reflect(server, ServerReflectionRequest.newBuilder().setListServices("").build());
     Map<String, com.google.protobuf.Descriptors.MethodDescriptor> methods = new LinkedHashMap<>();
@@ -104,7 +104,7 @@ final class ReflectedGrpc {
   }
 
   /** The response messages as JSON, one per line; the last line reports any failure. */
-  Iterator<String> call(Channel server, String name, String json)
+  public Iterator<String> call(Channel server, String name, String json)
       throws InvalidProtocolBufferException {
     var method = Objects.requireNonNull(methods.get(name), name);
     DynamicMessage.Builder request = DynamicMessage.newBuilder(method.getInputType());

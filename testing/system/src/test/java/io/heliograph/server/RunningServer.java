@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Starts servers on ports that the system chooses. */
-final class RunningServer {
+public final class RunningServer {
 
   private RunningServer() {}
 
@@ -31,7 +31,7 @@ final class RunningServer {
     return HeliographServer.start(settings(dataDirectory, others), stores);
   }
 
-  static Settings settings(Path dataDirectory, Map<String, String> others) {
+  public static Settings settings(Path dataDirectory, Map<String, String> others) {
     Map<String, String> keys = new LinkedHashMap<>();
     keys.put("data-dir", dataDirectory.toString());
     keys.put("otlp-grpc-address", "127.0.0.1:0");

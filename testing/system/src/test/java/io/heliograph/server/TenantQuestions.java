@@ -12,13 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses {@code tenant-questions.txt}, which documents its own format. */
-final class TenantQuestions {
+public final class TenantQuestions {
 
   private static final Pattern VARIABLE = Pattern.compile("\\$(\\w+)");
 
   private TenantQuestions() {}
 
-  enum Kind {
+  public enum Kind {
     DATA,
     SECRET,
     SAME,
@@ -33,14 +33,14 @@ final class TenantQuestions {
    * @param subject a gRPC method, or an HTTP path with {@code :} for each parameter
    * @param request JSON, or a path with its parameters
    */
-  record Question(Kind kind, String subject, String request) {
+  public record Question(Kind kind, String subject, String request) {
 
-    boolean isHttp() {
+    public boolean isHttp() {
       return subject.startsWith("/");
     }
 
     /** The question with values for its variables. */
-    Question with(Map<String, String> variables) {
+    public Question with(Map<String, String> variables) {
       return new Question(
           kind,
           subject,
@@ -52,7 +52,7 @@ final class TenantQuestions {
     }
   }
 
-  static List<Question> all() throws IOException {
+  public static List<Question> all() throws IOException {
     try (InputStream file = TenantQuestions.class.getResourceAsStream("/tenant-questions.txt")) {
       return new String(Objects.requireNonNull(file).readAllBytes(), UTF_8)
           .lines()

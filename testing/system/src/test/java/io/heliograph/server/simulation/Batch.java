@@ -1,0 +1,138 @@
+package io.heliograph.server.simulation;
+
+import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.UnixNanos;
+import io.heliograph.testkit.otlp.OtlpValues;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.resource.v1.Resource;
+import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.Status;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The telemetry of one event: a span, its log record and a data point. Each has the batch's number
+ * and its secret. Other names are those that {@code tenant-questions.txt} queries.
+ */
+record Batch(int number, Category category, Instant time) {
+
+  /** The label by which retention rules select items. */
+  enum Category {
+    DEBUG,
+    AUDIT
+  }
+
+  static final String METRIC = "zebra.depth";
+
+  /** A word that no other batch has. It has no digits, which log patterns would mask. */
+  String secret() {
+    return "swordfish" + letters();
+  }
+
+  private String letters() {
+    return "%c%c".formatted('a' + number / 26, 'a' + number % 26);
+  }
+
+  ByteString traceId() {
+    return ByteString.copyFrom(Hashing.murmur3_128().hashInt(number).asBytes());
+  }
+
+  ByteString spanId() {
+    return traceId().substring(8);
+  }
+
+  /**
+   * @param value of the data point
+   */
+  Message request(Signal signal, long value) {
+    return switch (signal) {
+      case TRACES -> span();
+      case LOGS -> logRecord();
+      case METRICS -> point(value);
+    };
+  }
+
+  private Message span() {
+    ExportTraceServiceRequest.Builder request = ExportTraceServiceRequest.newBuilder();
+    request
+        .addResourceSpansBuilder()
+        .setResource(resource())
+        .addScopeSpansBuilder()
+        .addSpansBuilder()
+        .setTraceId(traceId())
+        .setSpanId(spanId())
+        .setName("sign in")
+        .setKind(Span.SpanKind.SPAN_KIND_SERVER)
+        .setStartTimeUnixNano(UnixNanos.of(time))
+        .setEndTimeUnixNano(UnixNanos.of(time) + 1_000)
+        .setStatus(Status.newBuilder().setCode(Status.StatusCode.STATUS_CODE_ERROR))
+        .addAllAttributes(attributes())
+        .addEventsBuilder()
+        .setName("exception")
+        .setTimeUnixNano(UnixNanos.of(time))
+        .addAttributes(attribute("exception.type", "Denied" + letters()))
+        .addAttributes(attribute("exception.message", message()));
+    return request.build();
+  }
+
+  private Message logRecord() {
+    ExportLogsServiceRequest.Builder request = ExportLogsServiceRequest.newBuilder();
+    request
+        .addResourceLogsBuilder()
+        .setResource(resource())
+        .addScopeLogsBuilder()
+        .addLogRecordsBuilder()
+        .setTraceId(traceId())
+        .setSpanId(spanId())
+        .setTimeUnixNano(UnixNanos.of(time))
+        .setBody(OtlpValues.text(message()))
+        .addAllAttributes(attributes())
+        .addAttributes(attribute("log.record.uid", letters()));
+    return request.build();
+  }
+
+  private Message point(long value) {
+    ExportMetricsServiceRequest.Builder request = ExportMetricsServiceRequest.newBuilder();
+    request
+        .addResourceMetricsBuilder()
+        .setResource(resource())
+        .addScopeMetricsBuilder()
+        .addMetricsBuilder()
+        .setName(METRIC)
+        .getGaugeBuilder()
+        .addDataPointsBuilder()
+        .setTimeUnixNano(UnixNanos.of(time))
+        .setAsInt(value)
+        .addAllAttributes(attributes());
+    return request.build();
+  }
+
+  private String message() {
+    return "zebra rejected the password " + secret();
+  }
+
+  /** The instance spreads data points over the shards. */
+  private Resource.Builder resource() {
+    return Resource.newBuilder()
+        .addAttributes(attribute("service.name", "zebra-shop"))
+        .addAttributes(attribute("service.instance.id", letters()))
+        .addAttributes(attribute("host.name", "zebra-host"));
+  }
+
+  private List<KeyValue> attributes() {
+    return List.of(
+        attribute("batch", Integer.toString(number)),
+        attribute("category", category.name()),
+        attribute("password", secret()));
+  }
+
+  private static KeyValue attribute(String key, String value) {
+    return OtlpValues.attribute(key, OtlpValues.text(value));
+  }
+}

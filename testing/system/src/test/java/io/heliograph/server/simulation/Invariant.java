@@ -1,0 +1,38 @@
+package io.heliograph.server.simulation;
+
+import com.google.errorprone.annotations.FormatMethod;
+
+/** The promises that must hold after every step. {@link Checks} verifies them. */
+enum Invariant {
+  /** An acknowledged item is returned exactly once, until something in force allows its removal. */
+  STORED_ONCE,
+  /** Deleted text appears in no response, and a revoked credential never works again. */
+  STAYS_DELETED,
+  /** Data that was lost or may have returned is reported, with its range. */
+  LOSS_REPORTED,
+  /** Only one cluster writes to an archive. */
+  ONE_WRITER,
+  /**
+   * A valid operation succeeds, so that the other invariants cannot hold by rejecting everything.
+   */
+  OPERATIONS_SUCCEED;
+
+  @FormatMethod
+  void require(boolean holds, String message, Object... arguments) {
+    if (!holds) {
+      throw new Violation(this, message.formatted(arguments));
+    }
+  }
+
+  /** Ends a run. */
+  static final class Violation extends AssertionError {
+    private static final long serialVersionUID = 1L;
+
+    final Invariant invariant;
+
+    private Violation(Invariant invariant, String message) {
+      super(invariant + ": " + message);
+      this.invariant = invariant;
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.heliograph.server.simulation;
+
+import static io.heliograph.ingestlog.Signal.LOGS;
+import static io.heliograph.ingestlog.Signal.METRICS;
+import static io.heliograph.ingestlog.Signal.TRACES;
+import static io.heliograph.server.simulation.Batch.Category.AUDIT;
+import static io.heliograph.server.simulation.Batch.Category.DEBUG;
+import static io.heliograph.server.simulation.Simulation.SINGLE_SERVER;
+
+import io.heliograph.server.simulation.DataOperations.CorrectPoint;
+import io.heliograph.server.simulation.DataOperations.Export;
+import io.heliograph.server.simulation.DataOperations.Import;
+import io.heliograph.server.simulation.DataOperations.Send;
+import io.heliograph.server.simulation.RemovalOperations.CreateToken;
+import io.heliograph.server.simulation.RemovalOperations.Delete;
+import io.heliograph.server.simulation.RemovalOperations.RevokeToken;
+import io.heliograph.server.simulation.RetentionOperations.PassTime;
+import io.heliograph.server.simulation.RetentionOperations.SaveRule;
+import io.heliograph.server.simulation.RetentionOperations.SetRetention;
+import io.heliograph.server.simulation.ServerOperations.Disaster;
+import io.heliograph.server.simulation.ServerOperations.StartCopy;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The shortest sequences of the faults that the simulation has found. */
+@Tag("smoke")
+class RegressionIT {
+
+  @Test
+  void rule_keeps_its_data_when_the_retention_is_lowered() {
+    SINGLE_SERVER.run(
+        new Send(1, AUDIT, "0s"),
+        new PassTime("4d"),
+        new SaveRule(LOGS, AUDIT, "30d"),
+        new SetRetention("3d"));
+  }
+
+  @Test
+  void deletion_reaches_the_summaries_of_thinned_data() {
+    SINGLE_SERVER.run(
+        new Send(1, DEBUG, "0s"),
+        new SaveRule(TRACES, DEBUG, "1d"),
+        new SaveRule(LOGS, DEBUG, "1d"),
+        new PassTime("2d"),
+        new Delete(1));
+  }
+
+  @Test
+  void revocation_survives_a_disaster() {
+    SINGLE_SERVER.run(new CreateToken(1), new PassTime("7h"), new RevokeToken(1), new Disaster());
+  }
+
+  @Test
+  void restored_copy_does_not_take_over_the_archive() {
+    SINGLE_SERVER.run(new StartCopy(false));
+  }
+
+  @Test
+  void import_fills_the_gap_of_a_recovery() {
+    SINGLE_SERVER.run(
+        new Send(1, AUDIT, "0s"), new Export(1, METRICS), new Disaster(), new Import());
+  }
+
+  @Test
+  void point_can_be_corrected_back_to_its_first_value() {
+    SINGLE_SERVER.run(new Send(1, AUDIT, "0s"), new CorrectPoint(1, 99), new CorrectPoint(1, 10));
+  }
+}

@@ -1,0 +1,81 @@
+package io.heliograph.server.simulation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.grpc.StatusRuntimeException;
+import io.heliograph.server.simulation.Model.Removal;
+import io.heliograph.server.simulation.Model.Token;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The operations that delete data and revoke credentials. */
+final class RemovalOperations {
+
+  private RemovalOperations() {}
+
+  /** Deletes a batch's secret from all signals, even if retention has removed its items. */
+  record Delete(int batch) implements Operation {
+    @Override
+    public void apply(World world) {
+      List<Item> items = world.model.itemsOf(batch);
+      if (items.isEmpty()) {
+        return;
+      }
+      items.forEach(item -> item.state = Item.State.REMOVABLE);
+      Batch deleted = items.getFirst().batch;
+      Instant now = world.now();
+      try {
+        List<String> warnings = delete(world.client(), deleted.secret());
+        world.model.deletions.putIfAbsent(deleted, Removal.of(now, warnings));
+      } catch (StatusRuntimeException e) {
+        // Evicted data cannot be rewritten during an outage.
+        Invariant.OPERATIONS_SUCCEED.require(!world.bucket.isAvailable(), "deletion failed: %s", e);
+      }
+      world.model.deduplicatedSince = world.now();
+    }
+
+    private static List<String> delete(Client client, String secret) {
+      return Stream.of(
+              client.call("AdminService/DeleteLogRecords", "query: '%s'", secret),
+              client.call(
+                  "AdminService/DeleteSpans", "%s", containing("exception.message", secret)),
+              client.call("AdminService/DeleteDataPoints", "%s", containing("password", secret)))
+          .flatMap(response -> Client.warnings(response).stream())
+          .toList();
+    }
+
+    private static String containing(String attribute, String text) {
+      return "filter {condition {attribute: '%s' comparison: COMPARISON_MATCHES value {string_value: '.*%s.*'}}}"
+          .formatted(attribute, text);
+    }
+  }
+
+  record CreateToken(int token) implements Operation {
+    @Override
+    public void apply(World world) {
+      Instant now = world.now();
+      JsonNode created =
+          world
+              .client()
+              .call(
+                  "AccessService/CreateToken",
+                  "name: 'token-%d' grant {rights: [RIGHT_READ, RIGHT_INGEST] tenants: 'default'}",
+                  token);
+      world.model.tokens.put(
+          token, new Token(created.at("/token/id").asText(), created.path("secret").asText(), now));
+    }
+  }
+
+  record RevokeToken(int token) implements Operation {
+    @Override
+    public void apply(World world) {
+      Token known = world.model.tokens.get(token);
+      if (known != null && !world.model.revocations.containsKey(token)) {
+        Instant now = world.now();
+        JsonNode response =
+            world.client().call("AccessService/RevokeToken", "id: '%s'", known.id());
+        world.model.revocations.put(token, Removal.of(now, Client.warnings(response)));
+      }
+    }
+  }
+}

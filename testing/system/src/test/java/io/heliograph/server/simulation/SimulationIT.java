@@ -1,0 +1,59 @@
+package io.heliograph.server.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Maps;
+import io.heliograph.server.simulation.Batch.Category;
+import io.heliograph.server.simulation.DataOperations.Send;
+import io.heliograph.server.simulation.RetentionOperations.PassTime;
+import io.heliograph.testkit.Rounds;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Random sequences on a single server. */
+@Timeout(value = 20, unit = TimeUnit.MINUTES) // Shrinking repeats a run many times.
+class SimulationIT {
+
+  static Stream<String> seeds() {
+    return Simulation.seeds(Rounds.of(2, 20));
+  }
+
+  @Tag("smoke")
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void invariants_hold(String seed) {
+    Simulation.SINGLE_SERVER.runSeed(seed);
+  }
+
+  /** Otherwise the absence of deleted text would prove nothing. */
+  @Test
+  void routes_show_text_that_is_not_deleted() throws Exception {
+    try (World world = new World(Optional.empty())) {
+      world.start();
+      new Send(1, Category.AUDIT, "0s").apply(world);
+      new PassTime("10d").apply(world);
+      Batch batch = world.model.items.getFirst().batch;
+
+      Map<String, String> responses =
+          new Routes(world.client(), batch, world.now()).query(_ -> true);
+
+      assertThat(
+              Maps.filterValues(responses, response -> response.contains(batch.secret())).keySet())
+          .contains(
+              "heliograph.v1.LogService/GetLogPatterns",
+              "heliograph.v1.ErrorService/ListErrorGroups",
+              "heliograph.v1.MetricService/ListSeries",
+              "jaeger.api_v3.QueryService/GetTrace",
+              "/loki/loki/api/v1/query_range",
+              "/prometheus/api/v1/series",
+              "/tempo/api/traces/:");
+    }
+  }
+}

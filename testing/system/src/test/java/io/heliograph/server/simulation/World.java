@@ -1,0 +1,142 @@
+package io.heliograph.server.simulation;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.UnixNanos;
+import io.heliograph.storage.file.FileLinks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * The servers, their environment and the model, on which operations act. Confined to one thread.
+ */
+final class World implements AutoCloseable {
+
+  private static final String FIRST_RETENTION = "30d";
+
+  /** The longest interval of a periodic task. */
+  private static final Duration ROUND = Duration.ofSeconds(10);
+
+  /** Enough to seal a partition, decide on it, thin it, upload it and evict it. */
+  private static final int ROUNDS_TO_SETTLE = 8;
+
+  final SimulatedClock clock = new SimulatedClock();
+  final Model model = new Model();
+  final Path directory;
+  final Bucket bucket;
+  final Deployment servers;
+
+  World(Optional<Kafka> kafka) throws IOException {
+    directory = Disks.create();
+    bucket = new Bucket(directory.resolve("bucket"), clock);
+    servers = Deployment.production(directory, clock, bucket, kafka);
+    setRetention(FIRST_RETENTION);
+  }
+
+  Instant now() {
+    return clock.instant();
+  }
+
+  /** A client with all permissions. */
+  Client client() {
+    return servers.client();
+  }
+
+  /** Sets the retention of all signals for the next start. */
+  void setRetention(String period) {
+    for (Signal signal : Signal.values()) {
+      servers.set(nameOf(signal) + ".retention", period);
+    }
+    model.retention.setRetention(SimulatedClock.duration(period));
+  }
+
+  static String nameOf(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Starts the servers, and waits until all of them respond and could be restored. */
+  void start() {
+    servers.start();
+    awaitShards();
+    Waits.until(
+        "the first snapshots",
+        () -> {
+          runRounds(1);
+          return bucket.hasSnapshots();
+        });
+  }
+
+  /** Lets periodic tasks finish the work that is due. This takes longer than a backup may lag. */
+  void settle() {
+    Instant before = now();
+    runRounds(ROUNDS_TO_SETTLE);
+    if (bucket.isAvailable()) {
+      model.backedUp = before;
+    }
+  }
+
+  void runRounds(int count) {
+    for (int round = 0; round < count; round++) {
+      clock.skip(ROUND);
+      clock.runTasks();
+      awaitShards();
+      Waits.untilStoresAreIdle();
+    }
+  }
+
+  /** Waits until each shard is reachable and has applied its log. */
+  private void awaitShards() {
+    Waits.until(
+        "a complete response from all shards",
+        () -> {
+          if (doAllShardsRespond()) {
+            return true;
+          }
+          clock.runTasks();
+          return false;
+        });
+  }
+
+  /** Queries a range without data, which no gap or outage affects. */
+  private boolean doAllShardsRespond() {
+    long tomorrow = UnixNanos.of(now().plus(Duration.ofDays(1)));
+    String request =
+        "range {start_unix_nano: %d end_unix_nano: %d}".formatted(tomorrow, tomorrow + 1);
+    try {
+      JsonNode response = client().call("LogService/ListLogFields", "%s", request);
+      return response.at("/statistics/complete").asBoolean();
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Reads all items of a signal. */
+  Contents read(Signal signal) {
+    AtomicReference<Contents> contents = new AtomicReference<>();
+    // A server remembers a failed download for a second of real time.
+    Waits.until(
+        "evicted data",
+        () ->
+            !contents.updateAndGet(_ -> Contents.read(client(), signal, now())).lacksEvictedData()
+                || !bucket.isAvailable());
+    return requireNonNull(contents.get());
+  }
+
+  @Override
+  public void close() throws IOException {
+    servers.close();
+    FileLinks.deleteTree(directory);
+  }
+}
