@@ -358,6 +358,9 @@ for argument in "$@"; do
     -Dheliograph.test.storageKills=*) what='storage kills' ;;
     -Dheliograph.test.kills=*) what=kills ;;
     -Dheliograph.test.storagePowerLosses=*) what='power losses' ;;
+    -Dit.test=SimulationIT) what=simulations ;;
+    -Dit.test=ClusterSimulationIT) what='cluster simulations' ;;
+    -Dheliograph.test.simulations=*) ;;
     -Dheliograph.test.seed=*) seed=${argument#*=} && continue ;;
     -Dheliograph.test.tally=*) tally=${argument#*=} && continue ;;
     *) continue ;;
@@ -370,9 +373,10 @@ END
 }
 
 soak_adds_slices_up() {
-  stub_crash_tests 6
+  stub_crash_tests 10
   result=$work/clone/bench/results/soak.md
-  heliograph soak --seeds 0 --zone-rounds 0 --restart --storage-kills 600 --kills 25 --power-losses 11000 &&
+  heliograph soak --seeds 0 --zone-rounds 0 --restart --storage-kills 600 --kills 25 --power-losses 11000 --simulations 60 &&
+    grep -qF 'passed 60 seeds' "$result" && grep -qx '60 on shards.' "$result" &&
     grep -qF '| storage kills | 600 | 6000 | 0 | 0 |' "$result" &&
     grep -qF '| page cut | 300 |' "$result" &&
     grep -qF '| kills | 25 | 250 | 0 | 0 |' "$result" &&
@@ -383,11 +387,11 @@ test_that "soak runs slices until there are enough, and writes the result" soak_
 
 soak_goes_on() {
   stub_crash_tests 1
-  ! heliograph soak --seeds 0 --zone-rounds 0 --restart --storage-kills 0 --kills 0 --power-losses 13000 || return 1
+  ! heliograph soak --seeds 0 --zone-rounds 0 --restart --simulations 0 --storage-kills 0 --kills 0 --power-losses 13000 || return 1
   grep -q 'failed.*target/soak/failed-[0-9a-f]\{16\}.log' "$work/stderr" &&
     grep -q 'mvnw .*-Dheliograph.test.seed=[0-9a-f]\{16\} ' "$work/stderr" || return 1
   stub_crash_tests 1
-  heliograph soak --seeds 0 --zone-rounds 0 --storage-kills 0 --kills 0 --power-losses 13000 && grep -q '10000 of 13000' "$work/stderr" &&
+  heliograph soak --seeds 0 --zone-rounds 0 --simulations 0 --storage-kills 0 --kills 0 --power-losses 13000 && grep -q '10000 of 13000' "$work/stderr" &&
     [ ! -s "$work/slices-left" ]
 }
 test_that "soak reports the seed of a failed slice, and resumes after it" soak_goes_on
@@ -400,7 +404,7 @@ soak_explores() {
   cp -R "$work/clone/proto" "$work/clone/target/released/"
   printf '#!/bin/sh\nmkdir "$@"\n' >"$work/clone/testing/install-programs.sh"
   chmod +x "$work/clone/testing/install-programs.sh"
-  set -- soak --storage-kills 0 --kills 0 --power-losses 0 --zone-rounds 0
+  set -- soak --simulations 0 --storage-kills 0 --kills 0 --power-losses 0 --zone-rounds 0
   heliograph "$@" --seeds 2 --fuzz-seconds 0 && [ "$(builds)" = 2 ] &&
     grep -q -e '-Dheliograph.test.seed=[0-9a-f]\{16\} -Dheliograph.test.long=true ' "$work/clone/last-build" &&
     [ -d "$work/clone/target/programs" ] &&

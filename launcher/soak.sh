@@ -4,10 +4,11 @@
 soak_usage() {
   cat <<'END'
 ./heliograph soak [--storage-kills N] [--kills N] [--power-losses N] [--restart]
-                  [--seeds N] [--fuzz-seconds N] [--zone-rounds N] [--zones-only]
+                  [--simulations N] [--seeds N] [--fuzz-seconds N] [--zone-rounds N] [--zones-only]
 
 Kills a storage process N times (2000) and a whole server N times (200), and simulates N power losses
-(100000). After each crash it verifies that all acknowledged data is present exactly once.
+(100000). After each crash it verifies that all acknowledged data is present exactly once. It also runs
+the system simulation with N seeds (500), on a single server and on shards.
 Progress is saved in target/soak, so an interrupted run resumes. The result is
 written to bench/results/soak.md.
 
@@ -21,6 +22,7 @@ root and ip of iproute2, and is skipped without them.
   --storage-kills N  real SIGKILLs of log and stores, aimed at each stage in turn
   --kills N          real SIGKILLs of a server under ingest load
   --power-losses N   power losses of log and stores on a fault-injecting file system
+  --simulations N    random sequences of ingestion, retention, deletion and recovery
   --restart          discard the progress of earlier runs
   --seeds N          runs of all Java tests in their long form, each with a new seed (3); builds
                      versitygw, Prometheus and promtool for them, which needs Go
@@ -33,11 +35,13 @@ END
 storage_kills_of_slice=500
 kills_of_slice=20
 losses_of_slice=10000
+simulations_of_slice=50
 
 run_soak() {
   storage_kills=2000
   kills=200
   losses=100000
+  simulations=500
   seeds=3
   fuzz_seconds=300
   zone_rounds=1
@@ -45,11 +49,12 @@ run_soak() {
   restart=
   while [ $# -gt 0 ]; do
     case $1 in
-      --storage-kills | --kills | --power-losses | --seeds | --fuzz-seconds | --zone-rounds)
+      --storage-kills | --kills | --power-losses | --simulations | --seeds | --fuzz-seconds | --zone-rounds)
         is_count "${2:-}" || fail "$1: '${2:-}' (expected: a number)"
         case $1 in
           --storage-kills) storage_kills=$2 ;;
           --kills) kills=$2 ;;
+          --simulations) simulations=$2 ;;
           --seeds) seeds=$2 ;;
           --fuzz-seconds) fuzz_seconds=$2 ;;
           --zone-rounds) zone_rounds=$2 ;;
@@ -108,6 +113,8 @@ soak_crashes() {
   soak_all 'storage kills' "$storage_kills" "$storage_kills_of_slice"
   soak_all 'power losses' "$losses" "$losses_of_slice"
   soak_all kills "$kills" "$kills_of_slice"
+  soak_all simulations "$simulations" "$simulations_of_slice"
+  soak_all 'cluster simulations' "$simulations" "$simulations_of_slice"
   write_soak_result "$root/bench/results/soak.md"
   say "done, the result is in bench/results/soak.md"
 }
@@ -160,6 +167,14 @@ soak_slice() {
       ;;
     kills)
       set -- "$1" -Dit.test=KillIT "-Dheliograph.test.kills=$2" \
+        test-compile failsafe:integration-test failsafe:verify
+      ;;
+    simulations)
+      set -- "$1" -Dit.test=SimulationIT "-Dheliograph.test.simulations=$2" \
+        test-compile failsafe:integration-test failsafe:verify
+      ;;
+    'cluster simulations')
+      set -- "$1" -Dit.test=ClusterSimulationIT "-Dheliograph.test.simulations=$2" \
         test-compile failsafe:integration-test failsafe:verify
       ;;
     *)
@@ -219,6 +234,9 @@ $(describe_run "$(cat "$state/commit")")
 | storage kills | $(tally_sum 'storage kills' 2) | $(tally_sum 'storage kills' 3) | 0 | 0 |
 | kills | $(tally_sum kills 2) | $(tally_sum kills 3) | 0 | 0 |
 | power losses | $(tally_sum 'power losses' 2) | $(tally_sum 'power losses' 3) | 0 | 0 |
+
+The [system simulation](../../docs/internals/simulation.md) passed $(tally_sum simulations 2) seeds on a single server and
+$(tally_sum 'cluster simulations' 2) on shards.
 
 Storage operations in progress at the kill, often several at once:
 
