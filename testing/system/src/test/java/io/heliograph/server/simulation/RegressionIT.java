@@ -51,6 +51,11 @@ class RegressionIT {
   }
 
   @Test
+  void deletion_survives_a_disaster() {
+    SINGLE_SERVER.run(new Send(1, AUDIT, "0s"), new PassTime("7h"), new Delete(1), new Disaster());
+  }
+
+  @Test
   void restored_copy_does_not_take_over_the_archive() {
     SINGLE_SERVER.run(new StartCopy(false));
   }
