@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shortest sequences of the faults that the simulation has found. */
-@Tag("smoke")
 class RegressionIT {
 
+  @Tag("smoke")
   @Test
   void rule_keeps_its_data_when_the_retention_is_lowered() {
     SINGLE_SERVER.run(
@@ -45,6 +45,7 @@ class RegressionIT {
         new Delete(1));
   }
 
+  @Tag("smoke")
   @Test
   void revocation_survives_a_disaster() {
     SINGLE_SERVER.run(new CreateToken(1), new PassTime("7h"), new RevokeToken(1), new Disaster());
@@ -56,6 +57,17 @@ class RegressionIT {
   }
 
   @Test
+  void loss_is_still_reported_when_all_older_data_has_expired() {
+    SINGLE_SERVER.run(
+        new Send(1, AUDIT, "0s"),
+        new PassTime("29d"),
+        new Send(2, AUDIT, "0s"),
+        new Disaster(),
+        new PassTime("2d"));
+  }
+
+  @Tag("smoke")
+  @Test
   void restored_copy_does_not_take_over_the_archive() {
     SINGLE_SERVER.run(new StartCopy(false));
   }
@@ -66,6 +78,7 @@ class RegressionIT {
         new Send(1, AUDIT, "0s"), new Export(1, METRICS), new Disaster(), new Import());
   }
 
+  @Tag("smoke")
   @Test
   void point_can_be_corrected_back_to_its_first_value() {
     SINGLE_SERVER.run(new Send(1, AUDIT, "0s"), new CorrectPoint(1, 99), new CorrectPoint(1, 10));
