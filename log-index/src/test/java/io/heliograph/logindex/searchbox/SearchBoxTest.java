@@ -266,6 +266,8 @@ class SearchBoxTest {
         .isEqualTo(Filter.compare(SEVERITY, Comparison.GREATER, Value.of(16)));
     assertThat(filter("level:<info"))
         .isEqualTo(Filter.compare(SEVERITY, Comparison.LESS, Value.of(9)));
+    assertThat(filter("level:<=warn"))
+        .isEqualTo(Filter.compare(SEVERITY, Comparison.LESS_OR_EQUAL, Value.of(16)));
     assertThat(filter("level:<=debug2"))
         .isEqualTo(Filter.compare(SEVERITY, Comparison.LESS_OR_EQUAL, Value.of(6)));
     assertThat(filter("level:unspecified")).isEqualTo(Filter.not(Filter.exists(SEVERITY)));

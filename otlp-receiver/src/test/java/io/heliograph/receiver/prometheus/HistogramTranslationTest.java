@@ -59,6 +59,28 @@ final class HistogramTranslationTest {
   }
 
   @Test
+  void omittedFields_areNotThoseOfThePreviousHistogram() {
+    ProtobufMessage full =
+        new ProtobufMessage()
+            .varint(1, 4)
+            .number(3, 1.5)
+            .varint(4, 2)
+            .number(5, 0.5)
+            .varint(6, 4)
+            .varint(15, TIME);
+    ProtobufMessage empty = new ProtobufMessage().varint(15, TIME + 1);
+
+    assertThat(
+            translate(List.of(full, empty))
+                .onlyMetric()
+                .getExponentialHistogram()
+                .getDataPointsList())
+        .hasSize(2)
+        .endsWith(
+            translate(List.of(empty)).onlyMetric().getExponentialHistogram().getDataPoints(0));
+  }
+
+  @Test
   void customBuckets_areAnExplicitHistogram() {
     HistogramDataPoint point =
         translate(
@@ -166,8 +188,14 @@ final class HistogramTranslationTest {
   }
 
   private static Translated translate(UnaryOperator<ProtobufMessage> histogram) {
-    ProtobufMessage series =
-        new ProtobufMessage().packed(1, 1L, 2L).message(3, histogram.apply(new ProtobufMessage()));
+    return translate(List.of(histogram.apply(new ProtobufMessage())));
+  }
+
+  private static Translated translate(List<ProtobufMessage> histograms) {
+    ProtobufMessage series = new ProtobufMessage().packed(1, 1L, 2L);
+    for (ProtobufMessage histogram : histograms) {
+      series = series.message(3, histogram);
+    }
     return Translated.version2(
         new ProtobufMessage()
             .text(4, "")

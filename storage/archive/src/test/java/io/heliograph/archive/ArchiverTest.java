@@ -21,6 +21,7 @@ import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -328,6 +329,18 @@ final class ArchiverTest {
 
     assertThat(holder.progress().errors()).containsOnlyKeys("cleaning");
     assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE).orElseThrow()).hasSize(2);
+  }
+
+  @Test
+  void snapshotWithCorruptData_isSkipped() throws Exception {
+    passHours(1, holder);
+    holder.units.write(2, ROWS);
+    Files.writeString(holder.unsealed.resolve("head"), "rows");
+    holder.round();
+
+    bucket.get(bucket.keys("/snapshots/", ".data").getLast()).orElseThrow()[0] ^= 1;
+
+    assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE)).contains(Map.of(1, ROWS));
   }
 
   @Test

@@ -34,6 +34,9 @@ final class TextServer implements ArchivedServer, AutoCloseable {
     private static final long serialVersionUID = 1L;
   }
 
+  /** A directory whose files are only in snapshots. */
+  final Path unsealed;
+
   final TextUnits units;
   final List<LogEntry.Gap> gaps = new ArrayList<>();
   boolean holdsLease;
@@ -60,11 +63,13 @@ final class TextServer implements ArchivedServer, AutoCloseable {
     this.store = store;
     this.clock = clock;
     this.units = new TextUnits(root, root.getFileName().toString(), sound);
+    this.unsealed = Files.createDirectories(root.resolve("unsealed"));
     this.snapshots =
         Snapshots.open(
             root,
             links -> {
               links.linkPublished(root.resolve(TextUnits.STORE));
+              links.linkPublished(unsealed);
               return Map.of(TextUnits.STORE, logWholeFromOffset);
             },
             clock::nanoTime);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.LogEntry;
+import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -217,6 +220,23 @@ class LeaseTest {
   }
 
   @Test
+  void fencedFrame_staysNext_whileEarlierHeartbeatsAreUnread() throws Exception {
+    rounds(1, first, second);
+    servers.remove(second);
+    second.close();
+    rounds(1, first);
+    long offset = log.endOffset(0);
+    IngestFrame frame = TestFrames.frame(1);
+    log.append(new FencedFrame(first.membership.epoch(), frame).toFrame()).join();
+
+    try (LogReader reader =
+        second.members.fencedLog().openReader(0, offset, Set.of(frame.kind()))) {
+      assertThat(reader.poll(Duration.ofMillis(1))).isEqualTo(LogEntry.Nothing.NOTHING);
+      assertThat(reader.nextOffset()).isEqualTo(offset);
+    }
+  }
+
+  @Test
   void receiver_neverHoldsTheLease_andALaggingServerKeepsIt() throws Exception {
     first.sharding = new ShardingReport(true, Map.of());
     rounds(5, first, second);
@@ -229,7 +249,7 @@ class LeaseTest {
     assertThat(second.membership.isHeld()).isTrue();
   }
 
-  /** Release 77075f8 omits the heartbeat's last byte, and 2aa342c the last three. */
+  /** Release 77075f8 omits the heartbeat's last two bytes, and 2aa342c the last four. */
   @Test
   void retries_areNotRemoved_whileAnOlderVersionRuns() throws Exception {
     for (int omittedBytes : List.of(2, 4)) {

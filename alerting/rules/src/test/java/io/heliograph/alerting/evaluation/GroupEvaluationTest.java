@@ -196,6 +196,15 @@ class GroupEvaluationTest {
   }
 
   @Test
+  void limit_ignoresResolvedAlerts() {
+    memory.put("up{job=\"a\"} 0 1");
+    memory.put("up{job=\"b\"} 1 0");
+    GroupEvaluation group = group("limit: 1\nrules:\n- {alert: Down, expr: up == 0}\n");
+
+    assertThat(phases(group, 0, 1)).containsExactly("firing", "inactive,firing");
+  }
+
+  @Test
   void resultsThatAreNotWritten_failTheirRules_andEndLater() {
     memory.put("up 1 stale 1");
     GroupEvaluation group = group("rules:\n- {record: a, expr: up}\n");

@@ -246,6 +246,14 @@ class ShardedTracesRandomizedTest {
   }
 
   @Test
+  void traceqlSearch_equalsThatOfOneServer() {
+    both.change(PERIODS.getLast());
+    sendSome();
+
+    checkTraceql("{ } | by(name) | select(status)");
+  }
+
+  @Test
   void laterPages_ignoreSpansThatAnyShardReceivedSince() {
     sendSome();
     both.change(PERIODS.getLast());
