@@ -219,6 +219,22 @@ class BackupIT {
   }
 
   @Test
+  void apply_restores_the_documents_that_a_recovery_lost() throws Exception {
+    Path files = Files.createDirectory(directory.resolve("files"));
+    Files.writeString(
+        files.resolve("rules.yaml"),
+        "groups:\n- name: a\n  rules:\n  - {alert: Down, expr: up == 0}\n");
+    Node original = startOriginal();
+    isBucketDown = true;
+    original.run("apply", files).succeeds();
+
+    Node recovered = recover(original);
+
+    assertThat(recovered.run("apply", files).succeeds().err()).contains("warning: ");
+    recovered.run("apply", files, "--dry-run").succeeds();
+  }
+
+  @Test
   void stale_backup_full_disk_and_wrong_key_are_notified() throws Exception {
     Node first = startOriginal();
     var _ = first.call("SecretService/PutSecret", "{\"name\": \"hook\", \"value\": \"x\"}");

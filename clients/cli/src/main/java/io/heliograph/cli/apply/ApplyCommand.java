@@ -113,6 +113,9 @@ public final class ApplyCommand implements Callable<Integer> {
 
   private Plan plan(String name, DefinitionFiles files, HeliographClient client) {
     ServerDocuments documents = new ServerDocuments(client);
+    // Applying is how lost documents return. Each write names its base version, so it cannot
+    // replace a version that the list lacks.
+    documents.warnings().forEach(warning -> notices().print("warning: " + warning));
     AppliedVersions applied = new AppliedVersions(name, documents);
     SortedMap<DocumentId, Definition> definitions =
         DocumentNames.assign(files.definitions(), documents, applied, problems);

@@ -44,6 +44,10 @@ public final class ExportDocumentsCommand implements Callable<Integer> {
     Map<Path, String> files = new TreeMap<>();
     try (HeliographClient client = server.connectStrongly()) {
       ServerDocuments documents = new ServerDocuments(client);
+      if (!documents.warnings().isEmpty()) {
+        notices.print("the list of documents is incomplete: " + documents.warnings().getFirst());
+        return ExitStatus.FAILED;
+      }
       for (DocumentKind kind : DocumentKind.values()) {
         for (DocumentInfo info : documents.ofKind(kind.toString())) {
           add(new DocumentId(kind, info.getKey().getName()), documents.read(info), files, notices);

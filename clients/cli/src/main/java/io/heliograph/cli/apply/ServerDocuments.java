@@ -1,6 +1,5 @@
 package io.heliograph.cli.apply;
 
-import io.grpc.Status;
 import io.heliograph.api.v1.DocumentInfo;
 import io.heliograph.api.v1.GetDocumentRequest;
 import io.heliograph.api.v1.ListDocumentsRequest;
@@ -18,19 +17,21 @@ final class ServerDocuments {
   private static final int DOCUMENTS_MAX = 10_000;
 
   private final HeliographClient client;
+  private final List<String> warnings;
   private final Map<String, DocumentInfo> byId = new HashMap<>();
 
   ServerDocuments(HeliographClient client) {
     this.client = client;
     ListDocumentsResponse list =
         client.documents(ListDocumentsRequest.newBuilder().setLimit(DOCUMENTS_MAX).build());
-    if (list.getWarningsCount() > 0) {
-      throw Status.FAILED_PRECONDITION
-          .withDescription("the list of documents is incomplete: " + list.getWarnings(0))
-          .asRuntimeException();
-    }
+    this.warnings = list.getWarningsList();
     list.getDocumentsList().forEach(info -> byId.put(id(info), info));
     client.secrets().getSecretsList().forEach(info -> byId.put(id(info), info));
+  }
+
+  /** Why documents or their latest changes may be missing, such as a recovery's gap. */
+  List<String> warnings() {
+    return warnings;
   }
 
   static String id(DocumentInfo info) {
