@@ -18,7 +18,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-BUDGET_SECONDS = 660
+BUDGET_SECONDS = 540
 # How far back changes count for a test without a recorded result.
 RECENT_COMMITS = 50
 

@@ -42,7 +42,6 @@ import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +52,6 @@ import org.junit.jupiter.api.io.TempDir;
  * response, which shows that the query could detect a leak.
  */
 @Timeout(300)
-@Tag("smoke")
 class TenantsIT {
 
   private static final String OWNER = "owner";
