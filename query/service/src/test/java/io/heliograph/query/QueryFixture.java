@@ -204,6 +204,8 @@ public class QueryFixture implements AutoCloseable {
             .http(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .bossGroupFactory(BossLoop::start)
             .requestTimeout(requestTimeout)
+            // By default, a port with an open connection takes a second to stop.
+            .connectionDrainDuration(Duration.ZERO)
             .gracefulShutdownTimeout(Duration.ZERO, Duration.ZERO);
     queries.install(builder, List.of());
     paths.accept(queries.channel(), builder);
