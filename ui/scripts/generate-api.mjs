@@ -19,6 +19,7 @@ import { readerFiles } from "./api-readers.mjs";
 // All paths are relative to the repository.
 process.chdir(resolve(import.meta.dirname, "../.."));
 const API = "proto/heliograph";
+const CONVENTIONS = "proto/src/main/java/io/heliograph/wire/Convention.java";
 const OUTPUT = "ui/src/api/generated";
 const STAMP = join(OUTPUT, "inputs.sha256");
 
@@ -29,6 +30,7 @@ const inputs = hashInputs();
 if (!existsSync(STAMP) || readFileSync(STAMP, "utf8") !== inputs) {
   rmSync(OUTPUT, { recursive: true, force: true });
   generate(unpackOtlpProtos());
+  generateConventions();
   writeFileSync(STAMP, inputs);
 }
 
@@ -40,6 +42,7 @@ function hashInputs() {
   const hash = createHash("sha256").update(otlpVersion);
   for (const file of [
     ...protos,
+    CONVENTIONS,
     "ui/package.json",
     "ui/scripts/generate-api.mjs",
     "ui/scripts/api-readers.mjs",
@@ -110,6 +113,15 @@ function generate(otlpProtos) {
   for (const [path, text] of readerFiles(registry)) {
     writeFileSync(join(OUTPUT, path), text);
   }
+}
+
+/** Exports each constant of the server's enum as an array of its keys. */
+function generateConventions() {
+  const constants = readFileSync(CONVENTIONS, "utf8").matchAll(/^ {2}([A-Z\d_]+)\(([^)]+)\)/gm);
+  const lines = [...constants].map(
+    ([, name, keys]) => `export const ${name}: readonly string[] = [${keys}];\n`,
+  );
+  writeFileSync(join(OUTPUT, "conventions.ts"), lines.join(""));
 }
 
 function run(program, args, advice) {

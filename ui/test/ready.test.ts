@@ -155,7 +155,7 @@ describe.skipIf(url === undefined)("ready-made dashboards of a running server", 
       "service.name=both": `
         http.server.duration histogram ms http.target=/a http.status_code=200
         http.server.request.duration histogram s http.route=/a http.response.status_code=200
-        rpc.server.call.duration histogram s rpc.response.status_code=OK`,
+        rpc.server.call.duration histogram s rpc.status_code=OK`,
       "host.name=h service.name=worker service.instance.id=1": host("device", "direction"),
       "host.name=h service.name=worker process.pid=2": host("device", "direction"),
       "host.name=h service.name=worker process.pid=3": host("device", "direction"),

@@ -1,5 +1,6 @@
 import { filtered } from "./filtered";
 import type { FilterJson } from "./generated/heliograph/v1/common_pb";
+import { ENVIRONMENT } from "./generated/conventions";
 import { WITH_ENVIRONMENT } from "./generated/rpcs";
 import {
   ApiError,
@@ -10,9 +11,7 @@ import {
   type UnaryRpc,
 } from "./http";
 
-/** The resource attributes that name an environment: the current key and the deprecated one. */
-const KEYS = ["deployment.environment.name", "deployment.environment"];
-const LABELS = KEYS.map((key) => key.replaceAll(".", "_"));
+const LABELS = ENVIRONMENT.map((key) => key.replaceAll(".", "_"));
 
 /** A client that restricts searches, metric queries and service statistics to one environment. Immutable. */
 export class EnvironmentClient extends HttpClient {
@@ -140,7 +139,7 @@ export function restricted(
 }
 
 function filterIn(filter: FilterJson | undefined, environment: string): FilterJson {
-  const filters = KEYS.map((attribute): FilterJson => ({
+  const filters = ENVIRONMENT.map((attribute): FilterJson => ({
     condition: {
       attribute,
       level: "ATTRIBUTE_LEVEL_RESOURCE",
@@ -166,7 +165,9 @@ export function traceqlIn(query: string, environment: string): string {
   if (environment === "") {
     return query;
   }
-  const own = KEYS.map((key) => `resource.${key} = ${JSON.stringify(environment)}`).join(" || ");
+  const own = ENVIRONMENT.map((key) => `resource.${key} = ${JSON.stringify(environment)}`).join(
+    " || ",
+  );
   return query.replace(SPANSET, (text, inner: string | undefined) =>
     inner === undefined ? text : inner.trim() === "" ? `{ ${own} }` : `{ (${inner}) && (${own}) }`,
   );

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { ChevronDown, ChevronRight } from "lucide-react";
 import { useState } from "react";
+import * as conventions from "../api/generated/conventions";
 import {
   listAttributeKeys,
   listAttributeValues,
@@ -39,18 +40,16 @@ const OPEN_AT_FIRST: readonly string[] = OWN.map((one) => one.key);
 /** Attributes that most systems have and most questions are about; the others are found by name. */
 const DEFAULT_KEYS: readonly string[] = [
   "service.version",
-  "deployment.environment.name",
-  "deployment.environment",
+  ...conventions.ENVIRONMENT,
   "host.name",
   "k8s.namespace.name",
   "k8s.pod.name",
   "cloud.region",
   "http.route",
-  "http.response.status_code",
+  ...conventions.HTTP_STATUS,
   "rpc.method",
-  "messaging.destination.name",
-  "db.system.name",
-  "db.system",
+  ...conventions.MESSAGING_DESTINATION,
+  ...conventions.DB_SYSTEM,
   "error.type",
   "exception.type",
 ];

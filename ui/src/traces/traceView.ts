@@ -1,3 +1,4 @@
+import { DB_STATUS, HTTP_STATUS, RPC_STATUS } from "../api/generated/conventions";
 import type { TracesSearch } from "../app/search";
 import type { TraceOrder, TraceSummary } from "../api/traces";
 import type { FilterJson } from "../api/generated/heliograph/v1/common_pb";
@@ -170,11 +171,9 @@ const OF_FAILURES = [
   "exception.escaped",
   "otel.status_code",
   "otel.status_description",
-  "http.status_code",
-  "http.response.status_code",
-  "rpc.grpc.status_code",
-  "rpc.response.status_code",
-  "db.response.status_code",
+  ...HTTP_STATUS,
+  ...RPC_STATUS,
+  ...DB_STATUS,
 ];
 
 /** Failures against all other spans that the query matches without its status condition. */

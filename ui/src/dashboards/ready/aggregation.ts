@@ -10,6 +10,23 @@ const NUMBERED: Readonly<Record<string, string>> = {
     "FAILED_PRECONDITION ABORTED OUT_OF_RANGE UNIMPLEMENTED INTERNAL UNAVAILABLE DATA_LOSS UNAUTHENTICATED",
 };
 
+const labelOf = (key: string) => key.replaceAll(".", "_");
+
+/** An attribute's keys as an element of a label list. */
+export function anyKey(keys: readonly string[]): string {
+  return keys.map(labelOf).join("|");
+}
+
+/** Matchers that all keys of an attribute must pass. The condition must accept an absent label, as `=~"used|"` does. */
+export function every(keys: readonly string[], condition: string): string {
+  return `{${keys.map((key) => labelOf(key) + condition).join(", ")}}`;
+}
+
+/** Alternative matchers for a source, one per key of an attribute. */
+export function some(keys: readonly string[], condition: string): string {
+  return keys.map((key) => every([key], condition)).join("");
+}
+
 /** The labels of an aggregation's result. */
 export function currentNames(labels: string): string[] {
   return labels.split(" ").map((one) => one.split("|")[0]);

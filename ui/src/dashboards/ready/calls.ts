@@ -1,3 +1,5 @@
+import * as keys from "../../api/generated/conventions";
+import { anyKey, every, some } from "./aggregation";
 import { either, highest, level, observed, p95, rate, share } from "./measures";
 import { chart, type Chart, type Template } from "./template";
 
@@ -16,15 +18,14 @@ const HTTP_CLIENT = [
 
 /** Python's instrumentations of the old conventions put the route into `http.target`. */
 const ROUTE = "job http_route|http_target";
+const SERVER = `job ${anyKey(keys.SERVER_ADDRESS)}`;
 
 /** In current conventions a request without a status failed; in older ones it may not have. */
 function httpFailures([today, ...older]: string[], codes: string) {
   return share(
     observed,
-    `${today}{http_response_status_code=~"${codes}|", http_status_code=~"${codes}|"}`,
-    ...older.map(
-      (one) => `${one}{http_response_status_code=~"${codes}"}{http_status_code=~"${codes}"}`,
-    ),
+    today + every(keys.HTTP_STATUS, `=~"${codes}|"`),
+    ...older.map((one) => one + some(keys.HTTP_STATUS, `=~"${codes}"`)),
   );
 }
 
@@ -41,21 +42,11 @@ const HTTP: Template = {
     chart("Failed requests", "ratio", "job", httpFailures(HTTP_SERVER, "5..")),
     chart("Duration, p95", "s", "job", p95(...HTTP_SERVER)),
     chart("Requests by route", "1/s", ROUTE, observed(...HTTP_SERVER)),
-    byStatus("Requests by status", "http_response_status_code|http_status_code", HTTP_SERVER),
+    byStatus("Requests by status", anyKey(keys.HTTP_STATUS), HTTP_SERVER),
     chart("Duration by route, p95", "s", ROUTE, p95(...HTTP_SERVER)),
-    chart("Outgoing requests", "1/s", "job server_address|net_peer_name", observed(...HTTP_CLIENT)),
-    chart(
-      "Failed outgoing requests",
-      "ratio",
-      "job server_address|net_peer_name",
-      httpFailures(HTTP_CLIENT, "[45].."),
-    ),
-    chart(
-      "Outgoing request duration, p95",
-      "s",
-      "job server_address|net_peer_name",
-      p95(...HTTP_CLIENT),
-    ),
+    chart("Outgoing requests", "1/s", SERVER, observed(...HTTP_CLIENT)),
+    chart("Failed outgoing requests", "ratio", SERVER, httpFailures(HTTP_CLIENT, "[45]..")),
+    chart("Outgoing request duration, p95", "s", SERVER, p95(...HTTP_CLIENT)),
     chart("Active requests", "", "job", level("http_server_active_requests")),
     chart(
       "Outgoing connections",
@@ -73,6 +64,12 @@ const RPC_CLIENT = ["rpc_client_call_duration_seconds", "rpc_client_duration_mil
 const FAULTS = "UNKNOWN|DEADLINE_EXCEEDED|UNIMPLEMENTED|INTERNAL|UNAVAILABLE|DATA_LOSS";
 const FAULT_NUMBERS = "2|4|12|13|14|15";
 
+const METHOD = `job ${anyKey(keys.RPC_SERVICE)} rpc_method`;
+
+function rpcFailures(metrics: string[], status: string): string[] {
+  return metrics.map((one) => `${one}{error_type!=""}${some(keys.RPC_STATUS, status)}`);
+}
+
 const RPC: Template = {
   name: "rpc",
   title: "RPC",
@@ -83,35 +80,27 @@ const RPC: Template = {
       "Failed calls",
       "ratio",
       "job",
-      share(
-        observed,
-        `${RPC_SERVER[0]}{error_type!=""}{rpc_response_status_code=~"${FAULTS}"}`,
-        `${RPC_SERVER[1]}{rpc_grpc_status_code=~"${FAULT_NUMBERS}"}`,
-      ),
+      share(observed, ...rpcFailures(RPC_SERVER, `=~"(?i)${FAULTS}|${FAULT_NUMBERS}"`)),
     ),
     chart("Duration, p95", "s", "job", p95(...RPC_SERVER)),
-    chart("Calls by method", "1/s", "job rpc_service rpc_method", observed(...RPC_SERVER)),
-    byStatus("Calls by status", "rpc_response_status_code|rpc_grpc_status_code", RPC_SERVER),
-    chart("Duration by method, p95", "s", "job rpc_service rpc_method", p95(...RPC_SERVER)),
-    chart("Outgoing calls", "1/s", "job rpc_service rpc_method", observed(...RPC_CLIENT)),
+    chart("Calls by method", "1/s", METHOD, observed(...RPC_SERVER)),
+    byStatus("Calls by status", anyKey(keys.RPC_STATUS), RPC_SERVER),
+    chart("Duration by method, p95", "s", METHOD, p95(...RPC_SERVER)),
+    chart("Outgoing calls", "1/s", METHOD, observed(...RPC_CLIENT)),
     chart(
       "Failed outgoing calls",
       "ratio",
-      "job rpc_service rpc_method",
-      share(
-        observed,
-        `${RPC_CLIENT[0]}{error_type!=""}{rpc_response_status_code!~"OK|"}`,
-        `${RPC_CLIENT[1]}{rpc_grpc_status_code!~"0|"}`,
-      ),
+      METHOD,
+      share(observed, ...rpcFailures(RPC_CLIENT, '!~"(?i)OK|0|"')),
     ),
-    chart("Outgoing call duration, p95", "s", "job rpc_service rpc_method", p95(...RPC_CLIENT)),
+    chart("Outgoing call duration, p95", "s", METHOD, p95(...RPC_CLIENT)),
   ],
 };
 
 const OPERATIONS = "db_client_operation_duration_seconds";
-const SYSTEM = "job db_system_name|db_system";
-const POOL = "job db_client_connection_pool_name|db_client_connections_pool_name|pool_name";
-const USED = 'db_client_connections_usage{db_client_connections_state=~"used|", state=~"used|"}';
+const SYSTEM = `job ${anyKey(keys.DB_SYSTEM)}`;
+const POOL = `job ${anyKey(keys.DB_POOL)}`;
+const USED = every(keys.DB_CONNECTION_STATE, '=~"used|"');
 
 const DATABASES: Template = {
   name: "databases",
@@ -124,12 +113,16 @@ const DATABASES: Template = {
     chart(
       "Duration by operation, p95",
       "s",
-      "job db_operation_name|db_operation db_collection_name|db_sql_table",
+      `job ${anyKey(keys.DB_OPERATION)} ${anyKey(keys.DB_COLLECTION)}`,
       p95(OPERATIONS),
     ),
     chart("Pool connections", "", POOL, {
-      used: level('db_client_connection_count{db_client_connection_state="used"}', USED),
-      limit: level("db_client_connection_max", "db_client_connections_max"),
+      used: level(`db_client_connection_count${USED}`, `db_client_connections_usage${USED}`),
+      limit: level(
+        "db_client_connection_limit",
+        "db_client_connection_max",
+        "db_client_connections_max",
+      ),
     }),
     chart(
       "Connection wait time, p95",
@@ -152,7 +145,7 @@ const DATABASES: Template = {
   ],
 };
 
-const DESTINATION = "job messaging_destination_name";
+const DESTINATION = `job ${anyKey(keys.MESSAGING_DESTINATION)}`;
 const PROCESSING = ["messaging_process_duration_seconds", "messaging_deliver_duration_seconds"];
 const PUBLISHING = "messaging_publish_duration_seconds";
 
@@ -195,7 +188,7 @@ const MESSAGING: Template = {
     chart(
       "Send and receive duration, p95",
       "s",
-      `${DESTINATION} messaging_operation_name|messaging_operation`,
+      `${DESTINATION} messaging_operation_name|${anyKey(keys.MESSAGING_OPERATION)}`,
       p95("messaging_client_operation_duration_seconds", PUBLISHING),
     ),
     // The Collector reads this from the brokers, so it belongs to no service.

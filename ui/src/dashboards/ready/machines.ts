@@ -1,4 +1,5 @@
-import { aggregated } from "./aggregation";
+import * as keys from "../../api/generated/conventions";
+import { aggregated, anyKey, every } from "./aggregation";
 import {
   combined,
   either,
@@ -11,13 +12,11 @@ import {
 } from "./measures";
 import { chart, type Template } from "./template";
 
-// The Collector's receivers have older names for attributes than the conventions. A matcher such as `state=~"used|"` leaves the
-// series of the other spelling alone.
-
-const DISK_DIRECTION = "disk_io_direction|direction";
-const NETWORK_DIRECTION = "network_io_direction|direction";
-const INTERFACE = "network_interface_name|system_device|device";
-const used = (metric: string, state: string) => `${metric}{${state}=~"used|", state=~"used|"}`;
+const DEVICE = anyKey(keys.DEVICE);
+const DISK_DIRECTION = anyKey(keys.DISK_DIRECTION);
+const NETWORK_DIRECTION = anyKey(keys.NETWORK_DIRECTION);
+const INTERFACE = anyKey(keys.NETWORK_INTERFACE);
+const used = (metric: string, state: readonly string[]) => metric + every(state, '=~"used|"');
 
 const overInterfaces = (...sources: string[]) =>
   overDevices(`${INTERFACE} ${NETWORK_DIRECTION}`, rate(...sources));
@@ -32,41 +31,36 @@ const HOSTS: Template = {
       "CPU utilization",
       "ratio",
       "host_name",
-      share(
-        rate,
-        'system_cpu_time_seconds_total{cpu_mode!~"idle|iowait", system_cpu_state!~"idle|iowait", state!~"idle|wait|iowait"}',
-      ),
+      share(rate, `system_cpu_time_seconds_total${every(keys.CPU_MODE, '!~"idle|wait|iowait"')}`),
     ),
     chart("Load, 1 minute", "", "host_name", highest("system_cpu_load_average_1m")),
     chart(
       "Memory used",
       "By",
       "host_name",
-      highest(used("system_memory_usage_bytes", "system_memory_state")),
+      highest(used("system_memory_usage_bytes", keys.MEMORY_STATE)),
     ),
     chart(
       "File system usage",
       "ratio",
-      "host_name system_filesystem_mountpoint|mountpoint",
+      `host_name ${anyKey(keys.FILESYSTEM_MOUNTPOINT)}`,
       // As in `df`, reserved space is not part of the total.
       combined(
-        level(used("system_filesystem_usage_bytes", "system_filesystem_state")),
-        level(
-          'system_filesystem_usage_bytes{system_filesystem_state!="reserved", state!="reserved"}',
-        ),
+        level(used("system_filesystem_usage_bytes", keys.FILESYSTEM_STATE)),
+        level(`system_filesystem_usage_bytes${every(keys.FILESYSTEM_STATE, '!="reserved"')}`),
         (part, all) => `${part} / ${all}`,
       ),
     ),
     chart(
       "Disk traffic",
       "By/s",
-      `host_name system_device|device ${DISK_DIRECTION}`,
+      `host_name ${DEVICE} ${DISK_DIRECTION}`,
       highestRate("system_disk_io_bytes_total"),
     ),
     chart(
       "Disk busy",
       "ratio",
-      "host_name system_device|device",
+      `host_name ${DEVICE}`,
       highestRate("system_disk_io_time_seconds_total"),
     ),
     // A sum would count the traffic of bridges, bonds and containers twice.
@@ -74,9 +68,7 @@ const HOSTS: Template = {
       "Network traffic, busiest interface",
       "By/s",
       `host_name ${NETWORK_DIRECTION}`,
-      highestRate(
-        'system_network_io_bytes_total{network_interface_name!="lo", system_device!="lo", device!="lo"}',
-      ),
+      highestRate(`system_network_io_bytes_total${every(keys.NETWORK_INTERFACE, '!="lo"')}`),
     ),
     chart("Network errors and drops", "1/s", "host_name", {
       errors: overInterfaces("system_network_errors_total"),
@@ -90,10 +82,7 @@ const HOSTS: Template = {
       "Swap used",
       "By",
       "host_name",
-      overDevices(
-        "system_device|device",
-        level(used("system_paging_usage_bytes", "system_paging_state")),
-      ),
+      overDevices(DEVICE, level(used("system_paging_usage_bytes", keys.PAGING_STATE))),
     ),
   ],
 };

@@ -14,13 +14,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Applies a filter to the groups of pattern summaries. Confined to one thread. */
 public final class SummaryFilter {
 
   /** The resource attributes by which summaries group records. */
   static final List<String> RESOURCE_KEYS =
-      List.of("service.name", "service.namespace", EnvironmentKeys.NAME, EnvironmentKeys.OLD_NAME);
+      Stream.concat(Stream.of("service.name", "service.namespace"), EnvironmentKeys.ALL.stream())
+          .toList();
 
   private final PageFilter filter;
   private final SearchBudget budget;

@@ -3,6 +3,7 @@ package io.heliograph.wire.trace;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.Convention;
 import io.heliograph.wire.FastPathKeyValue;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.SliceList;
@@ -17,28 +18,32 @@ public final class PeerKeys {
 
   /** One fact about a peer, and the keys that carry it. */
   public enum Part {
-    SERVICE("service.peer.name", "peer.service"),
-    DESTINATION("messaging.destination.name", "messaging.destination", "messaging.source.name"),
+    SERVICE(Convention.PEER_SERVICE),
+    DESTINATION(Convention.MESSAGING_DESTINATION),
     DESTINATION_TEMPLATE("messaging.destination.template"),
     /**
      * Not the earlier {@code messaging.temp_destination}, which some instrumentations always set.
      */
     TEMPORARY("messaging.destination.temporary", "messaging.destination.anonymous"),
-    MESSAGING_SYSTEM("messaging.system"),
-    MESSAGING_OPERATION("messaging.operation.type", "messaging.operation"),
-    DATABASE_SYSTEM("db.system.name", "db.system"),
-    DATABASE_NAME("db.namespace", "db.name"),
-    HOST("server.address", "net.peer.name"),
-    URL("url.full", "http.url"),
+    MESSAGING_SYSTEM(Convention.MESSAGING_SYSTEM),
+    MESSAGING_OPERATION(Convention.MESSAGING_OPERATION),
+    DATABASE_SYSTEM(Convention.DB_SYSTEM),
+    DATABASE_NAME(Convention.DB_NAMESPACE),
+    HOST(Convention.SERVER_ADDRESS),
+    URL(Convention.URL_FULL),
     /** Used without a host or URL, because it may be the address of a proxy. */
-    SOCKET("http.host", "network.peer.address", "net.sock.peer.addr", "net.peer.ip"),
-    PORT("server.port", "net.peer.port", "network.peer.port", "net.sock.peer.port");
+    SOCKET(Convention.HTTP_HOST, Convention.NETWORK_PEER_ADDRESS),
+    PORT(Convention.SERVER_PORT, Convention.NETWORK_PEER_PORT);
 
-    @SuppressWarnings("ImmutableEnumChecker") // Made by List.of.
+    @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable list.
     private final List<String> keys;
 
     Part(String... keys) {
       this.keys = List.of(keys);
+    }
+
+    Part(Convention... attributes) {
+      this.keys = Convention.keysOf(attributes);
     }
 
     /** The keys, best first. */
@@ -66,6 +71,9 @@ public final class PeerKeys {
   private PeerKeys() {}
 
   private static int[] ranks() {
+    if (NONE > Integer.SIZE) {
+      throw new IllegalStateException(NONE + " peer keys do not fit the bits of an int");
+    }
     return Arrays.stream(Part.values())
         .mapToInt(part -> part.keys.stream().mapToInt(key -> 1 << NAMES.indexOf(key)).sum())
         .toArray();

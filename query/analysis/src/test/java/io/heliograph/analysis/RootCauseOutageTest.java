@@ -242,6 +242,19 @@ class RootCauseOutageTest {
   }
 
   @Test
+  void rpcStatus_isReadUnderItsCurrentKey() {
+    FaultSpan rejected =
+        call("insurance", insurance()).with("rpc.status_code", "UNAUTHENTICATED").fails("");
+
+    assertThat(
+            culprit(
+                "visits",
+                i -> portal(visits(call("insurance", insurance(slots(i))))),
+                _ -> failing(visits(rejected))))
+        .endsWith("most often with status UNAUTHENTICATED.");
+  }
+
+  @Test
   void rejectedDatabaseLogin_isBlamedOnTheCaller() {
     assertThat(
             culprit(

@@ -12,13 +12,13 @@ import io.heliograph.tracestore.red.TraceCalls;
 import io.heliograph.tracestore.statement.CallText;
 import io.heliograph.tracestore.statement.ControlCommands;
 import io.heliograph.tracestore.statement.StatementText;
-import io.heliograph.wire.trace.PeerKeys;
+import io.heliograph.wire.Convention;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The normalized statement of each span of a page; see {@link StatementText#of}. A span without one
@@ -27,8 +27,20 @@ import java.util.stream.Collectors;
  */
 final class PageStatements {
 
-  private static final Set<Bytes> RESEND_COUNT =
-      Set.of(Bytes.utf8("http.request.resend_count"), Bytes.utf8("http.resend_count"));
+  private static final List<Bytes> RESEND_COUNT =
+      Convention.HTTP_RESEND_COUNT.keys().stream().map(Bytes::utf8).toList();
+
+  private static final List<String> COLLECTION =
+      Stream.concat(
+              Convention.DB_COLLECTION.keys().stream(),
+              Stream.of("db.stored_procedure.name", "aws.dynamodb.table_names"))
+          .toList();
+
+  private static final List<String> URL =
+      Stream.concat(
+              Stream.of("url.template"),
+              Convention.keysOf(Convention.URL_FULL, Convention.URL_PATH).stream())
+          .toList();
 
   /** The value of {@code rpc.method} if the instrumentation does not know the method. */
   private static final String OTHER_METHOD = "_OTHER";
@@ -51,21 +63,17 @@ final class PageStatements {
   PageStatements(SpanPage page, PageRelations spans) {
     this.page = page;
     this.spans = spans;
-    systems = new PageStrings(page, PeerKeys.Part.DATABASE_SYSTEM.keys());
-    queries = strings("db.query.text", "db.statement");
-    summaries = strings("db.query.summary");
-    operations = strings("db.operation.name", "db.operation");
-    collections =
-        strings(
-            "db.collection.name",
-            "db.mongodb.collection",
-            "db.sql.table",
-            "db.stored_procedure.name",
-            "aws.dynamodb.table_names");
-    rpcServices = strings("rpc.service");
-    rpcMethods = strings("rpc.method_original", "rpc.method", "graphql.operation.name");
-    methods = strings("http.request.method", "http.method");
-    urls = strings("url.template", "url.full", "http.url", "url.path", "http.target");
+    systems = new PageStrings(page, Convention.DB_SYSTEM.keys());
+    queries = new PageStrings(page, Convention.DB_QUERY.keys());
+    summaries = new PageStrings(page, List.of("db.query.summary"));
+    operations = new PageStrings(page, Convention.DB_OPERATION.keys());
+    collections = new PageStrings(page, COLLECTION);
+    rpcServices = new PageStrings(page, Convention.RPC_SERVICE.keys());
+    rpcMethods =
+        new PageStrings(
+            page, List.of("rpc.method_original", "rpc.method", "graphql.operation.name"));
+    methods = new PageStrings(page, Convention.HTTP_METHOD.keys());
+    urls = new PageStrings(page, URL);
     page.attributes(Level.ITEM)
         .forEach(
             RESEND_COUNT::contains,
@@ -76,10 +84,6 @@ final class PageStatements {
                 }
               }
             });
-  }
-
-  private PageStrings strings(String... keys) {
-    return new PageStrings(page, List.of(keys));
   }
 
   /** Groups calls by their statement, keeping their order. */

@@ -9,12 +9,15 @@ import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.span.SpanRef;
 import io.heliograph.tracestore.span.TraceId;
+import io.heliograph.wire.Convention;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The statements and repeated calls of one edge of the service graph. Confined to one thread. */
 final class StatementSums {
@@ -27,15 +30,11 @@ final class StatementSums {
 
   /** The fields from which a statement can have free text. */
   private static final Set<String> SOURCES =
-      Set.of(
-          "name",
-          "db.query.text",
-          "db.statement",
-          "db.query.summary",
-          "url.full",
-          "http.url",
-          "url.path",
-          "http.target");
+      Stream.concat(
+              Stream.of("name", "db.query.summary"),
+              Convention.keysOf(Convention.DB_QUERY, Convention.URL_FULL, Convention.URL_PATH)
+                  .stream())
+          .collect(Collectors.toUnmodifiableSet());
 
   /** Requests that one weighted {@link RepeatedCalls} can represent. */
   private record Alike(String service, String operation, String statement, int count, int group) {

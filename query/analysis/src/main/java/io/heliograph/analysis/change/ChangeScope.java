@@ -1,5 +1,7 @@
 package io.heliograph.analysis.change;
 
+import static java.util.Objects.requireNonNull;
+
 import io.heliograph.api.v1.Comparison;
 import io.heliograph.api.v1.Condition;
 import io.heliograph.api.v1.GetChangesRequest;
@@ -90,14 +92,17 @@ public record ChangeScope(
     return parts.size() == 1 ? resource : new Filter.And(parts);
   }
 
-  /** The old attribute counts only without the current one. */
+  /** A former key counts only without the keys before it. */
   private static Filter inEnvironment(String name) {
-    Field current =
-        Field.attribute(io.heliograph.storage.attribute.Level.RESOURCE, EnvironmentKeys.NAME);
-    Field old =
-        Field.attribute(io.heliograph.storage.attribute.Level.RESOURCE, EnvironmentKeys.OLD_NAME);
-    return Filter.or(
-        Filter.equal(current, Value.of(name)),
-        Filter.and(Filter.equal(old, Value.of(name)), new Filter.Not(new Filter.Exists(current))));
+    Filter filter = null;
+    for (String key : EnvironmentKeys.ALL.reversed()) {
+      Field field = Field.attribute(io.heliograph.storage.attribute.Level.RESOURCE, key);
+      Filter isEqual = Filter.equal(field, Value.of(name));
+      filter =
+          filter == null
+              ? isEqual
+              : Filter.or(isEqual, Filter.and(filter, new Filter.Not(new Filter.Exists(field))));
+    }
+    return requireNonNull(filter);
   }
 }

@@ -1,6 +1,7 @@
 package io.heliograph.analysis.host;
 
 import io.heliograph.syntax.Literals;
+import io.heliograph.wire.Convention;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,8 +28,7 @@ record HostPromql(String by, List<String> scope, Duration step) {
         : List.of(
             eitherLabel(
                 name.replaceAll("[\\\\.*+?^$|()\\[\\]{}]", "\\\\$0"),
-                "deployment_environment_name",
-                "deployment_environment"));
+                Convention.ENVIRONMENT.labels()));
   }
 
   /** Matches an attribute that has several names, of which a series has one. */

@@ -41,7 +41,12 @@ final class KubeletQueries {
             MeasureQuery.of(
                 CPU_UTILIZATION,
                 "(%s) / %s"
-                    .formatted(cores(q, "k8s_node"), q.max(q.level("k8s_node_allocatable_cpu")))),
+                    .formatted(
+                        cores(q, "k8s_node"),
+                        q.max(
+                            q.level("k8s_node_cpu_allocatable")
+                                + " or "
+                                + q.level("k8s_node_allocatable_cpu")))),
             MeasureQuery.of(
                 MEMORY_UTILIZATION,
                 share(
@@ -68,9 +73,7 @@ final class KubeletQueries {
     queries.add(MeasureQuery.of(CPU_CORES, cores(q, prefix)));
     queries.add(gauge(q, MEMORY_BYTES, prefix + "_memory_working_set_bytes"));
     queries.add(gauge(q, DISK_BYTES, prefix + "_filesystem_usage_bytes"));
-    queries.addAll(
-        SystemQueries.interfaces(
-            q, prefix + "_network_io_bytes_total", "interface", "network_interface_name"));
+    queries.addAll(SystemQueries.interfaces(q, prefix + "_network_io_bytes_total"));
     return queries;
   }
 

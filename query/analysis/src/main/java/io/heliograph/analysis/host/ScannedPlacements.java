@@ -11,6 +11,7 @@ import io.heliograph.query.records.Logs;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.syntax.Literals;
+import io.heliograph.wire.trace.EnvironmentKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -51,10 +52,7 @@ final class ScannedPlacements {
 
   private static QueryTraceMetricsRequest spanCounts(TimeRange range, String environment) {
     String condition =
-        environment.isEmpty()
-            ? ""
-            : "resource.deployment.environment.name = %1$s || resource.deployment.environment = %1$s"
-                .formatted(Literals.quoted(environment));
+        environment.isEmpty() ? "" : EnvironmentKeys.traceql(Literals.quoted(environment));
     String fields = Placement.KEYS.stream().map(RESOURCE::concat).collect(Collectors.joining(", "));
     return QueryTraceMetricsRequest.newBuilder()
         .setQuery("{ %s } | count_over_time() by (%s)".formatted(condition, fields))

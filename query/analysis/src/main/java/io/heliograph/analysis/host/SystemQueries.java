@@ -13,6 +13,7 @@ import static io.heliograph.analysis.host.HostPromql.neitherLabel;
 import static io.heliograph.analysis.host.HostPromql.share;
 
 import io.heliograph.analysis.host.HostSource.Label;
+import io.heliograph.wire.Convention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,13 +36,13 @@ final class SystemQueries {
   private static final List<String> CPU_TIMES =
       List.of("system_cpu_time_seconds_total", "system_cpu_time_total");
 
-  private static final String[] CORE = {"cpu_logical_number", "cpu", "system_cpu_logical_number"};
-  private static final String[] CPU_STATE = {"state", "cpu_mode", "system_cpu_state"};
-  private static final String[] MEMORY_STATE = {"state", "system_memory_state"};
-  private static final String[] FILE_STATE = {"state", "system_filesystem_state"};
-  private static final String[] MOUNT = {"mountpoint", "system_filesystem_mountpoint"};
-  private static final String[] DISK = {"device", "system_device"};
-  private static final String[] INTERFACE = {"device", "system_device", "network_interface_name"};
+  private static final String[] CORE = Convention.CPU_NUMBER.labels();
+  private static final String[] CPU_STATE = Convention.CPU_MODE.labels();
+  private static final String[] MEMORY_STATE = Convention.MEMORY_STATE.labels();
+  private static final String[] FILE_STATE = Convention.FILESYSTEM_STATE.labels();
+  private static final String[] MOUNT = Convention.FILESYSTEM_MOUNTPOINT.labels();
+  private static final String[] DISK = Convention.DEVICE.labels();
+  private static final String[] INTERFACE = Convention.NETWORK_INTERFACE.labels();
 
   private SystemQueries() {}
 
@@ -67,7 +68,7 @@ final class SystemQueries {
     List<MeasureQuery> queries = new ArrayList<>(ofKernel(q));
     for (String unit : BYTES) {
       queries.add(fileSystems(q.perLibrary().and(MOUNT), "system_filesystem_usage" + unit));
-      queries.addAll(interfaces(q, "system_network_io" + unit + "_total", INTERFACE));
+      queries.addAll(interfaces(q, "system_network_io" + unit + "_total"));
     }
     return queries;
   }
@@ -129,9 +130,9 @@ final class SystemQueries {
   /** As {@code df} does, this leaves out the space that is reserved for the superuser. */
   private static MeasureQuery fileSystems(HostPromql q, String metric) {
     String isWritable =
-        neitherLabel(VIRTUAL_FILE_SYSTEMS, "type", "system_filesystem_type")
+        neitherLabel(VIRTUAL_FILE_SYSTEMS, Convention.FILESYSTEM_TYPE.labels())
             + ", "
-            + neitherLabel("ro(,.*)?", "mode", "system_filesystem_mode");
+            + neitherLabel("ro(,.*)?", Convention.FILESYSTEM_MODE.labels());
     return MeasureQuery.highest(
         DISK_UTILIZATION,
         share(
@@ -143,23 +144,22 @@ final class SystemQueries {
   private static List<MeasureQuery> disks(
       HostPromql q, HostMeasure measure, String unit, String direction) {
     String metric = "system_disk_io" + unit + "_total";
-    String ofDirection = eitherLabel(direction, "direction", "disk_io_direction");
+    String ofDirection = eitherLabel(direction, Convention.DISK_DIRECTION.labels());
     return DeviceKind.DISK.traffic(
         q, measure, devices -> q.rate(metric, ofDirection, devices), DISK);
   }
 
   /** The traffic in both directions, from a counter that has the direction as an attribute. */
-  static List<MeasureQuery> interfaces(HostPromql q, String metric, String... labels) {
+  static List<MeasureQuery> interfaces(HostPromql q, String metric) {
     List<MeasureQuery> queries = new ArrayList<>();
     for (HostMeasure measure : List.of(NETWORK_RECEIVE, NETWORK_TRANSMIT)) {
       String ofDirection =
           eitherLabel(
               measure == NETWORK_RECEIVE ? "receive" : "transmit",
-              "direction",
-              "network_io_direction");
+              Convention.NETWORK_DIRECTION.labels());
       queries.addAll(
           DeviceKind.INTERFACE.traffic(
-              q, measure, devices -> q.rate(metric, ofDirection, devices), labels));
+              q, measure, devices -> q.rate(metric, ofDirection, devices), INTERFACE));
     }
     return queries;
   }

@@ -13,6 +13,8 @@ import io.heliograph.traceql.syntax.Parser;
 import io.heliograph.traceql.syntax.Printer;
 import io.heliograph.traceql.syntax.Query;
 import io.heliograph.traceql.syntax.SpansetExpr;
+import io.heliograph.wire.trace.EnvironmentKeys;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -144,11 +146,14 @@ record LatencyQuery(
   }
 
   private static String environmentStage(String name) {
-    String key = "resource.deployment.environment";
-    return name.isEmpty()
-        ? ""
-        : " | { %1$s.name = %2$s || (%1$s.name = nil && %1$s = %2$s) }"
-            .formatted(key, Literals.quoted(name));
+    List<String> cases = new ArrayList<>();
+    StringBuilder absent = new StringBuilder();
+    for (String key : EnvironmentKeys.ALL) {
+      String isEqual = "resource." + key + " = " + Literals.quoted(name);
+      cases.add(absent.isEmpty() ? isEqual : "(" + absent + isEqual + ")");
+      absent.append("resource.").append(key).append(" = nil && ");
+    }
+    return name.isEmpty() ? "" : " | { " + String.join(" || ", cases) + " }";
   }
 
   private static Optional<TimeRange> baseline(AnalyzeLatencyRequest request, TimeRange range) {

@@ -18,10 +18,11 @@ import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.tracestore.statement.CallText;
 import io.heliograph.tracestore.statement.StatementText;
 import io.heliograph.tracestore.tree.SpanParents;
-import io.heliograph.wire.trace.PeerKeys;
+import io.heliograph.wire.Convention;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -35,11 +36,8 @@ final class PageDetails {
   /** A server span with one of these codes has no error status, but did not do its work. */
   private static final Set<String> REFUSALS = Set.of("401", "403", "429");
 
-  private static final List<String> HTTP_STATUS =
-      List.of("http.response.status_code", "http.status_code");
-
-  private static final String GRPC_STATUS = "rpc.grpc.status_code";
-  private static final String RPC_STATUS = "rpc.response.status_code";
+  private static final List<String> STATUS_KEYS =
+      Convention.keysOf(Convention.RPC_STATUS, Convention.HTTP_STATUS);
 
   /** The details of earlier pages, so that a query is normalized once and its text is shared. */
   static final class Cache {
@@ -96,14 +94,16 @@ final class PageDetails {
 
   private QueryColumns queryColumns() {
     return new QueryColumns(
-        new PageStrings(page, PeerKeys.Part.DATABASE_SYSTEM.keys()),
-        new PageStrings(page, List.of("db.query.text", "db.statement")),
-        new PageStrings(page, List.of("db.collection.name", "db.mongodb.collection")));
+        new PageStrings(page, Convention.DB_SYSTEM.keys()),
+        new PageStrings(page, Convention.DB_QUERY.keys()),
+        new PageStrings(page, Convention.DB_COLLECTION.keys()));
   }
 
   /** A span can fail after a response that reported success. */
   private String statusCode(int row) {
-    String code = cut(numericCodes.get().getOrDefault(row, failures.get().textCodes.at(row)));
+    // Connect RPC has gRPC's names in lower case.
+    String text = failures.get().textCodes.at(row).toUpperCase(Locale.ROOT);
+    String code = cut(numericCodes.get().getOrDefault(row, text));
     boolean isSuccess = code.equals("OK") || (!code.isEmpty() && code.charAt(0) < '4');
     return isSuccess ? "" : code;
   }
@@ -120,7 +120,7 @@ final class PageDetails {
 
   private FailureColumns failureColumns() {
     return new FailureColumns(
-        new PageStrings(page, List.of(RPC_STATUS, HTTP_STATUS.getFirst(), HTTP_STATUS.getLast())),
+        new PageStrings(page, STATUS_KEYS),
         new ExceptionMessages(page.attributes(Level.EVENT)),
         exceptionEvents());
   }
@@ -128,8 +128,8 @@ final class PageDetails {
   /** The error codes by row. */
   private Map<Integer, String> numericCodes() {
     Map<Integer, String> codes = new HashMap<>();
-    for (String key : List.of(GRPC_STATUS, HTTP_STATUS.getFirst(), HTTP_STATUS.getLast())) {
-      boolean isGrpc = key.equals(GRPC_STATUS);
+    for (String key : STATUS_KEYS) {
+      boolean isGrpc = Convention.RPC_STATUS.keys().contains(key);
       page.attributes(Level.ITEM)
           .forEach(
               Bytes.utf8(key)::equals,

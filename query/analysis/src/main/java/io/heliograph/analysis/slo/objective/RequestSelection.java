@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloRequests;
 import io.heliograph.promql.syntax.LabelMatcher;
+import io.heliograph.wire.trace.EnvironmentKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +159,6 @@ public record RequestSelection(
 
   /** A TraceQL condition for the spans of an environment. */
   static String inEnvironment(String environment) {
-    return "(resource.deployment.environment.name = %1$s || resource.deployment.environment = %1$s)"
-        .formatted(quoted(environment));
+    return "(" + EnvironmentKeys.traceql(quoted(environment)) + ")";
   }
 }
