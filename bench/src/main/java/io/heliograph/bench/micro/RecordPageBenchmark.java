@@ -51,7 +51,7 @@ public class RecordPageBenchmark {
   public void collect() {
     requests = TelemetryGenerator.requests(Signal.LOGS, PAGE_RECORDS);
     fill();
-    rows.cut((page, terms, summary, tally) -> {
+    rows.cut((page, _, terms, summary, tally) -> {
       try {
         file = PageFile.of(page);
       } catch (IOException e) {
@@ -104,7 +104,7 @@ public class RecordPageBenchmark {
   }
 
   private PageSink measuring() {
-    return (page, terms, summary, tally) -> pageBytes = page.remaining();
+    return (page, _, terms, summary, tally) -> pageBytes = page.remaining();
   }
 
   @Benchmark

@@ -9,6 +9,7 @@ import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.storage.origin.OriginsBuilder;
+import io.heliograph.storage.page.LivePage;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.partition.PageSink;
@@ -164,11 +165,12 @@ public final class RecordRows implements StripeRows {
   public void cut(PageSink sink) {
     if (!isEmpty()) {
       parts.end();
-      RecordPage columns = new RecordPage(page.snapshot());
+      LivePage snapshot = page.snapshot();
+      RecordPage columns = new RecordPage(snapshot);
       records.bodies().groupBy(RecordServices.groups(columns));
       ByteBuffer encoded = page.encode();
       PageTerms pageTerms = terms.collect(records, origins, columns, encoded.remaining());
-      sink.page(encoded, pageTerms, summary(), RecordServices.of(columns));
+      sink.page(encoded, snapshot, pageTerms, summary(), RecordServices.of(columns));
     }
   }
 

@@ -79,7 +79,7 @@ class BodyGroupsTest {
         byte[] logRecord = LogRecord.newBuilder().setBody(body(row)).build().toByteArray();
         rows.add(new LogRecordView().wrap(logRecord, 0, logRecord.length));
       }
-      rows.cut((encoded, _, _, _) -> {
+      rows.cut((encoded, _, _, _, _) -> {
         page[0] = new byte[encoded.remaining()];
         encoded.duplicate().get(page[0]);
       });

@@ -132,7 +132,7 @@ class SubstringIndexRandomizedTest {
       byte[] logRecord = field(LogRecord.BODY_FIELD_NUMBER, field(1, body));
       rows.add(new LogRecordView().wrap(logRecord, 0, logRecord.length));
     }
-    rows.cut((encoded, terms, summary, tally) -> {
+    rows.cut((encoded, _, terms, summary, tally) -> {
       try {
         writer.add(
             page == OLD_PAGE ? wordsOnly(bodies) : terms,

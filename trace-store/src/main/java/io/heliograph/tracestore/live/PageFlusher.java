@@ -70,7 +70,7 @@ public final class PageFlusher implements AutoCloseable {
   private void flush(PageSink sink) {
     if (page.rowCount() > 0) {
       page.finish();
-      sink.page(page.encode(), page.terms(), page.summary(), page.tally());
+      sink.page(page.encode(), page.snapshot(), page.terms(), page.summary(), page.tally());
       page.clear();
       pageBytes = 0;
       pageCount++;

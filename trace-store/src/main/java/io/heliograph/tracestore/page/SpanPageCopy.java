@@ -46,7 +46,12 @@ public final class SpanPageCopy {
   public static void write(SpanPage page, RowSet kept, PageSink sink) {
     try (SpanPageBuilder builder = new SpanPageBuilder(PageOptions.LIVE)) {
       build(page, kept, builder);
-      sink.page(builder.encode(), builder.terms(), builder.summary(), builder.tally());
+      sink.page(
+          builder.encode(),
+          builder.snapshot(),
+          builder.terms(),
+          builder.summary(),
+          builder.tally());
     }
   }
 

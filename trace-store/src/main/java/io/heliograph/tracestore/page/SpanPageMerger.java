@@ -86,7 +86,12 @@ public final class SpanPageMerger implements PageMerger {
     if (spanCount > 0) {
       traces.forEach(this::addTrace);
       builder.finish();
-      sink.page(builder.encode(), builder.terms(), builder.summary(), builder.tally());
+      sink.page(
+          builder.encode(),
+          builder.snapshot(),
+          builder.terms(),
+          builder.summary(),
+          builder.tally());
       builder.clear();
       traces.clear();
       spanCount = 0;

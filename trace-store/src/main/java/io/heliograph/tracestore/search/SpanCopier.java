@@ -81,7 +81,7 @@ public final class SpanCopier {
       add(traceIds, scanned.summary(), stored.toByteArray());
     } else {
       SpanPageCopy.write(
-          page, copied, (encoded, _, summary, _) -> add(traceIds, summary, copy(encoded)));
+          page, copied, (encoded, _, _, summary, _) -> add(traceIds, summary, copy(encoded)));
     }
   }
 

@@ -20,6 +20,7 @@ import io.heliograph.storage.engine.directory.StoreManifest;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.lane.LaneCount;
 import io.heliograph.storage.engine.stripe.ExpiredPartitions;
+import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.stripe.StoreSetup;
@@ -105,6 +106,7 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   private OptionalLong logUnixNanos = OptionalLong.empty();
 
   private volatile FrozenEditor frozenEditor = FrozenEditor.NONE;
+  private volatile Consumer<NewPage> pageListener = _ -> {};
   private long lastMaintenanceNanos;
   private boolean wasDiskFull;
   private boolean needsSealingRetry;
@@ -112,10 +114,24 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   /** Stripes that stay visible to readers until a rollback has replaced them. */
   private final Set<Stripe<R>> abandoned = new LinkedHashSet<>();
 
-  private PageStore(StoreSetup setup, Function<Lane, R> rows, ConsumerState notes) {
-    this.setup = setup;
-    this.config = setup.config();
-    this.environment = setup.environment();
+  private PageStore(
+      String signal,
+      Path directory,
+      PageStoreConfig config,
+      PageStoreEnvironment environment,
+      Function<Lane, R> rows,
+      ConsumerState notes) {
+    this.setup =
+        new StoreSetup(
+            directory,
+            signal,
+            config,
+            environment,
+            new RemotePartitions(environment.remote()),
+            new ChangeTracker(),
+            page -> pageListener.accept(page));
+    this.config = config;
+    this.environment = environment;
     this.rows = rows;
     this.notes = notes;
     this.position = new StorePosition(setup, notes);
@@ -144,17 +160,9 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
       PageStoreEnvironment environment,
       Function<Lane, R> rows,
       ConsumerState notes) {
-    StoreSetup setup =
-        new StoreSetup(
-            directory,
-            signal,
-            config,
-            environment,
-            new RemotePartitions(environment.remote()),
-            new ChangeTracker());
-    PageStore<R> store = new PageStore<>(setup, rows, notes);
+    PageStore<R> store = new PageStore<>(signal, directory, config, environment, rows, notes);
     store.thinnings.reload();
-    store.adopt(StoreDirectory.open(directory, setup.remote()));
+    store.adopt(StoreDirectory.open(directory, store.setup.remote()));
     return store;
   }
 
@@ -448,6 +456,11 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
   /** Whether {@link #work} has a deletion that is not failed or paused. Consumer thread. */
   public boolean isDeleting() {
     return deletions.isWorking();
+  }
+
+  /** Sets the listener that the lanes call, concurrently, with each page of new rows. */
+  public void onNewPage(Consumer<NewPage> listener) {
+    pageListener = listener;
   }
 
   /** Sets how deletions edit frozen rollups. Must be called before the first {@link #work}. */

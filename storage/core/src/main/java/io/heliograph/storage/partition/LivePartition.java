@@ -187,6 +187,11 @@ public final class LivePartition implements Closeable {
     });
   }
 
+  /** A sink that {@linkplain #append appends} its pages. */
+  public PageSink sink() {
+    return (page, _, terms, summary, tally) -> append(page, terms, summary, tally);
+  }
+
   /** Appends pages of another partition unchanged, with their terms and tallies. */
   public void appendAll(PartitionReader source, List<PageAddress> wanted) {
     checkUsable();

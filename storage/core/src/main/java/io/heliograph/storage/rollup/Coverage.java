@@ -87,7 +87,7 @@ public record Coverage(long endOffset, long fingerprint, long revision) {
     return hash(rows, state.endOffset(), state.frames().maxUnixNanos()) | 1;
   }
 
-  private static long hash(PageAddress page) {
+  static long hash(PageAddress page) {
     PageSummary rows = page.summary();
     return hash(
         page.offset(),

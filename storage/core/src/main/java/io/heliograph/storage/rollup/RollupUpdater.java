@@ -1,5 +1,6 @@
 package io.heliograph.storage.rollup;
 
+import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.partition.PartitionReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +11,12 @@ public interface RollupUpdater {
 
   /** An update returns after about this many rows, so that it does not hold partitions for long. */
   int UPDATE_ROWS = 1 << 21;
+
+  /**
+   * Summarizes a page while its columns are in memory, so that {@link #update} need not read it.
+   * The lanes call it concurrently with each other and with the other methods.
+   */
+  default void summarize(NewPage page) {}
 
   /** Deletes all rollups but those of the given tenants and partition directories. */
   void retain(Set<String> tenants, Set<Path> partitions) throws IOException;

@@ -2,6 +2,7 @@ package io.heliograph.storage.rollup;
 
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.PageStore;
+import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
@@ -20,12 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The rollups of a page store. Reads are thread-safe; {@link #update} and {@link #updateOnDemand}
  * are each confined to one thread at a time, and neither may run during {@link #save}.
  */
 public final class Rollups {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Rollups.class);
 
   private final PageStore<?> store;
   private final Path directory;
@@ -59,6 +64,16 @@ public final class Rollups {
     this.regular = new UpdaterGroup(builtIn, List.of(frozen), times);
     this.onDemand = new UpdaterGroup(List.of(), List.of(), times);
     store.editFrozenWith(this::delete);
+    store.onNewPage(this::summarize);
+  }
+
+  /** A failure must not stop ingestion. The update that reads the page instead reports it. */
+  private void summarize(NewPage page) {
+    try {
+      builtIn.forEach(updater -> updater.summarize(page));
+    } catch (RuntimeException e) {
+      LOG.debug("cannot summarize a new page of {}", page.partition(), e);
+    }
   }
 
   /**

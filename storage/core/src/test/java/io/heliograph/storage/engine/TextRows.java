@@ -79,7 +79,8 @@ final class TextRows implements StripeRows {
       terms.field(TEXT_FIELD).add(texts.at(row));
       rowsByText.merge(texts.at(row), 1L, Long::sum);
     }
-    sink.page(page.encode(), terms, summary(), new RowCounts(texts.count(), rowsByText));
+    sink.page(
+        page.encode(), page.snapshot(), terms, summary(), new RowCounts(texts.count(), rowsByText));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.index.UncommittedPage;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.PartitionFiles;
@@ -214,9 +215,13 @@ public final class Stripe<R extends StripeRows> {
     publish();
   }
 
-  private void append(ByteBuffer page, PageTerms terms, PageSummary summary, RowCounts tally) {
-    PageAddress address = liveOrNew().append(page, terms, summary, tally);
-    uncommitted.add(new UncommittedPage(address, terms, tally));
+  private void append(
+      ByteBuffer page, PageReader columns, PageTerms terms, PageSummary summary, RowCounts tally) {
+    LivePartition partition = liveOrNew();
+    UncommittedPage added =
+        new UncommittedPage(partition.append(page, terms, summary, tally), terms, tally);
+    uncommitted.add(added);
+    setup.newPages().accept(new NewPage(tenant, partition.directory(), added, columns));
     rowsInPages += summary.rowCount();
   }
 
@@ -533,7 +538,7 @@ public final class Stripe<R extends StripeRows> {
     raiseFloor(applied);
     LivePartition partition = liveOrNew();
     if (!rows.isEmpty()) {
-      rows.cut((page, terms, summary, tally) -> {});
+      rows.cut((_, _, _, _, _) -> {});
     }
     live = null;
     uncommitted.clear();

@@ -110,6 +110,6 @@ public final class PageEdits {
 
   /** Writes the kept rows to another partition. */
   void write(LivePartition target) {
-    forEachKept((page, rows) -> edit.rewrite(page, rows, target::append));
+    forEachKept((page, rows) -> edit.rewrite(page, rows, target.sink()));
   }
 }

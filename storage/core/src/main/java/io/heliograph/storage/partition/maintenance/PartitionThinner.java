@@ -91,7 +91,7 @@ public record PartitionThinner(
   }
 
   private void writeKept(PageEdits edits, LivePartition target) {
-    try (PageMerger merger = edit.merger(target::append)) {
+    try (PageMerger merger = edit.merger(target.sink())) {
       edits.forEachKept((page, kept) -> {
         progress.run();
         merger.add(page, kept);
