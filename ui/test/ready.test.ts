@@ -152,6 +152,8 @@ describe.skipIf(url === undefined)("ready-made dashboards of a running server", 
         http.server.duration histogram ms http.target=/a http.status_code=200
         http.server.duration histogram ms http.target=/b?c http.route=/b http.status_code=500
         rpc.server.duration histogram ms rpc.grpc.status_code=0/14`,
+      "service.name=go": `
+        db.client.operation.duration histogram s db.system=mysql db.operation.name=sql.stmt.query/sql.conn.prepare/sql.rows`,
       "service.name=both": `
         http.server.duration histogram ms http.target=/a http.status_code=200
         http.server.request.duration histogram s http.route=/a http.response.status_code=200
@@ -174,6 +176,7 @@ describe.skipIf(url === undefined)("ready-made dashboards of a running server", 
       ["http", "Requests by status", ["200: 2", "500: 1"]],
       ["http", "Failed requests", ["both: 0", "flask: 0.5"]],
       ["rpc", "Calls by status", ["OK: 2", "UNAVAILABLE: 3"]],
+      ["databases", "Operations", ["go mysql: 1"]],
       ["hosts", "Disk traffic", ["h sda read: 1"]],
       ["hosts", "Disk busy", ["h sda: 0.25"]],
       ["hosts", "Network traffic, busiest interface", ["h receive: 3"]],

@@ -1,6 +1,6 @@
 import * as keys from "../../api/generated/conventions";
 import { anyKey, every, some } from "./aggregation";
-import { either, highest, level, observed, p95, rate, share } from "./measures";
+import { either, fraction, highest, level, observed, p95, rate, share } from "./measures";
 import { chart, type Chart, type Template } from "./template";
 
 const SERVICE = { job: "Service" };
@@ -97,7 +97,10 @@ const RPC: Template = {
   ],
 };
 
-const OPERATIONS = "db_client_operation_duration_seconds";
+/** As in the service graph, otelsql's steps around a query count only if they fail, and `ErrSkip` is no failure. */
+const FAILED_OPERATIONS =
+  'db_client_operation_duration_seconds{error_type!~"database/sql/driver.ErrSkip|", db_operation_name!="sql.conn.reset_session"}';
+const OPERATIONS = `${FAILED_OPERATIONS}{error_type="", db_operation_name!~"sql.(connector.connect|conn.prepare|conn.reset_session|rows)"}`;
 const SYSTEM = `job ${anyKey(keys.DB_SYSTEM)}`;
 const POOL = `job ${anyKey(keys.DB_POOL)}`;
 const USED = every(keys.DB_CONNECTION_STATE, '=~"used|"');
@@ -108,7 +111,12 @@ const DATABASES: Template = {
   variables: SERVICE,
   charts: [
     chart("Operations", "1/s", SYSTEM, observed(OPERATIONS)),
-    chart("Failed operations", "ratio", SYSTEM, share(observed, `${OPERATIONS}{error_type!=""}`)),
+    chart(
+      "Failed operations",
+      "ratio",
+      SYSTEM,
+      fraction(observed(FAILED_OPERATIONS), observed(OPERATIONS)),
+    ),
     chart("Duration, p95", "s", SYSTEM, p95(OPERATIONS)),
     chart(
       "Duration by operation, p95",

@@ -157,13 +157,14 @@ export function combined(
   };
 }
 
-/** The fraction of all series that the sources' matchers select; 0 if they select none. */
+/** The ratio of two measures; 0 where only the second has series. */
+export function fraction(some: Measure, whole: Measure): Measure {
+  return combined(some, whole, (part, all) => `(${part} or 0 * ${all}) / ${all}`);
+}
+
+/** The fraction of all series that the sources' matchers select. */
 export function share(of: (...sources: string[]) => Measure, ...sources: string[]): Measure {
-  return combined(
-    of(...sources),
-    of(...sources.map((one) => one.split("{")[0])),
-    (part, all) => `(${part} or 0 * ${all}) / ${all}`,
-  );
+  return fraction(of(...sources), of(...sources.map((one) => one.split("{")[0])));
 }
 
 /** The spellings of several measures. Where two have a value for the same labels, the first one counts. */

@@ -7,6 +7,7 @@ import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.fs.FaultFileSystem;
+import io.heliograph.wire.trace.SqlDriverStep;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.Metric;
@@ -113,6 +114,39 @@ class SpanMetricsTest {
             "after @100 1",
             "before @130 1",
             "after @160 1");
+  }
+
+  @Test
+  void spansOfAGoSqlDriver_areOneCallWithoutErrors() {
+    long id = 1;
+    for (String name :
+        List.of("conn.reset_session", "conn.query", "conn.prepare", "stmt.query", "rows")) {
+      Span.Builder span =
+          Spans.span("sql." + name, start, MILLI)
+              .setKind(Span.SpanKind.SPAN_KIND_CLIENT)
+              .setSpanId(ByteString.fromHex("%016x".formatted(id++)));
+      span.addAttributesBuilder()
+          .setKey("db.system.name")
+          .getValueBuilder()
+          .setStringValue("mysql");
+      if (name.equals("conn.query")) {
+        span.getStatusBuilder().setCodeValue(2);
+        span.addEventsBuilder()
+            .addAttributesBuilder()
+            .setKey("exception.message")
+            .getValueBuilder()
+            .setStringValue(SqlDriverStep.SKIP_MESSAGE);
+      }
+      send(span);
+    }
+    harness.pass(Duration.ofSeconds(60));
+
+    assertThat(points())
+        .noneMatch(point -> point.contains("STATUS_CODE_ERROR"))
+        .filteredOn(point -> point.matches("traces_service_graph_request(_total)?[{].*"))
+        .singleElement()
+        .asString()
+        .endsWith(" 1");
   }
 
   @Test

@@ -43,6 +43,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The service graph is the same wherever the spans of a call are stored. */
 class ServiceGraphRandomizedTest {
@@ -192,19 +194,22 @@ class ServiceGraphRandomizedTest {
     }
   }
 
-  @Test
-  void rollupsOfVersion2_serveOnlySpans_untilTheyAreRebuilt_evenIfEvicted() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5})
+  void olderRollups_serveOnlySpans_untilTheyAreRebuilt_evenIfEvicted(int version)
+      throws IOException {
     generate(20);
     sendByService();
     store.rollUp();
     evict();
-    ReleasedRollups.downgrade(files.path("/traces"));
-    for (Path file : rollupFiles()) {
-      if (file.equals(rollupFiles().getLast())) {
-        Files.delete(file);
-      } else {
-        Files.write(file, version2(Files.readAllBytes(file)));
-      }
+    List<Path> rollups = new ArrayList<>(rollupFiles());
+    Path manifest = rollups.removeLast();
+    if (version == 2) {
+      ReleasedRollups.downgrade(files.path("/traces"));
+      Files.delete(manifest);
+    }
+    for (Path file : rollups) {
+      Files.write(file, inVersion(version, Files.readAllBytes(file)));
     }
     store.reopen();
 
@@ -221,12 +226,12 @@ class ServiceGraphRandomizedTest {
     assertThat(check(TimeRange.ALL)).isZero();
   }
 
-  /** Removes the generation from a rollup file. */
-  private static byte[] version2(byte[] file) {
+  /** Version 2 has no generation. */
+  private static byte[] inVersion(int version, byte[] file) {
     ByteInput in = new ByteInput(file);
     ByteOutput directory = new ByteOutput(file.length);
     var _ =
-        new CheckedFile("HGRU", 5)
+        new CheckedFile("HGRU", 6)
             .decode(
                 Path.of("rollup"),
                 in.bytes(in.u32()),
@@ -234,10 +239,13 @@ class ServiceGraphRandomizedTest {
                   directory.varint(fields.varint());
                   directory.bytes(fields.bytes(2 * Long.BYTES));
                   long generation = fields.varint();
+                  if (version > 2) {
+                    directory.varint(generation);
+                  }
                   directory.bytes(fields.bytes(fields.remaining()));
                   return generation;
                 });
-    byte[] checked = new CheckedFile("HGRU", 2).encode(directory);
+    byte[] checked = new CheckedFile("HGRU", version).encode(directory);
     ByteOutput out = new ByteOutput(file.length);
     out.u32(checked.length);
     out.bytes(checked);

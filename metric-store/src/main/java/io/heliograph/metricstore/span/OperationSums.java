@@ -20,8 +20,8 @@ final class OperationSums {
   /**
    * @param spanLogMillis the {@linkplain LogSums#logMillis logarithm} of the duration
    */
-  void add(double weight, long nanos, double spanLogMillis, SpanView span) {
-    int status = span.statusCode() > 0 && span.statusCode() < STATUSES ? span.statusCode() : 0;
+  void add(int statusCode, double weight, long nanos, double spanLogMillis, SpanView span) {
+    int status = statusCode > 0 && statusCode < STATUSES ? statusCode : 0;
     add(status, weight, nanos, spanLogMillis).compare(nanos, span);
     exponential.add(weight, nanos);
   }

@@ -7,6 +7,7 @@ import io.heliograph.storage.table.LongMap;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.trace.SpanPeer;
 import io.heliograph.wire.trace.SpanView;
+import io.heliograph.wire.trace.SqlDriverStep;
 import io.heliograph.wire.trace.WirePeerAttributes;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ final class RequestCalls {
     routeKey.origin(service, environment);
   }
 
-  void add(SpanView span, double weight, long nanos) {
+  void add(SpanView span, SqlDriverStep driverStep, double weight, long nanos) {
     long trace = ByteHash.hash(span.traceIdLow(), ByteHash.hash(span.traceIdHigh(), SEED));
     long key = ByteHash.hash(span.spanId(), trace);
     int flags = span.statusCode() == OperationSums.ERROR ? CallEnd.ERROR : 0;
@@ -72,6 +73,7 @@ final class RequestCalls {
     if (span.kind() == SERVER && hasParent) {
       route = route(Connection.DIRECT, noPeer);
     } else if (SpanPeer.isPossible(span.kind())
+        && driverStep.isCall(span.statusCode())
         && peer.read(span.kind(), attributes.wrap(span.attributes())).role()
             != SpanPeer.Role.NONE) {
       route = route(Connection.of(peer.type()), peer.name());

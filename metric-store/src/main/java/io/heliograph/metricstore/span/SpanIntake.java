@@ -6,6 +6,7 @@ import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.trace.SamplingThreshold;
 import io.heliograph.wire.trace.SpanView;
+import io.heliograph.wire.trace.SqlDriverStep;
 import io.heliograph.wire.trace.TraceVisitor;
 import java.util.HashMap;
 import java.util.LongSummaryStatistics;
@@ -110,9 +111,12 @@ final class SpanIntake implements TraceVisitor {
     double weight = SamplingThreshold.adjustedCount(span.traceState());
     long nanos = Math.max(0, span.endUnixNanos() - span.startUnixNanos());
     double logMillis = LogSums.logMillis(nanos);
+    SqlDriverStep driverStep = SqlDriverStep.of(span);
+    boolean isSkipped = driverStep == SqlDriverStep.SKIPPED;
+    int status = isSkipped ? 0 : span.statusCode();
     step.operations()
         .of(operation.with(knownKind(span.kind()), span.name()), steps.known())
-        .add(weight, nanos, logMillis, span);
+        .add(status, weight, nanos, logMillis, span);
     if (!step.equals(resourceStep)) {
       resourceStep = step;
       versionCount = null;
@@ -122,10 +126,12 @@ final class SpanIntake implements TraceVisitor {
       versionCount(step).add(weight);
     }
     if (!instanceText.isEmpty() && isRequest(span)) {
-      instanceSums(step).add(weight, span.statusCode() == OperationSums.ERROR, logMillis);
+      instanceSums(step).add(weight, status == OperationSums.ERROR, logMillis);
     }
-    errors.exceptions(span, weight, step);
-    calls.add(span, weight, nanos);
+    if (!isSkipped) {
+      errors.exceptions(span, weight, step);
+    }
+    calls.add(span, driverStep, weight, nanos);
   }
 
   private void countLate(long endUnixNanos) {

@@ -60,6 +60,11 @@ public final class StatementRollup implements RollupKind<Map<RedKey, StatementSu
     return 2;
   }
 
+  @Override
+  public int definition() {
+    return 1;
+  }
+
   /** Normalizing every statement adds about a tenth to the cost of a span. */
   @Override
   public boolean isOnDemand() {

@@ -30,6 +30,7 @@ final class PagePeers {
   }
 
   private final PagePeerAttributes attributes;
+  private final SqlDriverSteps driverSteps;
   private final PageNodes nodes;
   private final SpanPeer parser = new SpanPeer();
   private final LongNumbers shapeNumbers = new LongNumbers();
@@ -37,6 +38,7 @@ final class PagePeers {
 
   PagePeers(SpanPage page, PageNodes nodes) {
     this.attributes = new PagePeerAttributes(page);
+    this.driverSteps = page.driverSteps();
     this.nodes = nodes;
   }
 
@@ -44,7 +46,7 @@ final class PagePeers {
    * @param kind OTLP's number of the span's kind
    */
   CallSpan.Peer of(int row, int kind) {
-    if (!SpanPeer.isPossible(kind)) {
+    if (!SpanPeer.isPossible(kind) || !driverSteps.isCall(row)) {
       return NO_PEER;
     }
     int number = shapeNumbers.number(TupleNumbers.pair(kind, attributes.at(row).ranks()));

@@ -192,6 +192,6 @@ public final class PageSums {
   }
 
   boolean isError(int row) {
-    return statuses[row] == SpanPageBuilder.STATUS_ERROR;
+    return statuses[row] == SpanPageBuilder.STATUS_ERROR && !page.driverSteps().isSkipped(row);
   }
 }

@@ -28,6 +28,7 @@ public final class SpanPage {
 
   private final PageReader page;
   private @Nullable TraceRows traces;
+  private @Nullable SqlDriverSteps driverSteps;
   private @Nullable BytesColumn spanIds;
   private @Nullable RowSet tracesWithSharedIds;
   private ParentColumns.@Nullable Reader parents;
@@ -65,6 +66,14 @@ public final class SpanPage {
       traces = TraceRows.of(page);
     }
     return traces;
+  }
+
+  /** The client spans that do not count as calls or as errors. */
+  public SqlDriverSteps driverSteps() {
+    if (driverSteps == null) {
+      driverSteps = new SqlDriverSteps(this);
+    }
+    return driverSteps;
   }
 
   /** The span ID of a row, in the numeric form of {@link SpanId}. */

@@ -16,10 +16,13 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
 
   static final Rollup<ServiceHeader> EMPTY = Rollup.empty(new ServiceHeader(0, List.of()));
 
-  private static final CheckedFile DIRECTORY = new CheckedFile("HGRU", 5);
+  private static final CheckedFile DIRECTORY = new CheckedFile("HGRU", 6);
 
   /** Has no generation, because its calls were not joined across pages. */
   private static final int UNJOINED_VERSION = 2;
+
+  /** Has the current encoding, but counts every span of a Go SQL driver as a call. */
+  private static final int PREVIOUS_VERSION = 5;
 
   @Override
   public CheckedFile current() {
@@ -28,7 +31,7 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
 
   @Override
   public boolean isReadable(int olderVersion) {
-    return olderVersion == UNJOINED_VERSION;
+    return olderVersion == UNJOINED_VERSION || olderVersion == PREVIOUS_VERSION;
   }
 
   @Override
@@ -60,6 +63,6 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
     for (int left = in.count(); left > 0; left--) {
       keys.add(RedKey.decode(in));
     }
-    return new ServiceHeader(generation, keys);
+    return new ServiceHeader(version == DIRECTORY.version() ? generation : 0, keys);
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
  * What the slices of a service rollup share. Immutable.
  *
  * @param generation the generation of the {@link RollupManifest} in which the rollup last changed;
- *     0 if its calls were found within each page only
+ *     0 if an earlier release found its calls, so that it must be rebuilt
  * @param keys the keys, indexed by the numbers that cells use
  */
 record ServiceHeader(long generation, List<RedKey> keys) {

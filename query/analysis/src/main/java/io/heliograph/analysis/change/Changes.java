@@ -5,6 +5,7 @@ import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.SeriesChange;
 import io.heliograph.api.v1.TraceSummary;
+import io.heliograph.exceptions.ExceptionAttributes;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.call.ParallelParts.Found;
@@ -20,6 +21,7 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.OperationSeries;
 import io.heliograph.tracestore.search.TraceOrder;
 import io.heliograph.tracestore.search.TraceSearch;
+import io.heliograph.wire.trace.SqlDriverStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,14 @@ import java.util.stream.IntStream;
  */
 public final class Changes {
 
-  private static final Filter IS_ERROR = Filter.equal(Field.intrinsic("status"), Value.of("error"));
+  private static final Filter IS_ERROR =
+      Filter.and(
+          Filter.equal(Field.intrinsic("status"), Value.of("error")),
+          new Filter.Not(
+              Filter.equal(
+                  Field.attribute(
+                      io.heliograph.storage.attribute.Level.EVENT, ExceptionAttributes.MESSAGE),
+                  Value.of(SqlDriverStep.SKIP_MESSAGE))));
 
   private final Traces traces;
   private final Logs logs;

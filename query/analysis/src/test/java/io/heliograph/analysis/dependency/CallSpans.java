@@ -89,6 +89,13 @@ final class CallSpans {
       return this;
     }
 
+    Draft failed(String message) {
+      span.addEventsBuilder()
+          .setName("exception")
+          .addAttributes(attribute("exception.message", message));
+      return failed();
+    }
+
     Draft linkedTo(Draft other) {
       span.addLinksBuilder().setTraceId(other.span.getTraceId()).setSpanId(other.span.getSpanId());
       return this;

@@ -16,6 +16,8 @@ import io.heliograph.analysis.dependency.CallSpans.Draft;
 import io.heliograph.api.v1.ConsumerDelay;
 import io.heliograph.api.v1.Dependency;
 import io.heliograph.api.v1.DependencyServiceGrpc.DependencyServiceBlockingStub;
+import io.heliograph.api.v1.ErrorGroup;
+import io.heliograph.api.v1.ErrorServiceGrpc.ErrorServiceBlockingStub;
 import io.heliograph.api.v1.ExampleSpan;
 import io.heliograph.api.v1.GetDependencyRequest;
 import io.heliograph.api.v1.GetDependencyResponse;
@@ -25,6 +27,7 @@ import io.heliograph.api.v1.GetServiceGraphRequest;
 import io.heliograph.api.v1.GetServiceGraphResponse;
 import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.ListDependenciesRequest;
+import io.heliograph.api.v1.ListErrorGroupsRequest;
 import io.heliograph.api.v1.NPlusOnePattern;
 import io.heliograph.api.v1.NodeMetrics;
 import io.heliograph.api.v1.RankStatementsRequest;
@@ -37,6 +40,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.wire.trace.SqlDriverStep;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -248,6 +252,35 @@ class DependencyApiTest {
     assertThat(statements("api.example", GraphNode.Type.TYPE_EXTERNAL).getStatementsList())
         .extracting(RankedStatement::getText)
         .containsExactly("POST /", "Sts/Assume", "balance");
+  }
+
+  @Test
+  void spansOfAGoSqlDriver_countOncePerQuery_andErrSkipIsNoError() {
+    Draft request = spans.root("shop", SPAN_KIND_SERVER, "GET");
+    for (String name : List.of("sql.conn.prepare", "sql.stmt.query", "sql.rows")) {
+      query(request, "SELECT a FROM b").span.setName(name);
+    }
+    query(request, "SELECT a FROM b").failed(SqlDriverStep.SKIP_MESSAGE);
+    query(request, "SELECT a FROM b")
+        .failed()
+        .span
+        .getStatusBuilder()
+        .setMessage(SqlDriverStep.SKIP_MESSAGE);
+    query(request, "").failed().span.setName("sql.conn.reset_session");
+    query(request, "SELECT a FROM c").failed("no such table").span.setName("sql.conn.prepare");
+    send();
+
+    assertThat(list())
+        .extracting(one -> one.getMetrics().getSpanCount(), one -> one.getMetrics().getErrorCount())
+        .containsExactly(tuple(2L, 1L));
+    assertThat(
+            single
+                .stub(ErrorServiceBlockingStub.class)
+                .listErrorGroups(
+                    ListErrorGroupsRequest.newBuilder().setRange(range(0, 1_000)).build())
+                .getGroupsList())
+        .extracting(ErrorGroup::getMessage)
+        .containsExactly("no such table");
   }
 
   @Test

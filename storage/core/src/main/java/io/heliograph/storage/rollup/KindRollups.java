@@ -40,7 +40,9 @@ final class KindRollups<S> {
   KindRollups(RollupKind<S> kind, Path store, Path parent) {
     checkArgument(ID.matcher(kind.id()).matches(), "invalid rollup ID: %s", kind.id());
     this.format = new KindFormat<>(kind);
-    this.root = parent.resolve(directoryName(kind));
+    this.root =
+        parent.resolve(
+            directoryName(kind) + (kind.definition() == 0 ? "" : "." + kind.definition()));
     this.files = new RollupDirectory<>(store, root, format);
     this.isInDemand = !kind.isOnDemand() || Files.isDirectory(root);
   }

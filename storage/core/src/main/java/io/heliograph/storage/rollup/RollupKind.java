@@ -16,8 +16,13 @@ public interface RollupKind<S> extends DeletableSummaries<S> {
   /** Names the kind's directory: lower-case letters, digits and hyphens. Unique within a store. */
   String id();
 
-  /** Raise it when the encoding or the definition changes; the rollups are then rebuilt. */
+  /** Raise it when the encoding changes. The rollups are rebuilt, and frozen ones are lost. */
   int version();
+
+  /** Raise it when only the definition changes. The rollups are rebuilt, and frozen ones stay. */
+  default int definition() {
+    return 0;
+  }
 
   /** Returns an empty summary. */
   S newSummary();

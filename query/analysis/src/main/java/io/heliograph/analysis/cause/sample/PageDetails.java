@@ -71,7 +71,9 @@ final class PageDetails {
   SampledSpan addTo(SampledSpan span, int row) {
     SpanType type = span.type();
     SpanDetail detail =
-        type.peer().type() == GraphNode.Type.DATABASE ? query(row) : SpanDetail.NONE;
+        type.peer().type() == GraphNode.Type.DATABASE && page.driverSteps().isCall(row)
+            ? query(row)
+            : SpanDetail.NONE;
     if (type.isFailed() || !type.exception().isEmpty()) {
       detail = cache.shared(new SpanDetail(detail.statement(), statusCode(row), message(row)));
     } else if (type.kind() == SpanParents.SERVER && span.parentId() == 0) {

@@ -97,14 +97,15 @@ final class PageSpans {
 
   SampledSpan at(int row) {
     int kind = (int) page.kinds().at(row);
+    boolean isSkipped = page.driverSteps().isSkipped(row);
     TypeKey key =
         new TypeKey(
             (int) page.resources().at(row),
             names.entryOf(row),
             kind,
             SpanPeer.isPossible(kind) ? peer(row, kind) : GraphNode.NONE,
-            page.statuses().at(row) == STATUS_ERROR,
-            exceptions[row]);
+            page.statuses().at(row) == STATUS_ERROR && !isSkipped,
+            isSkipped ? "" : exceptions[row]);
     return new SampledSpan(
         page.spanId(row),
         page.parentSpanId(row),

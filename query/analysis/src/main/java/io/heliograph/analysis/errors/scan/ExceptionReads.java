@@ -30,7 +30,7 @@ public final class ExceptionReads {
    * Raise it when the sources of exceptions, the parsing of stack traces and root causes, or the
    * constant words of messages change. Which frames and words make a group is not stored.
    */
-  static final int ROLLUP_VERSION = 2;
+  static final int DEFINITION = 1;
 
   /** The same as {@link #SCAN}, under a name that servers with the former rules do not know. */
   private static final ShardCall<ExceptionScan.Request, FoundExceptions> SCAN_WITH_RULES =

@@ -85,10 +85,14 @@ record RecordingRollup(ExceptionStore store) implements RollupKind<RecordingRoll
     return "exception-recordings";
   }
 
-  /** One ahead of the variants, because of the sampling weights. */
   @Override
   public int version() {
-    return ExceptionReads.ROLLUP_VERSION + 1;
+    return 3;
+  }
+
+  @Override
+  public int definition() {
+    return ExceptionReads.DEFINITION;
   }
 
   @Override

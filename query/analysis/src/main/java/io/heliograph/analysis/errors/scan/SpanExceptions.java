@@ -112,6 +112,9 @@ enum SpanExceptions implements ExceptionStore {
      * @param spanKey the span's fingerprint attribute, which applies to an event that has none
      */
     void add(ExceptionColumns columns, int row, int span, long offsetNanos, String spanKey) {
+      if (page.driverSteps().isSkipped(span)) {
+        return;
+      }
       ParsedException parsed = columns.at(row);
       ParsedException exception =
           parsed.customKey().isEmpty() ? parsed.withCustomKey(spanKey) : parsed;

@@ -37,7 +37,12 @@ record VariantRollup(ExceptionStore store) implements RollupKind<VariantRollup.V
 
   @Override
   public int version() {
-    return ExceptionReads.ROLLUP_VERSION;
+    return 2;
+  }
+
+  @Override
+  public int definition() {
+    return ExceptionReads.DEFINITION;
   }
 
   @Override
