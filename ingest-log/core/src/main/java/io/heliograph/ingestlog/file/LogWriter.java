@@ -54,12 +54,6 @@ final class LogWriter implements Runnable {
   /** A smaller segment is not worth ending early on a full disk. */
   private static final long RELEASED_BYTES_MIN = 1 << 20;
 
-  /** A group above this size indicates that frames are waiting for the disk. */
-  private static final long HEADROOM_GROUP_BYTES_MAX = 512 << 10;
-
-  /** The log has headroom while this multiple of its size is still free. */
-  private static final int HEADROOM_FACTOR = 16;
-
   private final LogSetup setup;
   private final SegmentChain chain;
   private final AppendQueue queue;
@@ -67,6 +61,7 @@ final class LogWriter implements Runnable {
   private final FileStore store;
   private final FreeSpace freeSpace;
   private final FsyncLatency forceLatency = new FsyncLatency();
+  private final DiskHeadroom headroom = new DiskHeadroom();
 
   /** Null after a failure, until a new segment has been created. */
   private @Nullable SegmentWriter writer;
@@ -78,7 +73,6 @@ final class LogWriter implements Runnable {
   private @Nullable Reason lastRejection;
 
   private volatile boolean failing;
-  private volatile boolean hasHeadroom;
 
   /**
    * @param writer the writer of the chain's last segment, which this object now owns; null if that
@@ -115,7 +109,7 @@ final class LogWriter implements Runnable {
 
   /** Whether the disk had bandwidth and space to spare at the last group. Thread-safe. */
   boolean hasHeadroom() {
-    return hasHeadroom;
+    return headroom.isLeft();
   }
 
   FsyncLatency forceLatency() {
@@ -190,9 +184,7 @@ final class LogWriter implements Runnable {
       freeBudgetBytes = freeBudgetBytes();
       freeDiskBytes = freeDiskBytes();
     }
-    hasHeadroom =
-        bytesOf(group) <= HEADROOM_GROUP_BYTES_MAX
-            && chain.bytes() < Math.min(freeBudgetBytes, freeDiskBytes) / HEADROOM_FACTOR;
+    headroom.measuredSpace(chain.bytes(), Math.min(freeBudgetBytes, freeDiskBytes));
     List<PendingAppend> admitted = new ArrayList<>(group.size());
     for (PendingAppend append : group) {
       boolean isExport = append.kind().isExport();
@@ -314,7 +306,9 @@ final class LogWriter implements Runnable {
     activeWriter.flush();
     long start = setup.nanoTime().getAsLong();
     activeWriter.force();
-    forceLatency.record(setup.nanoTime().getAsLong() - start);
+    long end = setup.nanoTime().getAsLong();
+    forceLatency.record(end - start);
+    headroom.measuredFsync(bytesOf(group), start, end);
   }
 
   private void cache(List<PendingAppend> group, long firstOffset) {

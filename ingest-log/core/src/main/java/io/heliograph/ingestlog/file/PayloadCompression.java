@@ -10,8 +10,7 @@ public enum PayloadCompression {
   ZSTD,
 
   /**
-   * As {@link #ZSTD}, except for payloads below 32 KiB while the disk keeps up and has ample space.
-   * They cost the most CPU per byte and shrink the least.
+   * As {@link #NONE} while the disk has bandwidth and space to spare, otherwise as {@link #ZSTD}.
    */
   ADAPTIVE
 }

@@ -8,9 +8,6 @@ import io.heliograph.ingestlog.file.segment.FrameLayout;
 /** Converts ingest frames to their stored form, on the appending threads. Thread-safe. */
 final class PayloadEncoder implements AutoCloseable {
 
-  /** {@link PayloadCompression#ADAPTIVE} always compresses payloads of at least this size. */
-  private static final int LARGE_BYTES = 32 << 10;
-
   private final PayloadCompression compression;
   private final PayloadCompressor compressor = new PayloadCompressor();
 
@@ -26,7 +23,7 @@ final class PayloadEncoder implements AutoCloseable {
         switch (compression) {
           case NONE -> false;
           case ZSTD -> true;
-          case ADAPTIVE -> !hasHeadroom || frame.payloadLength() >= LARGE_BYTES;
+          case ADAPTIVE -> !hasHeadroom;
         };
     byte[] compressed = shouldCompress ? compressor.compress(frame) : null;
     byte[] stored = compressed == null ? frame.payload() : compressed;

@@ -42,18 +42,36 @@ class AdaptiveCompressionTest {
   }
 
   @Test
-  void smallPayloads_areCompressedOnceTheLogGrows() {
-    assertThat(isCompressed(32 << 10)).isTrue();
+  void payloads_areCompressedOnceTheLogGrows() {
+    assertThat(isCompressed(64 << 10)).isFalse();
     int uncompressed = 0;
     while (!isCompressed(SMALL)) {
       uncompressed++;
     }
 
-    assertThat((long) uncompressed * SMALL).isBetween(BUDGET_BYTES / 20, BUDGET_BYTES / 12);
+    assertThat((long) uncompressed * SMALL).isBetween(BUDGET_BYTES / 6, BUDGET_BYTES / 5);
   }
 
   @Test
-  void smallPayloads_areCompressedIfTheLogIsShipped() {
+  void headroom_endsForASecondAfterALargeAndSlowFsync() {
+    long milli = 1_000_000;
+    DiskHeadroom headroom = new DiskHeadroom();
+    headroom.measuredSpace(0, BUDGET_BYTES);
+
+    headroom.measuredFsync(SMALL, 0, 100 * milli);
+    headroom.measuredFsync(1 << 20, 100 * milli, 110 * milli);
+    assertThat(headroom.isLeft()).isTrue();
+
+    headroom.measuredFsync(1 << 20, 200 * milli, 300 * milli);
+    headroom.measuredFsync(SMALL, 1_200 * milli, 1_201 * milli);
+    assertThat(headroom.isLeft()).isFalse();
+
+    headroom.measuredFsync(SMALL, 1_300 * milli, 1_301 * milli);
+    assertThat(headroom.isLeft()).isTrue();
+  }
+
+  @Test
+  void payloads_areCompressedIfTheLogIsShipped() {
     log.keepFrom(() -> 0);
 
     assertThat(isCompressed(SMALL)).isTrue();
