@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       MicroCommand.class,
       IngestCommand.class,
+      RegressionCommand.class,
       HistoryCommand.class,
       KafkaCommand.class,
       ShardsCommand.class,

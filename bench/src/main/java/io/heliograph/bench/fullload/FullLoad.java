@@ -7,6 +7,7 @@ import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
+import io.heliograph.bench.result.Verdict;
 import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.ingestlog.Signal;
 import java.io.IOException;
@@ -65,6 +66,7 @@ public final class FullLoad {
       Verdict verdict = new Verdict();
       verdict.add("duration", minutes, "min");
       addRates(senders, replay.share(), verdict);
+      verdict.atMost("slowest median of the overviews", user.overviewMedianSeconds(), "s", 1);
       verdict.atMost("slowest median", user.slowestMedianSeconds(), "s", 2);
       verdict.atMost("slowest request", user.slowestSeconds(), "s", 5);
       verdict.atMost("failed requests", user.failed(), "", 0);

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * A user who sends one request at a time about the last 15 minutes, with other values in each
@@ -185,6 +186,15 @@ final class Investigation {
 
   double slowestMedianSeconds() {
     return seconds.values().stream().mapToDouble(Quantiles.median()::compute).max().orElseThrow();
+  }
+
+  /** The slowest median of the pages that a user opens first. */
+  double overviewMedianSeconds() {
+    return Stream.of("services", "map", "errors")
+        .map(seconds::get)
+        .mapToDouble(Quantiles.median()::compute)
+        .max()
+        .orElseThrow();
   }
 
   double slowestSeconds() {

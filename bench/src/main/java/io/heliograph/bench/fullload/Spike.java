@@ -8,6 +8,7 @@ import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.ServerCommandLine;
 import io.heliograph.bench.race.HttpQuery;
 import io.heliograph.bench.race.Responses;
+import io.heliograph.bench.result.Verdict;
 import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.ingestlog.Signal;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import java.util.concurrent.Future;
 public final class Spike {
 
   /** The load before and after the spike, relative to the full load. */
-  public static final double SHARE = 0.25;
+  public static final double SHARE = 0.2;
 
   private static final int FACTOR = 10;
   private static final int LOOPS = 3;
@@ -43,7 +44,8 @@ public final class Spike {
    */
   public static Verdict run(ServerCommandLine command, Replay replay, long seed, Path directory)
       throws IOException, InterruptedException {
-    try (ServerUnderTest server = ServerUnderTest.start(command, directory, List.of());
+    try (AlertProbe alert = new AlertProbe(directory);
+        ServerUnderTest server = ServerUnderTest.start(command, directory, alert.settings());
         Closer running = Closer.create();
         Background background = new Background()) {
       Instant start = Instant.now();
@@ -61,6 +63,8 @@ public final class Spike {
           senders.add(new Sender(signal, replay.send(server, signal, LOOPS + copy, 1, directory)));
         }
       }
+      Future<Double> alertSeconds =
+          background.start(() -> alert.seconds(server, replay.minute().dividedBy(2)));
       Investigation user = new Investigation(server, replay.minute(), seed);
       user.runUntil(() -> senders.stream().noneMatch(sender -> sender.process.isAlive()));
       Instant end = Instant.now();
@@ -73,8 +77,9 @@ public final class Spike {
       Verdict verdict = new Verdict();
       addCounts(server, senders, start, verdict);
       verdict.atMost("failed requests", user.failed(), "", 0);
-      verdict.add("incomplete results", user.incomplete(), "");
-      verdict.add("slowest request", user.slowestSeconds(), "s");
+      verdict.atMost("incomplete results", user.incomplete(), "", 0);
+      verdict.atMost("slowest request", user.slowestSeconds(), "s", 5);
+      verdict.atMost("from errors to their alert", background.finish(alertSeconds), "s", 60);
       verdict.add("catching up after the last export", catchUpSeconds, "s");
       verdict.add("peak RSS without mapped files", resources.peakMegabytes(), "MB");
       verdict.addDetails(user.section());
@@ -135,7 +140,7 @@ public final class Spike {
                 + first
                 + "&end="
                 + last
-                + Investigation.query("{} | count_over_time()")
+                + Investigation.query("{ name != \"probe\" } | count_over_time()")
             : "/loki/loki/api/v1/query?time="
                 + last
                 + Investigation.query(

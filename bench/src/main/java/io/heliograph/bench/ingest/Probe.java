@@ -24,6 +24,7 @@ import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.Status.StatusCode;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -46,10 +47,15 @@ public record Probe(Signal signal, long number) {
     Instant now = Instant.now();
     long timeUnixNanos = UnixNanos.of(now);
     return switch (signal) {
-      case TRACES -> trace(timeUnixNanos).toByteArray();
+      case TRACES -> trace(timeUnixNanos, StatusCode.STATUS_CODE_UNSET).toByteArray();
       case LOGS -> logRecord(timeUnixNanos).toByteArray();
       case METRICS -> point(timeUnixNanos).toByteArray();
     };
+  }
+
+  /** The export request of a span that has failed. */
+  public byte[] failedSpan() {
+    return trace(UnixNanos.of(Instant.now()), StatusCode.STATUS_CODE_ERROR).toByteArray();
   }
 
   private byte[] traceId() {
@@ -60,7 +66,7 @@ public record Probe(Signal signal, long number) {
     return ByteString.copyFrom(ByteBuffer.allocate(8).putLong(number).flip());
   }
 
-  private ExportTraceServiceRequest trace(long timeUnixNanos) {
+  private ExportTraceServiceRequest trace(long timeUnixNanos, StatusCode code) {
     return ExportTraceServiceRequest.newBuilder()
         .addResourceSpans(
             ResourceSpans.newBuilder()
@@ -71,6 +77,9 @@ public record Probe(Signal signal, long number) {
                                 .setTraceId(ByteString.copyFrom(traceId()))
                                 .setSpanId(spanId())
                                 .setName("probe")
+                                .setStatus(
+                                    io.opentelemetry.proto.trace.v1.Status.newBuilder()
+                                        .setCode(code))
                                 .setStartTimeUnixNano(timeUnixNanos)
                                 .setEndTimeUnixNano(timeUnixNanos + 1))))
         .build();

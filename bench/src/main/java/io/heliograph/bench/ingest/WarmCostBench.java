@@ -35,7 +35,7 @@ public final class WarmCostBench {
    * the cost per item includes its share of sealing. With the default size, the measurement would
    * include either no sealing or the sealing of many earlier items.
    */
-  private static final List<String> SETTINGS =
+  static final List<String> SETTINGS =
       Stream.concat(
               ServerUnderTest.LONG_TIMEOUTS.stream(),
               Stream.of("--set=traces.max-size=4GiB", "--set=logs.max-size=4GiB"))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.heliograph.bench.result.Figure;
+import io.heliograph.bench.result.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

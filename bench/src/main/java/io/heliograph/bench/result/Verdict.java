@@ -1,7 +1,5 @@
-package io.heliograph.bench.fullload;
+package io.heliograph.bench.result;
 
-import io.heliograph.bench.result.Figure;
-import io.heliograph.bench.result.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,19 +11,17 @@ public final class Verdict {
   private final List<String> missed = new ArrayList<>();
   private final List<Section> details = new ArrayList<>();
 
-  Verdict() {}
-
   /** Adds a figure that has no bound. */
-  void add(String measure, double value, String unit) {
+  public void add(String measure, double value, String unit) {
     add(measure, value, unit, "", true);
   }
 
   /** Adds a figure with an upper bound. NaN, a figure that was not measured, misses it. */
-  void atMost(String measure, double value, String unit, long bound) {
+  public void atMost(String measure, double value, String unit, long bound) {
     add(measure, value, unit, "≤ " + bound, value <= bound);
   }
 
-  void atLeast(String measure, double value, String unit, long bound) {
+  public void atLeast(String measure, double value, String unit, long bound) {
     add(measure, value, unit, "≥ " + bound, value >= bound);
   }
 
@@ -36,7 +32,7 @@ public final class Verdict {
     }
   }
 
-  void addDetails(Section section) {
+  public void addDetails(Section section) {
     details.add(section);
   }
 
