@@ -4,7 +4,7 @@ import { ChevronDown } from "lucide-react";
 import { lazy, Suspense, useState } from "react";
 import { ApiError } from "../api/http";
 import { DEFAULT_TENANT } from "../api/identity";
-import { getStatus } from "../api/status";
+import { getStatus, warningOf } from "../api/status";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
 import { Popover } from "../controls/Popover";
@@ -35,9 +35,11 @@ export function TenantPicker() {
     });
   };
   const isForbidden = status.error instanceof ApiError && status.error.httpStatus === 403;
+  const warning = status.data && warningOf(status.data);
+  const tone = status.isError ? "errorText" : warning ? "warnText" : "text3";
   const dot = status.isError
     ? controls.dotError
-    : status.data?.ingestLog.accepting === false
+    : warning
       ? controls.dotWarn
       : status.data
         ? controls.dotOk
@@ -46,9 +48,7 @@ export function TenantPicker() {
     ? "no read permission"
     : status.isError
       ? "server unavailable"
-      : status.data?.ingestLog.accepting === false
-        ? "rejecting new data"
-        : "this server";
+      : warning || "this server";
   return (
     <>
       <Popover
@@ -61,7 +61,7 @@ export function TenantPicker() {
           <Button {...button} variant="ghost" title="Tenant">
             <i className={`${controls.dot} ${dot}`} />
             <b className="medium">{http.tenant || DEFAULT_TENANT}</b>
-            <span className={status.isError ? "errorText" : "text3"}>{health}</span>
+            <span className={tone}>{health}</span>
             <ChevronDown size={14} aria-hidden="true" />
           </Button>
         )}

@@ -40,6 +40,7 @@ import io.heliograph.metricstore.write.SeriesShares;
 import io.heliograph.storage.Intervals;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.budget.CpuPriority;
 import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.FileLinks;
@@ -139,6 +140,11 @@ final class PointIngest implements LogConsumer {
   @Override
   public StoreSnapshot snapshot(FileLinks links) {
     return catalog.snapshot(links);
+  }
+
+  @Override
+  public CpuPriority priority() {
+    return CpuPriority.ALERTING;
   }
 
   @Override

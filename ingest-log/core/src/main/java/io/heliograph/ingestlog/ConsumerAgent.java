@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
@@ -74,10 +75,9 @@ public final class ConsumerAgent implements AutoCloseable {
     this.delivery = delivery;
     this.partition = partition;
     this.options = options;
-    this.thread =
-        Thread.ofPlatform()
-            .name("consumer-" + consumer.name() + "-" + partition)
-            .unstarted(this::run);
+    ThreadFactory threads =
+        Thread.ofPlatform().name("consumer-" + consumer.name() + "-" + partition).factory();
+    this.thread = consumer.priority().threads(threads).newThread(this::run);
   }
 
   /**
@@ -112,6 +112,11 @@ public final class ConsumerAgent implements AutoCloseable {
   /** Every frame below this offset has been applied, or is not for this consumer. */
   public long appliedOffset() {
     return delivery.appliedOffset();
+  }
+
+  /** How long ago the oldest frame that the consumer still has to apply was received. */
+  public Duration lag(long nowUnixNanos) {
+    return delivery.lag(nowUnixNanos);
   }
 
   /** Whether all frames acknowledged before the agent started are visible to queries. */

@@ -35,6 +35,9 @@ public final class FrameDelivery implements AutoCloseable {
   /** The entry that was read but that the consumer has not yet accepted. */
   private @Nullable LogEntry pending;
 
+  /** The receive time of the frame that was read last; 0 if a later read found nothing. */
+  private volatile long readUnixNanos;
+
   private boolean hasPollFailed;
   private long nextTickNanos;
 
@@ -155,6 +158,8 @@ public final class FrameDelivery implements AutoCloseable {
       entry = source.reader().poll(maxWait);
       hasPollFailed = false;
       pending = entry;
+      readUnixNanos =
+          entry instanceof LogEntry.Delivered(_, IngestFrame frame) ? frame.receivedUnixNanos() : 0;
     }
     if (!deliver(entry)) {
       reopenAtCheckpoint();
@@ -206,6 +211,13 @@ public final class FrameDelivery implements AutoCloseable {
   /** Every frame below this offset has been applied, or is not for this consumer. Thread-safe. */
   public long appliedOffset() {
     return applied.offset();
+  }
+
+  /** The age of the frame in progress; zero if no frame is waiting. Thread-safe. */
+  Duration lag(long nowUnixNanos) {
+    long read = readUnixNanos;
+    boolean isWaiting = read != 0 && applied.offset() < log.endOffset(partition);
+    return isWaiting ? Duration.ofNanos(Math.max(0, nowUnixNanos - read)) : Duration.ZERO;
   }
 
   /**

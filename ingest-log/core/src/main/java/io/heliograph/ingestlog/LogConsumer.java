@@ -1,6 +1,7 @@
 package io.heliograph.ingestlog;
 
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.budget.CpuPriority;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StoreSnapshot;
 import java.util.Map;
@@ -19,6 +20,11 @@ public interface LogConsumer {
 
   /** Short name for threads, logs and metrics, such as {@code traces}. */
   String name();
+
+  /** The priority of the agent's thread. Called from any thread. */
+  default CpuPriority priority() {
+    return CpuPriority.ACKNOWLEDGING;
+  }
 
   /** The kinds of frames that are passed to {@link #apply}. */
   Set<FrameKind> kinds();

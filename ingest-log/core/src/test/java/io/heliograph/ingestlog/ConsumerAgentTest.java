@@ -196,8 +196,11 @@ class ConsumerAgentTest {
     assertThat(stalledThrice.await(30, TimeUnit.SECONDS)).isTrue();
     assertThat(agent.state()).isInstanceOf(AgentState.Stalled.class);
     assertThat(((AgentState.Stalled) agent.state()).position()).isEqualTo(new LogPosition(0, 2));
+    long later = TestFrames.frame(2).receivedUnixNanos() + LONG.toNanos();
+    assertThat(agent.lag(later)).isEqualTo(LONG);
     goOn.countDown();
     assertThat(agent.awaitApplied(4, LONG)).isTrue();
+    assertThat(agent.lag(later)).isZero();
     agent.close();
     assertThat(tried.stream().distinct()).containsExactly(0L, 1L, 2L, 3L);
   }

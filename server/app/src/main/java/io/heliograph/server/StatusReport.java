@@ -28,10 +28,12 @@ import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.file.HumanUnits;
 import io.heliograph.storage.view.StorageTotals;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final Optional<OtlpReceiver> receiver;
   private final Optional<Sharding> sharding;
   private final Role role;
+  private final InstantSource clock;
   private final DiskSpace disk;
   private final boolean isShared;
   private final ServerProblems problems;
@@ -71,6 +74,7 @@ final class StatusReport implements ServerStatus, Readiness {
     this.agents = mode.agents();
     this.receiver = receiver;
     this.sharding = backend.sharding();
+    this.clock = backend.clock();
     this.role = backend.role();
     this.disk = backend.storage().guard().disk();
     this.isShared = backend.isShared();
@@ -300,6 +304,7 @@ final class StatusReport implements ServerStatus, Readiness {
     return StoreStatus.newBuilder()
         .setSignal(signal)
         .setRetentionNanos(retention.toNanos())
+        .setLagNanos(agents.lag(signal, UnixNanos.of(clock.instant())).toNanos())
         .setFailure(agents.errors().getOrDefault(signal, ""))
         .addAllSetAsideFrames(agents.setAside().getOrDefault(signal, List.of()));
   }

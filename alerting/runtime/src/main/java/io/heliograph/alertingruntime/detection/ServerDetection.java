@@ -15,7 +15,7 @@ import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.series.Metrics;
-import io.heliograph.storage.budget.LowPriorityThreads;
+import io.heliograph.storage.budget.CpuPriority;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.file.DurableFiles;
 import io.opentelemetry.api.metrics.Meter;
@@ -95,7 +95,8 @@ public final class ServerDetection implements AutoCloseable {
         new ThresholdLearning(
             leaderDecisions, dependencies.incidents, retraining, dependencies.role);
     this.thread =
-        LowPriorityThreads.aboveQueries(Thread.ofPlatform().name("detection").daemon().factory())
+        CpuPriority.ALERTING
+            .threads(Thread.ofPlatform().name("detection").daemon().factory())
             .newThread(this::run);
   }
 

@@ -9,7 +9,7 @@ import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.RootCause;
-import io.heliograph.storage.budget.LowPriorityThreads;
+import io.heliograph.storage.budget.CpuPriority;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -70,7 +70,8 @@ public final class IncidentCauses implements AutoCloseable {
   private final InstantSource clock;
   private final LongSupplier nanoTime;
   private final Thread worker =
-      LowPriorityThreads.aboveQueries(Thread.ofPlatform().name("root-causes").daemon().factory())
+      CpuPriority.QUERIES
+          .threads(Thread.ofPlatform().name("root-causes").daemon().factory())
           .newThread(this::run);
   private final Semaphore wake = new Semaphore(0);
 

@@ -14,6 +14,7 @@ import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.ingestlog.ThinningPart;
 import io.heliograph.ingestlog.Watermark;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.budget.CpuPriority;
 import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.PageStore;
@@ -182,6 +183,11 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   @Override
   public StoreSnapshot snapshot(FileLinks links) {
     return store.snapshotFiles(links);
+  }
+
+  @Override
+  public CpuPriority priority() {
+    return CpuPriority.INDEXING;
   }
 
   @Override

@@ -148,6 +148,7 @@ public final class ShardStatuses {
         .setItemCount(total.getItemCount() + store.getItemCount())
         .setSizeBytes(total.getSizeBytes() + store.getSizeBytes())
         .setPartitionCount(total.getPartitionCount() + store.getPartitionCount())
+        .setLagNanos(Math.max(total.getLagNanos(), store.getLagNanos()))
         .setNewestUnixNano(Math.max(total.getNewestUnixNano(), store.getNewestUnixNano()))
         .setOldestUnixNano(
             LongStream.of(total.getOldestUnixNano(), store.getOldestUnixNano())

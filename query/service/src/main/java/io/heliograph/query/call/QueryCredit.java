@@ -4,15 +4,17 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The CPU time that queries may use at normal priority. It grows while no query runs. A person who
- * pauses between pages therefore does not wait for ingestion, while constant queries cannot slow
- * ingestion for long. Waiting for a CPU costs no credit. Thread-safe.
+ * The queries' share of the CPU, as a token bucket: while there is credit, they come before
+ * indexing. Waiting for a CPU costs no credit. Thread-safe.
  */
 final class QueryCredit {
 
   private static final long NANOS_MAX_PER_CORE = Duration.ofSeconds(10).toNanos();
 
-  /** The gaps between consecutive queries must not be enough for the next one. */
+  /** The share is a quarter of each core. */
+  private static final int NANOS_PER_EARNED_NANO = 4;
+
+  /** With less, a query would start before indexing only to drop at once. */
   private static final long NANOS_TO_START_PER_CORE = Duration.ofSeconds(1).toNanos();
 
   /** Reading a thread's CPU time is a system call, so a working thread does it only this often. */
@@ -29,8 +31,7 @@ final class QueryCredit {
   private final LongSupplier threadCpuNanos;
   private final ThreadLocal<Charged> charged = ThreadLocal.withInitial(Charged::new);
   private volatile long nanos;
-  private long idleSinceNanos;
-  private int running;
+  private long earnedUntilNanos;
 
   /**
    * @param threadCpuNanos the CPU time of the calling thread since its start
@@ -40,16 +41,16 @@ final class QueryCredit {
     this.nanoTime = nanoTime;
     this.threadCpuNanos = threadCpuNanos;
     this.nanos = cores * NANOS_MAX_PER_CORE;
-    this.idleSinceNanos = nanoTime.getAsLong();
+    this.earnedUntilNanos = nanoTime.getAsLong();
   }
 
-  /** Whether new work may start at normal priority. */
+  /** Whether new work may start before indexing. */
   synchronized boolean canStart() {
-    earn();
+    spend(0);
     return nanos >= cores * NANOS_TO_START_PER_CORE;
   }
 
-  /** Whether the calling query thread, which has normal priority, may continue at it. */
+  /** Whether the calling query thread may stay before indexing. */
   boolean isLeft() {
     if (nanoTime.getAsLong() - charged.get().nanos >= CHARGE_INTERVAL_NANOS) {
       charge();
@@ -67,26 +68,9 @@ final class QueryCredit {
   }
 
   private synchronized void spend(long cpuNanos) {
-    nanos = Math.max(0, nanos - cpuNanos);
-  }
-
-  /** Reports that a query has started, at any priority. */
-  synchronized void started() {
-    earn();
-    running++;
-  }
-
-  synchronized void ended() {
-    running--;
-    idleSinceNanos = nanoTime.getAsLong();
-  }
-
-  private synchronized void earn() {
-    if (running == 0) {
-      long now = nanoTime.getAsLong();
-      long earnedPerCore = Math.min(now - idleSinceNanos, NANOS_MAX_PER_CORE);
-      nanos = Math.min(nanos + cores * earnedPerCore, cores * NANOS_MAX_PER_CORE);
-      idleSinceNanos = now;
-    }
+    long now = nanoTime.getAsLong();
+    long earned = cores * ((now - earnedUntilNanos) / NANOS_PER_EARNED_NANO);
+    nanos = Math.clamp(nanos + earned - cpuNanos, 0, cores * NANOS_MAX_PER_CORE);
+    earnedUntilNanos = now;
   }
 }

@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 /**
  * The threads that execute queries. A query can use a CPU for seconds without blocking, so each
  * runs on a platform thread and the operating system schedules it. While there is {@linkplain
- * QueryCredit credit}, these threads have the priority of ingest threads. Otherwise theirs is low,
- * and long-running queries have the lowest. Thread-safe.
+ * QueryCredit credit}, these threads come before indexing. Otherwise their priority is low, and
+ * long-running queries have the lowest. Thread-safe.
  */
 public final class QueryThreads implements AutoCloseable {
 
@@ -51,7 +51,10 @@ public final class QueryThreads implements AutoCloseable {
       Runnable backoff = () -> LockSupport.parkNanos(START_BACKOFF.toNanos());
       normal =
           new WorkerPool(
-              threadsMax, LowPriorityThreads.normalWhile(name, credit::isLeft), starter, backoff);
+              threadsMax,
+              LowPriorityThreads.aboveIndexingWhile(name, credit::isLeft),
+              starter,
+              backoff);
       low = new WorkerPool(threadsMax, new LowPriorityThreads(name + "low-"), starter, backoff);
     }
 
@@ -109,7 +112,6 @@ public final class QueryThreads implements AutoCloseable {
           }
           return null;
         });
-    credit.started();
     try {
       if (!calls.offer(done)) {
         throw Status.UNAVAILABLE
@@ -122,8 +124,6 @@ public final class QueryThreads implements AutoCloseable {
       Throwables.throwIfInstanceOf(cause, InterruptedException.class);
       Throwables.throwIfUnchecked(cause);
       throw new IllegalStateException(cause);
-    } finally {
-      credit.ended();
     }
   }
 
@@ -134,14 +134,11 @@ public final class QueryThreads implements AutoCloseable {
     }
   }
 
-  /** Live tails and background searches have parts, but no call. */
   private void charge(Runnable part) {
-    credit.started();
     try {
       part.run();
     } finally {
       credit.charge();
-      credit.ended();
     }
   }
 

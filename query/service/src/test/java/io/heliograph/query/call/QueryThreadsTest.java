@@ -73,57 +73,58 @@ class QueryThreadsTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void queries_withPauses_haveNormalPriority() throws InterruptedException {
+  void queries_withinTheirShare_comeBeforeIndexing() throws InterruptedException {
     for (int i = 0; i < 20; i++) {
-      assertThat(query(2)).containsExactly(niceness(), niceness());
-      pass(2);
+      assertThat(query(2)).containsExactly(nicer(3), nicer(3));
+      pass(6);
     }
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void queries_withoutPauses_haveLowPriorityUntilTheNextPause() throws InterruptedException {
-    assertThat(query(9)).containsExactly(niceness(), niceness());
-    assertThat(query(9)).containsExactly(niceness(), nicer(10));
+  void queries_beyondTheirShare_haveLowPriorityUntilTheyUseLess() throws InterruptedException {
+    assertThat(query(9)).containsExactly(nicer(3), nicer(3));
+    assertThat(query(9)).containsExactly(nicer(3), nicer(13));
     // Each of these needs a new thread, which must not inherit the priority of the last.
     for (int i = 0; i < 5; i++) {
-      assertThat(query(9)).containsExactly(nicer(10), nicer(19));
+      assertThat(query(9)).containsExactly(nicer(13), nicer(19));
     }
-    pass(3);
-    assertThat(query(2)).containsExactly(niceness(), niceness());
+    pass(8);
+    assertThat(query(2)).containsExactly(nicer(3), nicer(3));
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void query_waitingForACpu_keepsNormalPriority() throws InterruptedException {
+  void queries_waitingForACpu_earnTheirShareBack() throws InterruptedException {
+    query(14);
     threads.run(() -> pass(60));
-    assertThat(query(9)).containsExactly(niceness(), niceness());
+    assertThat(query(9)).containsExactly(nicer(3), nicer(3));
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
   void queries_tooShortToDrop_useUpTheCredit() throws InterruptedException {
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < 13; i++) {
       threads.run(() -> work(1));
     }
-    assertThat(query(1)).startsWith(nicer(10));
+    assertThat(query(1)).startsWith(nicer(13));
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
   void part_ofQueryWithLowestPriority_doesNotPassThatOn() throws InterruptedException {
-    query(10);
+    query(14);
     CompletableFuture<Integer> part = new CompletableFuture<>();
     threads.run(() -> {
       LowPriorityThreads.dropForLongWork();
       threads.part(() -> part.complete(niceness()));
     });
-    assertThat(part.join()).isEqualTo(nicer(10));
+    assertThat(part.join()).isEqualTo(nicer(13));
   }
 
   @Test
   void parts_queuedBehindThreadsThatDrop_allRun() throws InterruptedException {
-    threads.run(() -> work(10));
+    threads.run(() -> work(14));
     CountDownLatch left = new CountDownLatch(200);
     for (int i = 0; i < 200; i++) {
       threads.part(() -> {

@@ -9,7 +9,7 @@ import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.encoding.EncodingService;
 import io.heliograph.receiver.connection.EventLoops;
 import io.heliograph.receiver.connection.PortGuard;
-import io.heliograph.storage.budget.LowPriorityThreads;
+import io.heliograph.storage.budget.CpuPriority;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -151,10 +151,10 @@ public final class QueryPort implements AutoCloseable {
     return new QueryPort(server);
   }
 
-  /** Event loops that yield the CPU to ingestion, as query threads do. */
+  /** Their work is not part of the queries' share, so it must not come before indexing. */
   private static EventLoopGroup loops() {
     int cores = Runtime.getRuntime().availableProcessors();
-    return EventLoops.start(cores, "query-io", LowPriorityThreads::new);
+    return EventLoops.start(cores, "query-io", CpuPriority.INDEXING::threads);
   }
 
   public int port() {

@@ -16,6 +16,7 @@ import io.heliograph.storage.file.FileLinks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
 
   /** How long a snapshot waits for a store to finish its current frame. */
   private static final Duration SNAPSHOT_FRAME_TIMEOUT = Duration.ofSeconds(30);
+
+  /** A commit or a burst can delay a store by this much. */
+  private static final Duration USUAL_LAG = Duration.ofSeconds(5);
 
   private final IngestLog log;
   private final DeadLetterDirectory setAside;
@@ -260,6 +264,16 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
     if (!errors.isEmpty()) {
       throw new IOException("not all stores are running: " + errors);
     }
+  }
+
+  /** How far a store is behind the log; zero within {@link #USUAL_LAG}. */
+  public Duration lag(String store, long nowUnixNanos) {
+    return agents.stream()
+        .filter(agent -> agent.name().equals(store))
+        .map(agent -> agent.lag(nowUnixNanos))
+        .filter(lag -> lag.compareTo(USUAL_LAG) > 0)
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
   }
 
   /** The errors of stalled or failed agents, by store name; empty while all are running. */

@@ -3,7 +3,7 @@ package io.heliograph.server.storage;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.budget.LowPriorityThreads;
+import io.heliograph.storage.budget.CpuPriority;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.storage.rollup.Rollups;
@@ -49,7 +49,8 @@ public final class RollupUpdates implements AutoCloseable {
   }
 
   private Thread thread(String name, Update update) {
-    return LowPriorityThreads.aboveQueries(Thread.ofPlatform().name(name).daemon().factory())
+    return CpuPriority.INDEXING
+        .threads(Thread.ofPlatform().name(name).daemon().factory())
         .newThread(() -> run(update));
   }
 

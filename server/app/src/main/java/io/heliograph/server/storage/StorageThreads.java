@@ -7,6 +7,7 @@ import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.GuardedClock;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.ServerClock;
+import io.heliograph.storage.budget.CpuPriority;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.security.SecureRandom;
@@ -31,11 +32,13 @@ public final class StorageThreads {
       RemoteObjects remote,
       Closeables open) {
     int cores = Runtime.getRuntime().availableProcessors();
-    ExecutorService lanes = pool("lane-", cores);
+    ExecutorService lanes = pool("lane-", cores, CpuPriority.INDEXING);
     open.add(lanes::shutdown);
-    ExecutorService maintenance = pool("maintenance-", Math.max(1, cores / 2));
+    ExecutorService maintenance =
+        pool("maintenance-", Math.max(1, cores / 2), CpuPriority.INDEXING);
     open.add(maintenance::shutdown);
-    ExecutorService compaction = open.add(pool("metric-blocks-", MetricStore.BACKGROUND_THREADS));
+    ExecutorService compaction =
+        open.add(pool("metric-blocks-", MetricStore.BACKGROUND_THREADS, CpuPriority.ALERTING));
     return new Storage.Environment(
         clock,
         clock::nanoTime,
@@ -51,8 +54,8 @@ public final class StorageThreads {
         guarded::receivedTime);
   }
 
-  private static ExecutorService pool(String prefix, int threads) {
+  private static ExecutorService pool(String prefix, int threads, CpuPriority priority) {
     return Executors.newFixedThreadPool(
-        threads, Thread.ofPlatform().name(prefix, 0).daemon().factory());
+        threads, priority.threads(Thread.ofPlatform().name(prefix, 0).daemon().factory()));
   }
 }

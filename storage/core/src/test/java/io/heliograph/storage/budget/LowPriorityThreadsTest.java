@@ -46,21 +46,22 @@ class LowPriorityThreadsTest {
             });
     thread.start();
     thread.join();
-    assertThat(seen).containsExactly(Math.min(19, niceness() + 10), Math.min(19, niceness() + 19));
+    assertThat(seen).containsExactly(Math.min(19, niceness() + 13), Math.min(19, niceness() + 19));
   }
 
   @Test
-  void thread_above_queries_has_the_same_priority_after_long_work() throws InterruptedException {
+  void indexing_thread_has_the_same_priority_after_long_work() throws InterruptedException {
     List<Integer> seen = new ArrayList<>();
     Thread thread =
-        LowPriorityThreads.aboveQueries(Thread.ofPlatform().factory())
+        CpuPriority.INDEXING
+            .threads(Thread.ofPlatform().factory())
             .newThread(() -> {
               LowPriorityThreads.dropForLongWork();
               seen.add(niceness());
             });
     thread.start();
     thread.join();
-    assertThat(seen).containsExactly(Math.min(19, niceness() + 5));
+    assertThat(seen).containsExactly(Math.min(19, niceness() + 8));
   }
 
   @Test

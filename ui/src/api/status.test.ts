@@ -1,0 +1,15 @@
+import { expect, test } from "vitest";
+import type { HttpClient } from "./http";
+import { getStatus, warningOf } from "./status";
+
+async function warning(json: object) {
+  const http = { getJson: () => Promise.resolve(json) } as unknown as HttpClient;
+  return warningOf(await getStatus(http));
+}
+
+test("the warning names each store that lags, and a log that rejects data", async () => {
+  const stores = [{ signal: "traces", lagNanos: "42000000000" }, { signal: "logs" }];
+  expect(await warning({ stores: stores.slice(1) })).toBe("");
+  expect(await warning({ stores })).toBe("traces 42.0 s behind");
+  expect(await warning({ stores, ingestLog: {} })).toBe("rejecting new data, traces 42.0 s behind");
+});
