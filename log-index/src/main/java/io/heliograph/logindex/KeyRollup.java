@@ -16,6 +16,9 @@ import java.util.Set;
 enum KeyRollup implements RollupKind<KeySummary> {
   INSTANCE;
 
+  /** The approximate memory of a key. */
+  private static final long KEY_BYTES = 128;
+
   @Override
   public String id() {
     return "attribute-keys";
@@ -39,6 +42,7 @@ enum KeyRollup implements RollupKind<KeySummary> {
   @Override
   public void summarize(PageReader page, PageSlices<KeySummary> slices) {
     Set<TypedKey> keys = KeySummary.keysOf(new RecordPage(page));
+    slices.holds(KEY_BYTES * keys.size());
     slices.forEach((_, summary) -> summary.add(keys));
   }
 

@@ -116,6 +116,29 @@ class RollupKindRandomizedTest {
   }
 
   @Test
+  void newPages_areNotRead_evenBeforeAnUpdate() throws IOException {
+    rollups().declare(KINDS);
+    TimeSteps aligned = TimeSteps.every(seconds(0, 30), 10 * SECOND);
+    for (int round = 0; round < 3; round++) {
+      send(1_200, seconds(0, 20));
+      store.checkpoint();
+      assertThat(check(aligned)).isZero();
+      assertThat(check(TimeSteps.whole(seconds(0, 15)))).isPositive();
+      if (round == 0) {
+        rollups().updateAll(KINDS);
+      } else {
+        assertThat(rollups().update(KINDS)).isFalse();
+      }
+    }
+
+    delete("operation-1");
+
+    assertThat(check(aligned)).isPositive();
+    rollups().updateAll(KINDS);
+    assertThat(check(aligned)).isZero();
+  }
+
+  @Test
   void corruptFile_isIgnored_andRebuilt() throws IOException {
     send(2_000, seconds(0, 10));
     closePartition();

@@ -5,7 +5,6 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;
@@ -33,10 +32,10 @@ enum SpansByDuration implements RollupKind<Multiset<Long>> {
 
   @Override
   public void summarize(PageReader page, PageSlices<Multiset<Long>> slices) {
-    LongColumn durations = new SpanPage(page).durations();
+    long[] durations = new SpanPage(page).durations().toArray();
     slices.forEach((rows, counts) -> {
       for (int row : rows.toArray()) {
-        counts.add(durations.at(row));
+        counts.add(durations[row]);
       }
     });
   }

@@ -41,6 +41,16 @@ final class FrameParts {
     return (int) firsts.at(part) + row - startRows[part];
   }
 
+  /** Stores the {@link #offset} and the {@link #index} of every row. */
+  void positions(long[] offsetOfRow, int[] indexOfRow) {
+    for (int part = 0; part < startRows.length; part++) {
+      Arrays.fill(offsetOfRow, startRows[part], endRow(part), offsets.at(part));
+      for (int row = startRows[part], index = (int) firsts.at(part); row < endRow(part); row++) {
+        indexOfRow[row] = index++;
+      }
+    }
+  }
+
   /** The row of a record, or -1 if it is not in this page. */
   int row(long offset, int index) {
     for (int part = firstPart(offset);

@@ -111,6 +111,11 @@ public final class RecordPage implements ColumnResolver {
     return parts().index(row);
   }
 
+  /** Stores the {@link #offset} and the {@link #index} of every row. */
+  public void positions(long[] offsets, int[] indexes) {
+    parts().positions(offsets, indexes);
+  }
+
   /** The row of a record, or -1 if it isn't in this page. */
   public int row(long offset, int index) {
     return parts().row(offset, index);

@@ -50,6 +50,7 @@ public enum PlacementRollup implements RollupKind<Set<Bytes>> {
     List<Bytes> resources =
         AttributeSubset.ofResources(AttributeColumns.of(page, Level.RESOURCE), Placement::isKey);
     int[] resourceOfRow = page.longs(OriginColumns.RESOURCE).toInts();
+    slices.holds(resources.stream().mapToLong(Bytes::length).sum());
     slices.forEach((rows, summary) -> {
       RowSet used = RowSet.none(resources.size());
       for (int row : rows.toArray()) {

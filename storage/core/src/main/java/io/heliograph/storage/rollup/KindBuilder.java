@@ -2,10 +2,7 @@ package io.heliograph.storage.rollup;
 
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.PageAddress;
-import io.heliograph.storage.index.PageSummary;
-import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
-import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.format.PartitionState;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.io.IOException;
@@ -14,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,9 +29,10 @@ final class KindBuilder<S> {
    */
   private static final int BATCH_SLOTS = 64;
   private static final int SMALL_BATCH_SLOTS = 1_024;
-  private static final long SMALL_BATCH_ROWS = 200_000;
+  private static final long SMALL_BATCH_ROWS = 400_000;
 
   private final KindRollups<S> rollups;
+  private final PendingSummaries<PageExtract<S>> pending;
   private final KindFormat<S> format;
   private final PartitionPages partition;
 
@@ -61,23 +58,20 @@ final class KindBuilder<S> {
   static <S> KindBuilder<S> resume(
       KindRollups<S> rollups, PartitionPages partition, List<PageAddress> pages)
       throws IOException {
-    Optional<Rollup<Integer>> known =
-        rollups.read(
-            rollups.growing(),
-            partition.directory(),
-            found ->
-                found.coverage().isPrefixOf(pages) ? Optional.of(found.load()) : Optional.empty());
+    KindRollups.View<S> view = rollups.view();
+    Optional<Rollup<Integer>> known = view.prefix(partition, pages);
     if (known.isEmpty()) {
       rollups.delete(partition.directory());
     }
-    return new KindBuilder<>(rollups, partition, known);
+    return new KindBuilder<>(view, partition, known);
   }
 
   /**
    * @param known the rollup of the partition's first pages, if any
    */
-  KindBuilder(KindRollups<S> rollups, PartitionPages partition, Optional<Rollup<Integer>> known) {
-    this.rollups = rollups;
+  KindBuilder(KindRollups.View<S> view, PartitionPages partition, Optional<Rollup<Integer>> known) {
+    this.rollups = view.rollups();
+    this.pending = view.pending();
     this.format = rollups.format();
     this.partition = partition;
     this.rollup = known.orElse(Rollup.empty(format.kind().version()));
@@ -91,25 +85,46 @@ final class KindBuilder<S> {
     return rollup.sizeBytes() > BYTES_MAX || rollup.hours().size() > Rollup.HOURS_MAX;
   }
 
+  /** Whether a page can be added only by reading it from its file. */
+  boolean needsFile(PageAddress page) {
+    return !isFull
+        && !coverage.covers(page.offset())
+        && candidates.contains(page.offset())
+        && pending.get(partition.directory(), page).isEmpty();
+  }
+
+  /** Returns the rollup with the next pages, up to the first that {@link #needsFile}. */
+  Rollup<Integer> withPending(List<PageAddress> pages) {
+    for (PageAddress page : pages) {
+      if (isFull || needsFile(page)) {
+        break;
+      }
+      if (!coverage.covers(page.offset())) {
+        add(page, pending.get(partition.directory(), page));
+      }
+    }
+    endBatch();
+    return rollup;
+  }
+
   /**
    * Adds the next page of the file, unless the rollup covers it or is full.
    *
    * @param page opens the page, once for all kinds
-   * @return whether the page was read
+   * @return whether the page had rows to summarize
    * @throws CorruptFileException if the object store is unavailable
    */
   boolean add(PageAddress address, Supplier<PageReader> page, RowTimes times) {
     if (isFull || coverage.covers(address.offset())) {
       return false;
     }
-    boolean isRead = candidates.contains(address.offset());
     try {
-      if (isRead) {
-        PageReader reader = page.get();
-        format
-            .kind()
-            .summarize(reader, adder -> addRows(address.summary(), times.of(reader), adder));
-      }
+      Optional<PageExtract<S>> extract =
+          needsFile(address)
+              ? Optional.of(new PageExtract<>(format.kind(), page.get(), times.of(page.get())))
+              : pending.get(partition.directory(), address);
+      add(address, extract);
+      return extract.isPresent();
     } catch (CorruptFileException e) {
       if (RemoteReadException.isCauseOf(e)) {
         throw e;
@@ -121,26 +136,15 @@ final class KindBuilder<S> {
       isFull = true;
       return true;
     }
+  }
+
+  private void add(PageAddress address, Optional<PageExtract<S>> extract) {
+    extract.ifPresent(rows -> rows.addTo(batch));
     coverage = coverage.with(address);
-    batchRows += isRead ? address.summary().rowCount() : 0;
+    batchRows += extract.isPresent() ? address.summary().rowCount() : 0;
     if (batch.slots().size() >= (batchRows < SMALL_BATCH_ROWS ? SMALL_BATCH_SLOTS : BATCH_SLOTS)) {
       endBatch();
     }
-    return isRead;
-  }
-
-  private void addRows(PageSummary page, LongColumn times, BiConsumer<RowSet, S> adder) {
-    TimeGroups.forEach(
-        RowSet.all(page.rowCount()),
-        times,
-        batch::slotOf,
-        (number, rows, first, last) -> {
-          SliceBuilder.Slot<S> slot = batch.slot(number);
-          slot.include(first);
-          slot.include(last);
-          slot.addRows(rows.count());
-          adder.accept(rows, slot.summary());
-        });
   }
 
   private void endBatch() {

@@ -3,11 +3,18 @@ package io.heliograph.storage.rollup;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Maps;
+import io.heliograph.storage.engine.stripe.NewPage;
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The rollups of one kind: in memory while they grow, and otherwise in files. {@link #growing} and
- * {@link #read} are thread-safe; the other methods are confined to one thread at a time.
+ * The rollups of one kind: in memory while they grow, and otherwise in files. {@link #view} and
+ * {@link #summarize} are thread-safe; the other methods are confined to one thread at a time.
  */
 final class KindRollups<S> {
 
@@ -32,6 +39,51 @@ final class KindRollups<S> {
   private volatile Map<Path, Rollup<Integer>> growing = Map.of();
 
   private volatile boolean isInDemand;
+
+  private final PendingSummaries<PageExtract<S>> pending = new PendingSummaries<>();
+
+  /** The rollups in memory and the pending pages at one moment. Immutable. */
+  record View<S>(
+      KindRollups<S> rollups,
+      PendingSummaries<PageExtract<S>> pending,
+      Map<Path, Rollup<Integer>> growing) {
+
+    /**
+     * Applies a function to a partition's rollup, which includes the pending pages if one of them
+     * overlaps a range. Empty if it has none.
+     */
+    <T> Optional<T> read(
+        PartitionPages partition, TimeRange range, Function<Rollup<Integer>, Optional<T>> reader) {
+      return withPending(partition, range)
+          .flatMap(reader)
+          .or(() -> rollups.read(growing, partition.directory(), reader));
+    }
+
+    private Optional<Rollup<Integer>> withPending(PartitionPages partition, TimeRange range) {
+      if (!pending.overlaps(partition.directory(), range)
+          || partition.partition().isEvicted()
+          || rollups.isWhole(partition.partition())) {
+        return Optional.empty();
+      }
+      try {
+        List<PageAddress> pages = partition.pages(Candidates.ALL);
+        return Optional.of(
+            new KindBuilder<>(this, partition, prefix(partition, pages)).withPending(pages));
+      } catch (CorruptFileException e) {
+        // The scan that replaces the rollup reports the corrupt index.
+        return Optional.empty();
+      }
+    }
+
+    /** The partition's rollup, if it is that of the first of these pages. */
+    Optional<Rollup<Integer>> prefix(PartitionPages partition, List<PageAddress> pages) {
+      return rollups.read(
+          growing,
+          partition.directory(),
+          found ->
+              found.coverage().isPrefixOf(pages) ? Optional.of(found.load()) : Optional.empty());
+    }
+  }
 
   /**
    * @param store the store's directory
@@ -69,16 +121,30 @@ final class KindRollups<S> {
     return root;
   }
 
-  Map<Path, Rollup<Integer>> growing() {
-    return growing;
+  /**
+   * An update publishes a rollup before it removes its pending pages, so the view has each page.
+   */
+  View<S> view() {
+    return new View<>(this, pending.snapshot(), growing);
+  }
+
+  PendingSummaries<?> pending() {
+    return pending;
   }
 
   /**
-   * Applies a function to a partition's rollup; empty if it has none.
-   *
-   * @param inMemory a result of {@link #growing}
+   * @param times a copy of the times of the page's rows
    */
-  <T> Optional<T> read(
+  void summarize(NewPage page, LongColumn times) {
+    if (page.page().canMatch(format.kind().pages())) {
+      pending.add(
+          page,
+          () -> new PageExtract<>(format.kind(), page.columns(), times),
+          PageExtract::heldBytes);
+    }
+  }
+
+  private <T> Optional<T> read(
       Map<Path, Rollup<Integer>> inMemory,
       Path partition,
       Function<Rollup<Integer>, Optional<T>> reader) {
@@ -150,6 +216,7 @@ final class KindRollups<S> {
 
   void retain(Set<Path> partitions) throws IOException {
     retainGrowing(partitions::contains);
+    pending.retain(partitions);
     files.retain(partitions, Set.of());
   }
 

@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the rollups of some kinds. A page is opened once for all of them, so that they share its
- * decoded columns. Confined to one thread at a time.
+ * Builds the rollups of some kinds. New pages were summarized when they were written. Any other
+ * page is opened once for all kinds, so that they share its decoded columns. Confined to one thread
+ * at a time.
  */
 final class KindUpdater implements RollupUpdater {
 
@@ -34,6 +36,17 @@ final class KindUpdater implements RollupUpdater {
 
   /** After a failed object read, evicted partitions are skipped for this many updates. */
   private static final int REMOTE_RETRY_UPDATES = 60;
+
+  /**
+   * Each batch encodes its slices again, and queries add the pending pages themselves. While a
+   * partition grows, its pending pages therefore wait for this many updates, or until they take
+   * this share of their memory limit.
+   */
+  private static final int WAITS_MAX = 8;
+
+  private static final double PENDING_SHARE_MAX = 0.25;
+
+  private record Waiting(Revision revision, int updates) {}
 
   /** Changes whenever the pages of a partition do. */
   private record Revision(PartitionState state, int uncommittedPages) {
@@ -47,6 +60,8 @@ final class KindUpdater implements RollupUpdater {
 
   /** The revision of each partition when it last needed no more work, by directory. */
   private final Map<Path, Revision> current = new HashMap<>();
+
+  private final Map<Path, Waiting> waiting = new HashMap<>();
 
   /** The remaining updates in which a tenant's evicted partitions are skipped. */
   private final Multiset<String> remotePauses = HashMultiset.create();
@@ -65,6 +80,7 @@ final class KindUpdater implements RollupUpdater {
   @Override
   public void retain(Set<String> tenants, Set<Path> partitions) throws IOException {
     current.keySet().retainAll(partitions);
+    waiting.keySet().retainAll(partitions);
     remotePauses.retainAll(tenants);
     for (KindRollups<?> kind : kinds) {
       kind.retain(partitions);
@@ -89,7 +105,9 @@ final class KindUpdater implements RollupUpdater {
         if (rowsLeft <= 0 || !update(partition)) {
           return true;
         }
-        current.put(partition.directory(), Revision.of(partition));
+        if (!waiting.containsKey(partition.directory())) {
+          current.put(partition.directory(), Revision.of(partition));
+        }
       }
     } catch (CorruptFileException e) {
       LOG.warn("cannot summarize an evicted partition; retrying later: {}", e.toString());
@@ -99,11 +117,12 @@ final class KindUpdater implements RollupUpdater {
   }
 
   /**
-   * Returns whether the partition needs no more work until it changes.
+   * Returns whether the partition needs no more work in this update.
    *
    * @throws CorruptFileException if the object store is unavailable
    */
   private boolean update(PartitionPages partition) throws IOException {
+    Waiting waited = waiting.remove(partition.directory());
     List<KindRollups<?>> behind = new ArrayList<>();
     for (KindRollups<?> kind : kinds) {
       if (partition.partition().isThinned()) {
@@ -114,7 +133,11 @@ final class KindUpdater implements RollupUpdater {
       }
     }
     try {
-      return behind.isEmpty() || extend(partition, behind);
+      boolean isDone = behind.isEmpty() || extend(partition, behind, waited);
+      if (isDone && partition.partition().state().isClosed()) {
+        removePending(partition, Long.MAX_VALUE);
+      }
+      return isDone;
     } catch (CorruptFileException e) {
       if (RemoteReadException.isCauseOf(e)) {
         throw e;
@@ -124,25 +147,48 @@ final class KindUpdater implements RollupUpdater {
     }
   }
 
-  private boolean extend(PartitionPages partition, List<KindRollups<?>> behind) throws IOException {
+  private boolean extend(
+      PartitionPages partition, List<KindRollups<?>> behind, @Nullable Waiting waited)
+      throws IOException {
     List<PageAddress> pages = partition.pages(Candidates.ALL);
     List<KindBuilder<?>> builders = new ArrayList<>();
     for (KindRollups<?> kind : behind) {
       builders.add(KindBuilder.resume(kind, partition, pages));
     }
+    if (canWait(partition, waited)
+        && builders.stream().allMatch(builder -> pages.stream().noneMatch(builder::needsFile))) {
+      waiting.put(
+          partition.directory(),
+          new Waiting(Revision.of(partition), waited == null ? 1 : waited.updates + 1));
+      return true;
+    }
     Iterator<PageAddress> remaining = pages.iterator();
+    long lastOffset = -1;
     while (remaining.hasNext() && rowsLeft > 0) {
       PageAddress address = remaining.next();
+      lastOffset = address.offset();
       rowsLeft -=
           add(partition.partition(), address, builders, times) ? address.summary().rowCount() : 0;
     }
     for (KindBuilder<?> builder : builders) {
       builder.publish(!remaining.hasNext());
     }
+    removePending(partition, lastOffset);
     return !remaining.hasNext();
   }
 
-  /** Adds a page to all builders, and returns whether it was read. */
+  private boolean canWait(PartitionPages partition, @Nullable Waiting waited) {
+    return !partition.partition().state().isClosed()
+        && (waited == null
+            || (waited.updates < WAITS_MAX && !waited.revision.equals(Revision.of(partition))))
+        && kinds.stream().allMatch(kind -> kind.pending().usedShare() < PENDING_SHARE_MAX);
+  }
+
+  private void removePending(PartitionPages partition, long lastOffset) {
+    kinds.forEach(kind -> kind.pending().removeThrough(partition.directory(), lastOffset));
+  }
+
+  /** Adds a page to all builders, and returns whether it had rows to summarize. */
   static boolean add(
       PartitionReader partition,
       PageAddress address,

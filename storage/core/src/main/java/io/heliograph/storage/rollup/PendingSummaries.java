@@ -2,12 +2,15 @@ package io.heliograph.storage.rollup;
 
 import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.search.TimeRange;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * The summaries of new pages, from the lane that wrote each page until a rollup includes it. A page
@@ -19,33 +22,65 @@ import java.util.function.Supplier;
 public final class PendingSummaries<T> {
 
   /** Bounds the memory while updates lag or fail. */
-  private static final long ROWS_MAX = 1 << 20;
+  private static final long BYTES_MAX = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 32);
 
-  /** A small page takes about as much memory as one with this many rows. */
-  private static final int PAGE_ROWS_MIN = 512;
+  /** Every summary is assumed to need this much memory for each row, and for its page. */
+  private static final long ROW_BYTES = 16;
+
+  private static final long PAGE_BYTES = 8 << 10;
 
   /** A deletion or a rollback can put another page at the same offset, which the hash detects. */
-  private record Key(Path partition, long offset, long hash, int rows) {
+  private record Key(Path partition, long offset, long hash) {
     static Key of(Path partition, PageAddress page) {
-      return new Key(
-          partition,
-          page.offset(),
-          Coverage.hash(page),
-          Math.max(PAGE_ROWS_MIN, page.summary().rowCount()));
+      return new Key(partition, page.offset(), Coverage.hash(page));
     }
   }
 
-  private final Map<Key, T> summaries = new ConcurrentHashMap<>();
+  private record Entry<T>(T summary, PageSummary page, long sizeBytes) {}
+
+  private final Map<Key, Entry<T>> summaries = new ConcurrentHashMap<>();
 
   /** Computes and keeps the summary of a page, unless too many are pending. */
-  public void add(NewPage page, Supplier<T> summary) {
-    if (summaries.keySet().stream().mapToLong(Key::rows).sum() < ROWS_MAX) {
-      summaries.put(Key.of(page.partition(), page.address()), summary.get());
+  public void add(NewPage page, Supplier<T> summarizer) {
+    add(page, summarizer, _ -> 0);
+  }
+
+  /** As {@link #add(NewPage, Supplier)}, for a summary that can need further memory. */
+  public void add(NewPage page, Supplier<T> summarizer, ToLongFunction<T> furtherBytes) {
+    if (usedShare() < 1) {
+      T summary = summarizer.get();
+      long sizeBytes =
+          PAGE_BYTES
+              + ROW_BYTES * page.address().summary().rowCount()
+              + furtherBytes.applyAsLong(summary);
+      summaries.put(
+          Key.of(page.partition(), page.address()),
+          new Entry<>(summary, page.address().summary(), sizeBytes));
     }
+  }
+
+  /** The share of the memory limit that is in use. */
+  double usedShare() {
+    return (double) summaries.values().stream().mapToLong(Entry::sizeBytes).sum() / BYTES_MAX;
+  }
+
+  /** A copy that later removals do not affect. */
+  PendingSummaries<T> snapshot() {
+    PendingSummaries<T> copy = new PendingSummaries<>();
+    copy.summaries.putAll(summaries);
+    return copy;
   }
 
   public Optional<T> get(Path partition, PageAddress page) {
-    return Optional.ofNullable(summaries.get(Key.of(partition, page)));
+    return Optional.ofNullable(summaries.get(Key.of(partition, page))).map(Entry::summary);
+  }
+
+  /** Whether a pending page of a partition overlaps a range. */
+  boolean overlaps(Path partition, TimeRange range) {
+    return summaries.entrySet().stream()
+        .filter(entry -> entry.getKey().partition.equals(partition))
+        .map(entry -> entry.getValue().page)
+        .anyMatch(page -> range.meets(page.minTimeUnixNanos(), page.maxTimeUnixNanos()));
   }
 
   /** Removes the summaries of a partition's pages that begin at or below an offset. */

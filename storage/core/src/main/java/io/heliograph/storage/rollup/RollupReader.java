@@ -12,7 +12,6 @@ import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,22 +32,20 @@ import java.util.function.ObjIntConsumer;
  */
 public final class RollupReader implements AutoCloseable {
 
-  private final Function<RollupKind<?>, KindRollups<?>> kinds;
-  private final Map<KindRollups<?>, Map<Path, Rollup<Integer>>> growing;
+  private final Function<RollupKind<?>, KindRollups.View<?>> kinds;
   private final FrozenRollups frozen;
   private final SearchSnapshot snapshot;
   private final RowTimes times;
   private final SearchBudget budget;
 
   RollupReader(
-      Function<RollupKind<?>, KindRollups<?>> kinds,
-      Map<KindRollups<?>, Map<Path, Rollup<Integer>>> growing,
+      Function<RollupKind<?>, KindRollups.View<?>> kinds,
       FrozenRollups frozen,
       SearchSnapshot snapshot,
       RowTimes times,
       SearchBudget budget) {
     this.kinds = kinds;
-    this.growing = growing;
+
     this.frozen = frozen;
     this.snapshot = snapshot;
     this.times = times;
@@ -164,9 +161,9 @@ public final class RollupReader implements AutoCloseable {
       Function<TimeSlice, Optional<T>> reader,
       Function<TimeSlice, Optional<T>> estimator,
       Consumer<T> slices) {
-    KindRollups<?> rollups = kinds.apply(kind);
+    KindRollups.View<?> view = kinds.apply(kind);
+    KindRollups<?> rollups = view.rollups();
     rollups.demand();
-    Map<Path, Rollup<Integer>> inMemory = growing.getOrDefault(rollups, Map.of());
     RestOfPages rest = new RestOfPages(candidates, range);
     for (PartitionPages partition : PartitionPages.of(snapshot)) {
       if (partition.meets(range)) {
@@ -180,7 +177,7 @@ public final class RollupReader implements AutoCloseable {
                     KindRollups.directoryName(kind),
                     rollups.format(),
                     planner)
-                : rollups.read(inMemory, partition.directory(), planner);
+                : view.read(partition, range, planner);
         planned.ifPresent(plan -> {
           plan.slices().forEach(slices);
           for (TimeSlice slice : plan.estimated()) {

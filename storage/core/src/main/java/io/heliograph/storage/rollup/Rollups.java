@@ -6,6 +6,7 @@ import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.maintenance.FrozenEditor;
 import io.heliograph.storage.partition.maintenance.PageEdit;
@@ -42,6 +43,9 @@ public final class Rollups {
   private final UpdaterGroup regular;
   private final UpdaterGroup onDemand;
 
+  /** The kinds for which the lanes summarize new pages. */
+  private volatile List<KindRollups<?>> ofNewPages = List.of();
+
   /** The kinds of the last {@link #update}. */
   private Optional<List<RollupKind<?>>> lastWanted = Optional.empty();
 
@@ -71,17 +75,20 @@ public final class Rollups {
   private void summarize(NewPage page) {
     try {
       builtIn.forEach(updater -> updater.summarize(page));
+      LongColumn rowTimes = LongColumn.of(times.of(page.columns()).toArray());
+      ofNewPages.forEach(kind -> kind.summarize(page, rowTimes));
     } catch (RuntimeException e) {
       LOG.debug("cannot summarize a new page of {}", page.partition(), e);
     }
   }
 
   /**
-   * Declares the kinds that thinned partitions can have. Must be called before the store gets its
-   * first frame or tick, because a deletion discards the frozen rollups of unknown kinds.
+   * Declares the kinds of new pages and of thinned partitions. Must be called before the store gets
+   * its first frame or tick, because a deletion discards the frozen rollups of unknown kinds.
    */
-  public void declare(List<RollupKind<?>> frozenKinds) {
-    frozenKinds.forEach(this::of);
+  public void declare(List<RollupKind<?>> wanted) {
+    wanted.forEach(this::of);
+    ofNewPages = inDemand(wanted, false);
   }
 
   /** Prepares to compute a deletion's effect on a thinned partition, without changing it. */
@@ -108,9 +115,14 @@ public final class Rollups {
   /** Opens a snapshot of a tenant's rollups and rows. The caller must close it. */
   public RollupReader reader(String tenant, SearchBudget budget) {
     // Taken before the snapshot, so that no rollup in memory has pages that the snapshot lacks.
-    Map<KindRollups<?>, Map<Path, Rollup<Integer>>> growing = new HashMap<>();
-    kinds.values().forEach(kind -> growing.put(kind, kind.growing()));
-    return new RollupReader(this::of, growing, frozen, store.snapshot(tenant), times, budget);
+    Map<KindRollups<?>, KindRollups.View<?>> views = new HashMap<>();
+    kinds.values().forEach(kind -> views.put(kind, kind.view()));
+    return new RollupReader(
+        kind -> views.computeIfAbsent(of(kind), KindRollups::view),
+        frozen,
+        store.snapshot(tenant),
+        times,
+        budget);
   }
 
   private KindRollups<?> of(RollupKind<?> kind) {
@@ -120,6 +132,8 @@ public final class Rollups {
 
   /** Updates until nothing is left to do. */
   public void updateAll(List<RollupKind<?>> wanted) throws IOException {
+    // The pending pages of a partition wait until an update finds no newer ones.
+    var _ = update(wanted);
     boolean hasMore = true;
     while (hasMore) {
       hasMore = update(wanted) || updateOnDemand(wanted);
@@ -136,6 +150,7 @@ public final class Rollups {
    */
   public boolean update(List<RollupKind<?>> wanted) throws IOException {
     if (!lastWanted.equals(Optional.of(wanted))) {
+      declare(wanted);
       deleteKindsOtherThan(wanted);
       lastWanted = Optional.of(wanted);
     }
@@ -213,7 +228,7 @@ public final class Rollups {
     List<KindBuilder<?>> builders = new ArrayList<>();
     for (RollupKind<?> kind : wanted) {
       if (!of(kind).freezeIfWhole(partition, target)) {
-        builders.add(new KindBuilder<>(of(kind), pages, Optional.empty()));
+        builders.add(new KindBuilder<>(of(kind).view(), pages, Optional.empty()));
       }
     }
     for (PageAddress page : pages.pages(Candidates.ALL)) {

@@ -1,6 +1,7 @@
 /**
- * Rollups: mergeable summaries of each partition's rows in time slices. They are derived from the
- * pages in the background, and a query scans whatever they do not cover. See docs/format/rollup.md.
+ * Rollups: mergeable summaries of each partition's rows in time slices. A lane summarizes each page
+ * that it writes, other pages are read in the background, and a query scans whatever they do not
+ * cover. See docs/format/rollup.md.
  *
  * <p>A feature defines a {@link io.heliograph.storage.rollup.RollupKind} and reads it through
  * {@link io.heliograph.storage.rollup.Rollups}, which one background thread updates. Rollups that

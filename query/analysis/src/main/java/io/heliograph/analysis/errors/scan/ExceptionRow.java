@@ -27,6 +27,10 @@ record ExceptionRow(
   record Context(
       long traceIdHigh, long traceIdLow, long spanId, boolean isLog, double samplingWeight) {}
 
+  ExceptionRow withStackTrace(Bytes text) {
+    return new ExceptionRow(row, origin, exception, unixNanos, lagNanos, context, () -> text);
+  }
+
   /** The ID of its {@link Variant}. */
   long variantId() {
     return ByteHash.hash(exception.hash(), origin.hash());

@@ -2,9 +2,15 @@ package io.heliograph.analysis.errors.scan;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.heliograph.analysis.errors.fingerprint.ParsedException;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** Reads the exceptions of a page once for both kinds of rollups. Thread-safe. */
@@ -16,7 +22,23 @@ final class SummarizedPages {
   private static final Cache<PageReader, List<ExceptionRow>> LATEST =
       CacheBuilder.newBuilder().weakKeys().weakValues().build();
 
+  /** The approximate memory of a row whose exception is unique. */
+  private static final long ROW_BYTES = 512;
+
   private SummarizedPages() {}
+
+  /** Copies the stack traces out of the page. Summaries keep one for each hash. */
+  private static List<ExceptionRow> detached(List<ExceptionRow> rows, PageSlices<?> slices) {
+    Map<Long, Bytes> stacks = new HashMap<>(Map.of(ParsedException.NO_STACK, Bytes.EMPTY));
+    List<ExceptionRow> copies = new ArrayList<>(rows.size());
+    for (ExceptionRow row : rows) {
+      copies.add(
+          row.withStackTrace(
+              stacks.computeIfAbsent(row.exception().stackHash(), _ -> row.stackTrace().get())));
+    }
+    slices.holds(stacks.values().stream().mapToLong(Bytes::length).sum());
+    return copies;
+  }
 
   /** Adds each exception of a page to the summary of its row. */
   static <S> void summarize(
@@ -24,8 +46,13 @@ final class SummarizedPages {
       PageReader page,
       PageSlices<S> slices,
       BiConsumer<S, ExceptionRow> adder) {
-    List<ExceptionRow> found = LATEST.asMap().computeIfAbsent(page, store::read);
+    // Not computeIfAbsent: a query must not wait for a lock that a lane holds while it parses.
+    List<ExceptionRow> found =
+        Objects.requireNonNullElseGet(
+            LATEST.getIfPresent(page), () -> detached(store.read(page), slices));
+    LATEST.put(page, found);
     if (!found.isEmpty()) {
+      slices.holds(ROW_BYTES * found.size());
       slices.forEach((rows, summary) -> {
         for (ExceptionRow exception : found) {
           if (rows.contains(exception.row())) {

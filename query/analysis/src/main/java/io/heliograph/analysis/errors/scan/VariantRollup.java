@@ -24,9 +24,7 @@ record VariantRollup(ExceptionStore store) implements RollupKind<VariantRollup.V
 
     void add(ExceptionRow row) {
       byId.merge(row.variantId(), row.variant(), Variant::plus);
-      long hash = row.exception().stackHash();
-      stacks.computeIfAbsent(
-          hash, _ -> hash == ParsedException.NO_STACK ? Bytes.EMPTY : row.stackTrace().get());
+      stacks.putIfAbsent(row.exception().stackHash(), row.stackTrace().get());
     }
   }
 

@@ -1,0 +1,113 @@
+package io.heliograph.logindex.pattern;
+
+import io.heliograph.logindex.pattern.PatternSummary.Group;
+import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.search.RecordKey;
+import io.heliograph.storage.attribute.AttributeSubset;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.page.BytesDictionary;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.table.LongNumbers;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The group, template and key of each record of a page, without the page. Immutable. */
+final class PagePatterns {
+
+  private static final int ROW_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
+
+  private final BytesDictionary templates = new BytesDictionary();
+  private final List<Group> groups = new ArrayList<>();
+
+  /** A cell is the number of a group, in the upper half, and that of a template. */
+  private final long[] cells;
+
+  private final int[] cellOfRow;
+  private final long[] times;
+  private final long[] offsets;
+  private final int[] indexes;
+
+  PagePatterns(RecordPage page) {
+    times = page.orderTimes().toArray();
+    offsets = new long[times.length];
+    indexes = new int[times.length];
+    page.positions(offsets, indexes);
+    IntUnaryOperator templateOf = new PageTemplates(page, MessageScope.WHOLE).into(templates);
+    int[] groupOfRow = findGroups(page);
+    LongNumbers numbers = new LongNumbers();
+    cellOfRow = new int[times.length];
+    for (int row = 0; row < times.length; row++) {
+      cellOfRow[row] =
+          numbers.number((long) groupOfRow[row] << Integer.SIZE | templateOf.applyAsInt(row));
+    }
+    cells = new long[numbers.size()];
+    Arrays.setAll(cells, numbers::key);
+  }
+
+  private int[] findGroups(RecordPage page) {
+    BytesDictionary distinct = new BytesDictionary();
+    int[] resources =
+        AttributeSubset.ofResources(
+                page.attributes(Level.RESOURCE), SummaryFilter.RESOURCE_KEYS::contains)
+            .stream()
+            .mapToInt(distinct::add)
+            .toArray();
+    int[] resourceOfRow = page.resources().toInts();
+    int[] severities = page.severities().toInts();
+    LongNumbers numbers = new LongNumbers();
+    int[] groupOfRow = new int[severities.length];
+    for (int row = 0; row < groupOfRow.length; row++) {
+      int resource = resources[resourceOfRow[row]];
+      groupOfRow[row] = numbers.number((long) severities[row] << Integer.SIZE | resource);
+      if (groupOfRow[row] == groups.size()) {
+        groups.add(new Group(distinct.entry(resource), severities[row]));
+      }
+    }
+    return groupOfRow;
+  }
+
+  long sizeBytes() {
+    return (long) ROW_BYTES * times.length
+        + (long) Long.BYTES * cells.length
+        + templates.data().length;
+  }
+
+  /** Counts some rows by cell first, so that the summary is searched once for each cell. */
+  void addTo(RowSet rows, PatternSummary summary) {
+    int[] counts = new int[cells.length];
+    int[] firstRows = new int[cells.length];
+    int[] lastRows = new int[cells.length];
+    int[] members = rows.toArray();
+    for (int row : members) {
+      int cell = cellOfRow[row];
+      boolean isNew = counts[cell]++ == 0;
+      firstRows[cell] = isNew || times[row] < times[firstRows[cell]] ? row : firstRows[cell];
+      // Rows are in log order, which breaks ties.
+      lastRows[cell] = isNew || times[row] >= times[lastRows[cell]] ? row : lastRows[cell];
+    }
+    @Nullable SummaryCounts[] ofGroups = new SummaryCounts[groups.size()];
+    for (int row : members) {
+      int cell = cellOfRow[row];
+      if (row == lastRows[cell]) {
+        int group = (int) (cells[cell] >>> Integer.SIZE);
+        SummaryCounts ofGroup = ofGroups[group];
+        if (ofGroup == null) {
+          ofGroup = summary.counts(groups.get(group));
+          ofGroups[group] = ofGroup;
+        }
+        int template = (int) cells[cell];
+        ofGroup.add(
+            summary
+                .templates()
+                .add(templates.data(), templates.start(template), templates.length(template)),
+            counts[cell],
+            times[firstRows[cell]],
+            new RecordKey(times[row], 0, offsets[row], indexes[row]));
+      }
+    }
+    summary.limitMemory();
+  }
+}
