@@ -191,6 +191,8 @@ class RollupsTest {
     store.checkpoint();
     store.tick();
     Steps aligned = new Steps(seconds(0, 30), 10 * SECOND);
+    assertThat(check(Optional.empty(), aligned)).as("summarized when written").isZero();
+    store.reopen();
     assertThat(check(Optional.empty(), aligned)).isGreaterThanOrEqualTo(16);
 
     store.rollUp();
@@ -200,6 +202,22 @@ class RollupsTest {
     store.store().rollups().save();
     store.reopen();
     assertThat(check(Optional.empty(), aligned)).isZero();
+  }
+
+  @Test
+  void summariesOfNewPages_excludeDeletedSpans_andAreFreedByAnUpdate() {
+    send("shop", 100, seconds(0, 10), i -> i % 2 == 0 ? "deleted" : "main");
+    store.checkpoint();
+    send("shop", 100, seconds(10, 20), _ -> "main");
+    store.checkpoint();
+    delete("deleted");
+    Steps halfASlice = new Steps(seconds(10, 15), 0);
+
+    assertThat(checkAll()).as("only the rewritten page").isOne();
+    assertThat(check(Optional.empty(), halfASlice)).isZero();
+    store.rollUp();
+    assertThat(checkAll()).isZero();
+    assertThat(check(Optional.empty(), halfASlice)).isOne();
   }
 
   @Test

@@ -26,6 +26,7 @@ import io.heliograph.tracestore.dependency.StatementScan;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.Steps;
 import io.heliograph.tracestore.rollup.ReleasedRollups;
+import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +119,39 @@ class ServiceGraphRandomizedTest {
       if (random.nextInt(3) == 0) {
         delete(RandomCalls.service(random.nextInt(RandomCalls.SERVICES)), anyRange());
       }
+      checkAgainstOnePage();
+    }
+  }
+
+  @Test
+  void callsAcrossNewPages_areJoinedWithoutReadingAPage() {
+    generate(20);
+    while (!unsent.isEmpty()) {
+      send(Math.min(30, unsent.size()));
+      store.checkpoint();
+    }
+    store.tick();
+
+    assertThat(check(TimeRange.ALL)).isZero();
+  }
+
+  /** The innermost client inherits its peer from a span that is far from the late callee. */
+  @Test
+  void lateCallee_replacesACallThatDependsOnMuchEarlierSpans() {
+    for (int depth = 1; depth <= 4; depth++) {
+      boolean isCallee = depth == 4;
+      Span.Builder span =
+          TestSpans.span(1, depth, depth - 1).toBuilder()
+              .setKind(isCallee ? Span.SpanKind.SPAN_KIND_SERVER : Span.SpanKind.SPAN_KIND_CLIENT)
+              .setStartTimeUnixNano(START + 4 * MINUTE * depth)
+              .setEndTimeUnixNano(START + 20 * MINUTE);
+      if (depth == 1) {
+        span.addAttributes(TestSpans.text("server.address", "gateway"));
+      }
+      unsent.add(new Emitted(isCallee ? "ledger" : "shop", span.build()));
+      send(1);
+      checkAgainstOnePage();
+      commitAndRollUp();
       checkAgainstOnePage();
     }
   }

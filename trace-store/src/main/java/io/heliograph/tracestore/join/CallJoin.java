@@ -1,25 +1,21 @@
 package io.heliograph.tracestore.join;
 
-import com.google.common.collect.ListMultimap;
-import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Sets;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.join.CountedCalls.Basis;
-import io.heliograph.tracestore.page.CallSpan;
-import io.heliograph.tracestore.page.CallSpans;
-import io.heliograph.tracestore.page.SpanPage.RowRange;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -31,17 +27,23 @@ public final class CallJoin {
   /** The spans of the pages whose traces are searched for at once. */
   private static final int BATCH_SPANS = 1 << 20;
 
-  /** The spans that are held in memory at once. A larger trace is not joined. */
-  private static final int JOINED_SPANS_MAX = 250_000;
+  /** A trace with more spans is not joined. */
+  private static final int TRACE_SPANS_MAX = 250_000;
+
+  /** The spans that are held in memory at once. */
+  private static final int JOINED_SPANS_MAX = 500_000;
 
   /** Memory per span in bytes, including the search for its calls. */
-  private static final long SPAN_BYTES = 200;
+  private static final long SPAN_BYTES = 100;
 
   private final PageSource source;
   private final TraceHashes hashes;
   private final SearchBudget budget;
   private final CountedCalls counts;
   private final Offsets offsets;
+
+  /** The traces of each page that are corrected. Several batches can have spans of one trace. */
+  private final Map<ScannedPage, BitSet> corrected = new HashMap<>();
 
   /**
    * The log offsets of the spans that a join adds.
@@ -79,27 +81,16 @@ public final class CallJoin {
    * @param newPages the result of {@link #newPages}; empty if no span has {@link Basis#JOINED}
    */
   public void run(Set<ScannedPage> scanned, List<ScannedPage> newPages) {
-    Set<ScannedPage> affected = new LinkedHashSet<>(scanned);
-    for (List<ScannedPage> batch : batches(newPages)) {
-      for (List<Fragment> trace : FragmentSearch.run(source, hashes, batch)) {
-        trace.stream().map(Fragment::page).filter(counts::isJoined).forEach(affected::add);
-      }
-    }
-    for (List<ScannedPage> batch : batches(affected)) {
+    Set<ScannedPage> recent = new LinkedHashSet<>(newPages);
+    for (List<ScannedPage> batch : batches(Sets.union(scanned, recent))) {
+      boolean hasNewSpans = batch.stream().anyMatch(recent::contains);
       List<List<Fragment>> traces =
-          FragmentSearch.run(source, hashes, batch).stream()
-              .filter(trace -> spanCount(trace) <= JOINED_SPANS_MAX && mayChange(trace, scanned))
+          FragmentSearch.run(source, hashes, batch, page -> hasNewSpans && counts.isJoined(page))
+              .stream()
+              .filter(trace -> spanCount(trace) <= TRACE_SPANS_MAX)
               .toList();
-      Set<ScannedPage> pages = Set.copyOf(batch);
-      divide(traces, CallJoin::spanCount, JOINED_SPANS_MAX).forEach(some -> join(some, pages));
+      divide(traces, CallJoin::spanCount, JOINED_SPANS_MAX).forEach(this::join);
     }
-  }
-
-  private boolean mayChange(List<Fragment> trace, Set<ScannedPage> scanned) {
-    return trace.stream()
-        .map(Fragment::page)
-        .anyMatch(
-            page -> scanned.contains(page) || page.summary().maxLogOffset() >= offsets.from());
   }
 
   /** Groups pages of about the same time, for a {@link FragmentSearch} each. */
@@ -124,29 +115,19 @@ public final class CallJoin {
   }
 
   private static long spanCount(List<Fragment> trace) {
-    return trace.stream().mapToLong(fragment -> fragment.rows().size()).sum();
+    long count = 0;
+    for (Fragment fragment : trace) {
+      count += fragment.rows().size();
+    }
+    return count;
   }
 
-  /** Reads the spans of some traces, and corrects the calls that belong to the given pages. */
-  private void join(List<List<Fragment>> traces, Set<ScannedPage> pages) {
+  private void join(List<List<Fragment>> traces) {
     Reservation memory = new Reservation(budget);
     memory.growTo(SPAN_BYTES * traces.stream().mapToLong(CallJoin::spanCount).sum());
-    ListMultimap<ScannedPage, Fragment> byPage =
-        MultimapBuilder.linkedHashKeys().arrayListValues().build();
-    traces.forEach(trace -> trace.forEach(fragment -> byPage.put(fragment.page(), fragment)));
-    CallSpans reader = new CallSpans();
-    IdentityHashMap<Fragment, List<CallSpan>> spans = new IdentityHashMap<>();
-    for (ScannedPage page : byPage.keySet()) {
-      source.read(() -> {
-        Function<RowRange, List<CallSpan>> rows = reader.open(page);
-        byPage.get(page).forEach(fragment -> spans.put(fragment, rows.apply(fragment.rows())));
-      });
-    }
-    TraceChanges changes = new TraceChanges(reader, counts, pages);
-    for (List<Fragment> trace : traces) {
-      budget.checkTime();
-      changes.report(trace.stream().map(spans::get).filter(Objects::nonNull).toList(), offsets);
-    }
+    new TraceChanges(
+            traces, counts, offsets, page -> corrected.computeIfAbsent(page, _ -> new BitSet()))
+        .report(source, budget);
     memory.release();
   }
 }

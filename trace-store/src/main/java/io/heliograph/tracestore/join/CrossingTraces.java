@@ -84,7 +84,7 @@ public final class CrossingTraces {
     List<ScannedPage> pages = source.pages(new Partitions(endOffsets), TimeRange.ALL);
     TraceHashes hashes = new TraceHashes();
     for (List<ScannedPage> batch : CallJoin.batches(pages)) {
-      for (List<Fragment> trace : FragmentSearch.run(source, hashes, batch)) {
+      for (List<Fragment> trace : FragmentSearch.run(source, hashes, batch, _ -> false)) {
         if (trace.stream().map(CrossingTraces::partitionOf).distinct().count() > 1) {
           add(trace.getFirst().traceId());
         }

@@ -1,15 +1,20 @@
 package io.heliograph.tracestore.join;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.table.LongMap;
-import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.tracestore.page.ServicePage;
 import io.heliograph.tracestore.page.TraceRows;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Finds the traces of a batch of pages that also have spans in other pages of about the same time.
@@ -21,12 +26,12 @@ final class FragmentSearch {
   private static final int FILTER_MASK = (1 << 21) - 1;
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Opened(TraceRows traces, int[] hashes) {}
+  private record Opened(ScannedPage page, TraceRows traces, int[] hashes) {}
 
   private final PageSource source;
   private final TraceHashes cache;
-  private final Map<ScannedPage, Opened> batch = new LinkedHashMap<>();
-  private final TraceTimes times = new TraceTimes();
+  private final List<Opened> batch = new ArrayList<>();
+  private final Set<ScannedPage> probed = new HashSet<>();
 
   /** Numbers the hashes of the batch's traces. */
   private final LongMap numbers = new LongMap(0);
@@ -44,19 +49,37 @@ final class FragmentSearch {
     this.cache = cache;
   }
 
-  /** Returns the fragments of each trace that has several, in the order of the batch's pages. */
-  static List<List<Fragment>> run(PageSource source, TraceHashes cache, List<ScannedPage> batch) {
+  /**
+   * Returns the fragments of each trace that has several, in the order of the batch's pages.
+   *
+   * @param isCompleted selects pages near the batch whose fragments must be {@linkplain
+   *     Fragment#isComplete complete} too
+   */
+  static List<List<Fragment>> run(
+      PageSource source,
+      TraceHashes cache,
+      List<ScannedPage> batch,
+      Predicate<ScannedPage> isCompleted) {
     FragmentSearch search = new FragmentSearch(source, cache);
-    batch.forEach(page -> source.read(() -> search.add(page)));
-    return search.join();
+    TraceTimes times = new TraceTimes();
+    batch.forEach(page -> source.read(() -> search.add(page, times)));
+    List<ScannedPage> nearby = search.matching(times);
+    search.batch.forEach(page -> search.collect(page, true, true));
+    TraceTimes further = search.collect(nearby, isCompleted);
+    var _ = search.collect(search.matching(further), _ -> false);
+    return search.found.values().stream().filter(fragments -> fragments.size() > 1).toList();
   }
 
-  private void add(ScannedPage scanned) {
-    SpanPage page = new SpanPage(scanned.open());
-    times.add(page.traces(), page.starts().toArray());
-    int[] hashes = cache.of(scanned, page.traces());
-    batch.put(scanned, new Opened(page.traces(), hashes));
-    for (int hash : hashes) {
+  private Opened opened(ScannedPage scanned, ServicePage page) {
+    return new Opened(scanned, page.traces(), cache.of(scanned, page::traces));
+  }
+
+  private void add(ScannedPage scanned, TraceTimes times) {
+    probed.add(scanned);
+    ServicePage page = source.open(scanned);
+    times.add(page, RowSet.all(page.traces().count()));
+    batch.add(opened(scanned, page));
+    for (int hash : batch.getLast().hashes()) {
       filter.set(hash & FILTER_MASK);
       int known = numbers.putIfAbsent(hash, numbers.size());
       if (known != LongMap.ABSENT) {
@@ -65,21 +88,17 @@ final class FragmentSearch {
     }
   }
 
-  private List<List<Fragment>> join() {
+  /** Lists the pages around some times that probably have a trace of the batch, each only once. */
+  private List<ScannedPage> matching(TraceTimes times) {
     List<ScannedPage> matching = new ArrayList<>();
     for (ScannedPage page : times.pages(source)) {
       source.read(() -> {
-        if (!batch.containsKey(page) && probe(cache.of(page))) {
+        if (probed.add(page) && probe(cache.of(page, () -> source.open(page).traces()))) {
           matching.add(page);
         }
       });
     }
-    batch.forEach((page, opened) -> collect(page, opened, true));
-    for (ScannedPage page : matching) {
-      source.read(() ->
-          collect(page, new Opened(new SpanPage(page.open()).traces(), cache.of(page)), false));
-    }
-    return found.values().stream().filter(fragments -> fragments.size() > 1).toList();
+    return matching;
   }
 
   /** Marks the hashes that the batch has too, and returns whether there are any. */
@@ -99,17 +118,39 @@ final class FragmentSearch {
     return filter.get(hash & FILTER_MASK) ? numbers.get(hash) : LongMap.ABSENT;
   }
 
-  private void collect(ScannedPage page, Opened opened, boolean isInBatch) {
-    for (int trace = 0; trace < opened.hashes().length; trace++) {
+  /** Collects fragments outside the batch, and returns the times of those to be completed. */
+  private TraceTimes collect(List<ScannedPage> pages, Predicate<ScannedPage> isCompleted) {
+    TraceTimes times = new TraceTimes();
+    for (ScannedPage scanned : pages) {
+      source.read(() -> {
+        ServicePage page = source.open(scanned);
+        boolean isComplete = isCompleted.test(scanned);
+        RowSet traces = collect(opened(scanned, page), false, isComplete);
+        if (isComplete && !traces.isEmpty()) {
+          times.add(page, traces);
+        }
+      });
+    }
+    return times;
+  }
+
+  /** Collects the fragments of a page, and returns their traces. */
+  @CanIgnoreReturnValue
+  private RowSet collect(Opened opened, boolean isInBatch, boolean isComplete) {
+    RowSet traces = RowSet.none(opened.hashes().length);
+    for (int trace = 0; trace < traces.size(); trace++) {
       int number = number(opened.hashes()[trace]);
       if (number != LongMap.ABSENT && repeated.get(number)) {
         TraceId id = opened.traces().id(trace);
-        if (isInBatch || found.containsKey(id)) {
-          found
-              .computeIfAbsent(id, _ -> new ArrayList<>(2))
-              .add(new Fragment(id, page, opened.traces().rows(trace)));
+        List<Fragment> fragments =
+            isInBatch ? found.computeIfAbsent(id, _ -> new ArrayList<>()) : found.get(id);
+        if (fragments != null) {
+          fragments.add(
+              new Fragment(id, opened.page(), trace, opened.traces().rows(trace), isComplete));
+          traces.add(trace);
         }
       }
     }
+    return traces;
   }
 }

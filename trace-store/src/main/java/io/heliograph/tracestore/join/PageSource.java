@@ -7,14 +7,21 @@ import io.heliograph.storage.search.PageSelector;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.page.PageSums;
+import io.heliograph.tracestore.page.ServicePage;
+import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.read.TraceReads;
 import java.util.List;
+import java.util.function.Function;
 
 /** The pages of one tenant in which a join looks for spans. Confined to one thread. */
 public interface PageSource {
 
   /** Lists the selected pages without opening them. It may omit those outside the range. */
   List<ScannedPage> pages(PageSelector selector, TimeRange range);
+
+  /** Returns a page's summary if it is in memory, and otherwise opens the page. */
+  ServicePage open(ScannedPage page);
 
   /** Reports an unreadable page, without which the join continues unless this method throws. */
   void skip(CorruptFileException failure);
@@ -34,6 +41,12 @@ public interface PageSource {
    * @param subject the query's range. A join also reads around it, but reports only its gaps
    */
   static PageSource of(TraceReads reads, TimeRange subject) {
+    return of(reads, subject, page -> new PageSums(new SpanPage(page.open())));
+  }
+
+  /** The same, with an implementation of {@link #open}. */
+  static PageSource of(
+      TraceReads reads, TimeRange subject, Function<ScannedPage, ServicePage> opener) {
     reads.snapshot().limitGapsTo(subject);
     PageScan warnings = reads.scan(Candidates.NONE, subject, ScanOrder.OLDEST_FIRST);
     return new PageSource() {
@@ -43,6 +56,11 @@ public interface PageSource {
             .snapshot()
             .scan(selector, range, ScanOrder.OLDEST_FIRST, reads.budget())
             .rest();
+      }
+
+      @Override
+      public ServicePage open(ScannedPage page) {
+        return opener.apply(page);
       }
 
       @Override

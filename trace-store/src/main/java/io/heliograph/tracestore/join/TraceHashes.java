@@ -5,11 +5,11 @@ import com.google.common.cache.CacheBuilder;
 import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.search.PageKey;
 import io.heliograph.storage.search.ScannedPage;
-import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.TraceRows;
 import io.heliograph.tracestore.span.TraceId;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.function.Supplier;
 
 /**
  * Caches a 32-bit hash of each trace of recently joined pages, so that a join opens only the pages
@@ -31,13 +31,12 @@ public final class TraceHashes {
           .build();
 
   /** The hashes of a page's traces, in the page's order. The caller must not modify them. */
-  int[] of(ScannedPage page) {
-    int[] hashes = byPage.getIfPresent(page.key());
-    return hashes != null ? hashes : of(page, new SpanPage(page.open()).traces());
-  }
-
-  /** As {@link #of(ScannedPage)}, for a page that is already open. */
-  int[] of(ScannedPage page, TraceRows traces) {
+  int[] of(ScannedPage page, Supplier<TraceRows> opener) {
+    int[] cached = byPage.getIfPresent(page.key());
+    if (cached != null) {
+      return cached;
+    }
+    TraceRows traces = opener.get();
     int[] hashes = new int[traces.count()];
     Arrays.setAll(hashes, trace -> hash(traces.id(trace)));
     if (page.key() instanceof PageKey.Written) {

@@ -3,8 +3,9 @@ package io.heliograph.tracestore.join;
 import com.google.common.collect.Range;
 import com.google.common.math.LongMath;
 import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.ScannedPage;
-import io.heliograph.tracestore.page.CallSpans;
+import io.heliograph.tracestore.page.ServicePage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.page.TraceRows;
 import io.heliograph.tracestore.span.SpanFields;
@@ -27,7 +28,7 @@ import java.util.TreeMap;
 final class TraceTimes {
 
   /** A call depends on its span's parent, children and siblings, which are two links away. */
-  private static final long MARGIN_NANOS = 2 * CallSpans.LINK_NANOS_MAX;
+  private static final long MARGIN_NANOS = 2 * SplitSpans.LINK_NANOS_MAX;
 
   private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -54,11 +55,13 @@ final class TraceTimes {
         LongMath.saturatedAdd(lastUnixNanos, MARGIN_NANOS));
   }
 
-  /** Adds the traces of a page. */
-  void add(TraceRows traces, long[] starts) {
+  /** Adds some traces of a page. */
+  void add(ServicePage page, RowSet chosen) {
+    TraceRows traces = page.traces();
+    long[] starts = page.starts().toArray();
     long minute = Long.MIN_VALUE;
     List<TraceId> ids = new ArrayList<>();
-    for (int trace = 0; trace < traces.count(); trace++) {
+    for (int trace : chosen.toArray()) {
       RowRange rows = traces.rows(trace);
       for (int row = rows.from(); row < rows.to(); row++) {
         long ofRow = Math.floorDiv(starts[row], MINUTE_NANOS);

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.page;
 
-import io.heliograph.tracestore.red.Red;
+import io.heliograph.tracestore.red.RedSink;
 
 /**
  * A call in a page, as the service graph counts it.
@@ -10,12 +10,8 @@ import io.heliograph.tracestore.red.Red;
  */
 public record PageCall(int row, double weight, boolean isError, long startUnixNanos, long nanos) {
 
-  /** Adds the call to sums, or {@linkplain Red#retract retracts} it. */
-  public void applyTo(Red sums, boolean isRetracted) {
-    if (isRetracted) {
-      sums.retract(weight, isError, nanos);
-    } else {
-      sums.count(weight, isError, nanos);
-    }
+  /** Adds the call to sums, or retracts it. */
+  public void applyTo(RedSink.Series sums, boolean isRetracted) {
+    sums.count(startUnixNanos, isRetracted ? -weight : weight, isError, nanos);
   }
 }

@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.page;
 
 import io.heliograph.storage.table.LongNumbers;
-import io.heliograph.tracestore.red.TraceCalls;
+import io.heliograph.tracestore.red.CallSite;
 import io.heliograph.wire.trace.SpanPeer;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PagePeers {
 
-  private static final CallSpan.Peer NO_PEER =
-      new CallSpan.Peer(SpanPeer.Role.NONE, SpanPeer.Type.NONE, TraceCalls.NONE);
+  private static final int NO_PEER = 0;
 
   /** The spans that have one kind and one set of peer attributes. */
   private static final class Shape {
@@ -26,26 +25,32 @@ final class PagePeers {
     /** Numbers the sequences of values, each as a shorter sequence and one more value. */
     LongNumbers sequences = new LongNumbers();
 
-    final List<CallSpan.@Nullable Peer> peersBySequence = new ArrayList<>();
+    final List<@Nullable Integer> peersBySequence = new ArrayList<>();
   }
 
   private final PagePeerAttributes attributes;
+  private final Numbering<CallSite.Peer> peers = new Numbering<>();
   private final SqlDriverSteps driverSteps;
-  private final PageNodes nodes;
   private final SpanPeer parser = new SpanPeer();
   private final LongNumbers shapeNumbers = new LongNumbers();
   private final List<Shape> shapes = new ArrayList<>();
 
-  PagePeers(SpanPage page, PageNodes nodes) {
+  PagePeers(SpanPage page) {
     this.attributes = new PagePeerAttributes(page);
     this.driverSteps = page.driverSteps();
-    this.nodes = nodes;
+    var _ = peers.number(CallSite.Peer.NONE);
+  }
+
+  CallSite.Peer peer(int number) {
+    return peers.value(number);
   }
 
   /**
+   * Returns the number of a span's {@link #peer}.
+   *
    * @param kind OTLP's number of the span's kind
    */
-  CallSpan.Peer of(int row, int kind) {
+  int of(int row, int kind) {
     if (!SpanPeer.isPossible(kind) || !driverSteps.isCall(row)) {
       return NO_PEER;
     }
@@ -55,10 +60,9 @@ final class PagePeers {
     }
     Shape shape = shapes.get(number);
     int sequence = sequence(shape);
-    CallSpan.Peer peer = shape.peersBySequence.get(sequence);
+    Integer peer = shape.peersBySequence.get(sequence);
     if (peer == null) {
-      int node = nodes.peer(parser.readNode(kind, attributes));
-      peer = new CallSpan.Peer(parser.role(), parser.type(), node);
+      peer = peers.number(CallSite.Peer.of(parser.readNode(kind, attributes)));
       if ((attributes.ranksRead() & ~shape.ranksRead) != 0) {
         shape.ranksRead |= attributes.ranksRead();
         shape.sequences = new LongNumbers();

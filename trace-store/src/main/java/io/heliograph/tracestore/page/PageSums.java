@@ -1,197 +1,159 @@
 package io.heliograph.tracestore.page;
 
+import com.google.common.base.Suppliers;
 import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.tracestore.red.Red;
+import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.red.RedKey;
-import io.heliograph.tracestore.red.RedSink;
 import io.heliograph.tracestore.red.SpanRole;
-import io.heliograph.tracestore.red.TraceCalls;
-import io.heliograph.wire.Slice;
-import io.heliograph.wire.trace.SamplingThreshold;
-import io.heliograph.wire.trace.SpanPeer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
- * Aggregates the spans and calls of a page. Rollups and scans both use this class, so they give the
- * same result. Calls are found within the page; a join then corrects those of split traces.
- * Confined to the thread of the page reader.
+ * Finds the operations and calls of a page, from its columns in memory or in a file. Ingestion,
+ * rollups and scans all use this class, so they give the same result. Confined to the thread of the
+ * page reader.
  */
-public final class PageSums {
+public final class PageSums implements ServicePage {
 
-  private static final Comparator<PageCall> BY_ROW = Comparator.comparingInt(PageCall::row);
+  private record Summary(
+      LongColumn starts,
+      TraceRows traces,
+      KeyedRows<RedKey.Spans> allOperations,
+      KeyedRows<RedKey.Calls> calls,
+      CallSpans allSpans)
+      implements ServicePage {
 
-  private final SpanPage page;
-  private final PageEnvironments environments;
-  private final BytesColumn services;
-  private final int[] resources;
-  private final int[] kinds;
-  private final int[] statuses;
-  private final long[] starts;
-  private final long[] durations;
+    @Override
+    public KeyedRows<RedKey.Spans> operations(RowSet rows) {
+      return allOperations;
+    }
 
-  /** The entry of each row in the column of trace states; empty if no span has one. */
-  private final int[] states;
-
-  /** The weight of each such entry. */
-  private final double[] weights;
-
-  public PageSums(SpanPage page) {
-    this.page = page;
-    environments = new PageEnvironments(page);
-    services = page.services();
-    BytesColumn traceStates = page.reader().bytes(SpanColumns.TRACE_STATE);
-    states = traceStates.count() == 0 ? new int[0] : traceStates.entryCodes();
-    resources = page.resources().toInts();
-    kinds = page.kinds().toInts();
-    statuses = page.statuses().toInts();
-    starts = page.starts().toArray();
-    durations = page.durations().toArray();
-    weights = new double[traceStates.entryCount()];
-    Slice state = new Slice();
-    Arrays.setAll(
-        weights,
-        entry ->
-            SamplingThreshold.adjustedCount(
-                state.wrap(
-                    traceStates.data(), traceStates.start(entry), traceStates.length(entry))));
-  }
-
-  /** Adds the given spans under {@link RedKey.Spans} keys. */
-  public void addSpans(RowSet rows, RedSink sink) {
-    BytesColumn names = page.names();
-    int[] nameCodes = names.entryCodes();
-    int[] serviceCodes = services.entryCodes();
-    PageCells runs = new PageCells(sink, spanKeys(names, SpanRole.RUN));
-    PageCells others = new PageCells(sink, spanKeys(names, SpanRole.OTHER));
-    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-      long slot = sink.slot(starts[row]);
-      if (slot != RedSink.SKIPPED) {
-        int service = serviceCodes[resources[row]];
-        PageCells cells = SpanRole.isInternal(kinds[row]) && page.isRoot(row) ? runs : others;
-        Red red = cells.of(slot, environment(row), service, nameCodes[row], kinds[row]);
-        if (red != null) {
-          red.count(weight(row), isError(row), durations[row]);
-        }
-      }
+    @Override
+    public CallSpans callSpans(RowSet wanted) {
+      return allSpans;
     }
   }
 
-  /** Adds the calls that are measured at the given spans under {@link RedKey.Calls} keys. */
-  public void addCalls(RowSet rows, RedSink sink) {
-    PageNodes nodes = new PageNodes();
-    PageCells cells = new PageCells(sink, callKeys(nodes));
-    findCalls(
-        nodes,
-        (row, callee, from, to, peer) -> {
-          long slot = rows.contains(row) ? sink.slot(starts[row]) : RedSink.SKIPPED;
-          Red red =
-              slot == RedSink.SKIPPED ? null : cells.of(slot, environment(row), from, to, peer);
-          if (red != null) {
-            red.count(weight(row), isError(row) || isError(callee), durations[row]);
-          }
-        });
+  private final SpanPage page;
+  private final Supplier<SpanMeasures> measures;
+  private final Supplier<PageOrigins> origins;
+  private final Supplier<PageSites> sites;
+
+  public PageSums(SpanPage page) {
+    this.page = page;
+    this.measures = Suppliers.memoize(() -> new SpanMeasures(page));
+    this.origins = Suppliers.memoize(() -> new PageOrigins(page));
+    this.sites = Suppliers.memoize(() -> new PageSites(page, origins.get()));
   }
 
-  /** Lists the calls that start in a range and that {@link #addCalls} counts under given keys. */
+  /** Computes everything. The result is immutable, and does not refer to the page's columns. */
+  public ServicePage summary() {
+    return new Summary(
+        measures.get().starts(),
+        traces().copy(),
+        operations(RowSet.all(page.rowCount())),
+        calls(),
+        callSpans(RowSet.all(traces().count())));
+  }
+
+  @Override
+  public LongColumn starts() {
+    return page.starts();
+  }
+
+  @Override
+  public TraceRows traces() {
+    return page.traces();
+  }
+
+  @Override
+  public KeyedRows<RedKey.Spans> operations(RowSet rows) {
+    SpanMeasures spans = measures.get();
+    PageOrigins origin = origins.get();
+    BytesColumn names = page.names();
+    int[] nameOfRow = names.entryCodes();
+    int[] kinds = page.kinds().toInts();
+    TupleNumbers numbers = new TupleNumbers();
+    List<RedKey.Spans> keys = new ArrayList<>();
+    KeyedRows<RedKey.Spans> operations = new KeyedRows<>(spans, keys, rows.count());
+    for (int row : rows.toArray()) {
+      boolean isRun = SpanRole.isInternal(kinds[row]) && page.isRoot(row);
+      int name = nameOfRow[row];
+      int key =
+          numbers.number(
+              origin.environment(row), origin.service(row), isRun ? ~name : name, kinds[row]);
+      if (key == keys.size()) {
+        keys.add(
+            new RedKey.Spans(
+                origin.environmentName(row),
+                origin.serviceName(row),
+                names.entry(name),
+                kinds[row],
+                isRun ? SpanRole.RUN : SpanRole.OTHER));
+      }
+      operations.add(row, key, spans.isError(row));
+    }
+    return operations;
+  }
+
+  @Override
+  public KeyedRows<RedKey.Calls> calls() {
+    SpanMeasures spans = measures.get();
+    RowSet all = RowSet.all(page.rowCount());
+    int[] siteOfRow = sites.get().of(all).clone();
+    CallFinder finder = new CallFinder();
+    int[] numbers = finder.number(sites.get().list());
+    for (int row = 0; row < siteOfRow.length; row++) {
+      siteOfRow[row] = numbers[siteOfRow[row]];
+    }
+    KeyedRows<RedKey.Calls> calls = new KeyedRows<>(spans, finder.keys(), page.rowCount());
+    finder.find(
+        siteOfRow,
+        page.parentRows(all),
+        spans::startUnixNanos,
+        page::spanId,
+        (row, callee, key) -> calls.add(row, key, spans.isError(row) || spans.isError(callee)));
+    return calls;
+  }
+
+  /** Lists the calls of some keys that start in a range, in the order of their rows. */
   public List<PageCall> calls(Set<RedKey.Calls> wanted, TimeRange range) {
     return callsByKey(key -> key.isIn(wanted)).values().stream()
         .flatMap(List::stream)
         .filter(call -> range.contains(call.startUnixNanos()))
-        .sorted(BY_ROW)
+        .sorted(Comparator.comparingInt(PageCall::row))
         .toList();
   }
 
-  /** Lists the calls that {@link #addCalls} counts under some keys, in the order of their rows. */
+  /** Lists the calls of some keys, in the order of their rows. */
   public Map<RedKey.Calls, List<PageCall>> callsByKey(Predicate<RedKey.Calls> isWanted) {
-    PageNodes nodes = new PageNodes();
-    TupleNumbers tuples = new TupleNumbers();
-    Map<RedKey.Calls, List<PageCall>> found = new LinkedHashMap<>();
-    List<Optional<List<PageCall>>> byTuple = new ArrayList<>();
-    findCalls(
-        nodes,
-        (row, callee, from, to, peer) -> {
-          int tuple = tuples.number(environment(row), from, to, peer);
-          if (tuple == byTuple.size()) {
-            byTuple.add(
-                Optional.of(nodes.key(environmentName(row), from, to, peer))
-                    .filter(isWanted)
-                    .map(key -> found.computeIfAbsent(key, _ -> new ArrayList<>())));
-          }
-          boolean isError = isError(row) || isError(callee);
-          byTuple
-              .get(tuple)
-              .ifPresent(calls ->
-                  calls.add(new PageCall(row, weight(row), isError, starts[row], durations[row])));
-        });
-    found.values().forEach(calls -> calls.sort(BY_ROW));
-    return found;
+    return calls().byKey(isWanted);
   }
 
-  private PageCells.Keys spanKeys(BytesColumn names, SpanRole role) {
-    return (environment, service, name, kind) ->
-        new RedKey.Spans(
-            environments.name(environment), services.entry(service), names.entry(name), kind, role);
-  }
-
-  private PageCells.Keys callKeys(PageNodes nodes) {
-    return (environment, from, to, peer) ->
-        nodes.key(environments.name(environment), from, to, peer);
-  }
-
-  private void findCalls(PageNodes nodes, TraceCalls.Visitor visitor) {
-    int[] nodeByResource = nodes.services(services);
-    int[] nodeByRow = new int[resources.length];
-    Arrays.setAll(nodeByRow, row -> nodeByResource[resources[row]]);
-    TraceCalls calls = new TraceCalls(nodeByRow, kinds);
-    PagePeers peers = new PagePeers(page, nodes);
-    for (int row = 0; row < kinds.length; row++) {
-      if (SpanPeer.isPossible(kinds[row])) {
-        CallSpan.Peer peer = peers.of(row, kinds[row]);
-        calls.peer(row, peer.role(), peer.type(), peer.node());
-      }
+  @Override
+  public CallSpans callSpans(RowSet traces) {
+    long[] spanIds = new long[page.rowCount()];
+    long[] parentIds = new long[page.rowCount()];
+    for (int trace : traces.toArray()) {
+      RowRange rows = traces().rows(trace);
+      page.readSpanIds(rows, spanIds, rows.from());
+      page.readParentSpanIds(rows, spanIds, parentIds, rows.from());
     }
-    calls.find(page.parentRows(RowSet.all(kinds.length)), this::start, page::spanId, visitor);
-  }
-
-  private int environment(int row) {
-    return environments.of(resources[row]);
-  }
-
-  String environmentName(int row) {
-    return environments.name(environment(row));
-  }
-
-  int resource(int row) {
-    return resources[row];
-  }
-
-  int kind(int row) {
-    return kinds[row];
-  }
-
-  long start(int row) {
-    return starts[row];
-  }
-
-  long duration(int row) {
-    return durations[row];
-  }
-
-  double weight(int row) {
-    return states.length == 0 ? 1 : weights[states[row]];
-  }
-
-  boolean isError(int row) {
-    return statuses[row] == SpanPageBuilder.STATUS_ERROR && !page.driverSteps().isSkipped(row);
+    int[] siteOfRow = sites.get().of(traces().of(traces));
+    return new CallSpans(
+        measures.get(),
+        spanIds,
+        parentIds,
+        page.logOffsets().toArray(),
+        siteOfRow,
+        List.copyOf(sites.get().list()));
   }
 }

@@ -45,7 +45,7 @@ public final class SpanPage {
     return page.rowCount();
   }
 
-  /** The number of spans that one span represents. {@link PageSums} is faster for all rows. */
+  /** The number of spans that one span represents. {@link SpanMeasures} is faster for all rows. */
   public double samplingWeight(int row) {
     BytesColumn states = page.bytes(SpanColumns.TRACE_STATE);
     if (states.count() == 0) {

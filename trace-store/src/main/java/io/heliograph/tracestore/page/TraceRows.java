@@ -9,6 +9,7 @@ import io.heliograph.tracestore.span.TraceId;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * The traces of a page, each with its consecutive rows. As {@link ValueRows}, it maps per-trace
@@ -16,10 +17,12 @@ import java.util.function.BiConsumer;
  */
 public final class TraceRows implements ValueRows {
 
-  private final BytesColumn ids;
+  /** The concatenated IDs, which are decompressed on first use. */
+  private final Supplier<byte[]> ids;
+
   private final int[] firstRows;
 
-  private TraceRows(BytesColumn ids, int[] firstRows) {
+  private TraceRows(Supplier<byte[]> ids, int[] firstRows) {
     this.ids = ids;
     this.firstRows = firstRows;
   }
@@ -31,15 +34,21 @@ public final class TraceRows implements ValueRows {
     for (int trace = 0; trace < ids.count(); trace++) {
       firstRows[trace + 1] = Math.addExact(firstRows[trace], Math.toIntExact(sizes[trace]));
     }
-    return new TraceRows(ids, firstRows);
+    return new TraceRows(ids::data, firstRows);
+  }
+
+  /** Returns a copy that stays valid when the page's builder is cleared. */
+  TraceRows copy() {
+    byte[] copy = Arrays.copyOf(ids.get(), count() * TraceId.BYTES);
+    return new TraceRows(() -> copy, firstRows);
   }
 
   public int count() {
-    return ids.count();
+    return firstRows.length - 1;
   }
 
   public TraceId id(int trace) {
-    return TraceId.at(ids.data(), ids.start(trace));
+    return TraceId.at(ids.get(), trace * TraceId.BYTES);
   }
 
   public RowRange rows(int trace) {
@@ -48,9 +57,9 @@ public final class TraceRows implements ValueRows {
 
   /** The trace's number in the page, or -1. */
   public int find(TraceId traceId) {
-    byte[] data = ids.data();
-    for (int trace = 0; trace < ids.count(); trace++) {
-      if (TraceId.at(data, ids.start(trace)).equals(traceId)) {
+    byte[] data = ids.get();
+    for (int trace = 0; trace < count(); trace++) {
+      if (TraceId.at(data, trace * TraceId.BYTES).equals(traceId)) {
         return trace;
       }
     }

@@ -19,10 +19,16 @@ public final class DurationHistogram {
 
   private final LongConsumer memory;
   private double zeroCount;
-  private int offset;
 
-  /** The first and the last count are positive. */
+  /** The bucket of the first element of {@link #counts}. */
+  private int base;
+
   private double[] counts = NO_COUNTS;
+
+  /** The first bucket with a count, and the one after the last. Both are 0 if there is none. */
+  private int first;
+
+  private int end;
 
   /**
    * @param memory called with the number of bytes before each allocation
@@ -36,20 +42,24 @@ public final class DurationHistogram {
     return Math.round(zeroCount);
   }
 
-  /** The bucket of the first of {@link #counts}. */
+  /** The bucket of the first of {@link #counts()}. */
   public int offset() {
-    return offset;
+    return first;
   }
 
   /** Span counts per bucket, starting at {@link #offset}, rounded so that they keep their sum. */
   public long[] counts() {
-    long[] rounded = new long[counts.length];
+    long[] rounded = new long[end - first];
     double below = zeroCount;
-    for (int i = 0; i < counts.length; i++) {
-      rounded[i] = Math.round(below + counts[i]) - Math.round(below);
-      below += counts[i];
+    for (int bucket = first; bucket < end; bucket++) {
+      rounded[bucket - first] = Math.round(below + count(bucket)) - Math.round(below);
+      below += count(bucket);
     }
     return rounded;
+  }
+
+  private double count(int bucket) {
+    return counts[bucket - base];
   }
 
   void includeZeros(double spans) {
@@ -57,15 +67,15 @@ public final class DurationHistogram {
   }
 
   void include(int bucket, double spans) {
-    cover(bucket, 1);
-    counts[bucket - offset] += spans;
+    cover(bucket, bucket + 1);
+    counts[bucket - base] += spans;
   }
 
   void include(DurationHistogram other) {
     zeroCount += other.zeroCount;
-    cover(other.offset, other.counts.length);
-    for (int i = 0; i < other.counts.length; i++) {
-      counts[other.offset - offset + i] += other.counts[i];
+    cover(other.first, other.end);
+    for (int bucket = other.first; bucket < other.end; bucket++) {
+      counts[bucket - base] += other.count(bucket);
     }
   }
 
@@ -79,37 +89,54 @@ public final class DurationHistogram {
   /** Empties the buckets whose spans were all retracted. A span's weight is at least 1. */
   void trim() {
     zeroCount = zeroCount < 0.5 ? 0 : zeroCount;
-    int from = counts.length;
-    int to = 0;
-    for (int i = 0; i < counts.length; i++) {
-      if (counts[i] < 0.5) {
-        counts[i] = 0;
-      } else {
-        from = Math.min(from, i);
-        to = i + 1;
-      }
+    for (int i = first - base; i < end - base; i++) {
+      counts[i] = counts[i] < 0.5 ? 0 : counts[i];
     }
-    if (to - from < counts.length) {
-      counts = to == 0 ? NO_COUNTS : Arrays.copyOfRange(counts, from, to);
-      offset = to == 0 ? 0 : offset + from;
+    while (first < end && count(first) == 0) {
+      first++;
+    }
+    while (first < end && count(end - 1) == 0) {
+      end--;
+    }
+    if (first == end) {
+      first = 0;
+      end = 0;
     }
   }
 
-  /** Widens the array to include {@code length} buckets from {@code first}. */
-  private void cover(int first, int length) {
-    if (length == 0 || (first >= offset && first + length <= offset + counts.length)) {
+  void clear() {
+    if (first < end) {
+      Arrays.fill(counts, first - base, end - base, 0);
+    }
+    zeroCount = 0;
+    first = 0;
+    end = 0;
+  }
+
+  /** Makes room for the buckets from {@code from} up to {@code to}, exclusive. */
+  private void cover(int from, int to) {
+    if (from == to) {
       return;
     }
-    if (counts.length == 0) {
-      offset = first;
+    if (from < base || to > base + counts.length) {
+      grow(from, to);
     }
-    int from = Math.min(offset, first);
-    int to = Math.max(offset + counts.length, first + length);
-    memory.accept((long) Double.BYTES * (to - from - counts.length));
-    double[] wider = new double[to - from];
-    System.arraycopy(counts, 0, wider, offset - from, counts.length);
+    boolean isEmpty = first == end;
+    first = isEmpty ? from : Math.min(first, from);
+    end = isEmpty ? to : Math.max(end, to);
+  }
+
+  private void grow(int from, int to) {
+    if (counts.length == 0) {
+      base = from;
+    }
+    int lowest = Math.min(base, from);
+    int length = Math.max(base + counts.length, to) - lowest;
+    memory.accept((long) Double.BYTES * (length - counts.length));
+    double[] wider = new double[length];
+    System.arraycopy(counts, 0, wider, base - lowest, counts.length);
     counts = wider;
-    offset = from;
+    base = lowest;
   }
 
   /** Adds the output of {@link #encode}. */
@@ -119,25 +146,26 @@ public final class DurationHistogram {
     if (length == 0) {
       return;
     }
-    int first = in.size("first duration bucket", BUCKETS_MAX) + DurationBuckets.MIN;
-    cover(first, length);
+    int from = in.size("first duration bucket", BUCKETS_MAX) + DurationBuckets.MIN;
+    cover(from, from + length);
     for (int i = 0; i < length; i++) {
       int code = in.size("duration bucket", ((length - i) << COUNT_BITS) - 1);
       int count = code & SMALL_COUNT_MAX;
       i += code >> COUNT_BITS;
-      counts[first - offset + i] += count > 0 ? count : CompactDoubles.read(in);
+      counts[from - base + i] += count > 0 ? count : CompactDoubles.read(in);
     }
   }
 
   /** Writes each non-empty bucket as the number of empty ones before it, and its count. */
   void encode(ByteOutput out) {
     CompactDoubles.write(zeroCount, out);
-    out.varint(counts.length);
-    if (counts.length > 0) {
-      out.varint(offset - DurationBuckets.MIN);
+    out.varint(end - first);
+    if (first < end) {
+      out.varint(first - DurationBuckets.MIN);
     }
     int gap = 0;
-    for (double count : counts) {
+    for (int bucket = first; bucket < end; bucket++) {
+      double count = count(bucket);
       if (count == 0) {
         gap++;
         continue;
@@ -151,11 +179,11 @@ public final class DurationHistogram {
     }
   }
 
-  /** The count of the zero bucket and the first {@code buckets} others. */
-  private double countBelow(int buckets) {
+  /** The count of the zero bucket and of the others below a bucket. */
+  private double countBelow(int limit) {
     double below = zeroCount;
-    for (int i = 0; i < buckets; i++) {
-      below += counts[i];
+    for (int bucket = first; bucket < Math.min(limit, end); bucket++) {
+      below += count(bucket);
     }
     return below;
   }
@@ -170,10 +198,10 @@ public final class DurationHistogram {
     if (nanos <= 0) {
       return 0;
     }
-    int own = DurationBuckets.of(nanos) - offset;
-    double count = countBelow(counts.length);
-    double below = countBelow(Math.clamp(own, 0, counts.length));
-    double others = own >= 0 && own < counts.length ? Math.max(0, counts[own] - 1) : 0;
+    int own = DurationBuckets.of(nanos);
+    double count = countBelow(end);
+    double below = countBelow(own);
+    double others = own >= first && own < end ? Math.max(0, count(own) - 1) : 0;
     return count == 0 ? 0 : (below + others / 2) / count;
   }
 
@@ -183,12 +211,12 @@ public final class DurationHistogram {
    * @param share 0 to 1, such as 0.99
    */
   public long quantile(double share) {
-    double rank = Math.max(Double.MIN_VALUE, share * countBelow(counts.length));
+    double rank = Math.max(Double.MIN_VALUE, share * countBelow(end));
     double below = zeroCount;
-    for (int i = 0; i < counts.length && below < rank; i++) {
-      below += counts[i];
+    for (int bucket = first; bucket < end && below < rank; bucket++) {
+      below += count(bucket);
       if (below >= rank) {
-        return DurationBuckets.nanos(offset + i);
+        return DurationBuckets.nanos(bucket);
       }
     }
     return 0;

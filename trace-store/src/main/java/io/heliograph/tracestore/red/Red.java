@@ -75,17 +75,25 @@ public final class Red {
     count(1, isError, spanNanos);
   }
 
-  /** Counts a span that represents {@code weight} spans. */
-  public void count(double weight, boolean isError, long spanNanos) {
-    add(1, weight, isError, spanNanos);
-  }
-
   /**
-   * Takes back a span that was counted here, or in sums that these are added to. Call {@link
-   * #normalize} on the total before reading or encoding it.
+   * Counts a span that represents {@code weight} spans. A negative weight retracts a span that was
+   * counted here, or in sums that these are added to. Call {@link #normalize} on such a total
+   * before reading or encoding it.
    */
-  public void retract(double weight, boolean isError, long spanNanos) {
-    add(-1, -weight, isError, spanNanos);
+  public void count(double weight, boolean isError, long spanNanos) {
+    int stored = weight < 0 ? -1 : 1;
+    storedSpans += stored;
+    spans += weight;
+    if (isError) {
+      storedErrors += stored;
+      errors += weight;
+    }
+    if (spanNanos > 0) {
+      nanos += weight * spanNanos;
+      durations.include(DurationBuckets.of(spanNanos), weight);
+    } else {
+      durations.includeZeros(weight);
+    }
   }
 
   /** Removes the rounding errors of retracted weights, and returns whether any span is left. */
@@ -99,19 +107,14 @@ public final class Red {
     return storedSpans > 0;
   }
 
-  private void add(int stored, double weight, boolean isError, long spanNanos) {
-    storedSpans += stored;
-    spans += weight;
-    if (isError) {
-      storedErrors += stored;
-      errors += weight;
-    }
-    if (spanNanos > 0) {
-      nanos += weight * spanNanos;
-      durations.include(DurationBuckets.of(spanNanos), weight);
-    } else {
-      durations.includeZeros(weight);
-    }
+  /** Removes all spans, and keeps the memory. */
+  public void clear() {
+    storedSpans = 0;
+    storedErrors = 0;
+    spans = 0;
+    errors = 0;
+    nanos = 0;
+    durations.clear();
   }
 
   public void include(Red other) {

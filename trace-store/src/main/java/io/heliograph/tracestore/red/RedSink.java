@@ -1,17 +1,20 @@
 package io.heliograph.tracestore.red;
 
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
-
-/** Supplies the accumulators to which the spans or calls of a page are added. */
+/** Supplies the accumulators to which spans or calls are added. */
+@FunctionalInterface
 public interface RedSink {
 
-  /** The slot of a time whose spans are skipped. */
-  long SKIPPED = Long.MIN_VALUE;
+  /** The accumulator of one key. */
+  @FunctionalInterface
+  interface Series {
 
-  /** The time slot of a span's start, or {@link #SKIPPED}. Called once per span or call. */
-  long slot(long startUnixNanos);
+    /** Ignores its spans. */
+    Series SKIPPED = (_, _, _, _) -> {};
 
-  /** Returns the accumulators of a key, by slot; null to skip the key. May be called repeatedly. */
-  @Nullable LongFunction<Red> of(RedKey key);
+    /** See {@link Red#count(double, boolean, long)}. */
+    void count(long startUnixNanos, double weight, boolean isError, long nanos);
+  }
+
+  /** Called only for a key that gets a span, but possibly more than once. */
+  Series of(RedKey key);
 }

@@ -10,12 +10,15 @@ import io.heliograph.storage.remote.RemoteReadException;
 import io.heliograph.storage.rollup.PartitionPages;
 import io.heliograph.storage.rollup.TenantPages;
 import io.heliograph.storage.search.PageKey;
+import io.heliograph.storage.search.PageLocation;
 import io.heliograph.storage.search.PageSelector;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.join.PageSource;
+import io.heliograph.tracestore.page.ServicePage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +28,8 @@ import org.slf4j.LoggerFactory;
  * @param partitions newest first
  * @param endOffset all of the tenant's spans below this log offset are in these partitions
  */
-record CommittedPages(List<PartitionReader> partitions, long endOffset) implements PageSource {
+record CommittedPages(List<PartitionReader> partitions, long endOffset, NewPages newPages)
+    implements PageSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(CommittedPages.class);
 
@@ -40,6 +44,11 @@ record CommittedPages(List<PartitionReader> partitions, long endOffset) implemen
     @Override
     public PageKey key() {
       return new PageKey.Written(partition.pageFile(), address.offset());
+    }
+
+    @Override
+    public Optional<PageLocation> location() {
+      return Optional.of(new PageLocation(partition.directory(), address));
     }
 
     @Override
@@ -65,12 +74,17 @@ record CommittedPages(List<PartitionReader> partitions, long endOffset) implemen
     }
   }
 
-  static CommittedPages of(TenantPages pages) {
+  static CommittedPages of(TenantPages pages, NewPages newPages) {
     List<PartitionReader> partitions =
         pages.partitions().stream().map(PartitionPages::partition).toList();
     // Frames of other tenants advance the applied offset, and must not cause updates.
     long end = partitions.stream().mapToLong(each -> each.state().endOffset()).max().orElse(0);
-    return new CommittedPages(partitions, Math.min(end, pages.committedOffset()));
+    return new CommittedPages(partitions, Math.min(end, pages.committedOffset()), newPages);
+  }
+
+  @Override
+  public ServicePage open(ScannedPage page) {
+    return newPages.open(page);
   }
 
   @Override

@@ -44,6 +44,6 @@ record QueryCalls(TimeRange range, RestOfPages rest, Set<ScannedPage> scanned, R
 
   @Override
   public void change(ScannedPage page, RedKey.Calls key, PageCall call, boolean isRetracted) {
-    totals.change(key, call, isRetracted);
+    call.applyTo(totals.of(key), isRetracted);
   }
 }

@@ -18,6 +18,7 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.join.CallJoin;
 import io.heliograph.tracestore.join.PageSource;
 import io.heliograph.tracestore.page.PageSums;
+import io.heliograph.tracestore.page.ServicePage;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanResolver;
 import io.heliograph.tracestore.read.ReadOutcome;
@@ -109,7 +110,7 @@ public final class RedReads {
   private void joinCalls(QueryCalls calls) {
     CallJoin join =
         new CallJoin(
-            PageSource.of(reads, calls.range()),
+            PageSource.of(reads, calls.range(), rollups.newPages()::open),
             rollups.hashes(),
             reads.budget(),
             calls,
@@ -151,13 +152,20 @@ public final class RedReads {
     partials.add(partial);
     PageFilter compiled = PageFilter.compile(filter);
     return scanned -> {
-      SpanPage page = new SpanPage(scanned.open());
-      RowSet rows = rest.rows(scanned, page.starts());
-      if (!filter.equals(Filter.ALL)) {
-        rows.and(compiled.evaluate(new SpanResolver(page), reads.budget()));
+      ServicePage page;
+      RowSet rows;
+      if (filter.equals(Filter.ALL)) {
+        page = rollups.newPages().open(scanned);
+        rows = rest.rows(scanned, page.starts());
+      } else {
+        SpanPage columns = new SpanPage(scanned.open());
+        page = new PageSums(columns);
+        rows = RowSet.all(columns.rowCount());
+        rows.and(compiled.evaluate(new SpanResolver(columns), reads.budget()));
       }
+      query.steps().range().retain(rows, page.starts());
       if (!rows.isEmpty()) {
-        query.table().add(new PageSums(page), rows, partial);
+        query.table().add(page, rows, partial);
         pages.add(scanned);
       }
     };

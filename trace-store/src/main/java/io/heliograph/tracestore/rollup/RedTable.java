@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.tracestore.page.PageSums;
+import io.heliograph.tracestore.page.ServicePage;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.RedSink;
 
@@ -17,10 +17,12 @@ public enum RedTable {
     return this == SPANS ? 0 : 1;
   }
 
-  void add(PageSums page, RowSet rows, RedSink sink) {
-    switch (this) {
-      case SPANS -> page.addSpans(rows, sink);
-      case CALLS -> page.addCalls(rows, sink);
-    }
+  static RedTable of(RedKey key) {
+    return key instanceof RedKey.Spans ? SPANS : CALLS;
+  }
+
+  /** Counts some spans of a page, or the calls that they measure. */
+  void add(ServicePage page, RowSet rows, RedSink sink) {
+    (this == SPANS ? page.operations(rows) : page.calls()).addTo(sink, rows);
   }
 }

@@ -5,18 +5,15 @@ import io.heliograph.storage.rollup.RollupPlan;
 import io.heliograph.storage.rollup.SliceTable;
 import io.heliograph.storage.rollup.StepSlice;
 import io.heliograph.storage.rollup.TimeSlice;
-import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.RedSink;
 import io.heliograph.tracestore.red.StepSums;
-import io.heliograph.tracestore.red.Steps;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One thread's partial result of a {@link RedQuery}. Confined to that thread. */
@@ -34,16 +31,31 @@ final class RedTotals<G> implements RedSink {
     this.budget = budget;
   }
 
+  /** {@inheritDoc} All spans must start in the query's range. */
   @Override
-  public long slot(long startUnixNanos) {
-    int step = query.steps().of(startUnixNanos);
-    return step == Steps.NONE ? SKIPPED : step;
+  public RedSink.Series of(RedKey key) {
+    return steps(key).<RedSink.Series>map(GroupSeries::new).orElse(RedSink.Series.SKIPPED);
   }
 
-  @Override
-  public @Nullable LongFunction<Red> of(RedKey key) {
-    SortedMap<Integer, Red> steps = steps(key).orElse(null);
-    return steps == null ? null : slot -> at(steps, (int) slot);
+  /** Caches the sums of the last step, because rows are roughly in time order. */
+  private final class GroupSeries implements RedSink.Series {
+    private final SortedMap<Integer, Red> steps;
+    private int latestStep;
+    private @Nullable Red latest;
+
+    GroupSeries(SortedMap<Integer, Red> steps) {
+      this.steps = steps;
+    }
+
+    @Override
+    public void count(long startUnixNanos, double weight, boolean isError, long nanos) {
+      int step = query.steps().of(startUnixNanos);
+      if (latest == null || step != latestStep) {
+        latestStep = step;
+        latest = at(steps, step);
+      }
+      latest.count(weight, isError, nanos);
+    }
   }
 
   private Optional<SortedMap<Integer, Red>> steps(RedKey key) {
@@ -84,23 +96,16 @@ final class RedTotals<G> implements RedSink {
     budget.decoding(table.sizeBytes());
     SortedMap<Integer, Double> shares =
         query.steps().shares(slice.firstUnixNanos(), slice.lastUnixNanos());
-    Map<Integer, Red> cells = new HashMap<>();
-    Cells.addTo(table, number -> cells.computeIfAbsent(number, _ -> new Red(_ -> {})));
-    cells.forEach((number, red) ->
-        steps(header.keys().get(number))
-            .ifPresent(steps ->
-                shares.forEach((step, share) -> at(steps, step).include(red.portion(share)))));
+    Cells.decode(table)
+        .forEach((number, red) ->
+            steps(header.keys().get(number))
+                .ifPresent(steps ->
+                    shares.forEach((step, share) -> at(steps, step).include(red.portion(share)))));
   }
 
   /** Adds another partial result, which must not be used afterwards. */
   void add(RedTotals<G> other) {
     other.groups.forEach((group, steps) -> groups.merge(group, steps, StepSums::sum));
-  }
-
-  /** Adds or retracts a call that starts in the query's range. */
-  void change(RedKey.Calls key, PageCall call, boolean isRetracted) {
-    int step = query.steps().of(call.startUnixNanos());
-    steps(key).ifPresent(steps -> call.applyTo(at(steps, step), isRetracted));
   }
 
   /** The non-empty steps of each group. */

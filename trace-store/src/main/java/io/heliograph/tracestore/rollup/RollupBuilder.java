@@ -8,15 +8,12 @@ import io.heliograph.storage.rollup.SliceBuilder;
 import io.heliograph.storage.rollup.SliceBuilder.Slot;
 import io.heliograph.storage.rollup.TimeSlice;
 import io.heliograph.tracestore.page.PageCall;
-import io.heliograph.tracestore.page.PageSums;
-import io.heliograph.tracestore.page.SpanPage;
-import io.heliograph.tracestore.red.Red;
+import io.heliograph.tracestore.page.ServicePage;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.RedSink;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Extends a service rollup by a batch of pages, or corrects its calls. Confined to one thread. */
@@ -31,8 +28,9 @@ final class RollupBuilder {
   private final RollupKeys keys;
   private final SliceBuilder<ServiceSums> batch =
       new SliceBuilder<>(ServiceSums.SUMMARIES, RESOLUTION);
-  private final Sink sink = new Sink();
   private Coverage coverage;
+  private long latestNumber;
+  private @Nullable Slot<ServiceSums> latest;
 
   /**
    * @param base its tables must be in memory
@@ -44,17 +42,16 @@ final class RollupBuilder {
   }
 
   /** Adds the next page of the file. After a failure, the builder must be discarded. */
-  void add(PageAddress address, SpanPage page) {
-    PageSums sums = new PageSums(page);
-    RowSet rows = RowSet.all(page.rowCount());
-    sums.addSpans(rows, sink);
-    sums.addCalls(rows, sink);
+  void add(PageAddress address, ServicePage page) {
+    for (RedTable table : RedTable.values()) {
+      table.add(page, RowSet.all(address.summary().rowCount()), this::series);
+    }
     coverage = coverage.with(address);
   }
 
   /** Adds or retracts a call of a page that the rollup covers. */
   void change(RedKey.Calls key, PageCall call, boolean isRetracted) {
-    call.applyTo(sink.of(key).apply(sink.slot(call.startUnixNanos())), isRetracted);
+    call.applyTo(series(key), isRetracted);
   }
 
   /** The extended rollup; empty if it has too many keys or hours to be worth its memory. */
@@ -62,7 +59,9 @@ final class RollupBuilder {
     if (keys.weight() > KEYS_MAX) {
       return Optional.empty();
     }
-    batch.slots().forEach(slot -> slot.addRows(slot.summary().storedSpanCount()));
+    batch
+        .slots()
+        .forEach(slot -> slot.addRows(slot.summary().cells(RedTable.SPANS).countedSpans()));
     List<TimeSlice> hours = batch.addTo(base.hours(), coverage);
     ServiceHeader header = new ServiceHeader(base.header().generation(), keys.list());
     return hours.size() > Rollup.HOURS_MAX
@@ -70,32 +69,20 @@ final class RollupBuilder {
         : Optional.of(new Rollup<>(coverage, header, hours));
   }
 
-  private final class Sink implements RedSink {
+  private RedSink.Series series(RedKey key) {
+    int number = keys.number(key);
+    RedTable table = RedTable.of(key);
+    return (start, weight, isError, nanos) ->
+        sumsAt(start).cells(table).count(number, weight, isError, nanos);
+  }
 
-    private long latestNumber;
-    private @Nullable Slot<ServiceSums> latest;
-
-    @Override
-    public long slot(long startUnixNanos) {
-      long number = batch.slotOf(startUnixNanos);
-      at(number).include(startUnixNanos);
-      return number;
+  private ServiceSums sumsAt(long startUnixNanos) {
+    long number = batch.slotOf(startUnixNanos);
+    if (latest == null || number != latestNumber) {
+      latestNumber = number;
+      latest = batch.slot(number);
     }
-
-    private Slot<ServiceSums> at(long number) {
-      if (latest == null || number != latestNumber) {
-        latestNumber = number;
-        latest = batch.slot(number);
-      }
-      return latest;
-    }
-
-    @Override
-    public LongFunction<Red> of(RedKey key) {
-      Integer number = keys.number(key);
-      return key instanceof RedKey.Spans
-          ? slot -> at(slot).summary().spans(number)
-          : slot -> at(slot).summary().calls(number);
-    }
+    latest.include(startUnixNanos);
+    return latest.summary();
   }
 }

@@ -13,7 +13,6 @@ import io.heliograph.tracestore.join.CallJoin;
 import io.heliograph.tracestore.join.CountedCalls;
 import io.heliograph.tracestore.join.CountedCalls.Basis;
 import io.heliograph.tracestore.page.PageCall;
-import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.red.RedKey;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -33,7 +32,7 @@ import java.util.function.LongFunction;
 final class RollupUpdate implements CountedCalls {
 
   /** Spans and changes are aggregated in batches of this size, which bounds a builder's memory. */
-  private static final int BATCH_SIZE = 1 << 16;
+  private static final int BATCH_SIZE = 1 << 18;
 
   /** The reason why {@link #extend} returned. */
   enum Progress {
@@ -129,7 +128,7 @@ final class RollupUpdate implements CountedCalls {
     List<CommittedPages.Page> batch =
         addresses.stream().map(address -> new CommittedPages.Page(partition, address)).toList();
     RollupBuilder builder = new RollupBuilder(rollup(partition).orElse(ServiceFormat.EMPTY));
-    batch.forEach(page -> builder.add(page.address(), new SpanPage(page.open())));
+    batch.forEach(page -> builder.add(page.address(), pages.open(page)));
     Optional<Rollup<ServiceHeader>> extended = builder.build();
     if (extended.isPresent()) {
       rollups.put(partition, extended.map(RollupUpdate::pruneIfLarge));

@@ -19,6 +19,7 @@ public final class RollupView {
   private final RollupManifest manifest;
   private final ServiceFiles files;
   private final TraceHashes hashes;
+  private final NewPages newPages;
 
   /**
    * @param growing the rollups in memory, by partition directory
@@ -27,11 +28,13 @@ public final class RollupView {
       Map<Path, Rollup<ServiceHeader>> growing,
       RollupManifest manifest,
       ServiceFiles files,
-      TraceHashes hashes) {
+      TraceHashes hashes,
+      NewPages newPages) {
     this.growing = Map.copyOf(growing);
     this.manifest = manifest;
     this.files = files;
     this.hashes = hashes;
+    this.newPages = newPages;
   }
 
   Map<Path, Rollup<ServiceHeader>> growing() {
@@ -46,8 +49,12 @@ public final class RollupView {
     return hashes;
   }
 
+  NewPages newPages() {
+    return newPages;
+  }
+
   RollupView with(Map<Path, Rollup<ServiceHeader>> inMemory, RollupManifest next) {
-    return new RollupView(inMemory, next, files, hashes);
+    return new RollupView(inMemory, next, files, hashes, newPages);
   }
 
   /** Returns a view without the calls that are stale; see {@link RollupManifest#validate}. */

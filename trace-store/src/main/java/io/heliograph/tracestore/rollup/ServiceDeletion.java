@@ -16,7 +16,8 @@ import io.heliograph.tracestore.red.RedSink;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongFunction;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Applies a deletion to a frozen service rollup. Confined to one thread. */
@@ -47,26 +48,28 @@ final class ServiceDeletion implements DeletableSummaries<ServiceSums> {
   public void summarize(PageReader page, PageSlices<ServiceSums> slices) {
     PageSums sums = new PageSums(new SpanPage(page));
     slices.forEach((rows, slice) -> {
-      Sink sink = new Sink(keys, slice);
-      sums.addSpans(rows, sink);
-      sums.addCalls(rows, sink);
+      for (RedTable table : RedTable.values()) {
+        table.add(sums, rows, key -> series(slice.cells(table), keys.number(key)));
+      }
     });
+  }
+
+  private static RedSink.Series series(Cells cells, int key) {
+    return (_, weight, isError, nanos) -> cells.count(key, weight, isError, nanos);
   }
 
   @Override
   public boolean delete(ServiceSums sums, ServiceSums deleted, SliceDeletion deletion) {
     boolean isChanged = false;
     for (RedTable table : RedTable.values()) {
-      isChanged |= delete(sums.cells(table), deleted.cells(table), deletion);
-      sums.cells(table).keySet().forEach(used::set);
+      isChanged |= delete(sums.cells(table), Cells.decode(deleted.cells(table).encode()), deletion);
     }
     return isChanged;
   }
 
-  private boolean delete(
-      Map<Integer, Red> cells, Map<Integer, Red> deleted, SliceDeletion deletion) {
-    Map<Integer, Red> before = Map.copyOf(cells);
-    cells.clear();
+  private boolean delete(Cells table, Map<Integer, Red> deleted, SliceDeletion deletion) {
+    Map<Integer, Red> before = Cells.decode(table.encode());
+    SortedMap<Integer, Red> cells = new TreeMap<>();
     before.forEach((number, red) -> {
       Red subtracted = deleted.get(number);
       if (subtracted == null || red.subtract(subtracted)) {
@@ -75,20 +78,8 @@ final class ServiceDeletion implements DeletableSummaries<ServiceSums> {
                 key -> cells.computeIfAbsent(keys.number(key), _ -> new Red(_ -> {})).include(red));
       }
     });
+    table.set(cells);
+    cells.keySet().forEach(used::set);
     return !deleted.isEmpty() || !cells.keySet().equals(before.keySet());
-  }
-
-  private record Sink(RollupKeys keys, ServiceSums sums) implements RedSink {
-
-    @Override
-    public long slot(long startUnixNanos) {
-      return 0;
-    }
-
-    @Override
-    public LongFunction<Red> of(RedKey key) {
-      int number = keys.number(key);
-      return _ -> key instanceof RedKey.Spans ? sums.spans(number) : sums.calls(number);
-    }
   }
 }

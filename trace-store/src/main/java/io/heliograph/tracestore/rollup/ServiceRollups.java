@@ -2,6 +2,7 @@ package io.heliograph.tracestore.rollup;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
 import io.heliograph.storage.rollup.FrozenDeletion;
@@ -20,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains a service rollup for each partition of a trace store. {@link #view} and {@link #freeze}
- * are thread-safe; the other methods are confined to one thread at a time.
+ * Maintains a service rollup for each partition of a trace store. {@link #view}, {@link #summarize}
+ * and {@link #freeze} are thread-safe; the other methods are confined to one thread at a time.
  */
 public final class ServiceRollups implements RollupUpdater {
 
@@ -30,6 +31,7 @@ public final class ServiceRollups implements RollupUpdater {
   private final ServiceFiles files;
 
   private final TraceHashes hashes = new TraceHashes();
+  private final NewPages newPages = new NewPages();
   private final Map<String, TenantRollups> tenants = new ConcurrentHashMap<>();
 
   /**
@@ -45,12 +47,18 @@ public final class ServiceRollups implements RollupUpdater {
   }
 
   private RollupView storedView(String tenant) {
-    return new RollupView(Map.of(), files.readManifest(tenant), files, hashes);
+    return new RollupView(Map.of(), files.readManifest(tenant), files, hashes, newPages);
+  }
+
+  @Override
+  public void summarize(NewPage page) {
+    newPages.add(page);
   }
 
   @Override
   public void retain(Set<String> names, Set<Path> partitions) throws IOException {
     tenants.keySet().retainAll(names);
+    newPages.retain(partitions);
     files.retain(names, partitions);
   }
 
@@ -66,13 +74,13 @@ public final class ServiceRollups implements RollupUpdater {
             partition -> tenants.values().forEach(each -> each.invalidate(partition)));
     return tenants
         .computeIfAbsent(pages.tenant(), name -> new TenantRollups(name, files, storedView(name)))
-        .update(CommittedPages.of(pages));
+        .update(CommittedPages.of(pages, newPages));
   }
 
   @Override
   public void freeze(TenantPages all, PartitionReader partition, Path directory, Runnable progress)
       throws IOException {
-    CommittedPages pages = CommittedPages.of(all);
+    CommittedPages pages = CommittedPages.of(all, newPages);
     Optional<Rollup<ServiceHeader>> whole =
         stored(all.tenant(), pages, partition).or(() -> build(pages, partition, progress));
     if (whole.isPresent()) {
@@ -122,7 +130,8 @@ public final class ServiceRollups implements RollupUpdater {
   private Optional<Rollup<ServiceHeader>> build(
       CommittedPages pages, PartitionReader partition, Runnable progress) {
     RollupUpdate update =
-        new RollupUpdate(new RollupView(Map.of(), RollupManifest.EMPTY, files, hashes), pages);
+        new RollupUpdate(
+            new RollupView(Map.of(), RollupManifest.EMPTY, files, hashes, newPages), pages);
     RollupUpdate.Progress reached = RollupUpdate.Progress.PAUSED;
     for (long spans = UPDATE_ROWS; reached == RollupUpdate.Progress.PAUSED; spans += UPDATE_ROWS) {
       progress.run();

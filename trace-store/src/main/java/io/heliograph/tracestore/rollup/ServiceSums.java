@@ -2,10 +2,7 @@ package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.rollup.SliceTable;
 import io.heliograph.storage.rollup.Summaries;
-import io.heliograph.tracestore.red.Red;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The sums of one time slice, by key number. Confined to one thread. */
 final class ServiceSums {
@@ -19,39 +16,26 @@ final class ServiceSums {
 
         @Override
         public void merge(ServiceSums sums, ServiceSums other) {
-          other.spans.forEach((key, red) -> sums.spans(key).include(red));
-          other.calls.forEach((key, red) -> sums.calls(key).include(red));
+          sums.spans.include(other.spans);
+          sums.calls.include(other.calls);
         }
 
         @Override
         public List<SliceTable> encode(ServiceSums sums) {
-          return List.of(Cells.of(sums.spans), Cells.of(sums.calls));
+          return List.of(sums.spans.encode(), sums.calls.encode());
         }
 
         @Override
         public void decode(List<SliceTable> tables, ServiceSums sums) {
-          Cells.addTo(tables.get(RedTable.SPANS.index()), sums::spans);
-          Cells.addTo(tables.get(RedTable.CALLS.index()), sums::calls);
+          sums.spans.include(tables.get(RedTable.SPANS.index()));
+          sums.calls.include(tables.get(RedTable.CALLS.index()));
         }
       };
 
-  private final Map<Integer, Red> spans = new HashMap<>();
-  private final Map<Integer, Red> calls = new HashMap<>();
+  private final Cells spans = new Cells();
+  private final Cells calls = new Cells();
 
-  Red spans(Integer key) {
-    return spans.computeIfAbsent(key, _ -> new Red(_ -> {}));
-  }
-
-  Red calls(Integer key) {
-    return calls.computeIfAbsent(key, _ -> new Red(_ -> {}));
-  }
-
-  /** The cells of a table, as a mutable map. */
-  Map<Integer, Red> cells(RedTable table) {
+  Cells cells(RedTable table) {
     return table == RedTable.SPANS ? spans : calls;
-  }
-
-  long storedSpanCount() {
-    return spans.values().stream().mapToLong(Red::storedSpanCount).sum();
   }
 }

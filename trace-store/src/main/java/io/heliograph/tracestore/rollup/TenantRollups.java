@@ -156,7 +156,18 @@ final class TenantRollups {
         current.put(partition.directory(), partition.state());
       }
     });
+    removeSummaries();
     return progress.containsValue(Progress.PAUSED);
+  }
+
+  /** Frees the summaries of the pages that a rollup covers, or never will. */
+  private void removeSummaries() {
+    view.growing()
+        .forEach((directory, rollup) ->
+            view.newPages().removeBelow(directory, rollup.coverage().endOffset()));
+    current.forEach((directory, state) ->
+        view.newPages()
+            .removeBelow(directory, state.isClosed() ? Long.MAX_VALUE : state.pageFileLength()));
   }
 
   /**

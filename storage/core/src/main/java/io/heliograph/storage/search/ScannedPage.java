@@ -4,6 +4,7 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.page.PageReader;
+import java.util.Optional;
 
 /** A page that a scan has reached. Valid as long as the snapshot is open. */
 public interface ScannedPage {
@@ -22,6 +23,11 @@ public interface ScannedPage {
 
   /** The page's identity in other scans and snapshots. */
   PageKey key();
+
+  /** Empty unless {@link #open} returns exactly the rows of a local page. */
+  default Optional<PageLocation> location() {
+    return Optional.empty();
+  }
 
   /** The log partition that the rows came from. */
   int logPartition();

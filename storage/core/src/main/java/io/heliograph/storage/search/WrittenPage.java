@@ -8,6 +8,7 @@ import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PartitionReader;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,11 @@ final class WrittenPage implements PageScan.PageStep {
   @Override
   public PageKey key() {
     return new PageKey.Written(partition.pageFile(), address.offset());
+  }
+
+  @Override
+  public Optional<PageLocation> location() {
+    return Optional.of(new PageLocation(partition.directory(), address));
   }
 
   @Override

@@ -10,14 +10,17 @@ import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.wire.trace.EnvironmentKeys;
 import java.util.Arrays;
 
-/** The deployment environment of each resource of a page. Immutable once constructed. */
-final class PageEnvironments {
+/** The service and the environment of each span of a page. Immutable once constructed. */
+final class PageOrigins {
 
   private final BytesDictionary names = new BytesDictionary();
   private final int[] environmentByResource;
   private final String[] texts;
+  private final int[] resourceOfRow;
+  private final int[] serviceByResource;
+  private final Bytes[] services;
 
-  PageEnvironments(SpanPage page) {
+  PageOrigins(SpanPage page) {
     AttributeColumns resources = page.attributes(Level.RESOURCE);
     environmentByResource = new int[page.services().count()];
     var _ = names.add(Bytes.EMPTY);
@@ -32,6 +35,10 @@ final class PageEnvironments {
     }
     texts = new String[names.size()];
     Arrays.setAll(texts, number -> names.entry(number).utf8());
+    resourceOfRow = page.resources().toInts();
+    serviceByResource = page.services().entryCodes();
+    services = new Bytes[page.services().entryCount()];
+    Arrays.setAll(services, page.services()::entry);
   }
 
   private void fill(int[] resources, BytesColumn values) {
@@ -44,13 +51,22 @@ final class PageEnvironments {
     }
   }
 
-  /** The number of a resource's environment. */
-  int of(int resource) {
-    return environmentByResource[resource];
+  /** A number that identifies a span's environment. */
+  int environment(int row) {
+    return environmentByResource[resourceOfRow[row]];
   }
 
-  /** An environment's name; empty for resources without one. */
-  String name(int number) {
-    return texts[number];
+  /** Empty if the span has none. */
+  String environmentName(int row) {
+    return texts[environment(row)];
+  }
+
+  /** A number that identifies a span's service. */
+  int service(int row) {
+    return serviceByResource[resourceOfRow[row]];
+  }
+
+  Bytes serviceName(int row) {
+    return services[service(row)];
   }
 }

@@ -1,0 +1,136 @@
+package io.heliograph.tracestore.page;
+
+import io.heliograph.tracestore.red.CallSite;
+import io.heliograph.tracestore.red.GraphNode;
+import io.heliograph.tracestore.red.RedKey;
+import io.heliograph.tracestore.red.TraceCalls;
+import io.heliograph.wire.trace.SpanPeer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntToLongFunction;
+
+/**
+ * Numbers the call sites of some pages for {@link TraceCalls}, and the keys of the calls that it
+ * finds. Confined to one thread.
+ */
+public final class CallFinder {
+
+  /** Receives a call. */
+  @FunctionalInterface
+  public interface Visitor {
+
+    /**
+     * See {@link TraceCalls.Visitor#call}.
+     *
+     * @param key an index into {@link #keys}
+     */
+    void call(int span, int callee, int key);
+  }
+
+  private record Node(GraphNode node, boolean isQualified, String system) {
+    static final Node NONE = new Node(GraphNode.NONE, false, "");
+  }
+
+  private record Numbered(
+      int environment, int service, int kind, SpanPeer.Role role, SpanPeer.Type type, int peer) {}
+
+  private final Numbering<String> environments = new Numbering<>();
+  private final Numbering<Node> nodes = new Numbering<>();
+  private final Numbering<CallSite> siteNumbers = new Numbering<>();
+  private final List<Numbered> sites = new ArrayList<>();
+  private final TupleNumbers keyNumbers = new TupleNumbers();
+  private final List<RedKey.Calls> keys = new ArrayList<>();
+
+  /** Returns the number of each site. */
+  public int[] number(List<CallSite> some) {
+    return some.stream().mapToInt(this::number).toArray();
+  }
+
+  private int number(CallSite site) {
+    int number = siteNumbers.number(site);
+    if (number == sites.size()) {
+      CallSite.Peer peer = site.peer();
+      sites.add(
+          new Numbered(
+              environments.number(site.environment()),
+              nodes.number(
+                  new Node(new GraphNode(GraphNode.Type.SERVICE, site.service()), false, "")),
+              site.kind(),
+              peer.role(),
+              peer.type(),
+              number(peer)));
+    }
+    return number;
+  }
+
+  private int number(CallSite.Peer peer) {
+    if (peer.type() == SpanPeer.Type.NONE) {
+      return TraceCalls.NONE;
+    }
+    GraphNode node = new GraphNode(GraphNode.Type.of(peer.type()), peer.name());
+    return nodes.number(new Node(node, peer.isQualified(), peer.system()));
+  }
+
+  public int kind(int site) {
+    return sites.get(site).kind;
+  }
+
+  /** A number that identifies a site's service. */
+  public int service(int site) {
+    return sites.get(site).service;
+  }
+
+  /** The keys of the calls so far. */
+  public List<RedKey.Calls> keys() {
+    return keys;
+  }
+
+  /**
+   * See {@link TraceCalls#find}.
+   *
+   * @param siteOfSpan results of {@link #number}
+   */
+  public void find(
+      int[] siteOfSpan,
+      int[] parents,
+      IntToLongFunction starts,
+      IntToLongFunction spanIds,
+      Visitor visitor) {
+    int[] services = new int[siteOfSpan.length];
+    int[] kinds = new int[siteOfSpan.length];
+    TraceCalls calls = new TraceCalls(services, kinds);
+    for (int span = 0; span < siteOfSpan.length; span++) {
+      Numbered site = sites.get(siteOfSpan[span]);
+      services[span] = site.service;
+      kinds[span] = site.kind;
+      calls.peer(span, site.role, site.type, site.peer);
+    }
+    calls.find(
+        parents,
+        starts,
+        spanIds,
+        (span, callee, from, to, peer) ->
+            visitor.call(
+                span, callee, key(sites.get(siteOfSpan[span]).environment, from, to, peer)));
+  }
+
+  private int key(int environment, int from, int to, int peer) {
+    int number = keyNumbers.number(environment, from, to, peer);
+    if (number == keys.size()) {
+      int named = peer != TraceCalls.NONE ? peer : at(from).node.isService() ? to : from;
+      keys.add(
+          new RedKey.Calls(
+              environments.value(environment),
+              at(from).node,
+              at(to).node,
+              at(peer).node,
+              at(peer).isQualified,
+              at(named).system));
+    }
+    return number;
+  }
+
+  private Node at(int number) {
+    return number == TraceCalls.NONE ? Node.NONE : nodes.value(number);
+  }
+}

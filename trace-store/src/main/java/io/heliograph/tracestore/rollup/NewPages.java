@@ -1,0 +1,40 @@
+package io.heliograph.tracestore.rollup;
+
+import io.heliograph.storage.engine.stripe.NewPage;
+import io.heliograph.storage.rollup.PendingSummaries;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.tracestore.join.PageSource;
+import io.heliograph.tracestore.page.PageSums;
+import io.heliograph.tracestore.page.ServicePage;
+import io.heliograph.tracestore.page.SpanPage;
+import java.nio.file.Path;
+import java.util.Set;
+
+/**
+ * The summaries of the pages that no service rollup covers yet. Updates and queries use them
+ * instead of the pages. Thread-safe.
+ */
+final class NewPages {
+
+  private final PendingSummaries<ServicePage> pending = new PendingSummaries<>();
+
+  void add(NewPage page) {
+    pending.add(page, () -> new PageSums(new SpanPage(page.columns())).summary());
+  }
+
+  /** See {@link PageSource#open}. */
+  ServicePage open(ScannedPage page) {
+    return page.location()
+        .flatMap(at -> pending.get(at.partition(), at.address()))
+        .orElseGet(() -> new PageSums(new SpanPage(page.open())));
+  }
+
+  /** Removes the summaries of a partition's pages that begin below an offset. */
+  void removeBelow(Path partition, long offset) {
+    pending.removeThrough(partition, offset - 1);
+  }
+
+  void retain(Set<Path> partitions) {
+    pending.retain(partitions);
+  }
+}
