@@ -8,6 +8,7 @@ package io.heliograph.wire;
  * may come after its scopes. Mutable and reusable, but not reentrant. Confined to one thread.
  */
 public final class RequestWalker {
+  private final Prefetcher prefetcher = new Prefetcher();
   private final WireCursor requestFields = new WireCursor();
   private final WireCursor resourceFields = new WireCursor();
   private final WireCursor scopeFields = new WireCursor();
@@ -52,6 +53,7 @@ public final class RequestWalker {
   }
 
   private void walkScope(byte[] array, int offset, int length, RequestVisitor visitor) {
+    prefetcher.load(array, offset, length);
     scopeMessage.clear();
     scopeSchemaUrl.clear();
     scopeFields.reset(array, offset, length);

@@ -2,6 +2,7 @@ package io.heliograph.tracestore.live;
 
 import io.heliograph.tracestore.page.SpanPageBuilder;
 import io.heliograph.tracestore.span.TraceId;
+import io.heliograph.wire.Prefetcher;
 import io.heliograph.wire.trace.SpanView;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -159,6 +160,10 @@ final class LiveTable {
           resources[row],
           scopes[row],
           logOffsets[row]);
+    }
+
+    void prefetch(int row, Prefetcher prefetcher) {
+      prefetcher.load(sources[row], offsets[row], lengths[row]);
     }
 
     /** Adds the span of a row to a page. */

@@ -3,6 +3,7 @@ package io.heliograph.tracestore.live;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.tracestore.page.SpanPageBuilder;
+import io.heliograph.wire.Prefetcher;
 import java.util.BitSet;
 
 /**
@@ -14,6 +15,9 @@ public final class PageFlusher implements AutoCloseable {
   /** Size of encoded spans at which a page is full, regardless of their number. */
   private static final long PAGE_BYTES_MAX = 8L << 20;
 
+  private static final int PREFETCHED_SPANS = 32;
+
+  private final Prefetcher prefetcher = new Prefetcher();
   private final SpanPageBuilder page = new SpanPageBuilder(PageOptions.LIVE);
   private final SpanReader spans = new SpanReader();
   private final int pageSpans;
@@ -55,6 +59,11 @@ public final class PageFlusher implements AutoCloseable {
       flush(sink);
     }
     for (int i = traceBegin; i < traceEnd; i++) {
+      if (i % PREFETCHED_SPANS == 0) {
+        for (int next = i; next < Math.min(rows.length, i + PREFETCHED_SPANS); next++) {
+          table.prefetch(rows[next], prefetcher);
+        }
+      }
       table.addTo(page, rows[i], spans);
       pageBytes += table.length(rows[i]);
       boolean isFull = page.rowCount() >= pageSpans || pageBytes >= PAGE_BYTES_MAX;

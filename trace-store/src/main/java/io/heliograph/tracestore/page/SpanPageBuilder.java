@@ -12,6 +12,7 @@ import io.heliograph.storage.page.LivePage;
 import io.heliograph.storage.page.LongColumnBuilder;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
+import io.heliograph.storage.table.LongNumbers;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
@@ -206,12 +207,12 @@ public final class SpanPageBuilder implements AutoCloseable {
 
   private void addNumbers(String field, LongColumnBuilder column) {
     PageTerms.TermSet numbers = terms.field(field);
-    long previous = Long.MIN_VALUE;
+    LongNumbers distinct = new LongNumbers();
     for (int row = 0; row < column.count(); row++) {
-      if (column.at(row) != previous) {
-        previous = column.at(row);
-        numbers.add(SpanFields.numberTerm(previous));
-      }
+      var _ = distinct.number(column.at(row));
+    }
+    for (int i = 0; i < distinct.size(); i++) {
+      numbers.add(SpanFields.numberTerm(distinct.key(i)));
     }
   }
 

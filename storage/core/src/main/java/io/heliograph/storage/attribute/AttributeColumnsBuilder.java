@@ -1,5 +1,7 @@
 package io.heliograph.storage.attribute;
 
+import static java.util.Objects.requireNonNull;
+
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.page.BitColumnBuilder;
 import io.heliograph.storage.page.Bytes;
@@ -35,10 +37,14 @@ public final class AttributeColumnsBuilder {
    * mismatch. A row with the same list as the previous row reuses its shape.
    */
 
+  /** A table with fewer rows does not need the memory of {@link #recent}. */
+  private static final int CACHED_ROWS_MIN = 512;
+
   private final PageBuilder page;
   private final Level level;
   private final KeyValueView view = new KeyValueView();
   private final BytesDictionary keys = new BytesDictionary();
+  private @Nullable RecentAttributes recent;
   private BytesColumnBuilder keyColumn;
   private BytesColumnBuilder shapeColumn;
   private @Nullable ColumnBuilder[] columns = new ColumnBuilder[256];
@@ -72,6 +78,22 @@ public final class AttributeColumnsBuilder {
    *     such input earlier
    */
   public void add(byte[] source, int offset, int length) {
+    long found = recent == null ? RecentAttributes.ABSENT : recent.find(source, offset, length);
+    if (found == RecentAttributes.ABSENT) {
+      parse(source, offset, length);
+      return;
+    }
+    int attribute = RecentAttributes.attribute(found);
+    appendToShape(attribute);
+    ColumnBuilder column = requireNonNull(columns[attribute]);
+    if (column instanceof BytesColumnBuilder texts) {
+      texts.addEntry(RecentAttributes.value(found));
+    } else {
+      ((LongColumnBuilder) column).add(RecentAttributes.value(found));
+    }
+  }
+
+  private void parse(byte[] source, int offset, int length) {
     int keyLength = FastPathKeyValue.keyLength(source, offset, length);
     if (keyLength == FastPathKeyValue.OTHER) {
       add(view.wrap(source, offset, length));
@@ -83,13 +105,20 @@ public final class AttributeColumnsBuilder {
     int text = FastPathKeyValue.textOffset(source, value, end);
     if (text != FastPathKeyValue.OTHER) {
       appendToShape(AttributeLayout.attribute(key, ValueType.STRING));
-      ((BytesColumnBuilder) column(key, ValueType.STRING)).add(source, text, end - text);
+      BytesColumnBuilder texts = (BytesColumnBuilder) column(key, ValueType.STRING);
+      int entry = texts.add(source, text, end - text);
+      if (recent != null && texts.sharesEntries()) {
+        recent.put(length, AttributeLayout.attribute(key, ValueType.STRING), entry);
+      }
       return;
     }
     long number = FastPathKeyValue.integer(source, value, end);
     if (number != FastPathKeyValue.OTHER) {
       appendToShape(AttributeLayout.attribute(key, ValueType.INT));
       ((LongColumnBuilder) column(key, ValueType.INT)).add(number);
+      if (recent != null) {
+        recent.put(length, AttributeLayout.attribute(key, ValueType.INT), number);
+      }
       return;
     }
     add(key, view.wrap(source, offset, length));
@@ -215,6 +244,9 @@ public final class AttributeColumnsBuilder {
     }
     rowLength = 0;
     samePrefix = true;
+    if (recent == null && rowCount() >= CACHED_ROWS_MIN) {
+      recent = new RecentAttributes();
+    }
   }
 
   private int addShape() {
@@ -300,6 +332,9 @@ public final class AttributeColumnsBuilder {
     keyColumn = page.bytes(AttributeLayout.keys(level));
     shapeColumn = shapeColumn(page, level);
     keys.clear();
+    if (recent != null) {
+      recent.clear();
+    }
     Arrays.fill(columns, null);
     rowLength = 0;
     previousLength = 0;

@@ -11,10 +11,14 @@ import io.heliograph.storage.page.LongColumnBuilder;
 import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.ArrayView;
 import io.heliograph.wire.Slice;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the index terms of attribute columns. Confined to one thread. */
 final class TermCollector {
+
+  /** Codes, ports and counts repeat, and their terms are built only once. */
+  private static final int SMALL_MAX = 0xffff;
 
   private final PageTerms.TermSet keyTerms;
   private final PageTerms.TermSet valueTerms;
@@ -92,9 +96,14 @@ final class TermCollector {
   }
 
   private void longs(Bytes key, LongColumnBuilder column) {
+    BitSet seen = new BitSet();
     for (int i = 0; i < column.count(); i++) {
-      if (i == 0 || column.at(i) != column.at(i - 1)) {
-        number(key, column.at(i));
+      long value = column.at(i);
+      if (value < 0 || value > SMALL_MAX) {
+        number(key, value);
+      } else if (!seen.get((int) value)) {
+        seen.set((int) value);
+        number(key, value);
       }
     }
   }

@@ -100,6 +100,11 @@ public final class BytesColumnBuilder extends ColumnBuilder {
     }
   }
 
+  /** Whether a repeated value currently gets its earlier entry. */
+  public boolean sharesEntries() {
+    return hashing;
+  }
+
   /** The entries so far; without hashing the same byte string may occur more than once. */
   public BytesDictionary entries() {
     return entries;

@@ -2,6 +2,7 @@ package io.heliograph.storage.attribute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.page.Bytes;
@@ -22,6 +23,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -53,11 +56,42 @@ class AttributeColumnsRandomizedTest {
     }
   }
 
+  /** Long tables cache attributes. These differ in one byte, or only in length or type. */
+  @Test
+  void similar_attributes_of_long_tables_round_trip() throws Exception {
+    try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
+      AttributeColumnsBuilder items = new AttributeColumnsBuilder(builder, Level.ITEM);
+      for (int page = 0; page < 3; page++) {
+        List<List<KeyValue>> rows =
+            addRows(items, 1_000, () -> Stream.generate(this::similar).limit(3).toList());
+        check(builder.snapshot(), Level.ITEM, rows);
+        builder.clear();
+      }
+    }
+  }
+
+  private KeyValue similar() {
+    StringBuilder text =
+        new StringBuilder("a".repeat(random.nextBoolean() ? 48 : random.nextInt(60)));
+    text.insert(random.nextInt(text.length() + 1), random.nextBoolean() ? 'a' : 'b');
+    AnyValue.Builder value =
+        switch (random.nextInt(4)) {
+          case 0 -> AnyValue.newBuilder().setIntValue(1L << random.nextInt(Long.SIZE));
+          case 1 -> AnyValue.newBuilder().setBytesValue(ByteString.copyFromUtf8(text.toString()));
+          default -> AnyValue.newBuilder().setStringValue(text.toString());
+        };
+    return KeyValue.newBuilder().setKey(random.nextBoolean() ? "a" : "b").setValue(value).build();
+  }
+
   private List<List<KeyValue>> addRows(AttributeColumnsBuilder builder, int count) {
+    return addRows(builder, count, attributes::list);
+  }
+
+  private List<List<KeyValue>> addRows(
+      AttributeColumnsBuilder builder, int count, Supplier<List<KeyValue>> lists) {
     List<List<KeyValue>> rows = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      List<KeyValue> row =
-          rows.isEmpty() || random.nextBoolean() ? attributes.list() : rows.getLast();
+      List<KeyValue> row = rows.isEmpty() || random.nextBoolean() ? lists.get() : rows.getLast();
       for (KeyValue attribute : row) {
         byte[] bytes = attribute.toByteArray();
         builder.add(bytes, 0, bytes.length);
