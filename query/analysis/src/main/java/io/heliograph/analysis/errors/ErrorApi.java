@@ -84,11 +84,16 @@ public final class ErrorApi implements BindableService {
       throws InterruptedException {
     check(tenant, request);
     long now = UnixNanos.of(clock.instant());
-    MergedGroup group = documents.merges(tenant).groupOf(request.getId());
-    ErrorGroupState requestedState;
+    FoundExceptions found;
     try (SearchBudget budget = updates.begin(() -> false)) {
-      requestedState = requestedState(new Call(tenant, budget), group, request, now);
+      found = reads.sightings(new Call(tenant, budget), GroupCounts.historyOf(now));
     }
+    MergedGroup group =
+        documents
+            .merges(tenant)
+            .withSuccessors(GroupHistory.byGroup(found.sightings().stream()))
+            .groupOf(request.getId());
+    ErrorGroupState requestedState = requestedState(tenant, found, group, request, now);
     // Each member stores the status, so that it keeps the status when it is unmerged.
     for (String id : group.memberIds()) {
       var _ =
@@ -116,21 +121,26 @@ public final class ErrorApi implements BindableService {
   }
 
   private ErrorGroupState requestedState(
-      Call call, MergedGroup group, UpdateErrorGroupRequest request, long now) {
+      String tenant,
+      FoundExceptions found,
+      MergedGroup group,
+      UpdateErrorGroupRequest request,
+      long now) {
     String id = request.getId();
-    FoundExceptions found = reads.sightings(call, GroupCounts.historyOf(now));
+
     Map<String, GroupHistory> histories = GroupHistory.byGroup(found.sightings().stream());
     Optional<GroupHistory> own = group.history(histories);
-    GroupHistory history =
-        own.or(() -> new FormerGroups(histories.values()).history(id)).orElse(null);
-    if (history == null && !documents.mentions(call.tenant(), id)) {
+    FormerGroups former = new FormerGroups(histories.values());
+    int version = own.map(it -> it.fingerprint().version()).orElseGet(() -> former.versionOf(id));
+    GroupHistory history = own.or(() -> former.history(version, id)).orElse(null);
+    if (history == null && !documents.mentions(tenant, id)) {
       throw ApiErrors.notFound("no error group " + id, found.warnings());
     }
     ErrorGroupState.Builder state =
         ErrorGroupState.newBuilder()
             .setStatus(request.getStatus())
             .setChangedUnixNano(now)
-            .setGroupingVersion(own.map(FormerGroups::version).orElse(0))
+            .setGroupingVersion(version)
             .setPrincipal(Principal.current());
     if (request.getStatus() == ErrorStatus.ERROR_STATUS_RESOLVED) {
       // An exception from a host whose clock is ahead must not reopen the group.

@@ -78,7 +78,11 @@ final class ErrorQueries {
     GroupCounts counts = GroupCounts.read(reads, call, trend.range(), sources);
     Function<String, ErrorGroupState> states = states(call.tenant(), counts);
     List<FoundGroup> found =
-        documents.merges(call.tenant()).groupsOf(counts.occurrences().keySet()).stream()
+        documents
+            .merges(call.tenant())
+            .withSuccessors(counts.histories())
+            .groupsOf(counts.occurrences().keySet())
+            .stream()
             .flatMap(members -> group(states, members, counts, sources, compared).stream())
             .filter(group -> statuses.contains(group.state().getStatus()))
             .filter(group -> !request.getSinceDeploy() || group.newSince().isPresent())
@@ -104,7 +108,7 @@ final class ErrorQueries {
     SourceFilter sources = new SourceFilter(request.getService(), request.getEnvironment());
     GroupCounts counts = GroupCounts.read(reads, call, trend.range(), sources);
     List<Deploy> latest = latestPerService(deploys(call.tenant(), request.getService()));
-    GroupMerges merges = documents.merges(call.tenant());
+    GroupMerges merges = documents.merges(call.tenant()).withSuccessors(counts.histories());
     List<String> ids = currentIds(requestedId, counts, sources);
     String id = ids.getFirst();
     MergedGroup members = merges.groupOf(id);

@@ -71,7 +71,7 @@ public final class ErrorWatch {
     Map<String, GroupHistory> recent =
         GroupHistory.byGroup(
             found.sightings().stream().filter(one -> range.contains(one.lastUnixNanos())));
-    GroupMerges merges = documents.merges(tenant);
+    GroupMerges merges = documents.merges(tenant).withSuccessors(recent);
     for (MergedGroup group : merges.groupsOf(states.keySet())) {
       if (group.history(recent).isPresent()) {
         storeRegression(tenant, group, recent, settings, now);
@@ -207,7 +207,7 @@ public final class ErrorWatch {
                 isUntouched(state)
                     ? state.toBuilder()
                         .setAlert(alert)
-                        .setGroupingVersion(FormerGroups.version(history))
+                        .setGroupingVersion(history.fingerprint().version())
                         .build()
                     : state);
       }

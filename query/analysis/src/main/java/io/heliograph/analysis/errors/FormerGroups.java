@@ -1,26 +1,25 @@
 package io.heliograph.analysis.errors;
 
+import static io.heliograph.analysis.errors.fingerprint.GroupingRules.CURRENT_VERSION;
+
 import io.heliograph.analysis.errors.scan.Sighting;
 import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.ErrorStatus;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Maps the groups of release 77075f8 to their successors: the current groups of their exceptions.
+ * Maps the groups of earlier releases to their successors: the current groups of their exceptions.
  * See docs/errors.md. Immutable.
  */
 final class FormerGroups {
-
-  /**
-   * The {@code grouping_version} of a state that applies only to the group that it is named after.
-   */
-  static final int CURRENT_VERSION = 1;
 
   /** Each heir takes a document. */
   private static final int HEIRS_MAX = 100;
@@ -28,50 +27,75 @@ final class FormerGroups {
   private static final Comparator<GroupHistory> OLDEST_FIRST =
       Comparator.comparingLong(GroupHistory::firstUnixNanos).thenComparing(FormerGroups::idOf);
 
-  private final Map<String, List<Sighting>> byFormerId;
+  /** An ID can name different exceptions in different versions of the rules. */
+  private record FormerId(int version, String id) {}
+
+  private final Map<FormerId, List<Sighting>> byFormerId = new HashMap<>();
+  private final boolean isUpgrading;
 
   FormerGroups(Collection<GroupHistory> histories) {
-    this.byFormerId =
-        histories.stream()
-            .flatMap(history -> history.sightings().stream())
-            .collect(Collectors.groupingBy(one -> one.source().fingerprint().formerId()));
+    List<Sighting> sightings =
+        histories.stream().flatMap(history -> history.sightings().stream()).toList();
+    for (Sighting one : sightings) {
+      formerIds(one).forEach(id -> byFormerId.computeIfAbsent(id, _ -> new ArrayList<>()).add(one));
+    }
+    isUpgrading =
+        sightings.stream().anyMatch(one -> one.source().fingerprint().version() < CURRENT_VERSION);
   }
 
-  /** Whether a user has set the status under the former rules, and it has not been passed on. */
+  private static Stream<FormerId> formerIds(Sighting sighting) {
+    List<String> ids = sighting.source().fingerprint().earlierIds();
+    return IntStream.range(0, ids.size())
+        .mapToObj(version -> new FormerId(version, ids.get(version)));
+  }
+
+  /** Whether a user has set the status under earlier rules, and it has not been passed on. */
   static boolean isPending(ErrorGroupState state) {
-    return state.getGroupingVersion() == 0 && state.getChangedUnixNano() != 0;
-  }
-
-  /** The version of the rules by which a group was computed. */
-  static int version(GroupHistory history) {
-    return history.fingerprint().isFormer() ? 0 : CURRENT_VERSION;
+    return state.getGroupingVersion() < CURRENT_VERSION && state.getChangedUnixNano() != 0;
   }
 
   /** Whether a group's former group has a status to pass on, or has already alerted for it. */
   static boolean mayBeKnown(GroupHistory history, Map<String, ErrorGroupState> states) {
     return history.sightings().stream()
-        .anyMatch(one -> {
-          ErrorGroupState former = states.get(one.source().fingerprint().formerId());
-          return former != null
-              && former.getGroupingVersion() == 0
-              && (isPending(former)
-                  || one.firstUnixNanos() <= former.getAlert().getStartUnixNano());
-        });
+        .anyMatch(one ->
+            formerIds(one)
+                .anyMatch(id -> {
+                  ErrorGroupState former = states.get(id.id);
+                  return former != null
+                      && former.getGroupingVersion() == id.version
+                      && (isPending(former)
+                          || one.firstUnixNanos() <= former.getAlert().getStartUnixNano());
+                }));
   }
 
-  /** Whether the shards still use the former rules, so that no successor is known. */
+  /** Whether the shards still use earlier rules, so that no successor is known. */
   boolean isUpgrading() {
-    return byFormerId.containsKey("");
+    return isUpgrading;
+  }
+
+  /** The latest earlier version in which a group has this ID; 0 if there is none. */
+  int versionOf(String formerId) {
+    int version = CURRENT_VERSION - 1;
+    while (version > 0 && history(version, formerId).isEmpty()) {
+      version--;
+    }
+    return version;
   }
 
   /** The sightings of a former group; empty if it has none. */
-  Optional<GroupHistory> history(String formerId) {
-    return Optional.ofNullable(byFormerId.get(formerId)).map(GroupHistory::new);
+  Optional<GroupHistory> history(int version, String formerId) {
+    return Optional.ofNullable(byFormerId.get(new FormerId(version, formerId)))
+        .map(GroupHistory::new);
   }
 
   /** The successors of a former group, the oldest first, each with that group's sightings only. */
   List<GroupHistory> successors(String formerId) {
-    return GroupHistory.byGroup(byFormerId.getOrDefault(formerId, List.of()).stream())
+    return successors(versionOf(formerId), formerId);
+  }
+
+  private List<GroupHistory> successors(int version, String formerId) {
+    return GroupHistory.byGroup(
+            byFormerId.getOrDefault(new FormerId(version, formerId), List.of()).stream())
         .values()
         .stream()
         .sorted(OLDEST_FIRST)
@@ -103,7 +127,7 @@ final class FormerGroups {
    * successor inherits in any case, because the exceptions of that time may have expired.
    */
   private List<GroupHistory> heirs(String formerId, ErrorGroupState state) {
-    List<GroupHistory> all = successors(formerId);
+    List<GroupHistory> all = successors(state.getGroupingVersion(), formerId);
     long seen =
         all.stream().filter(it -> it.firstUnixNanos() <= state.getChangedUnixNano()).count();
     return all.stream().limit(Math.clamp(seen, 1, HEIRS_MAX)).toList();

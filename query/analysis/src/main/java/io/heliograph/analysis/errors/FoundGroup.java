@@ -90,7 +90,12 @@ record FoundGroup(
     return Streams.concat(
         Stream.of(fingerprint.type(), last.wrapperType(), last.message()),
         fingerprint.frames().stream(),
-        member.sightings().stream().map(one -> one.source().fingerprint().formerId()).distinct());
+        member.sightings().stream()
+            .flatMap(one -> one.source().fingerprint().earlierIds().stream()),
+        // Each wrapper of a Go error has its own sighting.
+        fingerprint.cause().isEmpty()
+            ? Stream.empty()
+            : member.sightings().stream().map(Sighting::message));
   }
 
   /** The history of a member or, if it has none, that of the first member that has one. */

@@ -41,7 +41,7 @@ record GroupCounts(
     List<Sighting> sightings =
         Stream.concat(inRange.sightings().stream(), history.sightings().stream()).toList();
     boolean isMixed =
-        sightings.stream().map(one -> one.source().fingerprint().isFormer()).distinct().count() > 1;
+        sightings.stream().map(one -> one.source().fingerprint().version()).distinct().count() > 1;
     return new GroupCounts(
         occurrences,
         GroupHistory.byGroup(sightings.stream()),

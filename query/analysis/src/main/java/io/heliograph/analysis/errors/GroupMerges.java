@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -52,6 +53,24 @@ final class GroupMerges {
     ErrorMerges.Builder message = ErrorMerges.newBuilder();
     groups.forEach(group -> message.addMergesBuilder().addAllMemberIds(group.memberIds()));
     return message.build();
+  }
+
+  /**
+   * Replaces each member that has an earlier release's ID with its successors among some groups.
+   */
+  GroupMerges withSuccessors(Map<String, GroupHistory> histories) {
+    if (histories.keySet().containsAll(byMember.keySet())) {
+      return this;
+    }
+    FormerGroups former = new FormerGroups(histories.values());
+    Function<String, Stream<String>> currentIds =
+        id -> {
+          List<GroupHistory> successors =
+              histories.containsKey(id) ? List.of() : former.successors(id);
+          return successors.isEmpty() ? Stream.of(id) : successors.stream().map(FormerGroups::idOf);
+        };
+    return new GroupMerges(
+        groups.stream().map(group -> group.memberIds().stream().flatMap(currentIds).toList()));
   }
 
   boolean contains(String id) {

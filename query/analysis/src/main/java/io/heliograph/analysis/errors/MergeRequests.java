@@ -46,10 +46,21 @@ final class MergeRequests {
     if (ids.size() == 1) {
       throw ApiErrors.invalid("member_ids", "a group cannot be merged with itself; name another");
     }
-    Predicate<MergedGroup> isStale = checkExist(tenant, ids);
+    FoundExceptions found = history(tenant);
+    Map<String, GroupHistory> histories = GroupHistory.byGroup(found.sightings().stream());
+    for (String member : ids) {
+      if (!histories.containsKey(member) && !documents.mentions(tenant, member)) {
+        throw ApiErrors.notFound("no error group " + member, found.warnings());
+      }
+    }
+    Predicate<MergedGroup> isStale =
+        group -> found.warnings().isEmpty() && group.history(histories).isEmpty();
     MergedGroup merged =
         documents
-            .changeMerges(tenant, Principal.current(), before -> before.merge(ids, isStale))
+            .changeMerges(
+                tenant,
+                Principal.current(),
+                before -> before.withSuccessors(histories).merge(ids, isStale))
             .groupOf(id);
     return MergeErrorGroupsResponse.newBuilder()
         .setId(merged.id())
@@ -57,33 +68,28 @@ final class MergeRequests {
         .build();
   }
 
-  /** Returns a test for the groups that are known to have no exception in the history. */
-  private Predicate<MergedGroup> checkExist(String tenant, List<String> ids) {
-    FoundExceptions found;
+  private FoundExceptions history(String tenant) {
     try (SearchBudget budget = budgets.begin(() -> false)) {
       long now = UnixNanos.of(clock.instant());
-      found = reads.sightings(new Call(tenant, budget), GroupCounts.historyOf(now));
+      return reads.sightings(new Call(tenant, budget), GroupCounts.historyOf(now));
     }
-    Map<String, GroupHistory> histories = GroupHistory.byGroup(found.sightings().stream());
-    for (String id : ids) {
-      if (!histories.containsKey(id) && !documents.mentions(tenant, id)) {
-        throw ApiErrors.notFound("no error group " + id, found.warnings());
-      }
-    }
-    return group -> found.warnings().isEmpty() && group.history(histories).isEmpty();
   }
 
   UnmergeErrorGroupsResponse unmerge(String tenant, UnmergeErrorGroupsRequest request)
       throws InterruptedException {
     DocumentRequests.checkWritable(tenant);
     List<String> ids = checkedIds(request.getMemberIdsList());
-    GroupMerges current = documents.merges(tenant);
+    Map<String, GroupHistory> histories =
+        GroupHistory.byGroup(history(tenant).sightings().stream());
+    GroupMerges current = documents.merges(tenant).withSuccessors(histories);
     for (String id : ids) {
       if (!current.contains(id)) {
         throw ApiErrors.notFound("error group " + id + " is not a member of a merged group");
       }
     }
-    var _ = documents.changeMerges(tenant, Principal.current(), before -> before.unmerge(ids));
+    var _ =
+        documents.changeMerges(
+            tenant, Principal.current(), before -> before.withSuccessors(histories).unmerge(ids));
     return UnmergeErrorGroupsResponse.getDefaultInstance();
   }
 

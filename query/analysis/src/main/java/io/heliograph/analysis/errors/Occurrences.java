@@ -33,6 +33,7 @@ final class Occurrences {
   private static final Comparator<Occurrence> MOST_FRAMES_FIRST =
       Comparator.<Occurrence, Boolean>comparing(one -> one.source().fingerprint().isCustom())
           .thenComparing(one -> one.source().fingerprint().isThrowSite())
+          .thenComparingInt(one -> one.source().fingerprint().cause().length())
           .thenComparingInt(one -> one.source().fingerprint().depth())
           .reversed()
           .thenComparing(Occurrence.BY_TIME);
@@ -71,8 +72,7 @@ final class Occurrences {
     Fingerprint own = fingerprint(sample);
     int level = sample.level();
     for (Thinned other : thinned) {
-      Fingerprint longer = other.fingerprint();
-      if (own.isThrowSite() && longer.type().equals(own.type()) && longer.continues(own)) {
+      if (other.fingerprint().continues(own)) {
         level = Math.max(level, other.level());
       }
     }

@@ -1,5 +1,7 @@
 package io.heliograph.analysis.errors;
 
+import static io.heliograph.analysis.errors.fingerprint.GroupingRules.CURRENT_VERSION;
+
 import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.analysis.errors.scan.FoundExceptions;
 import io.heliograph.api.v1.ErrorGroupState;
@@ -44,7 +46,7 @@ record StatusMigration(ExceptionReads reads, ErrorDocuments documents) {
                 "",
                 state ->
                     state.getChangedUnixNano() == changed
-                        ? state.toBuilder().setGroupingVersion(FormerGroups.CURRENT_VERSION).build()
+                        ? state.toBuilder().setGroupingVersion(CURRENT_VERSION).build()
                         : state);
       }
     }
@@ -54,7 +56,7 @@ record StatusMigration(ExceptionReads reads, ErrorDocuments documents) {
   private static boolean isDue(Map.Entry<String, ErrorGroupState> state, FormerGroups groups) {
     return FormerGroups.isPending(state.getValue())
         && (state.getValue().getStatus() != ErrorStatus.ERROR_STATUS_RESOLVED
-            || groups.history(state.getKey()).isPresent());
+            || groups.history(state.getValue().getGroupingVersion(), state.getKey()).isPresent());
   }
 
   private static ErrorGroupState withStatusOf(

@@ -38,7 +38,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three faults that release 77075f8 has in one group, because one unknown driver throws them. */
+/**
+ * Three faults that release 77075f8 has in one group, because one unknown driver throws them, and a
+ * Go error that release f3fa060 splits.
+ */
 class FormerGroupsTest {
 
   /** Computed by release 77075f8. */
@@ -47,6 +50,13 @@ class FormerGroupsTest {
   private static final SentException DUPLICATE = fault("duplicate key", "add");
   private static final SentException DEADLOCK = fault("deadlock", "pay");
   private static final SentException DISK_FULL = fault("disk full", "audit");
+
+  private static final SentException CANCELED = goError("*errors.errorString", "context canceled");
+  private static final SentException WRAPPED =
+      goError("*fmt.wrapError", "load trades: context canceled");
+
+  /** Computed by release f3fa060. */
+  private static final String WRAPPED_ID = "c164b0e12e860bcc";
 
   private static final TimeRange RANGE =
       TimeRange.newBuilder().setStartUnixNano(nanos(-9_000)).setEndUnixNano(nanos(3e9)).build();
@@ -62,6 +72,10 @@ class FormerGroupsTest {
             + "\n\tat shop.Orders.%s(Orders.java:7)".formatted(method);
     return new SentException(
         "orders 1 prod", "io.zed.DbException", message, "io.zed.DbException: " + message + frames);
+  }
+
+  private static SentException goError(String type, String message) {
+    return new SentException("orders 1 prod", type, message, "");
   }
 
   @BeforeEach
@@ -241,7 +255,53 @@ class FormerGroupsTest {
   }
 
   @Test
-  void clusterWithAShardOfTheRelease_keepsTheFormerGroups() {
+  void wrappedGoError_countsOncePerTrace_inItsMostSpecificGroup() {
+    CANCELED.record(server, 10, 1);
+    WRAPPED.log(server, 11, 1);
+    goError("*errors.errorString", "EOF").record(server, 12, 1);
+    goError("*fmt.wrapError", "read quote: EOF").record(server, 13, 1);
+    goError("*fmt.wrapError", "read limits: EOF").record(server, 14, 1);
+    server.tick();
+
+    assertThat(list(server, ""))
+        .extracting(ErrorGroup::getMessage, ErrorGroup::getCount)
+        .containsExactlyInAnyOrder(
+            tuple(WRAPPED.message(), 1L),
+            tuple("read quote: EOF", 1L),
+            tuple("read limits: EOF", 1L));
+  }
+
+  @Test
+  void statusAndMergeOfThePreviousVersion_passToTheSuccessor() throws InterruptedException {
+    WRAPPED.record(server, 10, 1);
+    DEADLOCK.record(server, 20, 2);
+    List<String> members = List.of(WRAPPED_ID, DEADLOCK.groupId());
+    var _ = documents.changeMerges(TENANT, "ann", merges -> merges.merge(members, _ -> false));
+    for (String id : members) {
+      var _ =
+          documents.change(
+              TENANT,
+              id,
+              "ann",
+              open ->
+                  open.toBuilder()
+                      .setStatus(ERROR_STATUS_IGNORED)
+                      .setChangedUnixNano(nanos(30))
+                      .setGroupingVersion(1)
+                      .build());
+    }
+
+    assertThat(statuses()).isEqualTo(Map.of(WRAPPED.message(), ERROR_STATUS_IGNORED));
+    check(40);
+
+    assertThat(documents.states(TENANT).values()).noneMatch(FormerGroups::isPending);
+    assertThat(list(server, WRAPPED_ID))
+        .extracting(ErrorGroup::getId, ErrorGroup::getCount, group -> group.getState().getStatus())
+        .containsExactly(tuple(CANCELED.groupId(), 2L, ERROR_STATUS_IGNORED));
+  }
+
+  /** Only the first shard has the methods whose names contain the text. */
+  private ShardedFixture clusterWithout(String methodName) {
     QueryFixture.Setup setup =
         QueryFixture.Setup.DEFAULT.with(shards -> {
           QueryFeature feature = ErrorApi.feature();
@@ -252,10 +312,28 @@ class FormerGroupsTest {
                       feature.api(),
                       () ->
                           ExceptionReads.shardMethods().stream()
-                              .filter(method -> !method.signature().name().endsWith("with-rules"))
+                              .filter(method -> !method.signature().name().contains(methodName))
                               .toList()));
         });
-    try (ShardedFixture cluster = new ShardedFixture(directory.resolve("cluster"), 2, setup)) {
+    return new ShardedFixture(directory.resolve("cluster"), 2, setup);
+  }
+
+  @Test
+  void clusterWithAShardOfThePreviousVersion_keepsItsGroups() {
+    try (ShardedFixture cluster = clusterWithout("with-rules-2")) {
+      WRAPPED.record(cluster.replica(0, 0), 10, 1);
+      WRAPPED.record(cluster.replica(1, 0), 20, 2);
+      cluster.tick();
+
+      assertThat(list(cluster.front(), ""))
+          .extracting(ErrorGroup::getId)
+          .containsExactly(WRAPPED_ID);
+    }
+  }
+
+  @Test
+  void clusterWithAShardOfTheRelease_keepsTheFormerGroups() {
+    try (ShardedFixture cluster = clusterWithout("with-rules")) {
       DUPLICATE.record(cluster.replica(0, 0), 10, 1);
       DEADLOCK.record(cluster.replica(1, 0), 20, 2);
       cluster.tick();

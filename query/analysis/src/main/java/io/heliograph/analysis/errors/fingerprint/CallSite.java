@@ -107,14 +107,32 @@ record CallSite(
     return frame.source().isEmpty() || frame.source().startsWith("raise");
   }
 
-  Fingerprint fingerprint(ParsedException exception) {
+  /**
+   * @param previousId see {@link Fingerprint#previousId}; empty to apply the previous rules
+   */
+  Fingerprint fingerprint(ParsedException exception, String previousId) {
     boolean isCustom = !exception.customKey().isEmpty();
-    String id =
-        isCustom
-            ? Fingerprint.id(Fingerprinter.ATTRIBUTE, List.of(), exception.customKey())
-            : Fingerprint.id(exception.type().replace('\\', '.'), frames, discriminator(exception));
+    boolean isGoError = !previousId.isEmpty() && !isThrowSite && GoError.isType(exception.type());
+    String cause = isGoError ? GoError.cause(exception) : "";
+    String id;
+    if (isCustom) {
+      id = Fingerprint.id(Fingerprinter.ATTRIBUTE, List.of(), exception.customKey());
+    } else if (cause.contains(" ")) {
+      // A single word is too little to do without the type.
+      id = Fingerprint.id(GoError.PLAIN_TYPE, frames, cause);
+    } else {
+      id = Fingerprint.id(exception.type().replace('\\', '.'), frames, discriminator(exception));
+    }
     return new Fingerprint(
-        id, exception.type(), frames, isThrowSite, trail, isCustom, exception.former().id());
+        id,
+        exception.type(),
+        frames,
+        isThrowSite,
+        trail,
+        isCustom,
+        exception.former().id(),
+        previousId,
+        cause);
   }
 
   private String discriminator(ParsedException exception) {

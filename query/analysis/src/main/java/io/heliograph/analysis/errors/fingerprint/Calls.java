@@ -63,7 +63,7 @@ record Calls(Language language, boolean hasPaths, List<Call> list) {
 
   static Calls of(StackTrace trace, GroupingRules rules) {
     Language language = Language.of(trace);
-    List<List<Frame>> chain = chain(trace);
+    List<List<Frame>> chain = chain(trace, rules);
     List<Frame> all = chain.stream().flatMap(List::stream).toList();
     boolean hasPaths = hasPaths(trace, language, all);
     Set<String> roots = installDirectories(all);
@@ -95,7 +95,7 @@ record Calls(Language language, boolean hasPaths, List<Call> list) {
     };
   }
 
-  private static List<List<Frame>> chain(StackTrace trace) {
+  private static List<List<Frame>> chain(StackTrace trace, GroupingRules rules) {
     boolean canRaise = Set.of(Syntax.GO, Syntax.RUST, Syntax.NATIVE).contains(trace.syntax());
     return trace.chain().stream()
         .skip(trace.rootIndex())
@@ -106,7 +106,7 @@ record Calls(Language language, boolean hasPaths, List<Call> list) {
                 .distinct()
                 .limit(FRAMES_MAX)
                 .map(Calls::bounded)
-                .filter(frame -> !FrameNames.isGenerated(frame))
+                .filter(frame -> !FrameNames.isGenerated(frame, rules))
                 .toList())
         .map(frames -> trace.syntax() == Syntax.RUST ? withoutBareClosures(frames) : frames)
         .toList();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.hash.Hashing;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The group of an exception. Only the ID is the same for all exceptions of a group. Immutable.
@@ -17,6 +18,9 @@ import java.util.List;
  * @param trail the innermost frames that may be the application's, from the throw outwards
  * @param isCustom whether {@link Fingerprinter#ATTRIBUTE} decided the group
  * @param formerId the ID under the rules of {@link FormerGrouping}; empty if these rules were used
+ * @param previousId the ID under the {@link GroupingRules#PREVIOUS_VERSION}; empty unless later
+ *     rules were used
+ * @param cause the {@linkplain GoError#cause cause} of a Go error; otherwise empty
  */
 public record Fingerprint(
     String id,
@@ -25,14 +29,16 @@ public record Fingerprint(
     boolean isThrowSite,
     List<String> trail,
     boolean isCustom,
-    String formerId) {
+    String formerId,
+    String previousId,
+    String cause) {
 
   private static final int TEXT_LENGTH_MAX = 200;
 
   /** A fingerprint under the rules of {@link FormerGrouping}. */
   public static Fingerprint former(
       String id, String type, List<String> frames, boolean isThrowSite) {
-    return new Fingerprint(id, type, frames, isThrowSite, List.of(), false, "");
+    return new Fingerprint(id, type, frames, isThrowSite, List.of(), false, "", "", "");
   }
 
   /**
@@ -55,9 +61,17 @@ public record Fingerprint(
     return Hashing.farmHashFingerprint64().hashString(text, UTF_8).asLong();
   }
 
-  /** Whether the former rules were used, as they are while a cluster is being upgraded. */
-  public boolean isFormer() {
-    return formerId.isEmpty();
+  /** The group's IDs under the earlier versions of the rules, indexed by version. */
+  public List<String> earlierIds() {
+    return Stream.of(formerId, previousId).takeWhile(earlier -> !earlier.isEmpty()).toList();
+  }
+
+  /**
+   * The version of the rules that were used. It is an earlier one while a cluster is being
+   * upgraded.
+   */
+  public int version() {
+    return earlierIds().size();
   }
 
   /** The number of frames by which recordings of one exception are compared. */
@@ -67,16 +81,26 @@ public record Fingerprint(
 
   /**
    * Whether {@code other} may be a less complete recording of the same exception. In Python and
-   * .NET a stack trace grows while the exception propagates.
+   * .NET a stack trace grows while the exception propagates, and in Go the message does.
    */
   public boolean covers(Fingerprint other) {
     return id.equals(other.id)
-        || (!other.isCustom && (isCustom || !other.isThrowSite || startsWith(other)));
+        || (!other.isCustom
+            && (isCustom || (other.isThrowSite ? startsWith(other) : cause.endsWith(other.cause))));
   }
 
-  /** Whether this recording has the frames of {@code other}, and more frames or a custom group. */
+  /**
+   * Whether this recording extends the frames or the cause of {@code other}, or has a custom group.
+   */
   public boolean continues(Fingerprint other) {
-    return !other.isCustom && (isCustom || depth() > other.depth()) && startsWith(other);
+    if (other.isCustom) {
+      return false;
+    }
+    return other.isThrowSite
+        ? type.equals(other.type) && (isCustom || depth() > other.depth()) && startsWith(other)
+        : !other.cause.isEmpty()
+            && cause.length() > other.cause.length()
+            && cause.endsWith(other.cause);
   }
 
   private boolean startsWith(Fingerprint other) {
@@ -85,6 +109,6 @@ public record Fingerprint(
   }
 
   private List<String> comparedFrames() {
-    return isFormer() ? frames : trail;
+    return formerId.isEmpty() ? frames : trail;
   }
 }

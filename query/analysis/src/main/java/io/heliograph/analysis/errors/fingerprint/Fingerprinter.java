@@ -34,13 +34,24 @@ public final class Fingerprinter {
 
   private record SiteKey(long shape, String type, GroupingRules rules) {}
 
+  /** The call site under the requested rules, and under their previous version. */
+  private record Sites(CallSite requested, CallSite previous) {
+    static final Sites UNKNOWN = new Sites(CallSite.UNKNOWN, CallSite.UNKNOWN);
+
+    static Sites of(StackTrace trace, String type, GroupingRules rules) {
+      return new Sites(
+          CallSite.of(trace, type, rules),
+          CallSite.of(trace, type, rules.inVersion(GroupingRules.PREVIOUS_VERSION)));
+    }
+  }
+
   /** Random, because all tenants share the caches. */
   private final long seed = ThreadLocalRandom.current().nextLong();
 
   private final Cache<Long, Optional<StackShape>> shapes =
       CacheBuilder.newBuilder().maximumSize(SHAPES_MAX).build();
 
-  private final Cache<SiteKey, CallSite> sites =
+  private final Cache<SiteKey, Sites> sites =
       CacheBuilder.newBuilder().maximumSize(SHAPES_MAX).build();
 
   /** By a hash of the text, because a frequent exception is in every page. */
@@ -102,10 +113,12 @@ public final class Fingerprinter {
    * @param stackTrace that of any exception with the same {@link ParsedException#stackHash}
    */
   public Fingerprint group(ParsedException exception, Bytes stackTrace, GroupingRules rules) {
-    return (exception.stackHash() == ParsedException.NO_STACK
-            ? CallSite.UNKNOWN
-            : site(parsedPart(new TextLines(stackTrace), exception), exception.type(), rules))
-        .fingerprint(exception);
+    Sites found =
+        exception.stackHash() == ParsedException.NO_STACK
+            ? Sites.UNKNOWN
+            : sites(parsedPart(new TextLines(stackTrace), exception), exception.type(), rules);
+    Fingerprint previous = found.previous.fingerprint(exception, "");
+    return rules.isCurrent() ? found.requested.fingerprint(exception, previous.id()) : previous;
   }
 
   /** Drops the first line of a log record's body, as {@link #ofBody} did. */
@@ -117,14 +130,14 @@ public final class Fingerprinter {
     return isSameStack ? rest : whole;
   }
 
-  private CallSite site(TextLines text, String type, GroupingRules rules) {
+  private Sites sites(TextLines text, String type, GroupingRules rules) {
     SiteKey key = new SiteKey(text.shapeHash(seed), type, rules);
-    CallSite site = sites.getIfPresent(key);
+    Sites site = sites.getIfPresent(key);
     if (site == null) {
       site =
           StackTrace.parse(text.bytes().utf8())
-              .map(trace -> CallSite.of(trace, type, rules))
-              .orElse(CallSite.UNKNOWN);
+              .map(trace -> Sites.of(trace, type, rules))
+              .orElse(Sites.UNKNOWN);
       sites.put(key, site);
     }
     return site;

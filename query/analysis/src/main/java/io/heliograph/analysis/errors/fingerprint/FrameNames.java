@@ -52,6 +52,20 @@ final class FrameNames {
           "\\$(?:adapted|default)$|Generated\\w{1,20}Accessor\\d|^DynamicClass\\.|__CG__|^__TwigTemplate_"
               + "|^Container\\w{7}[.\\\\]|^\\{main}$");
 
+  /**
+   * Compilers also use {@code $$} in the names of handwritten code: Scala's closures and private
+   * members, Kotlin's inlined lambdas, and JavaScript. Proxies have no source file, or a Java file.
+   */
+  private static final Pattern OTHER_THAN_JAVA = Pattern.compile("\\.(?!java\\b)[a-z]++(?:[:?]|$)");
+
+  /** Generated code that has the source file of its target. */
+  private static final Pattern FORWARDER =
+      Pattern.compile("\\$\\$(?:Lambda|\\w*Synthetic|Nest\\$)|\\$adapted\\$");
+
+  /** A namespace such as {@code ContainerService}, whose suffix is not Symfony's random one. */
+  private static final Pattern CONTAINER_WORD =
+      Pattern.compile("^Container[A-Z]?[a-z]++(?=[.\\\\])");
+
   private static final Pattern KOTLIN_LAMBDA = Pattern.compile("(?<=\\$lambda)-\\d++");
 
   /** The counters of Clojure, Groovy and F#, and hashes in the names of generated classes. */
@@ -80,13 +94,22 @@ final class FrameNames {
 
   private static final Pattern LAMBDA =
       Pattern.compile(
-          "lambda[$<(]|\\$lambda|\\$fn__|\\$anonfun|>b__|\\.func\\d|[{_]closure|\\$_\\d");
+          "lambda[$<(]|\\$lambda|\\$fn__|\\$anonfun|\\$\\$inlined|>b__|\\.func\\d|[{_]closure|\\$_\\d");
 
   private FrameNames() {}
 
   /** Whether the frame is in generated code, which the application's author did not name. */
-  static boolean isGenerated(Frame frame) {
-    return wasGenerated(frame) || MORE_GENERATED.matcher(frame.function()).find();
+  static boolean isGenerated(Frame frame, GroupingRules rules) {
+    String function = frame.function();
+    if (rules.isCurrent()) {
+      function = without(CONTAINER_WORD, function);
+      if (function.contains("$$")
+          && OTHER_THAN_JAVA.matcher(frame.location()).find()
+          && !FORWARDER.matcher(function).find()) {
+        function = function.replaceAll("\\$++", "\\$");
+      }
+    }
+    return GENERATED.matcher(function).find() || MORE_GENERATED.matcher(function).find();
   }
 
   /** The part of {@link #isGenerated} that {@link FormerGrouping} uses. It must not change. */

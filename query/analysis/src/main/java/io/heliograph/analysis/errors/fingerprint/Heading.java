@@ -20,6 +20,9 @@ record Heading(String type, String message, String code) {
   /** The type of every panic, because a panic's output does not name the type of its value. */
   static final String PANIC = "panic";
 
+  /** Replaces the middle of a long message in its {@link #summary}. */
+  static final char ELLIPSIS = '…';
+
   private static final int LENGTH_MAX = 300;
 
   /**
@@ -156,7 +159,7 @@ record Heading(String type, String message, String code) {
     }
     int tail = line.length() - END_LENGTH;
     return shortened(line, LENGTH_MAX - END_LENGTH - 1)
-        + '…'
+        + ELLIPSIS
         + line.substring(Character.isLowSurrogate(line.charAt(tail)) ? tail + 1 : tail);
   }
 

@@ -84,6 +84,23 @@ final class MessageMask {
     return Fingerprint.bounded(words);
   }
 
+  /** Splits a message at each colon and space outside of quotes and brackets. */
+  static List<String> segments(String message) {
+    MessageMask mask = new MessageMask(message);
+    List<String> segments = new ArrayList<>();
+    int start = 0;
+    for (int at = 0;
+        at < message.length();
+        at = Math.max(at + 1, mask.opens(at) ? mask.endOfEnclosed(at) : 0)) {
+      if (message.startsWith(": ", at)) {
+        segments.add(message.substring(start, at));
+        start = at + 2;
+      }
+    }
+    segments.add(message.substring(start));
+    return segments;
+  }
+
   /** The kind of a Go runtime error, which stands in for its type; empty for other panics. */
   static String runtimeError(String message) {
     return RUNTIME_ERROR.matcher(message).results().map(MatchResult::group).findFirst().orElse("");

@@ -44,8 +44,10 @@ public record ParsedException(
             type, message, wrapperType, words, Fingerprint.bounded(key), stackHash, former);
   }
 
-  /** The type without its package, which some SDKs omit. */
-  public String simpleType() {
-    return Heading.simple(type);
+  /** The text that all recordings of one exception share. Some SDKs omit the type's package. */
+  public String content() {
+    return GoError.isType(type)
+        ? GoError.lastSegment(message)
+        : Heading.simple(type) + '\n' + message;
   }
 }

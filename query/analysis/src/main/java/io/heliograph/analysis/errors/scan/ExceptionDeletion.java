@@ -150,8 +150,10 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
       return left;
     }
     left.raiseLevels(stored.level(), stored.requiredLevel());
-    Multiset<Recording> subtracted =
-        HashMultiset.create(deleted == null ? List.of() : deleted.recordings());
+    Multiset<Recording> subtracted = HashMultiset.create();
+    if (deleted != null) {
+      deleted.recordings().forEach(recording -> subtracted.add(recording.withoutContent()));
+    }
     for (Recording recording : stored.recordings()) {
       Recording.Key key = recording.key();
       SummaryEntry own =
@@ -162,7 +164,7 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
                       Value.of(new TraceId(key.traceIdHigh(), key.traceIdLow()).toBytes()))
               : entry;
       long time = recording.unixNanos();
-      if (!subtracted.remove(recording)
+      if (!subtracted.remove(recording.withoutContent())
           && !deletion.between(time - variant.lagNanos(), time).removes(own)) {
         left.add(recording);
       }

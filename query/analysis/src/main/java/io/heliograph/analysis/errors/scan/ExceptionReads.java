@@ -1,5 +1,8 @@
 package io.heliograph.analysis.errors.scan;
 
+import static io.heliograph.analysis.errors.fingerprint.GroupingRules.CURRENT_VERSION;
+import static io.heliograph.analysis.errors.fingerprint.GroupingRules.PREVIOUS_VERSION;
+
 import com.google.common.math.LongMath;
 import io.heliograph.analysis.errors.fingerprint.GroupingRules;
 import io.heliograph.query.call.Call;
@@ -19,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Reads the exceptions of all shards. Thread-safe. */
 public final class ExceptionReads {
@@ -32,17 +37,15 @@ public final class ExceptionReads {
    */
   static final int DEFINITION = 1;
 
-  /** The same as {@link #SCAN}, under a name that servers with the former rules do not know. */
-  private static final ShardCall<ExceptionScan.Request, FoundExceptions> SCAN_WITH_RULES =
-      ShardCall.of(
-          "errors.scan-with-rules",
-          ExceptionScan.Request.class,
-          FoundExceptions.class,
-          ExceptionReads::scan);
-
-  private static final ShardCall<ExceptionScan.Request, FoundExceptions> SCAN =
-      ShardCall.of(
-          "errors.scan", ExceptionScan.Request.class, FoundExceptions.class, ExceptionReads::scan);
+  /**
+   * Indexed by the version of the rules. A server knows only the names of the versions that it has.
+   */
+  private static final List<ShardCall<ExceptionScan.Request, FoundExceptions>> SCANS =
+      Stream.of("errors.scan", "errors.scan-with-rules", "errors.scan-with-rules-2")
+          .map(name ->
+              ShardCall.of(
+                  name, ExceptionScan.Request.class, FoundExceptions.class, ExceptionReads::scan))
+          .toList();
 
   private static final ShardCall<StackTraceSearch.Request, Bytes> STACK_TRACE =
       ShardCall.of(
@@ -63,7 +66,7 @@ public final class ExceptionReads {
   }
 
   public static List<ShardMethod> shardMethods() {
-    return List.of(SCAN_WITH_RULES, SCAN, STACK_TRACE);
+    return Stream.<ShardMethod>concat(SCANS.stream(), Stream.of(STACK_TRACE)).toList();
   }
 
   public static List<RollupKind<?>> spanRollups() {
@@ -94,24 +97,28 @@ public final class ExceptionReads {
     TimeRange range = TimeRange.closed(LongMath.saturatedSubtract(last, PROPAGATION_NANOS), last);
     GroupSource source = sighting.source();
     StackTraceSearch.Request request =
-        new StackTraceSearch.Request(
-            source, range, source.fingerprint().isFormer() ? Optional.empty() : rulesOf(call));
+        new StackTraceSearch.Request(source, range, rulesOf(call, source.fingerprint().version()));
     return shards.all(call, STACK_TRACE, request).values().stream()
         .max(StackTraceSearch.BY_LENGTH)
         .orElse(Bytes.EMPTY)
         .utf8();
   }
 
-  private Optional<GroupingRules> rulesOf(Call call) {
-    return Optional.of(rules.apply(call.tenant()));
+  private Optional<GroupingRules> rulesOf(Call call, int version) {
+    return version == 0
+        ? Optional.empty()
+        : Optional.of(rules.apply(call.tenant()).inVersion(version));
   }
 
-  /* All shards must group alike, so the former rules apply until the last one is upgraded. */
+  /* All shards must group alike, so earlier rules apply until the last one is upgraded. */
   private FoundExceptions scanAll(Call call, TimeRange range, Optional<SourceFilter> sampled) {
+    IntFunction<ExceptionScan.Request> request =
+        version -> new ExceptionScan.Request(range, sampled, rulesOf(call, version));
     return shards
-        .allIfKnown(call, SCAN_WITH_RULES, new ExceptionScan.Request(range, sampled, rulesOf(call)))
-        .orElseGet(() ->
-            shards.all(call, SCAN, new ExceptionScan.Request(range, sampled, Optional.empty())))
+        .allIfKnown(call, SCANS.get(CURRENT_VERSION), request.apply(CURRENT_VERSION))
+        .or(() ->
+            shards.allIfKnown(call, SCANS.get(PREVIOUS_VERSION), request.apply(PREVIOUS_VERSION)))
+        .orElseGet(() -> shards.all(call, SCANS.getFirst(), request.apply(0)))
         .merge(parts -> ExceptionCollector.merge(parts, call.budget()));
   }
 

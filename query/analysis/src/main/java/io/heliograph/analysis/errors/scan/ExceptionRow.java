@@ -42,8 +42,7 @@ record ExceptionRow(
 
   Recording recording() {
     String service = origin.origin().service();
-    byte[] text =
-        (service + '\n' + exception.simpleType() + '\n' + exception.message()).getBytes(UTF_8);
+    byte[] text = (service + '\n' + exception.content()).getBytes(UTF_8);
     boolean hasTrace = context.traceIdHigh != 0 || context.traceIdLow != 0;
     Recording.Key key =
         new Recording.Key(

@@ -66,6 +66,14 @@ public record Recording(
     return new Recording(key, unixNanos, spanId, isInSpan, isInLog, other, samplingWeight);
   }
 
+  /**
+   * For comparing with a frozen rollup, in which an earlier release may have hashed the content.
+   */
+  Recording withoutContent() {
+    Key bare = new Key(key.traceIdHigh, key.traceIdLow, 0, key.untracedUnixNanos);
+    return new Recording(bare, unixNanos, spanId, isInSpan, isInLog, count, samplingWeight);
+  }
+
   private boolean precedes(Recording other) {
     return unixNanos == other.unixNanos ? spanId <= other.spanId : unixNanos < other.unixNanos;
   }

@@ -62,6 +62,61 @@ class GroupingTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          2 | shop.X$$anonfun$receive$1.applyOrElse(A.scala:27)
+          2 | shop.X$$anon$1.run(A.scala:27)
+          2 | shop.X.shop$X$$total(A.scala:27)
+          2 | shop.X.total$$anonfun$1(A.scala:27)
+          2 | shop.X.$anonfun$$plus$1(A.scala:27)
+          2 | shop.X$updates$$inlined$map$1$2.emit(Emitters.kt:224)
+          2 | Object.$$renderX (/app/page.js:3:9)
+          2 | ContainerService.X.Run() in /src/A.cs:line 7
+          1 | shop.X$$Lambda$12/0x0000.apply(Unknown Source)
+          1 | shop.X$$ExternalSyntheticLambda0.run(A.kt:0)
+          1 | shop.X.total$$anonfun$adapted$1(A.scala:27)
+          1 | shop.X$$EnhancerByGuice$$1f3a.pay(<generated>)
+          1 | shop.X_$$_jvst3f_0.pay(X_$$_jvst3f_0.java)
+          """)
+  void frame_separatesGroups_unlessItIsGenerated(int groups, String frame) {
+    String text = "a.StateError: no\n    at " + frame;
+
+    assertThat(groups(text.replace("X", "Cart"), text.replace("X", "Payout"))).isEqualTo(groups);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | context canceled | list positions: load trades: context canceled
+          true  | margin for A-1: unknown model "x: y z" | check: rpc error: code = Internal desc = margin for A-2: unknown model "v"
+          true  | sql: no rows in result set | rpc error: code = Unknown desc = sql: no rows in result set
+          true  | load user: dial tcp 10.0.0.1:5432: i/o timeout | log in: load user: dial tcp 10.0.0.2:5432: i/o timeout
+          false | load user: dial tcp 10.0.0.1:5432: i/o timeout | charge card: dial tcp 10.0.0.2:443: i/o timeout
+          false | load user: sql: no rows in result set | load order: sql: no rows in result set
+          false | insufficient funds: account 12 | account is frozen: account 12
+          false | get user: rpc error: code = NotFound desc = user 1 | get user: rpc error: code = Aborted desc = user 1
+          false | order 12 | order 12
+          """)
+  void goErrors_areGroupedByTheirCause(boolean isSame, String first, String second) {
+    assertThat(
+            group("*net.OpError", first, "").id().equals(group("*fmt.wrapError", second, "").id()))
+        .isEqualTo(isSame);
+  }
+
+  @Test
+  void goError_keepsItsGroupInALongChain_butNotWhenJoinedWithAnother() {
+    String id = group("*errors.errorString", "card declined", "").id();
+
+    assertThat(group("*fmt.wrapError", "one more layer: ".repeat(30) + "card declined", "").id())
+        .isEqualTo(id);
+    assertThat(group("*errors.joinError", "card declined\ndisk full", "").id()).isNotEqualTo(id);
+  }
+
+  @ParameterizedTest
   @CsvSource({"io.zed.DbException: duplicate key", "java.sql.SQLException", "java.lang.Error: no"})
   void unknownLibrary_doesNotHideItsCallers(String heading) {
     assertThat(
