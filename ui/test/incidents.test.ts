@@ -150,7 +150,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
   test("another finding is drawn when it is chosen", async () => {
     await openIncident();
     await page.keyboard.press("j");
-    await page.getByRole("img", { name: /Geometric mean latency over time/ }).waitFor();
+    await page.getByRole("img", { name: /Typical latency over time/ }).waitFor();
     expect(new URL(page.url()).searchParams.get("finding")).toBe("1");
   });
 
@@ -231,7 +231,11 @@ describe.skipIf(!hasChromium)("incidents", () => {
       const incident = json.incident ?? json.incidents[0];
       const endUnixNano = end && String(BigInt(incident.startUnixNano) + BigInt(end));
       const label = { verdict: "VERDICT_PROBLEM", source: "SOURCE_RULE" };
-      Object.assign(incident, { worstFinding: 1, endUnixNano, label });
+      Object.assign(
+        incident,
+        { worstFinding: 1, endUnixNano, label },
+        end && { state: "STATE_RECOVERED" },
+      );
       await route.fulfill({ json });
     });
     await page.goto(`${server.url}/map`);
@@ -254,7 +258,9 @@ describe.skipIf(!hasChromium)("incidents", () => {
   test("values within the baseline are not shown as a fault while the incident is open", async () => {
     await page.route(/DetectionService\/(ListIncidents|GetIncident)$/, async (route) => {
       const json = await (await route.fetch()).json();
-      const [ended, normal] = (json.incident ?? json.incidents[0]).findings;
+      const incident = json.incident ?? json.incidents[0];
+      const [ended, normal] = incident.findings;
+      incident.state = "STATE_RECOVERING";
       ended.endUnixNano = String(BigInt(ended.startUnixNano) + 60_000_000_000n);
       Object.assign(normal, { seen: 0.001, withinBaseline: true });
       await route.fulfill({ json });
@@ -268,7 +274,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
     expect(await page.locator('[aria-label="Affected operations"] b.errorText').count()).toBe(0);
   });
 
-  test("SLO alerts share one line of the banner, with the highest severity of each SLO", async () => {
+  test("the banner lists an anomaly before its alerts, and critical alerts first", async () => {
     await page.route(/DetectionService\/ListIncidents$/, async (route) => {
       const json = await (await route.fetch()).json();
       const alerts = ["Orders warning", "Logins warning", "Orders critical"].map((id) => {
@@ -276,6 +282,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
         return {
           ...json.incidents[1],
           id,
+          title: id,
           rule: { name: `SLO: ${slo}`, labels: { slo, severity } },
         };
       });
@@ -287,7 +294,9 @@ describe.skipIf(!hasChromium)("incidents", () => {
       .poll(() => lines.allTextContents())
       .toEqual([
         expect.stringContaining("Posting/PostExecution"),
-        expect.stringMatching(/^2 SLOs are burning.*Orders \(critical\), Logins \(warning\)since/),
+        expect.stringContaining("Orders critical"),
+        expect.stringContaining("Orders warning"),
+        "1 more",
       ]);
   });
 

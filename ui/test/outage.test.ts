@@ -80,14 +80,14 @@ describe.skipIf(!hasChromium || !hasServer)("an outage, from health to recovery"
         ),
       );
 
-    // Services and the map have the figures of the last 15 minutes.
+    // Services and the map have the figures of the last 15 minutes, except for abnormal services.
     await page.goto(`${outage.url}/services`);
     await expect.poll(() => statesOf("div[data-service]", "data-service")).toEqual(states);
     await goTo("Map", "/map");
     await page.getByRole("heading", { name: "Map" }).waitFor();
     await expect.poll(() => statesOf("[data-node]", "data-node")).toMatchObject(states);
     expect(await percentsOf((one) => page.locator(`[data-node=${one}]`))).toEqual(
-      errorPercents(recentFaultShare),
+      errorPercents(stage === "fault" ? 1 : recentFaultShare),
     );
 
     await goTo("SLOs", "/slos");
@@ -170,7 +170,7 @@ describe.skipIf(!hasChromium || !hasServer)("an outage, from health to recovery"
     await reach("fault");
     await page.goto(outage.url);
     await page.getByRole("link", { name: "Compare with the baseline" }).click();
-    await page.getByRole("link", { name: /UPDATE balances.*errors up/ }).waitFor();
+    await page.getByRole("link", { name: /UPDATE balances.*failing/ }).waitFor();
     await page.locator("[data-trace]").first().waitFor();
     await audit("changes-fault", false);
     await page.locator("[data-trace]").first().click();
@@ -190,13 +190,13 @@ describe.skipIf(!hasChromium || !hasServer)("an outage, from health to recovery"
   test("resolved: nothing is red, although the time range still includes the fault", async () => {
     await expectAgreement("resolved", "recovered");
     await expectText(stateLine(), "All 5 services normal", "No open incidents");
-    await expectText(region("SLOs at risk"), "breached, not burning");
+    await expectText(region("SLOs at risk"), "breached, recovering");
     expect(await redElements()).toBe(0);
     await expectIncident("resolved", "resolved", "Resolved incidents");
 
     await page.goto(`${outage.url}/changes`);
     await page.getByRole("link", { name: /UPDATE balances.*recovered/ }).waitFor();
-    expect(await page.getByText("errors up").count()).toBe(0);
+    expect(await page.getByText("failing").count()).toBe(0);
     await audit("changes-resolved", false);
   });
 
@@ -210,7 +210,7 @@ describe.skipIf(!hasChromium || !hasServer)("an outage, from health to recovery"
     await expectText(region("What changed"), "rollback");
     expect([...calls].filter((one) => /^(Search|GetChanges|FindRootCause)/.test(one))).toEqual([]);
 
-    await page.route("**/ListServices", (route) => route.fulfill({ status: 403, json: {} }));
+    await page.route("**/ListStates", (route) => route.fulfill({ status: 403, json: {} }));
     // A fixed time does not follow the timers.
     await page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 15_000);
     await page.clock.fastForward(15_000);

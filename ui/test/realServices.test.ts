@@ -111,7 +111,7 @@ describe.skipIf(!hasChromium || url === undefined)("states and deploys on a runn
     await open("/services");
     await expect.poll(states("service")).toEqual(SERVICES);
     expect(await text("region", "Abnormal")).toContain(
-      "25.0 % errors in the last 1 min, usually 0 %",
+      "25 % errors in the last 1 min, usually 0 %",
     );
     await page.getByRole("region", { name: "Recovered" }).getByText("back to 7.0").waitFor();
     await audit("services-states");

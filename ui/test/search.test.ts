@@ -218,7 +218,7 @@ describe.skipIf(!hasChromium)("search and services", () => {
     await page.goto(`${busy.url}/?cmp=day`);
     await page.waitForURL(`${busy.url}/changes?cmp=day`);
     await page.getByRole("button", { name: "vs before" }).click();
-    await page.getByRole("link", { name: /Posting\/PostExecution.*errors up/ }).click();
+    await page.getByRole("link", { name: /Posting\/PostExecution.*failing/ }).click();
     // Changes lists traces too, and stays until the next one is loaded.
     await plot().waitFor();
     await results().first().click();

@@ -49,7 +49,7 @@ describe.skipIf(!hasChromium)("services and environments", () => {
       .waitFor()
       .then(() => row.locator(".number").allTextContents());
     expect([rate, change, errors]).toEqual(["0.03/s", "", "22.2 %"]);
-    await page.getByRole("region", { name: "No baseline" }).getByText("fix-gateway").waitFor();
+    await page.getByRole("region", { name: "Unknown" }).getByText("fix-gateway").waitFor();
     expect(await page.locator("[data-node=ledger]").textContent()).toBe(
       `ledger${rate}${errors} errorsp99 ${p99}`,
     );
@@ -60,7 +60,7 @@ describe.skipIf(!hasChromium)("services and environments", () => {
     await goTo("Home");
     await page.getByRole("link", { name: "Compare with the baseline" }).click();
     await page.getByRole("group", { name: "Operations that changed" }).waitFor();
-    expect(await page.getByText(/ailing since|errors up/).count()).toBe(0);
+    expect(await page.getByText("more errors").count()).toBe(0);
   });
 
   test("the service page shows its version, incidents and firing alerts", async () => {
@@ -72,14 +72,8 @@ describe.skipIf(!hasChromium)("services and environments", () => {
     expect(await alerts.getByText("SlowPosting").count()).toBe(1);
     expect(await alerts.getByText("risk-check").count()).toBe(0);
 
-    server.failures.set("/api/heliograph/v1/DetectionService/ListIncidents", {
-      status: 200,
-      body: {},
-    });
-    await page.reload();
     await alerts.getByRole("link", { name: "SlowPosting" }).click();
-    await page.waitForURL(/alerts\?rule=orders\/SlowPosting/);
-    server.failures.clear();
+    await page.waitForURL(/incidents\/rule-1/);
   });
 
   test("the map has a legend, shows an open incident, and a queue leads to its traces", async () => {

@@ -1,4 +1,3 @@
-import type { Incident } from "../api/incidents";
 import type { Rule } from "../api/prometheus";
 
 const SERVICE_LABELS = ["service", "service_name", "job"] as const;
@@ -6,12 +5,6 @@ const SERVICE_LABELS = ["service", "service_name", "job"] as const;
 function serviceOf(labels: Readonly<Record<string, string>>): string {
   const name = SERVICE_LABELS.find((one) => labels[one]);
   return name === undefined ? "" : labels[name];
-}
-
-/** The services involved in an incident, the originating one first. */
-export function servicesOfIncident({ findings, rule }: Incident): readonly string[] {
-  const own = rule ? serviceOf(rule.labels) : "";
-  return [...new Set([...findings.map((one) => one.service), own])].filter((one) => one !== "");
 }
 
 /** The services named in the labels of a rule or its alerts. */

@@ -8,11 +8,12 @@ import {
   type IncidentFinding,
   type IncidentLabel,
 } from "./generated/readers/detection";
-import { ApiError, type HttpClient } from "./http";
+import type { HttpClient } from "./http";
 import { timeRangeJson } from "./traces";
 import { enumJson, readText } from "./wire";
 
 export type { IncidentEvent, IncidentFinding };
+export type IncidentState = IncidentMessage["state"];
 export type DetectedSignal = IncidentFinding["signal"];
 export type IncidentVerdict = Exclude<IncidentLabel["verdict"], "unspecified">;
 
@@ -26,36 +27,18 @@ export interface Incident extends IncidentMessage {
   readonly label: (IncidentLabel & { readonly verdict: IncidentVerdict }) | undefined;
 }
 
-export interface Incidents {
-  /** The newest first. */
-  readonly incidents: readonly Incident[];
-  readonly total: number;
-  readonly warnings: readonly string[];
-  /** False if the server version does not support incidents. */
-  readonly isSupported: boolean;
-}
-
-const NONE: Incidents = { incidents: [], total: 0, warnings: [], isSupported: false };
-
-/** @param range undefined: those that are open now */
+/** The newest first. Without a range, those that are open now. */
 export async function listIncidents(
   http: HttpClient,
   range: ResolvedRange | undefined,
   limit: number,
   signal?: AbortSignal,
-): Promise<Incidents> {
+) {
   const request = { ...(range ? { range: timeRangeJson(range) } : { open: true }), limit };
-  try {
-    const list = readListIncidentsResponse(
-      await http.call("DetectionService/ListIncidents", request, signal),
-    );
-    return { ...list, incidents: list.incidents.map(withDefaults), isSupported: true };
-  } catch (error) {
-    if (error instanceof ApiError && error.isNotFound) {
-      return NONE;
-    }
-    throw error;
-  }
+  const list = readListIncidentsResponse(
+    await http.call("DetectionService/ListIncidents", request, signal),
+  );
+  return { ...list, incidents: list.incidents.map(withDefaults) };
 }
 
 export interface IncidentHistory {

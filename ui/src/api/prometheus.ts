@@ -107,11 +107,6 @@ export async function listRules(http: HttpClient, signal?: AbortSignal): Promise
 }
 
 /** Alerts that are pending or firing. */
-export async function listAlerts(http: HttpClient, signal?: AbortSignal): Promise<Alert[]> {
-  const json = (await http.getPrometheus("/alerts", signal)) as
-    { readonly alerts?: readonly AlertJson[] } | undefined;
-  return (json?.alerts ?? []).map(readAlert);
-}
 
 function readRule(json: RuleJson): Rule {
   return {

@@ -30,6 +30,12 @@ const STATES = {
   STATE_SKIPPED: "pending",
 } as const;
 
+const BURNS = {
+  BURN_UNSPECIFIED: "",
+  BURN_BURNING: "burning",
+  BURN_RECOVERING: "recovering",
+} as const;
+
 /** A burn rate condition. Rates are NaN without events, as are all ratios in this file. */
 interface AlertStatus {
   readonly alert: SloAlertJson;
@@ -46,6 +52,8 @@ export interface SloStatus {
   readonly isAtRisk: boolean;
   /** The counts may be wrong, for a reason in the notices. */
   readonly isUncertain: boolean;
+  readonly burn: "" | "burning" | "recovering";
+  readonly burnReason: string;
   readonly problem: string;
   readonly window: ResolvedRange;
   readonly timeZone: string;
@@ -93,6 +101,8 @@ function readStatus(json: SloStatusJson = {}): SloStatus {
     state: STATES[json.state ?? "STATE_UNSPECIFIED"] ?? "failed",
     isAtRisk: json.atRisk ?? false,
     isUncertain: json.uncertain ?? false,
+    burn: BURNS[json.burn ?? "BURN_UNSPECIFIED"] ?? "",
+    burnReason: readText(json.burnReason),
     problem: readText(json.problem),
     window: readTimeRange(json.window),
     timeZone: readText(json.timeZone),

@@ -1,9 +1,13 @@
 import { Link, useSearch } from "@tanstack/react-router";
 import type { Dependency } from "../api/dependencies";
+import type { Health } from "../api/states";
 import { keepShared, type SharedSearch } from "../app/search";
+import { useSession } from "../app/session";
 import { useRemembered } from "../app/useRemembered";
 import { ROW_KEYS, useRowKeys } from "../app/useRowKeys";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
+import { currentFigures, healthText, isAbnormal, toneOf } from "../services/health";
+import { useHealth, useTrends } from "../services/useHealth";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip, StaleStrip } from "../controls/states";
@@ -11,13 +15,10 @@ import { Cost, StatusBar } from "../controls/StatusBar";
 import { nodeLink } from "../services/callQuery";
 import { dependencyType } from "../services/dependencyTypes";
 import { nodeId } from "../services/graph";
-import { isAbnormal, type Health } from "../services/health";
 import { HealthDot } from "../services/HealthDot";
 import { HealthErrorStrip } from "../services/HealthNote";
-import { healthText, toneOf } from "../services/healthText";
 import { Trend } from "../services/Trend";
 import type { Trends } from "../services/trends";
-import { useDependencyHealth, useDependencyTrends } from "../services/useDependencyHealth";
 import services from "../services/services.module.css";
 import { formatCount, formatRough } from "../time/format";
 import { ErrorRatio, FIGURE_COLUMNS, Rate, Table } from "./tables";
@@ -32,8 +33,8 @@ export function DependenciesPage() {
   const { data, error, isFetching, refetch } = useDependencies();
   const [filter, setFilter] = useRemembered("dependency filter", "");
   const wanted = filter.trim().toLowerCase();
-  const health = useDependencyHealth();
-  const trends = useDependencyTrends().data;
+  const health = useHealth("dependencies");
+  const trends = useTrends("dependencies").data;
   const rank = ({ node }: Dependency) => (isAbnormal(health.data?.get(nodeId(node))) ? 0 : 1);
   const shown = data?.dependencies
     .filter(({ node }) => node.name.toLowerCase().includes(wanted))
@@ -101,7 +102,7 @@ export function DependenciesPage() {
 }
 
 function Row({
-  dependency: { node, figures, callers, consumers },
+  dependency: { node, figures: total, callers, consumers },
   health,
   trends,
   shared,
@@ -111,6 +112,17 @@ function Row({
   readonly trends: Trends | undefined;
   readonly shared: SharedSearch;
 }) {
+  const { range } = useSession();
+  const now = currentFigures(health, Number(range.end - range.start) / 1e9);
+  const figures = now
+    ? {
+        ...total,
+        spanCount: now.count,
+        errorCount: now.errors,
+        p50: now.p50 ?? 0,
+        p99: now.p99 ?? 0,
+      }
+    : total;
   const type = dependencyType(node.type);
   const users = new Set([...callers, ...consumers].map((one) => plainText(one.service)));
   const trendCell = (of: "rate" | "errors" | "p99", value: React.ReactNode) => (
@@ -141,8 +153,8 @@ function Row({
         "errors",
         <ErrorRatio figures={figures} isFailing={health?.state === "failing"} />,
       )}
-      <td>{formatRough(figures.p50)}</td>
-      {trendCell("p99", formatRough(figures.p99))}
+      <td>{figures.spanCount > 0 && formatRough(figures.p50)}</td>
+      {trendCell("p99", figures.spanCount > 0 && formatRough(figures.p99))}
       <td>{formatRough(figures.durationNanos)}</td>
     </tr>
   );

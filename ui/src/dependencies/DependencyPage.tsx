@@ -2,9 +2,11 @@ import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router"
 import type { ServiceShare } from "../api/dependencies";
 import { ApiError } from "../api/http";
 import type { GraphNode } from "../api/red";
+import type { Health } from "../api/states";
 import { withAllWarnings } from "../api/statistics";
 import { keepShared, type SharedSearch } from "../app/search";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
+import { useHealth } from "../services/useHealth";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip, StaleStrip } from "../controls/states";
@@ -12,9 +14,7 @@ import { Cost, StatusBar } from "../controls/StatusBar";
 import { peerTracesLink } from "../services/callQuery";
 import { DEPENDENCY_TYPES, dependencyType } from "../services/dependencyTypes";
 import { nodeId } from "../services/graph";
-import type { Health } from "../services/health";
 import { HealthErrorStrip, HealthNote } from "../services/HealthNote";
-import { useDependencyHealth } from "../services/useDependencyHealth";
 import services from "../services/services.module.css";
 import { DependencyCharts } from "./DependencyCharts";
 import { QueueDelaySection } from "./QueueDelaySection";
@@ -41,7 +41,7 @@ function Content(node: Pick<GraphNode, "type" | "name">) {
   const { data, error, isFetching, refetch } = useDependency(node);
   const statements = useStatements(node, search.exact === "on");
   const delay = useQueueDelay(node);
-  const states = useDependencyHealth();
+  const states = useHealth("dependencies");
   const health = states.data?.get(nodeId(data?.dependency.node ?? node));
   const isQueue = node.type === "messaging";
   return (

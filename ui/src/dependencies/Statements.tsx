@@ -1,12 +1,12 @@
 import { Link } from "@tanstack/react-router";
 import type { ExampleSpan, NPlusOnePattern, RankedStatement } from "../api/dependencies";
 import type { GraphNode } from "../api/red";
+import type { Health } from "../api/states";
 import type { SharedSearch } from "../app/search";
 import { Button } from "../controls/Button";
 import { CopyButton } from "../controls/CopyButton";
 import { plainText } from "../controls/plainText";
 import { StaleStrip, Strip } from "../controls/states";
-import type { Health } from "../services/health";
 import { formatCount, formatPercent, formatRough } from "../time/format";
 import { FIGURE_COLUMNS, FigureCells, TableSection } from "./tables";
 import type { useStatements } from "./useDependency";

@@ -1,11 +1,11 @@
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import type { SpanFigures } from "../api/red";
+import type { Health } from "../api/states";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { formatRate } from "../services/durations";
-import { isFailingPart, type Health } from "../services/health";
 import { formatPercent, formatRough } from "../time/format";
 import css from "./dependencies.module.css";
 
@@ -67,7 +67,10 @@ export function FigureCells({ figures, health }: CallsProps) {
         <Rate figures={figures} />
       </td>
       <td>
-        <ErrorRatio figures={figures} isFailing={isFailingPart(figures, health)} />
+        <ErrorRatio
+          figures={figures}
+          isFailing={health?.state === "failing" && figures.errorCount > 0}
+        />
       </td>
       <td>{formatRough(figures.p50)}</td>
       <td>{formatRough(figures.p99)}</td>

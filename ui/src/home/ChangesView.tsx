@@ -6,6 +6,7 @@ import type { Comparison, SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { formatQuantity } from "../series/quantity";
+import { useHealth } from "../services/useHealth";
 import { formatPercent, formatRough, formatShort } from "../time/format";
 import { rangeLabel } from "../time/range";
 import { changeText } from "../services/comparison";
@@ -15,11 +16,11 @@ import { PatternChanges, patternsTitle } from "../services/PatternChanges";
 import { useVersions } from "../services/useVersions";
 import { Deploys } from "./Deploys";
 import { ExampleTraces } from "./ExampleTraces";
-import { failingAsBefore, findingsOf } from "./findings";
+import { findingsOf } from "./findings";
 import { Findings } from "./Findings";
 import { Ongoing } from "./Ongoing";
 import { seriesLabels } from "./seriesLabels";
-import { useLastMinute } from "./useLastMinute";
+import { HealthErrorStrip } from "../services/HealthNote";
 import css from "./home.module.css";
 
 const ChangeNotes = lazy(() => import("./ChangeNotes"));
@@ -35,8 +36,8 @@ interface ChangesViewProps {
 export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
   const { rangeText } = useSession();
   const deploys = useVersions().data?.deploys ?? [];
-  const lastMinute = useLastMinute(changes.range);
-  const findings = useMemo(() => findingsOf(changes, lastMinute), [changes, lastMinute]);
+  const health = useHealth("operations");
+  const findings = useMemo(() => findingsOf(changes, health.data), [changes, health.data]);
   const isCompared = changes.coverage.isComplete;
   const now = together([changes.now]);
   const before = isCompared ? together([changes.before]) : undefined;
@@ -56,7 +57,7 @@ export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
           name="Errors"
           now={formatPercent(now.errors, now.count)}
           change={before ? `was ${formatPercent(before.errors, before.count)}` : ""}
-          tone={findings.some((one) => one.verdict === "failing") ? "errorText" : ""}
+          tone={findings.some((one) => one.status === "failing") ? "errorText" : ""}
         />
         <Figure
           name="p99"
@@ -64,18 +65,14 @@ export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
           change={changeText(now.p99, before?.p99)}
         />
       </header>
+      <HealthErrorStrip results={[health]} />
       <div className={css.changes}>
         <div className={css.changesMain} role="region" aria-label="Changes" tabIndex={0}>
           <Suspense>
             <RangeCause comparison={comparison} shared={shared} />
           </Suspense>
           <Ongoing findings={findings} shared={shared} />
-          <Findings
-            findings={findings}
-            failing={failingAsBefore(changes, lastMinute)}
-            isCompared={isCompared}
-            shared={shared}
-          />
+          <Findings findings={findings} isCompared={isCompared} shared={shared} />
           <ExampleTraces hasWarning={!changes.statistics.complete} shared={shared} />
         </div>
         <aside className={css.changesSide} aria-label="Other changes" tabIndex={0}>

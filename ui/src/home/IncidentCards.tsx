@@ -4,9 +4,8 @@ import { listIncidents, type Incident } from "../api/incidents";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
-import { sloTitle } from "../incidents/bannerOrder";
 import { IncidentStatus } from "../incidents/IncidentStatus";
-import { causeSentence, stateOf } from "../incidents/incidentText";
+import { causeSentence } from "../incidents/incidentText";
 import css from "./overview.module.css";
 
 /** More cards would push the services off the first screen. */
@@ -29,8 +28,7 @@ export function IncidentCards({ open, shared }: IncidentCardsProps) {
     placeholderData: keepPreviousData,
   });
   const resolved = inRange.filter(
-    (one) =>
-      one.closed > 0n && sloTitle(one) === undefined && !open.some(({ id }) => id === one.id),
+    (one) => one.closed > 0n && !open.some(({ id }) => id === one.id),
   );
   const groups = [
     { name: "Open incidents", all: open, shown: SHOWN },
@@ -59,16 +57,16 @@ function IncidentCard({
   readonly incident: Incident;
   readonly shared: SharedSearch;
 }) {
-  const { id, title, silence, rule } = incident;
+  const { id, title, silence } = incident;
   const { nowMillis } = useSession();
-  const cause = causeSentence(incident) || plainText(rule?.annotations.summary ?? "");
+  const cause = causeSentence(incident);
   return (
     <Link
       to="/incidents/$id"
       params={{ id }}
       search={shared}
       className={css.incident}
-      data-state={stateOf(incident)}
+      data-state={incident.state}
       data-silent={silence !== "" || undefined}
     >
       <h2>{plainText(title)}</h2>

@@ -1,11 +1,13 @@
 import { Link } from "@tanstack/react-router";
-import { CircleAlert, TriangleAlert } from "lucide-react";
+import type { Health } from "../api/states";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
-import { formatClock, formatStep } from "../time/format";
+import { isAbnormal, stateText, toneOf } from "../services/health";
+import { HealthDot } from "../services/HealthDot";
+import { formatStep } from "../time/format";
 import { useDeploysAround } from "../traces/useTraceSearch";
-import { firstOf, type Finding } from "./findings";
+import type { Finding } from "./findings";
 import css from "./home.module.css";
 
 /**
@@ -19,32 +21,34 @@ export function Ongoing({
   readonly findings: readonly Finding[];
   readonly shared: SharedSearch;
 }) {
-  const first = firstOf(findings);
+  const [first] = findings;
+  const others = findings.filter((one) => one.status === first.status).length - 1;
   return (
-    first && (
-      <Since finding={first.finding} since={first.since} others={first.others} shared={shared} />
+    first?.health &&
+    isAbnormal(first.health) && (
+      <Since finding={first} health={first.health} others={others} shared={shared} />
     )
   );
 }
 
-type SinceProps = Pick<NonNullable<ReturnType<typeof firstOf>>, "finding" | "since" | "others"> & {
+interface SinceProps {
+  readonly finding: Finding;
+  readonly health: Health;
+  readonly others: number;
   readonly shared: SharedSearch;
-};
+}
 
-function Since({ finding: { change, verdict, search }, since, others, shared }: SinceProps) {
+function Since({ finding: { change, search }, health, others, shared }: SinceProps) {
+  const { since, state } = health;
   const { range } = useSession();
   const deploys = useDeploysAround(since).data ?? [];
   const deploy = deploys.find((one) => one.service === change.service) ?? deploys.at(-1);
-  const isFailing = verdict === "failing";
+  const isFailing = state === "failing";
   const minutes = Math.max(1, Math.round(Number(range.end - since) / 60e9));
-  const Icon = isFailing ? CircleAlert : TriangleAlert;
   return (
-    <p className={css.ongoing} data-verdict={verdict} role="status">
-      <Icon size={14} className={isFailing ? "errorText" : "warnText"} aria-hidden="true" />
-      <b className={isFailing ? "errorText" : "warnText"}>
-        {since < range.start ? "Still " : ""}
-        {isFailing ? "failing" : "slower"} since {formatClock(since)}
-      </b>
+    <p className={css.ongoing} data-tone={toneOf(health)} role="status">
+      <HealthDot health={health} />
+      <b className={toneOf(health)}>{stateText(health)}</b>
       {deploy && (
         <b className="medium">
           {plainText(deploy.service)} {plainText(deploy.version)}

@@ -1,21 +1,18 @@
 import { Link, useSearch } from "@tanstack/react-router";
 import { CircleAlert, CircleCheck, CircleDashed, TriangleAlert } from "lucide-react";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
+import { useHealth } from "../services/useHealth";
 import { useOpenIncidents } from "../services/useOpenIncidents";
 import { isDroppingPoints, type ServerStatus } from "../api/status";
 import { keepShared } from "../app/search";
 import { useRefreshEvery, useSession } from "../app/session";
 import { Failure, LoadingBar, PartialStrip, Strip } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
-import { bannerOrder } from "../incidents/bannerOrder";
-import { stateOf } from "../incidents/incidentText";
-import { useServiceHealth } from "../services/useHealth";
 import { useVersions } from "../services/useVersions";
 import { formatWall } from "../time/format";
 import { unixNanosOfMillis } from "../time/units";
 import { IncidentCards } from "./IncidentCards";
 import { ServiceList } from "./ServiceList";
-import { isAtRisk } from "./sloRisk";
 import { SlosAtRisk, useSlos } from "./SlosAtRisk";
 import { StatusLights } from "./StatusLights";
 import { summaryOf, type Summary } from "./summary";
@@ -42,20 +39,19 @@ export function Overview({ status, fetchedMillis }: OverviewProps) {
   const { range, rangeText, live } = useSession();
   const isPresent = rangeText.to === "now";
   useRefreshEvery(REFRESH_MILLIS, isPresent && !live);
-  const [health, incidents, slos] = [useServiceHealth(), useOpenIncidents(), useSlos()];
+  const [health, incidents, slos] = [useHealth("services"), useOpenIncidents(), useSlos()];
   const versions = useVersions();
-  const { others: open, slos: sloAlerts } = bannerOrder(incidents.data?.incidents ?? []);
+  const open = incidents.data?.incidents ?? [];
   const isLoading = [health, incidents, slos].some((one) => !one.data && !one.error);
   const summary = summaryOf({
     services: health.error ? undefined : health.data,
     isPartial: health.statistics?.complete === false,
-    incidents: incidents.error
-      ? undefined
-      : open.map((one) => (one.silence !== "" && one.end === 0n ? "silenced" : stateOf(one))),
-    slosAtRisk: slos.data?.filter(isAtRisk) ?? [],
-    sloAlerts: sloAlerts.length,
+    incidents: incidents.error ? undefined : open,
+    slos: slos.data ?? [],
   });
-  const hasRequests = [...(health.data?.values() ?? [])].some((one) => one.state !== "idle");
+  const hasRequests = [...(health.data?.values() ?? [])].some(
+    (one) => one.current.requestsPerSecond > 0,
+  );
   const isLosingData =
     Object.values(status.stores).some((one) => one.failure) ||
     isDroppingPoints(status, unixNanosOfMillis(fetchedMillis));
@@ -105,7 +101,7 @@ export function Overview({ status, fetchedMillis }: OverviewProps) {
             )}
           </div>
           <div>
-            <SlosAtRisk services={health.data} shared={shared} />
+            <SlosAtRisk shared={shared} />
             <WhatChanged deploys={versions.data?.deploys} error={versions.error} shared={shared} />
           </div>
         </div>

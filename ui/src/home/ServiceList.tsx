@@ -1,15 +1,16 @@
 import { Link } from "@tanstack/react-router";
+import type { Health } from "../api/states";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { formatRate } from "../services/durations";
-import type { Health } from "../services/health";
+import { healthText, stateText, windowText } from "../services/health";
 import { HealthDot } from "../services/HealthDot";
 import { Trend } from "../services/Trend";
-import { useServiceTrends } from "../services/useHealth";
-import { formatClock, formatPercent, formatRough, formatStep } from "../time/format";
+import { useTrends } from "../services/useHealth";
+import { formatClock, formatPercent, formatRough } from "../time/format";
 import { rangeLabel } from "../time/range";
-import { MINUTE, SECOND } from "../time/units";
+import { MINUTE } from "../time/units";
 import type { Deploy } from "../traces/deploys";
 import css from "./overview.module.css";
 
@@ -25,7 +26,7 @@ interface ServiceListProps {
 /** The rate, errors and latency of services: now as figures, and in the time range as sparklines. */
 export function ServiceList({ services, deploys, shared }: ServiceListProps) {
   const { rangeText, range } = useSession();
-  const { data: trends, error } = useServiceTrends();
+  const { data: trends, error } = useTrends("services");
   const minute = rangeText.to === "now" ? "last minute" : `minute to ${formatClock(range.end)}`;
   return (
     <section aria-label="Services">
@@ -47,11 +48,11 @@ export function ServiceList({ services, deploys, shared }: ServiceListProps) {
         <small>Latency (p99)</small>
       </div>
       {[...services].slice(0, SHOWN).map(([service, health]) => {
-        const { state, now, windowNanos } = health;
+        const { state, current } = health;
         const figures = [
-          ["rate", formatRate(now.count, windowNanos / SECOND), ""],
-          ["errors", formatPercent(now.errorRatio, 1), state === "failing" ? "errorText" : ""],
-          ["p99", formatRough(now.p99), state === "slow" ? "warnText" : ""],
+          ["rate", formatRate(current.requestsPerSecond, 1), ""],
+          ["errors", formatPercent(current.errorRatio, 1), state === "failing" ? "errorText" : ""],
+          ["p99", formatRough(current.p99Nanos), state === "slow" ? "warnText" : ""],
         ] as const;
         return (
           <Link
@@ -66,13 +67,13 @@ export function ServiceList({ services, deploys, shared }: ServiceListProps) {
             <span>
               <HealthDot health={health} />
               <b className="medium cut">{plainText(service)}</b>
-              <small>{noteOf(health)}</small>
+              <small title={healthText(health)}>{noteOf(health)}</small>
             </span>
             {figures.map(([of, text, tone]) => (
               <span key={of}>
                 <span className="hidden">{of}</span>
                 <span className={tone} data-figure={of}>
-                  {now.count > 0 ? text : "–"}
+                  {current.requestsPerSecond > 0 || of === "rate" ? text : "–"}
                 </span>
                 <Trend
                   trends={trends?.get(service)}
@@ -90,16 +91,10 @@ export function ServiceList({ services, deploys, shared }: ServiceListProps) {
 }
 
 /** A note on the state, such as its start. Empty for a normal service. */
-function noteOf({ state, since, until, usual, windowNanos }: Health): string {
-  const from = since ? ` since ${formatClock(since)}` : "";
-  const notes = {
-    failing: `failing${from}${usual ? `, usually ${formatPercent(usual.errorRatio, 1)}` : ""}`,
-    slow: `slow${from}${usual ? `, usually ${formatRough(usual.p99)}` : ""}`,
-    recovered: until && `recovered at ${formatClock(until)}`,
-    normal: "",
-    unknown: "no baseline",
-    idle: `no requests in ${formatStep(windowNanos)}`,
-  };
-  const window = windowNanos > MINUTE && state !== "idle" && `figures: ${formatStep(windowNanos)}`;
-  return [notes[state], window].filter(Boolean).join(", ");
+function noteOf(health: Health): string {
+  const { state, window } = health;
+  const isWide = window.end - window.start > MINUTE && state !== "idle";
+  return [state !== "normal" && stateText(health), isWide && windowText(health)]
+    .filter(Boolean)
+    .join(", ");
 }

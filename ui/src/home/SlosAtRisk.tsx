@@ -4,33 +4,28 @@ import { listSlos, type SloStatus } from "../api/slos";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
-import type { Health } from "../services/health";
+import { useOpenIncidents } from "../services/useOpenIncidents";
 import { budgetText, burnText, windowText } from "../slos/sloText";
-import { formatStep } from "../time/format";
-import { MINUTE } from "../time/units";
-import { burnState, isAtRisk, latestBurn } from "./sloRisk";
 import css from "./overview.module.css";
 
 const SHOWN = 5;
 
-/** All SLOs, those with the least budget first. Periodic refreshes reload them once per minute. */
+/** All SLOs, those with the least budget first. Periodic refreshes reload them once per minute, or when an incident changes. */
 export function useSlos() {
   const { http, range, listKey } = useSession();
+  const alerts = useOpenIncidents().data?.incidents.filter((one) => one.rule?.labels.slo);
   return useQuery({
-    queryKey: ["slo", http.tenant, "home", ...listKey],
+    queryKey: ["slo", http.tenant, "home", alerts?.map((one) => one.state) ?? [], ...listKey],
     queryFn: async ({ signal }) => (await listSlos(http, range.end, signal)).slos,
     placeholderData: keepPreviousData,
   });
 }
 
-interface SlosAtRiskProps {
-  readonly services: ReadonlyMap<string, Health> | undefined;
-  readonly shared: SharedSearch;
-}
+const isAtRisk = (one: SloStatus) => one.state === "breached" || one.isAtRisk || one.burn !== "";
 
 /** The SLOs that need attention, those that are burning first. */
-export function SlosAtRisk({ services, shared }: SlosAtRiskProps) {
-  const isBurning = (one: SloStatus) => burnState(one, services) === "burning";
+export function SlosAtRisk({ shared }: { readonly shared: SharedSearch }) {
+  const isBurning = (one: SloStatus) => one.burn === "burning";
   const { data: slos, error } = useSlos();
   const atRisk = (slos ?? [])
     .filter(isAtRisk)
@@ -44,7 +39,7 @@ export function SlosAtRisk({ services, shared }: SlosAtRiskProps) {
         </Link>
       </header>
       {atRisk.slice(0, SHOWN).map((one) => (
-        <SloLine key={one.name} status={one} services={services} shared={shared} />
+        <SloLine key={one.name} status={one} shared={shared} />
       ))}
       <p className="text3">
         {error ? `Could not load SLOs: ${error.message}` : slos && othersText(slos, atRisk.length)}
@@ -68,26 +63,26 @@ function othersText(slos: readonly SloStatus[], atRisk: number): string {
         .join(", ");
 }
 
-function SloLine({ status, services, shared }: SlosAtRiskProps & { readonly status: SloStatus }) {
-  const { name, slo, state, budgetRemaining, isUncertain } = status;
-  const burn = latestBurn(status);
-  const trend = burnState(status, services);
+function SloLine({
+  status,
+  shared,
+}: {
+  readonly shared: SharedSearch;
+  readonly status: SloStatus;
+}) {
+  const { name, slo, state, budgetRemaining, isUncertain, burn, burnRate } = status;
   return (
     <Link to="/slos/$name" params={{ name }} search={shared} className={css.slo}>
       <b className="medium cut">{plainText(slo.title ?? name)}</b>
-      <span className={trend === "burning" ? "errorText" : "text2"}>
+      <span className={burn === "burning" ? "errorText" : "text2"}>
         {state === "breached" ? "breached" : "at risk"}
-        {burn && `, ${trend}`}
+        {burn && `, ${burn}`}
       </span>
       <small>
         Budget left {budgetText(budgetRemaining)} ({windowText(slo.window)}
         {isUncertain && ", uncertain"})
       </small>
-      {burn && (
-        <small>
-          Burn rate {burnText(burn.rate)} (last {formatStep(burn.minutes * MINUTE)})
-        </small>
-      )}
+      <small>Burn rate {burnText(burnRate)} (last hour)</small>
     </Link>
   );
 }

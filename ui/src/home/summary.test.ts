@@ -1,45 +1,48 @@
 import { expect, test } from "vitest";
-import type { HealthState } from "../services/health";
+import type { Health, HealthState } from "../api/states";
 import { summaryOf, type Observed } from "./summary";
 
 const services = (...states: readonly HealthState[]) =>
-  new Map(states.map((state, index) => [`s${index}`, { state }]));
-const burning = (...windows: readonly (readonly [shortWindow: string, rate: number])[]) => ({
-  slo: { service: "s0", requests: {} },
-  state: "breached" as const,
-  alerts: windows.map(([shortWindow, rate]) => ({
-    alert: { shortWindow },
-    shortBurnRate: rate,
-    longBurnRate: rate,
-    isExceeded: rate > 1,
-  })),
-});
+  new Map(
+    states.map((state, index) => {
+      const node = { name: `s${index}` };
+      const incidentIds = state === "alerting" ? ["rule"] : [];
+      return [
+        node.name,
+        { node, state, incidentIds, since: BigInt((9 - index) * 60e9) } as unknown as Health,
+      ];
+    }),
+  );
+const incidents = (state: "ongoing" | "recovering", silence = "") => [{ state, silence }];
 const CALM: Observed = {
   services: services("normal", "normal"),
   incidents: [],
-  slosAtRisk: [],
-  sloAlerts: 0,
+  slos: [],
   isPartial: false,
 };
 
 test.each<[string, string, Partial<Observed>]>([
   ["ok", "All 2 services normal", {}],
-  ["ok", "All 2 services normal", { incidents: ["recovered"] }],
+  ["ok", "All 2 services normal", { incidents: incidents("recovering") }],
   ["ok", "1 service normal", { services: services("normal", "idle") }],
-  ["error", "s0 and s2 failing", { services: services("failing", "slow", "failing") }],
-  ["error", "4 services failing", { services: services(...Array(4).fill("failing")) }],
-  ["error", "2 ongoing incidents", { incidents: ["ongoing", "ongoing"], services: undefined }],
-  ["warn", "s0 slow", { services: services("slow", "normal") }],
-  ["warn", "1 silenced incident", { incidents: ["silenced"] }],
-  ["warn", "1 SLO burning error budget", { slosAtRisk: [burning(["6h", 0.5], ["5m", 9])] }],
-  ["ok", "All 2 services normal", { slosAtRisk: [burning(["6h", 9], ["30m", 0])] }],
-  ["ok", "1 service normal", { services: services("recovered"), slosAtRisk: [burning(["5m", 9])] }],
+  ["error", "s0 and s2 failing since 00:07", { services: services("failing", "slow", "failing") }],
+  ["error", "4 services failing since 00:06", { services: services(...Array(4).fill("failing")) }],
+  ["error", "1 ongoing incident", { incidents: incidents("ongoing"), services: undefined }],
+  ["error", "s1 alerting since 00:08", { services: services("silent", "alerting") }],
+  ["warn", "s0 slow since 00:09", { services: services("slow", "normal") }],
+  ["warn", "1 silenced incident", { incidents: incidents("ongoing", "deploy") }],
+  ["warn", "1 SLO burning error budget", { slos: [{ state: "met", burn: "burning" }] }],
+  ["ok", "All 2 services normal", { slos: [{ state: "breached", burn: "recovering" }] }],
   ["unknown", "The state of services is unknown", { services: undefined }],
   ["unknown", "The state of services is unknown", { isPartial: true }],
   ["unknown", "The state of incidents is unknown", { incidents: undefined }],
-  ["unknown", "1 service without a baseline yet", { services: services("unknown") }],
-  ["unknown", "No requests in the last 5 minutes", { services: services("idle") }],
-  ["unknown", "No requests in the last 5 minutes", { services: services() }],
+  [
+    "unknown",
+    "Receiving requests from 1 service without a baseline yet",
+    { services: services("unknown") },
+  ],
+  ["unknown", "No recent requests", { services: services("idle") }],
+  ["unknown", "No recent requests", { services: services() }],
 ])("%s: %s (%#)", (tone, headline, observed) => {
   expect(summaryOf({ ...CALM, ...observed })).toMatchObject({ tone, headline });
 });

@@ -1,9 +1,8 @@
+import type { Incident } from "../api/incidents";
 import type { SloStatus } from "../api/slos";
+import type { Health, HealthState } from "../api/states";
 import { plainText } from "../controls/plainText";
-import type { IncidentState } from "../incidents/incidentText";
-import type { Health, HealthState } from "../services/health";
-import { formatClock } from "../time/format";
-import { burnState } from "./sloRisk";
+import { ABNORMAL, isAbnormal, stateText, toneOf } from "../services/health";
 
 /** Home's line of state. */
 export interface Summary {
@@ -15,70 +14,74 @@ export interface Summary {
 
 export interface Observed {
   /** The most urgent first; undefined if they could not be loaded. */
-  readonly services: ReadonlyMap<string, Pick<Health, "state" | "since" | "until">> | undefined;
+  readonly services: ReadonlyMap<string, Health> | undefined;
   /** Whether the services' figures lack some spans. */
   readonly isPartial: boolean;
-  /** The open incidents without SLO alerts; undefined if they could not be loaded. */
-  readonly incidents: readonly (IncidentState | "silenced")[] | undefined;
-  readonly slosAtRisk: readonly Pick<SloStatus, "slo" | "state" | "alerts">[];
-  /** The SLOs with an open alert. */
-  readonly sloAlerts: number;
+  /** The open incidents; undefined if they could not be loaded. */
+  readonly incidents: readonly Pick<Incident, "state" | "silence">[] | undefined;
+  readonly slos: readonly Pick<SloStatus, "state" | "burn">[];
 }
 
 const NAMED_MAX = 3;
 
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
-/** Names the worst current problem. Reports health only if everything could be checked. */
-export function summaryOf({
-  services,
-  isPartial,
-  incidents,
-  slosAtRisk,
-  sloAlerts,
-}: Observed): Summary {
-  const inState = (state: HealthState) =>
-    [...(services ?? [])].filter(([, one]) => one.state === state);
-  const subject = (state: HealthState) => {
-    const names = inState(state).map(([name]) => plainText(name));
-    return names.length > NAMED_MAX
+type Statement = [applies: boolean, tone: Summary["tone"], text: string];
+
+/** Names services that have one state, with the first start or the last recovery. */
+function stateStatement(services: readonly Health[]): Statement[] {
+  const names = services.map((one) => plainText(one.node.name));
+  const subject =
+    names.length > NAMED_MAX
       ? `${names.length} services`
       : new Intl.ListFormat("en-GB").format(names);
-  };
-  const abnormal = (state: HealthState) => {
-    const [since] = inState(state)
-      .flatMap(([, one]) => one.since ?? [])
-      .sort((a, b) => Number(a - b));
-    return `${subject(state)} ${state}${since ? ` since ${formatClock(since)}` : ""}`;
-  };
-  const [until] = inState("recovered")
-    .flatMap(([, one]) => one.until ?? [])
-    .sort((a, b) => Number(b - a));
-  const incidentCount = (state: string) => incidents?.filter((one) => one === state).length ?? 0;
-  const [ongoing, silenced, recovering] = ["ongoing", "silenced", "recovering"].map(incidentCount);
-  const burning = slosAtRisk.filter((one) => burnState(one, services) === "burning").length;
-  const breached = slosAtRisk.filter((one) => one.state === "breached").length;
+  // The start of an incident is on the same screen, so its services decide.
+  const reported = services.filter((one) => one.incidentIds.length > 0);
+  const byTime = (reported.length > 0 ? reported : services).toSorted((a, b) =>
+    Number(a.since - b.since),
+  );
+  const shown = byTime.at(isAbnormal(byTime[0]) ? 0 : -1);
+  const tone = ({ errorText: "error", warnText: "warn", text3: "ok" } as const)[toneOf(shown)];
+  return shown ? [[true, tone, `${subject} ${stateText(shown)}`]] : [];
+}
+
+/** Names the worst current problem. Reports health only if everything could be checked. */
+export function summaryOf({ services, isPartial, incidents, slos }: Observed): Summary {
+  const all = [...(services?.values() ?? [])];
+  const inState = (state: HealthState) => all.filter((one) => one.state === state);
+  const named = (state: HealthState) => stateStatement(inState(state));
+  const open = (incidents ?? []).map((one) =>
+    one.state === "ongoing" && one.silence ? "silenced" : one.state,
+  );
+  const [ongoing, silenced, recovering] = ["ongoing", "silenced", "recovering"].map(
+    (state) => open.filter((one) => one === state).length,
+  );
+  const burning = slos.filter((one) => one.burn === "burning").length;
+  const breached = slos.filter((one) => one.state === "breached").length;
   const normal = inState("normal").length + inState("recovered").length;
   const [unknown, idle] = [inState("unknown").length, inState("idle").length];
-  const recovered = until ? `${subject("recovered")} recovered at ${formatClock(until)}` : "";
   const normalText = `${counted(normal, "service")} normal`;
+  const abnormal = ABNORMAL.flatMap(named);
 
-  const statements: readonly [applies: boolean, tone: Summary["tone"], text: string][] = [
-    [inState("failing").length > 0, "error", abnormal("failing")],
+  const statements: readonly Statement[] = [
+    ...abnormal.filter(([, tone]) => tone === "error"),
     [ongoing > 0, "error", counted(ongoing, "ongoing incident")],
-    [inState("slow").length > 0, "warn", abnormal("slow")],
+    ...abnormal.filter(([, tone]) => tone === "warn"),
     [burning > 0, "warn", `${counted(burning, "SLO")} burning error budget`],
     [silenced > 0, "warn", counted(silenced, "silenced incident")],
-    [recovering > 0, "warn", `${counted(recovering, "incident")} recovering`],
     [services === undefined || isPartial, "unknown", "The state of services is unknown"],
     [incidents === undefined, "unknown", "The state of incidents is unknown"],
-    [normal > 0, "ok", normal > 1 && normal === services?.size ? `All ${normalText}` : normalText],
-    [recovered !== "", "ok", recovered],
-    [unknown > 0, "unknown", `${counted(unknown, "service")} without a baseline yet`],
-    [services?.size === idle, "unknown", "No requests in the last 5 minutes"],
-    [idle > 0 && idle !== services?.size, "unknown", `${counted(idle, "service")} idle`],
-    [incidents?.length === 0 && sloAlerts === 0, "unknown", "No open incidents"],
-    [sloAlerts > 0 && burning === 0, "unknown", `${counted(sloAlerts, "SLO alert")} still open`],
+    [normal > 0, "ok", normal > 1 && normal === all.length ? `All ${normalText}` : normalText],
+    ...named("recovered"),
+    [
+      unknown > 0 && !isPartial,
+      "unknown",
+      `Receiving requests from ${counted(unknown, "service")} without a baseline yet`,
+    ],
+    [services?.size === idle, "unknown", "No recent requests"],
+    [idle > 0 && idle < all.length, "unknown", `${counted(idle, "service")} idle`],
+    [recovering > 0, "unknown", `${counted(recovering, "incident")} recovering`],
+    [incidents?.length === 0, "unknown", "No open incidents"],
     [breached > 0 && burning === 0, "unknown", `${counted(breached, "SLO")} breached earlier`],
   ];
   const [[, tone, headline], ...others] = statements.filter(([applies]) => applies);

@@ -1,10 +1,10 @@
 import { Link } from "@tanstack/react-router";
-import type { Incident } from "../api/incidents";
+import type { Incident, IncidentState } from "../api/incidents";
 import type { SharedSearch } from "../app/search";
 import { plainText } from "../controls/plainText";
 import { AcknowledgeButton } from "./AcknowledgeButton";
 import { IncidentStatus } from "./IncidentStatus";
-import { causeSentence, stateOf, type IncidentState } from "./incidentText";
+import { causeSentence } from "./incidentText";
 import { SilenceMenu } from "./SilenceMenu";
 import css from "./incidents.module.css";
 
@@ -23,7 +23,8 @@ const NEXT_STEPS: Partial<Record<IncidentState, string>> = {
 
 /** The incident's title, state, cause and actions. */
 export function IncidentHeader({ incident, service, nowMillis, shared }: IncidentHeaderProps) {
-  const state = stateOf(incident);
+  const { state } = incident;
+  const slo = incident.rule?.name.startsWith("SLO: ") && incident.rule.labels.slo;
   const cause = causeSentence(incident);
   return (
     <header className={css.head} data-state={state}>
@@ -33,7 +34,13 @@ export function IncidentHeader({ incident, service, nowMillis, shared }: Inciden
       <h1>{plainText(incident.title)}</h1>
       <p>
         <IncidentStatus incident={incident} nowMillis={nowMillis} />{" "}
-        <span className="text3">{NEXT_STEPS[state]}</span>
+        {slo ? (
+          <Link to="/slos/$name" params={{ name: slo }} search={shared} className="accentText">
+            {state === "recovering" ? "Why the alert still fires" : "Open the SLO"}
+          </Link>
+        ) : (
+          <span className="text3">{NEXT_STEPS[state]}</span>
+        )}
       </p>
       {cause !== "" ? (
         <p className={css.sentence}>{cause}</p>

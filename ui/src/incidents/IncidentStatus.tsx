@@ -1,12 +1,12 @@
-import type { Incident } from "../api/incidents";
+import type { Incident, IncidentState } from "../api/incidents";
 import { plainText } from "../controls/plainText";
 import { formatClock, formatMinute, formatStep, formatWall } from "../time/format";
 import { MINUTE, unixNanosOfMillis, type UnixNanos } from "../time/units";
 import { acknowledgedText } from "./findingText";
-import { stateOf, type IncidentState } from "./incidentText";
 import css from "./incidents.module.css";
 
 const NAMES: Readonly<Record<IncidentState, string>> = {
+  unspecified: "",
   ongoing: "Ongoing",
   recovering: "Recovering",
   recovered: "Recovered",
@@ -22,7 +22,7 @@ export function IncidentStatus({
   readonly nowMillis: number;
 }) {
   const { start, end, severity, silence, acknowledgement } = incident;
-  const state = stateOf(incident);
+  const { state } = incident;
   const now = unixNanosOfMillis(nowMillis);
   const minutes = Math.max(1, Math.round(Number((end || now) - start) / MINUTE));
   const lasted = formatStep(minutes * MINUTE);

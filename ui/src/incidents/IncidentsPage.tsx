@@ -1,7 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { useRef } from "react";
-import { servicesOfIncident } from "../alerts/rows";
 import { ServiceFilter } from "../alerts/ServiceFilter";
 import { useOpenIncidents } from "../services/useOpenIncidents";
 import { listIncidents, type Incident } from "../api/incidents";
@@ -16,7 +15,7 @@ import { formatCount } from "../time/format";
 import { DAY, unixNanos, unixNanosOfMillis } from "../time/units";
 import { groupsOf } from "./incidentGroups";
 import { IncidentStatus } from "./IncidentStatus";
-import { causeSentence, stateOf } from "./incidentText";
+import { causeSentence } from "./incidentText";
 import css from "./incidentList.module.css";
 
 const KEYS = [
@@ -59,7 +58,7 @@ export function IncidentsPage() {
         <h1>Incidents</h1>
         <span className="grow" />
         <ServiceFilter
-          services={all.flatMap(servicesOfIncident)}
+          services={all.flatMap((one) => one.services)}
           chosen={search.service}
           choose={(service) => void navigate({ search: { ...shared, service }, replace: true })}
         />
@@ -130,7 +129,7 @@ function Row({ incident, shared, nowMillis }: RowProps) {
       params={{ id }}
       search={shared}
       className={css.row}
-      data-state={stateOf(incident)}
+      data-state={incident.state}
     >
       <b>{plainText(title)}</b>
       <span className={`text2 ${css.cause}`}>{causeSentence(incident)}</span>

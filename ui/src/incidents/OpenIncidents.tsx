@@ -3,68 +3,31 @@ import { BellOff, CircleAlert, CircleCheck } from "lucide-react";
 import type { Incident } from "../api/incidents";
 import type { SharedSearch } from "../app/search";
 import { plainText } from "../controls/plainText";
-import { bannerOrder, sloTitle } from "./bannerOrder";
 import { acknowledgedText } from "./findingText";
-import { causeSentence, stateOf } from "./incidentText";
+import { causeSentence } from "./incidentText";
 import { useOpenIncidents } from "../services/useOpenIncidents";
 import { formatClock } from "../time/format";
 import css from "./incidents.module.css";
 
-const SHOWN = 5;
+const SHOWN = 3;
 
-/**
- * One line per open incident, with its title and cause, and one line for all SLO alerts.
- * Renders nothing if there are none.
- */
+/** One line per open incident, with its title and cause. */
 export function OpenIncidents({ shared }: { readonly shared: SharedSearch }) {
   const incidents = useOpenIncidents().data?.incidents ?? [];
   if (incidents.length === 0) {
     return null;
   }
-  const { others, slos } = bannerOrder(incidents);
-  const shown = others.slice(0, slos.length > 0 ? SHOWN - 1 : SHOWN);
   return (
     <section className={css.open} aria-label="Open incidents">
-      {shown.map((incident) => (
+      {incidents.slice(0, SHOWN).map((incident) => (
         <OpenIncident key={incident.id} incident={incident} shared={shared} />
       ))}
-      {slos.length > 0 && <SloAlerts alerts={slos} shared={shared} />}
-      {others.length > shown.length && (
+      {incidents.length > SHOWN && (
         <Link to="/incidents" search={shared}>
-          <span className="accentText">{others.length - shown.length} more</span>
+          <span className="accentText">{incidents.length - SHOWN} more</span>
         </Link>
       )}
     </section>
-  );
-}
-
-/** @param alerts one per SLO, the most urgent first */
-function SloAlerts({
-  alerts,
-  shared,
-}: {
-  readonly alerts: readonly Incident[];
-  readonly shared: SharedSearch;
-}) {
-  const isSilent = alerts.every(({ silence }) => silence !== "");
-  const names = plainText(alerts.map((one) => `${sloTitle(one)} (${one.severity})`).join(", "));
-  const start = alerts.map((one) => one.start).reduce((one, other) => (other < one ? other : one));
-  const target =
-    alerts.length === 1
-      ? ({ to: "/incidents/$id", params: { id: alerts[0].id } } as const)
-      : ({ to: "/slos" } as const);
-  return (
-    <Link {...target} search={shared} title={names} data-silent={isSilent || undefined}>
-      <OpenIcon isSilent={isSilent} />
-      <b>
-        {alerts.length === 1
-          ? "An SLO is burning its error budget"
-          : `${alerts.length} SLOs are burning their error budgets`}
-      </b>
-      <span className="text2 cut">{names}</span>
-      <span className="grow" />
-      <span className="text2 number">since {formatClock(start)}</span>
-    </Link>
   );
 }
 
@@ -85,7 +48,7 @@ function OpenIncident({
 }) {
   const { id, title, start, end, silence } = incident;
   const acknowledgedBy = incident.acknowledgement?.principal;
-  const state = stateOf(incident);
+  const { state } = incident;
   const isNormal = state !== "ongoing";
   const cause = causeSentence(incident);
   return (

@@ -1,4 +1,4 @@
-import type { DetectedSignal, Incident, IncidentFinding } from "../api/incidents";
+import type { DetectedSignal, IncidentFinding } from "../api/incidents";
 import { plainText } from "../controls/plainText";
 import { conditionText } from "../query/edit";
 import { quoteIfNeeded } from "../query/syntax";
@@ -8,7 +8,7 @@ export const SIGNAL_NAMES: Readonly<Record<DetectedSignal, string>> = {
   unspecified: "Change",
   traffic: "Traffic",
   errors: "Errors",
-  duration: "Geometric mean latency",
+  duration: "Typical latency",
   tail_latency: "Slow calls",
   call_errors: "Failed calls",
   call_duration: "Latency of calls",
@@ -66,11 +66,6 @@ export function baselineText({
 /** Whether the signal is outside its baseline now. */
 export function isAnomalous({ end, withinBaseline }: IncidentFinding): boolean {
   return end === 0n && !withinBaseline;
-}
-
-/** Whether all signals are within their baselines, although some have not yet recovered. */
-export function isCalm({ end, findings }: Pick<Incident, "end" | "findings">): boolean {
-  return end === 0n && findings.length > 0 && !findings.some(isAnomalous);
 }
 
 /** The search for a finding's spans; only failed spans for an error finding. */

@@ -3,16 +3,15 @@ import type { Incident } from "../api/incidents";
 import { groupsOf } from "./incidentGroups";
 
 const incident = (id: string, start: bigint, fields: object = {}) =>
-  ({ id, start, end: 0n, closed: 0n, findings: [], ...fields }) as unknown as Incident;
-const of = (...services: string[]) => services.map((service) => ({ service, end: 0n }));
+  ({ id, start, state: "ongoing", closed: 0n, services: [], ...fields }) as unknown as Incident;
 
 const all = [
-  incident("old", 1n, { findings: of("ledger", "router") }),
-  incident("recovered", 9n, { end: 10n }),
-  incident("rule", 5n, { rule: { labels: { job: "postgres" } } }),
-  incident("closing", 2n, { end: 3n, closed: 4n, findings: of("router") }),
+  incident("old", 1n, { services: ["ledger", "router"] }),
+  incident("recovered", 9n, { state: "recovered" }),
+  incident("rule", 5n, { services: ["postgres"] }),
+  incident("closing", 2n, { state: "resolved", closed: 4n, services: ["router"] }),
   incident("closing", 2n),
-  incident("old", 1n, { findings: of("ledger", "router") }),
+  incident("old", 1n, { services: ["ledger", "router"] }),
 ];
 const ids = (service?: string) =>
   groupsOf(all, service).map(({ title, incidents }) => [title, ...incidents.map((one) => one.id)]);
@@ -24,7 +23,7 @@ test("each incident is listed once: ongoing, then recovered, then resolved", () 
   ]);
 });
 
-test("a service has the incidents of its findings and of its rules", () => {
+test("a service has the incidents that name it", () => {
   expect(ids("router")).toEqual([
     ["Open", "old"],
     ["Resolved", "closing"],

@@ -1,6 +1,4 @@
-import { servicesOfIncident } from "../alerts/rows";
 import type { Incident } from "../api/incidents";
-import { stateOf } from "./incidentText";
 
 /** A titled part of the list of incidents. */
 interface IncidentGroup {
@@ -17,9 +15,9 @@ export function groupsOf(all: readonly Incident[], service: string | undefined):
   const byId = new Map(
     [...all].sort((a, b) => Number(a.closed - b.closed)).map((one) => [one.id, one]),
   );
-  const isOngoing = (one: Incident) => Number(stateOf(one) === "ongoing");
+  const isOngoing = (one: Incident) => Number(one.state === "ongoing");
   const shown = [...byId.values()]
-    .filter((one) => service === undefined || servicesOfIncident(one).includes(service))
+    .filter((one) => service === undefined || one.services.includes(service))
     .sort((a, b) => isOngoing(b) - isOngoing(a) || Number(b.start - a.start));
   return [
     { title: "Open", incidents: shown.filter((one) => one.closed === 0n) },

@@ -8,6 +8,7 @@ import { keepShared, type ServiceSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
 import { Button } from "../controls/Button";
+import { operationId, useHealth } from "../services/useHealth";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { LoadingBar, PartialStrip } from "../controls/states";
@@ -29,13 +30,7 @@ import { OperationTable } from "../services/OperationTable";
 import { ServiceCharts } from "../services/ServiceCharts";
 import { ServiceSide } from "../services/ServiceSide";
 import { serviceCondition } from "../services/serviceSpans";
-import { useServiceHealth } from "../services/useHealth";
-import {
-  operationId,
-  useOperationHealth,
-  useService,
-  useServiceChart,
-} from "../services/useService";
+import { useService, useServiceChart } from "../services/useService";
 import { useChanges } from "../services/useServices";
 import { useVersions } from "../services/useVersions";
 import css from "../services/services.module.css";
@@ -94,7 +89,10 @@ function Overview() {
   const versions = useVersions().data;
   const deploys = versions?.deploys.filter((one) => one.service === service);
   const current = versions?.current.get(service) ?? [];
-  const [serviceHealth, operationHealth] = [useServiceHealth(), useOperationHealth(service)];
+  const [serviceHealth, operationHealth] = [
+    useHealth("services"),
+    useHealth("operations", service),
+  ];
   const chosen = operations.data?.operations.find((one) => one.name === search.op);
   const health =
     search.op === undefined

@@ -1,7 +1,7 @@
 import { CircleAlert, TriangleAlert } from "lucide-react";
+import type { Health } from "../api/states";
+import { isAbnormal, toneOf } from "./health";
 import controls from "../controls/controls.module.css";
-import { isAbnormal, type Health } from "./health";
-import { toneOf } from "./healthText";
 import css from "./services.module.css";
 
 /** The icon of a state. It is grey while the state is unknown. */

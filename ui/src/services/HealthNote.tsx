@@ -1,7 +1,7 @@
+import type { Health } from "../api/states";
 import { Strip } from "../controls/states";
-import type { Health } from "./health";
+import { healthText, toneOf } from "./health";
 import { HealthDot } from "./HealthDot";
-import { healthText, toneOf } from "./healthText";
 import type { HealthResult } from "./useHealth";
 import css from "./services.module.css";
 

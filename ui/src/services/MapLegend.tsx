@@ -6,18 +6,18 @@ import css from "./map.module.css";
 export function MapLegend({ isGrid }: { readonly isGrid: boolean }) {
   return (
     <ul className={css.key} aria-label="Legend">
-      <li>Numbers: rate, errors and p99 of the time range</li>
+      <li>Numbers: rate, errors and p99 of the time range; now if abnormal</li>
       <li>
         <MoveRight size={14} aria-hidden="true" /> Calls, thicker at higher rates
       </li>
       <li>
-        <i data-mark="failing" /> Incident, or more errors than usual now
+        <i data-mark="failing" /> Failing, or has an incident
       </li>
       <li>
-        <i data-mark="slow" /> Slower than usual now
+        <i data-mark="slow" /> Slow or silent
       </li>
       <li>
-        <i data-mark="unknown" /> No baseline or no recent calls
+        <i data-mark="unknown" /> Unknown or idle
       </li>
       {DEPENDENCY_TYPES.map(({ name, icon: Icon }) => (
         <li key={name}>

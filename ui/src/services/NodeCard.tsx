@@ -3,9 +3,8 @@ import { formatPercent, formatRough } from "../time/format";
 import { dependencyType } from "./dependencyTypes";
 import { formatRate } from "./durations";
 import type { MapNode } from "./graph";
-import { isAbnormal } from "./health";
+import { currentFigures, healthText, isAbnormal, toneOf } from "./health";
 import { HealthDot } from "./HealthDot";
-import { healthText, toneOf } from "./healthText";
 import { figuresText, type MapVariant } from "./mapVariant";
 import css from "./map.module.css";
 
@@ -24,7 +23,7 @@ interface NodeCardProps {
   readonly open: (node: MapNode) => void;
 }
 
-/** A node of the service map. Its numbers cover the time range, and its colour shows its health. */
+/** A node of the service map. Its colour shows its health. */
 export function NodeCard({
   node,
   variant,
@@ -37,7 +36,8 @@ export function NodeCard({
 }: NodeCardProps) {
   const { isFocus, isFaded, isTabStop } = state;
   const { health } = node;
-  const summary = node.count > 0 ? `: ${figuresText(node, seconds)}` : "";
+  const figures = { ...node, ...currentFigures(health, seconds) };
+  const summary = figures.count > 0 ? `: ${figuresText(figures, seconds)}` : "";
   const Icon = dependencyType(node.type)?.icon;
   const name = plainText(node.name);
   return (
@@ -69,16 +69,16 @@ export function NodeCard({
       </b>
       {variant.hasFigures && (
         <span>
-          <span>{formatRate(node.count, seconds)}</span>
+          <span>{formatRate(figures.count, seconds)}</span>
           <span className={health?.state === "failing" ? "errorText" : undefined}>
-            {formatPercent(node.errors, node.count)}
+            {formatPercent(figures.errors, figures.count)}
             <span className="hidden"> errors</span>
           </span>
           <span>
-            {node.p99 !== undefined && (
+            {figures.p99 !== undefined && (
               <>
                 <span className="hidden">p99 </span>
-                {formatRough(node.p99)}
+                {formatRough(figures.p99)}
               </>
             )}
           </span>

@@ -1,6 +1,7 @@
 import { Link, useNavigate } from "@tanstack/react-router";
 import { ChartLine } from "lucide-react";
 import { useMemo, useState } from "react";
+import type { Health } from "../api/states";
 import { useKeys } from "../app/keys";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
@@ -12,9 +13,10 @@ import { quoteIfNeeded } from "../query/syntax";
 import { formatRough, formatPercent } from "../time/format";
 import { SkeletonRows } from "../traces/SkeletonRows";
 import { errorShare, formatRate } from "./durations";
-import { isAbnormal, type Health } from "./health";
+import { isAbnormal, withCurrent } from "./health";
 import { HealthNote } from "./HealthNote";
-import { operationId, type OperationRow, type useService } from "./useService";
+import { operationId } from "./useHealth";
+import type { OperationRow, useService } from "./useService";
 import css from "./services.module.css";
 
 type Order = "rate" | "errors" | "p99" | "change";
@@ -42,8 +44,11 @@ export function OperationTable({ service, chosen, result, health, shared }: Oper
   const [active, setActive] = useRemembered("active operation", -1);
   const seconds = Number(range.end - range.start) / 1e9;
   const operations = useMemo(
-    () => [...(result.data?.operations ?? [])].sort(ORDERS[order]),
-    [result.data, order],
+    () =>
+      (result.data?.operations ?? [])
+        .map((one) => withCurrent(one, health?.get(operationId(one)), seconds))
+        .sort(ORDERS[order]),
+    [result.data, order, health, seconds],
   );
   const searchOf = (one: OperationRow) => ({
     ...shared,
@@ -120,8 +125,8 @@ export function OperationTable({ service, chosen, result, health, shared }: Oper
               >
                 {formatPercent(one.now.errors, one.now.count)}
               </span>
-              <span className="number text2">{formatRough(one.now.p50 ?? 0)}</span>
-              <span className="number strong">{formatRough(one.now.p99 ?? 0)}</span>
+              <span className="number text2">{one.now.p50 && formatRough(one.now.p50)}</span>
+              <span className="number strong">{one.now.p99 && formatRough(one.now.p99)}</span>
               <span className="number text3">{one.p99Change}</span>
             </Link>
             <Link

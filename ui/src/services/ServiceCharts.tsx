@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import type { Expectation } from "../api/expectation";
+import type { Health } from "../api/states";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { Strip } from "../controls/states";
@@ -11,7 +12,7 @@ import type { Compared } from "./comparison";
 import type { Deploy } from "../traces/deploys";
 import { drawBaseline } from "./drawBaseline";
 import { formatRate } from "./durations";
-import type { Health } from "./health";
+import { isAbnormal, windowText, withCurrent } from "./health";
 import type { useServiceChart } from "./useService";
 import css from "./services.module.css";
 
@@ -93,19 +94,27 @@ export function ServiceCharts({
 }
 
 function Figure({
-  total: { now, before, verdict, rateChange, p99Change, health },
+  total,
   kind,
 }: {
   readonly total: NonNullable<ServiceChartsProps["total"]>;
   readonly kind: (typeof CHARTS)[number][0];
 }) {
   const { range } = useSession();
+  const seconds = Number(range.end - range.start) / 1e9;
+  const { now, before, verdict, rateChange, p99Change, health } = withCurrent(
+    total,
+    total.health,
+    seconds,
+  );
   switch (kind) {
     case "rate":
       return (
         <span>
-          <b>{formatRate(now.count, Number(range.end - range.start) / 1e9)}</b>{" "}
-          <small>{rateChange}</small>
+          <b>{formatRate(now.count, seconds)}</b>{" "}
+          <small>
+            {health && isAbnormal(health) ? windowText(health) : "average"} {rateChange}
+          </small>
         </span>
       );
     case "errors":

@@ -1,13 +1,13 @@
 import { Link } from "@tanstack/react-router";
+import type { Health } from "../api/states";
 import type { SharedSearch } from "../app/search";
 import { plainText } from "../controls/plainText";
 import { formatPercent, formatRough } from "../time/format";
 import type { Deploy } from "../traces/deploys";
 import { deployLink } from "./deployLink";
 import { formatRate } from "./durations";
-import { isAbnormal, type Health } from "./health";
+import { healthText, isAbnormal, toneOf } from "./health";
 import { HealthDot } from "./HealthDot";
-import { healthText, toneOf } from "./healthText";
 import type { ServiceRow } from "./serviceRows";
 import { Trend } from "./Trend";
 import type { Trends } from "./trends";
@@ -24,7 +24,7 @@ interface ServiceLineProps {
   readonly shared: SharedSearch;
 }
 
-/** A service's numbers and trends in the time range, and its state at the end of the range. */
+/** A service's figures, trends and state. */
 export function ServiceLine({
   row,
   health,

@@ -1,14 +1,15 @@
 import { useNavigate } from "@tanstack/react-router";
 import { useRef, useState } from "react";
+import type { Health, HealthState } from "../api/states";
 import { useKeys } from "../app/keys";
 import type { SharedSearch } from "../app/search";
 import { useRemembered, useRememberedScroll } from "../app/useRemembered";
 import type { Deploy } from "../traces/deploys";
 import { errorShare } from "./durations";
-import type { Health, HealthState } from "./health";
+import { ABNORMAL, withCurrent } from "./health";
 import { ServiceLine } from "./ServiceLine";
 import type { ServiceRow } from "./serviceRows";
-import { useServiceTrends } from "./useHealth";
+import { useTrends } from "./useHealth";
 import css from "./services.module.css";
 
 type Order = "name" | "rate" | "errors" | "p99" | "change";
@@ -22,11 +23,11 @@ const ORDERS: Readonly<Record<Order, (a: ServiceRow, b: ServiceRow) => number>> 
 };
 
 const GROUPS: readonly { readonly name: string; readonly states: readonly HealthState[] }[] = [
-  { name: "Abnormal", states: ["failing", "slow"] },
+  { name: "Abnormal", states: ABNORMAL },
   { name: "Recovered", states: ["recovered"] },
   { name: "Normal", states: ["normal"] },
-  { name: "No baseline", states: ["unknown"] },
-  { name: "No recent calls", states: ["idle"] },
+  { name: "Unknown", states: ["unknown"] },
+  { name: "Idle", states: ["idle"] },
 ];
 
 interface ServiceTableProps {
@@ -58,12 +59,15 @@ export function ServiceTable({
   const scroller = useRef<HTMLDivElement>(null);
   useRememberedScroll(scroller, "services", rows.length > 0);
   const navigate = useNavigate();
-  const trends = useServiceTrends().data;
+  const trends = useTrends("services").data;
   const stateOf = ({ name }: ServiceRow) =>
     health === undefined ? "unknown" : (health.get(name)?.state ?? "idle");
   const groups = GROUPS.map((group) => ({
     ...group,
-    rows: rows.filter((row) => group.states.includes(stateOf(row))).sort(ORDERS[order]),
+    rows: rows
+      .filter((row) => group.states.includes(stateOf(row)))
+      .map((row) => withCurrent(row, health?.get(row.name), seconds))
+      .sort(ORDERS[order]),
   })).filter((group) => group.rows.length > 0);
   const visible = groups.flatMap((group) => (folded.includes(group.name) ? [] : group.rows));
   const move = (by: number) => {

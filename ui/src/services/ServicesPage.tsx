@@ -4,6 +4,7 @@ import { keepShared, type ServicesSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { useLasting } from "../app/useLasting";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
+import { useHealth } from "./useHealth";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip, StaleStrip } from "../controls/states";
@@ -17,12 +18,10 @@ import { baselineName } from "./comparison";
 import { ComparisonPicker } from "./ComparisonPicker";
 import { DeployLane } from "./DeployLane";
 import { around } from "./graph";
-import type { HealthState } from "./health";
 import { HealthErrorStrip } from "./HealthNote";
 import { ROOMY } from "./mapVariant";
 import { ServiceMap } from "./ServiceMap";
 import { ServiceTable } from "./ServiceTable";
-import { useServiceHealth } from "./useHealth";
 import { useServiceGraph } from "./useServiceGraph";
 import { useServiceRows } from "./useServices";
 import { useVersions } from "./useVersions";
@@ -44,7 +43,7 @@ export function ServicesPage() {
   const { range } = useSession();
   const result = useServiceRows(search.cmp);
   const data = useLasting(JSON.stringify([search.cmp, search.tenant]), result.data);
-  const health = useServiceHealth();
+  const health = useHealth("services");
   const isLoaded = data !== undefined && (health.data !== undefined || health.error !== null);
   const deploys = useVersions().data?.deploys ?? NO_DEPLOYS;
   const [filter, setFilter] = useState("");
@@ -55,8 +54,6 @@ export function ServicesPage() {
   const rows =
     data?.rows.filter((one) => one.name.toLowerCase().includes(filter.trim().toLowerCase())) ?? [];
   const seconds = Number(range.end - range.start) / 1e9;
-  const countOf = (state: HealthState) =>
-    rows.filter((one) => health.data?.get(one.name)?.state === state).length;
   // The default is the most urgent service.
   const names = isLoaded ? data.rows.map((one) => one.name) : [];
   const focus =
@@ -127,18 +124,10 @@ export function ServicesPage() {
         {focus !== undefined && <MapPane focus={focus} search={search} go={go} />}
       </div>
       <StatusBar keys={KEYS}>
-        <span>
-          <b>{formatCount(rows.length)}</b> services; changes are against{" "}
-          {baselineName(range, search.cmp, data?.changes)}
-        </span>
-        {countOf("failing") > 0 && (
+        {data && (
           <span>
-            <b className="errorText">{countOf("failing")}</b> failing
-          </span>
-        )}
-        {countOf("slow") > 0 && (
-          <span>
-            <b className="warnText">{countOf("slow")}</b> slow
+            Figures: the time range, against {baselineName(range, search.cmp, data.changes)}.
+            Abnormal services: now
           </span>
         )}
         <Accuracy error={SERVICE_PERCENTILE_ERROR} />

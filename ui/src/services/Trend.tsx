@@ -1,6 +1,6 @@
+import type { Health } from "../api/states";
 import type { Deploy } from "../traces/deploys";
 import { Spark } from "../traces/Spark";
-import type { Health } from "./health";
 import type { Trends } from "./trends";
 
 interface TrendProps {
@@ -18,11 +18,11 @@ const USUAL_FACTOR = 4;
 /** A sparkline that fills its cell, with deploys marked. It has a colour only if it is abnormal. */
 export function Trend({ trends, of, health, deploys }: TrendProps) {
   const { start = 0n, end = 1n } = trends?.range ?? {};
-  const { errorRatio = 0, p99 = 0 } = health?.usual ?? {};
+  const { errorRatio = 0, p99Nanos = 0 } = health?.baseline ?? {};
   const scales = {
     rate: 0,
     errors: Math.max(ERROR_SCALE_MIN, USUAL_FACTOR * errorRatio),
-    p99: USUAL_FACTOR * p99,
+    p99: USUAL_FACTOR * p99Nanos,
   };
   return (
     <Spark

@@ -1,5 +1,5 @@
 import type { GraphNode, ServiceFigures, ServiceGraph as ApiGraph } from "../api/red";
-import { isFailingPart, type Health } from "./health";
+import type { Health } from "../api/states";
 
 /** A caller or callee: a service, database, queue or external host. */
 export interface MapNode {
@@ -22,7 +22,7 @@ export interface MapEdge {
   readonly errors: number;
   /** Measured at the caller. */
   readonly p99: number;
-  /** Whether the callee is failing, and these calls are among those that fail. */
+  /** Whether the callee is failing, and these calls are among those that fail. `errors` then has the current ratio. */
   readonly isFailing?: boolean;
 }
 
@@ -60,14 +60,20 @@ export function graphOf(
   );
   const edges = calls
     .filter((one) => nodeId(one.from) !== nodeId(one.to))
-    .map((one) => ({
-      from: nodeId(one.from),
-      to: nodeId(one.to),
-      count: one.figures.spanCount,
-      errors: one.figures.errorCount,
-      p99: one.figures.p99,
-      isFailing: isFailingPart(one.figures, health.get(nodeId(one.to))),
-    }));
+    .map(({ from, to, figures: { spanCount: count, errorCount, p99 } }) => {
+      const failing = health
+        .get(nodeId(to))
+        ?.failingCallers.find((one) => nodeId(one.node) === nodeId(from));
+      const errors = failing ? count * failing.errorRatio : errorCount;
+      return {
+        from: nodeId(from),
+        to: nodeId(to),
+        count,
+        errors,
+        p99,
+        isFailing: failing !== undefined,
+      };
+    });
   return { nodes, edges };
 }
 

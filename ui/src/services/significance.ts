@@ -1,5 +1,5 @@
 /** A fraction that was observed in a sample. */
-export interface Share {
+interface Share {
   readonly share: number;
   readonly samples: number;
 }
@@ -23,16 +23,11 @@ const ERROR_FACTOR = 2;
 /** As a fraction of all calls. */
 const ERROR_RISE_MIN = 0.002;
 
-/** Whether an error ratio is high enough above another to matter, regardless of chance. */
-export function isDoubled(ratio: number, usual: number): boolean {
-  return ratio >= Math.max(ERROR_FACTOR * usual, usual + ERROR_RISE_MIN);
-}
-
 /** Whether an error ratio has at least doubled, and not by chance. */
 export function hasMoreErrors(now: Share, usual: Share): boolean {
   return (
     Math.round(now.share * now.samples) >= ERRORS_MIN &&
-    isDoubled(now.share, usual.share) &&
+    now.share >= Math.max(ERROR_FACTOR * usual.share, usual.share + ERROR_RISE_MIN) &&
     isHigher(now, usual)
   );
 }

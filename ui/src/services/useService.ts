@@ -1,5 +1,4 @@
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
-import { useMemo } from "react";
 import type { HttpClient } from "../api/http";
 import {
   getOperationFigures,
@@ -14,18 +13,17 @@ import type { ResolvedRange } from "../time/range";
 import { compare, type Compared } from "./comparison";
 import { together } from "./durations";
 import { heatOf, steppedToEnd, type Stepped } from "./steps";
-import { useHealth, type Subjects } from "./useHealth";
+import { operationId } from "./useHealth";
 import { serviceFiguresQuery } from "./useServiceFigures";
 import { baselineQuery } from "./useServices";
 
 /** The server's maximum. */
 const OPERATIONS_MAX = 1_000;
-/** The operations with the largest total duration have a state. */
-const WATCHED_OPERATIONS = 200;
 const CHART_STEPS = 90;
 
 /** The spans of one name and kind, compared with the baseline. */
 export interface OperationRow extends Compared {
+  readonly service: string;
   readonly name: string;
   readonly kind: SpanKind;
 }
@@ -80,7 +78,7 @@ export function useService(
         operations: now.operations.map((one): OperationRow => {
           const baseline = totalOf(earlier.get(operationId(one)) ?? []);
           const compared = compare(service, totalOf([one]), baseline, changes.coverage);
-          return { ...compared, name: one.name, kind: one.kind };
+          return { ...compared, service, name: one.name, kind: one.kind };
         }),
         changes,
         statistics: now.statistics,
@@ -88,29 +86,6 @@ export function useService(
     },
     placeholderData: keepPreviousData,
   });
-}
-
-export function operationId({ kind, name }: Pick<OperationRow, "kind" | "name">): string {
-  return `${kind} ${name}`;
-}
-
-/** The health of a service's operations, by {@link operationId}. */
-export function useOperationHealth(service: string) {
-  const operations = useMemo<Subjects>(
-    () => ({
-      name: `operations of ${service}`,
-      steps: async (http, grid, signal) => {
-        const request = { ...grid, service, limit: WATCHED_OPERATIONS, withHistograms: false };
-        const found = await getOperationFigures(http, request, signal);
-        const steps = new Map(found.operations.map((one) => [operationId(one), one.steps]));
-        return { steps, statistics: found.statistics };
-      },
-      isAbout: (finding, id) =>
-        finding.service === service && id.slice(id.indexOf(" ") + 1) === finding.operation,
-    }),
-    [service],
-  );
-  return useHealth(operations);
 }
 
 /** The spans of a service's charts: one operation, or else the requests. */

@@ -3,15 +3,14 @@ import { useMemo } from "react";
 import { getServiceGraph } from "../api/red";
 import { useSession } from "../app/session";
 import { graphOf } from "./graph";
-import { useDependencyHealth } from "./useDependencyHealth";
-import { useServiceHealth } from "./useHealth";
+import { useHealth } from "./useHealth";
 import { serviceFiguresQuery } from "./useServiceFigures";
 
 /** The service graph of the session's range, with the health of its nodes at the range's end. */
 export function useServiceGraph() {
   const session = useSession();
   const queries = useQueryClient();
-  const [services, dependencies] = [useServiceHealth(), useDependencyHealth()];
+  const [services, dependencies] = [useHealth("services"), useHealth("dependencies")];
   const { data, error, isFetching, refetch } = useQuery({
     queryKey: ["service graph", ...session.key],
     queryFn: ({ signal }) =>

@@ -155,6 +155,11 @@ function History({ report: { status, history }, isOfRange, go }: HistoryProps) {
         </div>
       </div>
       <SloFacts status={status} />
+      {status.burn && (
+        <p role="status" aria-label="Alert">
+          {plainText(status.burnReason)}
+        </p>
+      )}
       {history.some((one) => !Number.isNaN(one.budgetRemaining)) ? (
         <div className={`${css.pair} ${css.charts}`}>
           <section>

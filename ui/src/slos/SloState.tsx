@@ -5,21 +5,19 @@ import css from "./slos.module.css";
 
 /** Whether an SLO is met, and any reason not to rely on that. Only a safe budget is green. */
 export function SloState({ status }: { readonly status: SloStatus }) {
-  const warnings = [
-    status.isAtRisk && "at risk",
-    status.alerts.some((one) => one.isExceeded) && "burning",
-    status.isUncertain && "uncertain",
-  ].filter((one) => one !== false);
-  const { state } = status;
+  const { state, burn, isAtRisk, isUncertain } = status;
+  const warnings = [isAtRisk && "at risk", burn, isUncertain && "uncertain"].flatMap(
+    (one) => one || [],
+  );
   return (
     <span className={css.state}>
       {state === "met" ? (
-        <span className={warnings.length === 0 ? "okText medium" : "medium"}>met</span>
+        !isAtRisk && <span className={warnings.length === 0 ? "okText medium" : "medium"}>met</span>
       ) : (
         <Chip tone={state === "breached" || state === "failed" ? "error" : "plain"}>{state}</Chip>
       )}
       {warnings.map((one) => (
-        <Chip key={one} tone="warn">
+        <Chip key={one} tone={one === "recovering" ? "plain" : "warn"}>
           {one}
         </Chip>
       ))}

@@ -13,6 +13,7 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
+import io.heliograph.cli.query.States;
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.view.ServiceTables;
 import io.heliograph.client.HeliographClient;
@@ -83,9 +84,17 @@ final class ServicesCommand extends ServerCommand {
           }
           page.table(
               ServiceTables.services(
-                  listsAll ? withRequestsOf(client, bounded, listed) : listed, bounded));
+                  listsAll ? withRequestsOf(client, bounded, listed) : listed,
+                  states(client, ""),
+                  bounded));
         });
     return conclude(listed.getServicesCount(), listed.getStatistics(), "no spans received");
+  }
+
+  private States states(HeliographClient client, String name) {
+    States states = States.read(client, name, deployment, range.range());
+    output.notices().incomplete(states.statistics());
+    return states;
   }
 
   private ListServicesResponse list(HeliographClient client, TimeRange times) {
@@ -132,7 +141,7 @@ final class ServicesCommand extends ServerCommand {
                 .build());
     output.print(
         response.getOperationsList(),
-        page -> page.table(ServiceTables.operations(response, bounded)));
+        page -> page.table(ServiceTables.operations(response, states(client, name), bounded)));
     return conclude(
         response.getOperationsCount(),
         response.getStatistics(),

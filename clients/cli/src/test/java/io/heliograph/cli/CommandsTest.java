@@ -22,6 +22,7 @@ import io.heliograph.api.v1.GetCriticalPathResponse;
 import io.heliograph.api.v1.GetQueryPlanResponse;
 import io.heliograph.api.v1.GetSeriesResponse;
 import io.heliograph.api.v1.ListServicesResponse;
+import io.heliograph.api.v1.ListStatesResponse;
 import io.heliograph.api.v1.LogPattern;
 import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.Note;
@@ -38,6 +39,8 @@ import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.Service;
 import io.heliograph.api.v1.SpanMetrics;
+import io.heliograph.api.v1.StateServiceGrpc;
+import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.api.v1.ValueDifference;
@@ -245,11 +248,22 @@ class CommandsTest {
         TraceServiceGrpc.getListServicesMethod(),
         request -> List.of(request.getRange().getStartUnixNano() == 0 ? retained : recent));
 
+    ListStatesResponse.Builder states = ListStatesResponse.newBuilder();
+    states
+        .addStatesBuilder()
+        .setState(SubjectState.State.STATE_FAILING)
+        .setSinceUnixNano(120_000_000_000L)
+        .setReason("25 % errors")
+        .getNodeBuilder()
+        .setName("ledger");
+    console.api.answer(StateServiceGrpc.getListStatesMethod(), states.build());
+
     assertThat(console.run(terminal(120), "services")).isZero();
 
     assertThat(console.outLines())
         .map(line -> line.replaceAll(" +", " "))
         .anyMatch(line -> line.startsWith("ledger 7200 2.00 10 %"))
+        .anyMatch(line -> line.endsWith("900000 failing since 00:02: 25 % errors"))
         .anyMatch(line -> line.startsWith("retired 0 0"));
     assertThat(console.err()).containsPattern("requests from \\S+ \\S+ to \\S+ \\S+ UTC");
   }

@@ -21,6 +21,7 @@ import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.RetentionServiceGrpc;
 import io.heliograph.api.v1.SloServiceGrpc;
+import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.client.FakeApi;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class HostileApi {
           LogServiceGrpc.getServiceDescriptor(),
           MetricServiceGrpc.getServiceDescriptor(),
           ClockServiceGrpc.getServiceDescriptor(),
+          StateServiceGrpc.getServiceDescriptor(),
           RetentionServiceGrpc.getServiceDescriptor(),
           LatencyServiceGrpc.getServiceDescriptor(),
           HostServiceGrpc.getServiceDescriptor(),

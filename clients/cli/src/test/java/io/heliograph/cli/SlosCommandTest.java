@@ -42,6 +42,7 @@ class SlosCommandTest {
           .setSliPercent(99.8999996)
           .setBudgetRemaining(-0.004)
           .setBurnRate(20)
+          .setBurn(SloStatus.Burn.BURN_BURNING)
           .addAlerts(SloAlertStatus.newBuilder().setExceeded(true))
           .addNotices("Metrics are kept for 7d.")
           .build();
@@ -87,14 +88,14 @@ class SlosCommandTest {
 
   @Test
   void list_qualifies_a_met_slo_that_is_at_risk_or_uncertain() {
-    SloStatus.Builder met = STATUS.toBuilder().setState(SloStatus.State.STATE_MET).clearAlerts();
+    SloStatus.Builder met = STATUS.toBuilder().setState(SloStatus.State.STATE_MET).clearBurn();
     console.api.answer(
         SloServiceGrpc.getListSlosMethod(),
         ListSlosResponse.newBuilder().addSlos(met.setAtRisk(true).setUncertain(true)).build());
 
     assertThat(console.run("slos")).isZero();
 
-    assertThat(console.outLines().get(1)).startsWith("shop  met, at risk, uncertain  ");
+    assertThat(console.outLines().get(1)).startsWith("shop  at risk, uncertain  ");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.heliograph.analysis.host.HostApi;
 import io.heliograph.analysis.host.PlacementRollup;
 import io.heliograph.analysis.latency.LatencyApi;
 import io.heliograph.analysis.slo.SloApi;
+import io.heliograph.analysis.state.StateApi;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.pattern.PatternRollup;
 import io.heliograph.query.feature.QueryFeature;
@@ -50,6 +51,7 @@ public final class Analyses {
         ErrorApi.feature(),
         HostApi.feature(),
         LatencyApi.feature(),
-        SloApi.feature());
+        SloApi.feature(),
+        StateApi.feature());
   }
 }

@@ -36,6 +36,7 @@ import io.heliograph.query.call.ReadInterceptor;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.DetectionApi;
+import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.query.document.DocumentApi;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.document.NoteApi;
@@ -163,6 +164,9 @@ public final class QueryService implements AutoCloseable {
         List.of(
             new DetectionApi(
                 server.detection(),
+                new IncidentStates(
+                    shard.features.stream().map(it -> it.recovery().apply(context)).toList(),
+                    shard.backgroundBudgets),
                 new SeriesExpectations(new AlertQueries(stores.shards(), clock)),
                 calls,
                 server.watermark()),

@@ -16,6 +16,7 @@ import io.heliograph.api.v1.TenantCalendar;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.ExpectationQuery;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class TestDetection implements Detection {
   private final Map<String, Incident> incidents = new ConcurrentHashMap<>();
 
   public volatile List<Deploy> deploys = List.of();
+  public volatile Instant now = Telemetry.START;
 
   public void put(Incident incident) {
     incidents.put(incident.getId(), incident);
@@ -118,6 +120,11 @@ public final class TestDetection implements Detection {
   @Override
   public TenantCalendar calendar(String tenant) {
     return TenantCalendar.newBuilder().setTimeZone("UTC").build();
+  }
+
+  @Override
+  public Instant now() {
+    return now;
   }
 
   @Override

@@ -89,6 +89,8 @@ class ArchitectureTest {
           "alert.AlertDocuments",
           "admin.ShardStatuses",
           "detection.Detection",
+          "detection.IncidentStates",
+          "detection.RecoveryCheck",
           // Rules for requests and responses that all services must apply alike.
           "trace.TraceIdText",
           "trace.TraceMessages",

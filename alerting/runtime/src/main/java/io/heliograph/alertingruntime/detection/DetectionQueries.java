@@ -259,6 +259,11 @@ public final class DetectionQueries implements Detection {
   }
 
   @Override
+  public Instant now() {
+    return clock.instant();
+  }
+
+  @Override
   public ZoneId timeZone(String tenant) {
     return detection
         .get()

@@ -180,4 +180,9 @@ public final class Formats {
         .findFirst()
         .orElse("");
   }
+
+  /** An enum value without its prefix, such as "no data" for {@code STATE_NO_DATA}. */
+  public static String words(Enum<?> value) {
+    return value.name().replaceFirst("^[A-Z]+_", "").replace('_', ' ').toLowerCase(Locale.ROOT);
+  }
 }

@@ -13,6 +13,7 @@ import io.heliograph.api.v1.ListLogFieldsRequest;
 import io.heliograph.api.v1.ListServicesRequest;
 import io.heliograph.api.v1.ServiceCalls;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.cli.query.States;
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.text.Table;
 import io.heliograph.cli.view.ServiceTables;
@@ -31,7 +32,7 @@ record CatalogueTools(HeliographClient client, Links links) {
         "list_services",
         "List services",
         """
-        Lists the services that sent spans and the calls between them, with rates, errors and \
+        Lists the services that sent spans and the calls between them, with states, rates, errors and \
         durations. Includes databases, queues and external systems. With service: lists its \
         operations, callers and callees.\
         """,
@@ -42,12 +43,14 @@ record CatalogueTools(HeliographClient client, Links links) {
   private void services(ToolArguments arguments, BoundedPage page) {
     TimeRange range = arguments.range();
     String service = arguments.text("service");
+    States states = States.read(client, service, "", range);
     if (service.isEmpty()) {
       page.title("services");
       page.table(
           ServiceTables.services(
               client.services(
                   ListServicesRequest.newBuilder().setRange(range).setWithMetrics(true).build()),
+              states,
               range));
     } else {
       page.title("operations");
@@ -58,13 +61,15 @@ record CatalogueTools(HeliographClient client, Links links) {
                       .setService(service)
                       .setRange(range)
                       .build()),
+              states,
               range));
     }
     GetServiceGraphResponse graph =
         client.serviceGraph(GetServiceGraphRequest.newBuilder().setRange(range).build());
     page.title("calls between services");
     page.table(ServiceTables.calls(of(service, graph), range));
-    page.incomplete(graph.getStatistics());
+    page.incomplete(
+        graph.getStatistics().getComplete() ? states.statistics() : graph.getStatistics());
     page.note("in the browser: " + links.services(range));
   }
 

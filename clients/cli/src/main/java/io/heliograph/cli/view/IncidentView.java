@@ -51,7 +51,8 @@ public final class IncidentView {
     // Older servers do not report the end time.
     long end =
         incident.getEndUnixNano() != 0 ? incident.getEndUnixNano() : incident.getClosedUnixNano();
-    return end == 0 ? "open" : Formats.duration(Math.max(0, end - incident.getStartUnixNano()));
+    String open = incident.getState() == Incident.State.STATE_RECOVERING ? "recovering" : "open";
+    return end == 0 ? open : Formats.duration(Math.max(0, end - incident.getStartUnixNano()));
   }
 
   private static String label(IncidentLabel label) {

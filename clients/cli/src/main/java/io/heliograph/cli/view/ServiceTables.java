@@ -7,13 +7,21 @@ import io.heliograph.api.v1.ListServicesResponse;
 import io.heliograph.api.v1.OperationMetrics;
 import io.heliograph.api.v1.Service;
 import io.heliograph.api.v1.ServiceCalls;
+import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.cli.query.States;
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.text.Table;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /** Tables of services, their operations, and the calls between services. */
 public final class ServiceTables {
+
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm").withZone(ZoneOffset.UTC);
 
   private ServiceTables() {}
 
@@ -21,9 +29,17 @@ public final class ServiceTables {
    * @param response a response with metrics
    * @param range the range of the metrics, with both bounds set
    */
-  public static Table services(ListServicesResponse response, TimeRange range) {
+  public static Table services(ListServicesResponse response, States states, TimeRange range) {
     Table table =
-        new Table("~SERVICE", ">REQUESTS", ">PER SEC", ">ERRORS", ">P50", ">P99", ">STORED SPANS");
+        new Table(
+            "~SERVICE",
+            ">REQUESTS",
+            ">PER SEC",
+            ">ERRORS",
+            ">P50",
+            ">P99",
+            ">STORED SPANS",
+            "~STATE");
     for (Service service : response.getServicesList()) {
       SpanTotals totals = new SpanTotals(service.getRequests(), range);
       table.row(
@@ -33,7 +49,8 @@ public final class ServiceTables {
           totals.errors(),
           totals.p50(),
           totals.p99(),
-          Long.toString(service.getSpanCount()));
+          Long.toString(service.getSpanCount()),
+          states.of(service).map(ServiceTables::state).orElse(""));
     }
     return table;
   }
@@ -41,8 +58,9 @@ public final class ServiceTables {
   /**
    * @param response a response with a single step that covers the whole range
    */
-  public static Table operations(GetOperationMetricsResponse response, TimeRange range) {
-    Table table = new Table("~OPERATION", "KIND", ">PER SEC", ">ERRORS", ">P50", ">P99");
+  public static Table operations(
+      GetOperationMetricsResponse response, States states, TimeRange range) {
+    Table table = new Table("~OPERATION", "KIND", ">PER SEC", ">ERRORS", ">P50", ">P99", "~STATE");
     for (OperationMetrics operation : response.getOperationsList()) {
       SpanTotals totals = new SpanTotals(operation.getSteps(0).getMetrics(), range);
       table.row(
@@ -51,9 +69,21 @@ public final class ServiceTables {
           totals.rate(),
           totals.errors(),
           totals.p50(),
-          totals.p99());
+          totals.p99(),
+          states.of(operation).map(ServiceTables::state).orElse(""));
     }
     return table;
+  }
+
+  /** Such as "failing since 06:16: 11 % errors in the last 1 min". */
+  private static String state(SubjectState state) {
+    String text = Formats.words(state.getState());
+    if (state.getSinceUnixNano() != 0) {
+      text +=
+          (state.getState() == SubjectState.State.STATE_RECOVERED ? " at " : " since ")
+              + CLOCK.format(Instant.EPOCH.plusNanos(state.getSinceUnixNano()));
+    }
+    return state.getReason().isEmpty() ? text : text + ": " + Formats.printable(state.getReason());
   }
 
   public static Table calls(GetServiceGraphResponse response, TimeRange range) {

@@ -1,6 +1,7 @@
 package io.heliograph.cli.view;
 
 import static io.heliograph.cli.text.Formats.printable;
+import static io.heliograph.cli.text.Formats.words;
 
 import io.heliograph.api.v1.ExplainRequest;
 import io.heliograph.api.v1.ImportedSlo;
@@ -51,6 +52,9 @@ public final class SloView {
       String prefix = status.getName().isEmpty() ? "" : status.getName() + ": ";
       if (!status.getProblem().isEmpty()) {
         page.line(printable(prefix + status.getProblem()));
+      }
+      if (!status.getBurnReason().isEmpty()) {
+        page.line(printable(prefix + status.getBurnReason()));
       }
       status.getNoticesList().forEach(notice -> page.line(printable(prefix + notice)));
     }
@@ -162,15 +166,9 @@ public final class SloView {
   }
 
   private static String state(SloStatus status) {
-    boolean isBurning = status.getAlertsList().stream().anyMatch(SloAlertStatus::getExceeded);
-    return words(status.getState())
-        + (status.getAtRisk() ? ", at risk" : "")
-        + (isBurning ? ", burning" : "")
+    return (status.getAtRisk() ? "at risk" : words(status.getState()))
+        + (status.getBurnValue() == 0 ? "" : ", " + words(status.getBurn()))
         + (status.getUncertain() ? ", uncertain" : "");
-  }
-
-  private static String words(Enum<?> value) {
-    return value.name().replaceFirst("^[A-Z]+_", "").replace('_', ' ').toLowerCase(Locale.ROOT);
   }
 
   private static String window(Slo slo) {

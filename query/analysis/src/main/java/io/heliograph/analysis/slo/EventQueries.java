@@ -1,9 +1,12 @@
 package io.heliograph.analysis.slo;
 
 import io.heliograph.analysis.slo.objective.Indicator;
+import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.query.cache.CachedPromql;
+import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import java.time.Duration;
@@ -41,6 +44,16 @@ final class EventQueries {
     this.engine = engine;
     this.call = call;
     this.indicator = indicator;
+  }
+
+  static EventQueries of(
+      Objective objective, CachedPromql promql, CachedTraceql traceql, Call call) {
+    Engine engine =
+        objective
+            .intervals()
+            .<Engine>map(intervals -> new IntervalCounter(traceql, intervals))
+            .orElse(promql::query);
+    return new EventQueries(engine, call, objective.indicator());
   }
 
   /** Queries for another indicator in the same call, with their own warnings. */

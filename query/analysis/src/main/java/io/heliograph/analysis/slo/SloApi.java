@@ -3,6 +3,7 @@ package io.heliograph.analysis.slo;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.heliograph.analysis.slo.openslo.OpenSloImport;
+import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.GetSloRequest;
 import io.heliograph.api.v1.GetSloResponse;
 import io.heliograph.api.v1.ImportSlosRequest;
@@ -26,15 +27,14 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.detection.Detection;
 import io.heliograph.query.document.DocumentRequests;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import java.time.InstantSource;
-import java.time.ZoneId;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** Implements {@code SloService}. Thread-safe. */
 public final class SloApi implements BindableService {
@@ -44,7 +44,7 @@ public final class SloApi implements BindableService {
   private final CachedTraceql traceql;
   private final CallRunner calls;
   private final ShardStatuses status;
-  private final Function<String, ZoneId> tenantZones;
+  private final Detection detection;
   private final InstantSource clock;
 
   private SloApi(QueryContext context) {
@@ -58,12 +58,12 @@ public final class SloApi implements BindableService {
     this.traceql = context.traceql();
     this.calls = context.calls();
     this.status = context.status();
-    this.tenantZones = context.detection()::timeZone;
+    this.detection = context.detection();
     this.clock = context.clock();
   }
 
   public static QueryFeature feature() {
-    return new QueryFeature(SloApi::new);
+    return new QueryFeature(SloApi::new).withRecovery(SloRecovery::new);
   }
 
   @Override
@@ -124,7 +124,8 @@ public final class SloApi implements BindableService {
         promql,
         traceql,
         call,
-        TenantSettings.of(tenantZones.apply(tenant), status.of(call)),
+        TenantSettings.of(detection.timeZone(tenant), status.of(call)),
+        detection.incidents(tenant).stream().map(GetIncidentResponse::getIncident).toList(),
         clock.millis());
   }
 

@@ -3,6 +3,7 @@ package io.heliograph.analysis.slo;
 import static io.heliograph.analysis.slo.EventQueries.NANOS_PER_MILLI;
 
 import io.heliograph.analysis.slo.objective.BurnAlert;
+import io.heliograph.analysis.slo.objective.BurnCondition;
 import io.heliograph.analysis.slo.objective.ComplianceWindow;
 import io.heliograph.analysis.slo.objective.DurationFields;
 import io.heliograph.analysis.slo.objective.EarlyWarning;
@@ -15,6 +16,7 @@ import io.heliograph.api.v1.SloSpans;
 import io.heliograph.api.v1.SloStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.DoubleConsumer;
 
@@ -46,17 +48,20 @@ final class SloEvaluation {
     this.window = objective.window().at(end, settings.zone());
   }
 
-  SloStatus status(String name) {
-    return status(name, timeline(end, longestBurnWindow()));
+  /**
+   * @param isFiring whether one of the SLO's alerts fires
+   */
+  SloStatus status(String name, boolean isFiring) {
+    return status(name, isFiring, timeline(end, longestRuleReach()));
   }
 
   /**
    * @param historyStart empty for the first event in the window
    */
-  SloReport report(String name, OptionalLong historyStart) {
+  SloReport report(String name, boolean isFiring, OptionalLong historyStart) {
     EventTimeline timeline =
         timeline(historyStart.orElse(window.startUnixMillis()), longestRuleReach());
-    SloStatus status = status(name, timeline);
+    SloStatus status = status(name, isFiring, timeline);
     long firstEvent = status.getFirstEventUnixNano() / NANOS_PER_MILLI;
     long start = Math.min(end, historyStart.orElse(Math.max(window.startUnixMillis(), firstEvent)));
     BudgetHistory history = new BudgetHistory(objective, timeline, start);
@@ -80,19 +85,14 @@ final class SloEvaluation {
     return EventTimeline.read(queries, Math.min(windowStart, start - reach), end);
   }
 
-  private long longestBurnWindow() {
-    return objective.alerts().stream()
-        .mapToLong(alert -> alert.longWindow().toMillis())
+  private long longestRuleReach() {
+    return objective.rules().values().stream()
+        .flatMap(List::stream)
+        .mapToLong(condition -> condition.reach().toMillis())
         .reduce(RECENT.toMillis(), Math::max);
   }
 
-  private long longestRuleReach() {
-    return Math.max(
-        longestBurnWindow(),
-        objective.earlyWarning().map(early -> early.reach().toMillis()).orElse(0L));
-  }
-
-  private SloStatus status(String name, EventTimeline timeline) {
+  private SloStatus status(String name, boolean isFiring, EventTimeline timeline) {
     Events events = timeline.since(window.startUnixMillis());
     SloStatus.Builder status =
         SloStatus.newBuilder()
@@ -121,6 +121,7 @@ final class SloEvaluation {
     }
     ifNumber(burnRate(timeline, RECENT), status::setBurnRate);
     objective.alerts().forEach(alert -> status.addAlerts(alertStatus(timeline, alert)));
+    setBurn(status, timeline, isFiring);
     Duration age = Duration.ofMillis(now - window.startUnixMillis());
     Duration retention =
         objective.intervals().isPresent() ? settings.traceRetention() : settings.metricRetention();
@@ -132,6 +133,40 @@ final class SloEvaluation {
         .addAllNotices(SloNotices.of(objective, retention, age))
         .addAllNotices(queries.infos())
         .build();
+  }
+
+  private void setBurn(SloStatus.Builder status, EventTimeline timeline, boolean isFiring) {
+    List<String> reasons = conditionsThatHold(timeline);
+    if (reasons.isEmpty() && !isFiring) {
+      return;
+    }
+    String conditions =
+        reasons.isEmpty()
+            ? "No condition holds any more, so the alert resolves at its next evaluation."
+            : String.join(" ", reasons);
+    status.setBurn(SloStatus.Burn.BURN_BURNING).setBurnReason(conditions);
+    CalmPeriod.before(end, queries, objective.budget())
+        .ifPresent(calm ->
+            status
+                .setBurn(SloStatus.Burn.BURN_RECOVERING)
+                .setBurnReason(
+                    String.format(
+                        Locale.ROOT,
+                        "The burn rate has fallen to %.1f× in the last %d min, but the alert's windows include the time before. %s",
+                        calm.burnRate(),
+                        calm.length().toMinutes(),
+                        conditions)));
+  }
+
+  /** One sentence for each alerting rule with a condition that holds. */
+  private List<String> conditionsThatHold(EventTimeline timeline) {
+    BurnCondition.BurnRates rounded = timeline.burnRates(end, objective.budget());
+    BurnCondition.BurnRates rates =
+        (range, offset) -> offset.isZero() ? burnRate(timeline, range) : rounded.in(range, offset);
+    return objective.rules().values().stream()
+        .flatMap(rule -> rule.stream().filter(one -> one.holds(rates)).limit(1))
+        .map(one -> "The %s condition holds: %s.".formatted(one.severity(), one.reason(rates)))
+        .toList();
   }
 
   private long firstEvent(EventTimeline timeline) {

@@ -3,7 +3,9 @@ package io.heliograph.analysis.slo;
 import static io.heliograph.analysis.slo.EventQueries.NANOS_PER_MILLI;
 
 import io.grpc.StatusRuntimeException;
+import io.heliograph.analysis.slo.objective.BurnRules;
 import io.heliograph.analysis.slo.objective.Objective;
+import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloReport;
@@ -15,11 +17,13 @@ import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.file.CapacityExceededException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -32,6 +36,7 @@ final class SloReports {
   private final CachedTraceql traceql;
   private final Call call;
   private final TenantSettings settings;
+  private final List<Incident> incidents;
   private final long nowUnixMillis;
   private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -43,11 +48,13 @@ final class SloReports {
       CachedTraceql traceql,
       Call call,
       TenantSettings settings,
+      List<Incident> incidents,
       long nowUnixMillis) {
     this.promql = promql;
     this.traceql = traceql;
     this.call = call;
     this.settings = settings;
+    this.incidents = incidents;
     this.nowUnixMillis = nowUnixMillis;
   }
 
@@ -58,8 +65,8 @@ final class SloReports {
     if (exceededLimit.isEmpty()) {
       try {
         Objective objective = Objective.of(slo);
-        EventQueries queries = queries(objective);
-        SloStatus status = evaluation(objective, queries, end).status(name);
+        EventQueries queries = EventQueries.of(objective, promql, traceql, call);
+        SloStatus status = evaluation(objective, queries, end).status(name, isFiring(name, end));
         warnings.addAll(queries.warnings());
         return status;
       } catch (SearchBudgetExceededException e) {
@@ -85,25 +92,23 @@ final class SloReports {
     long end = end(range);
     OptionalLong start = start(range, end);
     Objective objective = ApiErrors.checked("slo", () -> Objective.of(slo));
-    EventQueries queries = queries(objective);
-    SloReport report = evaluation(objective, queries, end).report(name, start);
+    EventQueries queries = EventQueries.of(objective, promql, traceql, call);
+    SloReport report = evaluation(objective, queries, end).report(name, isFiring(name, end), start);
     warnings.addAll(queries.warnings());
     return report;
   }
 
-  private EventQueries queries(Objective objective) {
-    EventQueries.Engine engine =
-        objective
-            .intervals()
-            .<EventQueries.Engine>map(intervals -> new IntervalCounter(traceql, intervals))
-            .orElse(promql::query);
-    return new EventQueries(engine, call, objective.indicator());
-  }
-
   private SloEvaluation evaluation(Objective objective, EventQueries queries, long end) {
-    long delay = objective.intervals().map(intervals -> intervals.delay().toMillis()).orElse(0L);
+    long delay = objective.delay().toMillis();
     return new SloEvaluation(
         objective, queries, settings, nowUnixMillis, Math.min(end, nowUnixMillis - delay));
+  }
+
+  private boolean isFiring(String name, long unixMillis) {
+    long time = unixMillis * NANOS_PER_MILLI;
+    return incidents.stream()
+        .filter(one -> one.getStartUnixNano() <= time && time < IncidentStates.end(one))
+        .anyMatch(one -> BurnRules.sloOf(one.getRule()).equals(Optional.of(name)));
   }
 
   private long end(TimeRange range) {

@@ -13,6 +13,7 @@ import io.heliograph.api.v1.SetCalendarRequest;
 import io.heliograph.api.v1.SetCalendarResponse;
 import io.heliograph.api.v1.TenantCalendar;
 import io.heliograph.query.call.Call;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,9 @@ public interface Detection {
 
   /** Returns the latest deploys of each service, unordered; none if detection is disabled. */
   List<Deploy> deploys(String tenant);
+
+  /** The time on the clock by which incidents open and close. */
+  Instant now();
 
   /** Returns the observed and baseline values. */
   GetExpectationResponse expectation(Call call, ExpectationQuery query);

@@ -8,6 +8,7 @@ import io.heliograph.api.v1.ChangeModelRequest;
 import io.heliograph.api.v1.DetectionServiceGrpc;
 import io.heliograph.api.v1.GetCalendarResponse;
 import io.heliograph.api.v1.GetDetectionHealthResponse;
+import io.heliograph.api.v1.GetIncidentRequest;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
@@ -37,6 +38,7 @@ public final class DetectionApi implements BindableService {
   private static final int SETTINGS_LENGTH_MAX = 200;
 
   private final Detection detection;
+  private final IncidentStates states;
   private final SeriesExpectations series;
   private final CallRunner calls;
   private final ReadWatermark watermark;
@@ -45,8 +47,13 @@ public final class DetectionApi implements BindableService {
    * @param series computes baselines for series that anomaly detection does not monitor
    */
   public DetectionApi(
-      Detection detection, SeriesExpectations series, CallRunner calls, ReadWatermark watermark) {
+      Detection detection,
+      IncidentStates states,
+      SeriesExpectations series,
+      CallRunner calls,
+      ReadWatermark watermark) {
     this.detection = detection;
+    this.states = states;
     this.series = series;
     this.calls = calls;
     this.watermark = watermark;
@@ -56,12 +63,7 @@ public final class DetectionApi implements BindableService {
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, DetectionServiceGrpc.getServiceDescriptor())
         .light(DetectionServiceGrpc.getListIncidentsMethod(), this::list)
-        .light(
-            DetectionServiceGrpc.getGetIncidentMethod(),
-            (tenant, request) ->
-                detection
-                    .incident(tenant, request.getId())
-                    .orElseThrow(() -> incidentNotFound(request.getId())))
+        .light(DetectionServiceGrpc.getGetIncidentMethod(), this::get)
         .awaited(
             DetectionServiceGrpc.getLabelIncidentMethod(),
             (tenant, request) ->
@@ -103,10 +105,20 @@ public final class DetectionApi implements BindableService {
             .toList();
     List<Incident> listed = found.stream().limit(limit).map(detection::described).toList();
     return ListIncidentsResponse.newBuilder()
-        .addAllIncidents(listed)
+        .addAllIncidents(states.complete(tenant, listed, detection.now()))
         .setTotal(found.size())
         .addAllWarnings(lagWarnings())
         .build();
+  }
+
+  private GetIncidentResponse get(String tenant, GetIncidentRequest request) {
+    GetIncidentResponse found =
+        detection
+            .incident(tenant, request.getId())
+            .orElseThrow(() -> incidentNotFound(request.getId()));
+    List<Incident> completed =
+        states.complete(tenant, List.of(found.getIncident()), detection.now());
+    return found.toBuilder().setIncident(completed.getFirst()).build();
   }
 
   private AcknowledgeIncidentResponse acknowledge(String tenant, AcknowledgeIncidentRequest request)

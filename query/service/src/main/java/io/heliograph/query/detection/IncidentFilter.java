@@ -22,9 +22,6 @@ record IncidentFilter(long startUnixNanos, long endUnixNanos, String service, bo
           .reversed()
           .thenComparing(Incident::getId);
 
-  /** The rule label that names an alert's service. */
-  private static final String SERVICE_LABEL = "service";
-
   static IncidentFilter of(ListIncidentsRequest request) {
     TimeRange range = request.getRange();
     if (range.getEndUnixNano() != 0 && range.getEndUnixNano() <= range.getStartUnixNano()) {
@@ -39,12 +36,6 @@ record IncidentFilter(long startUnixNanos, long endUnixNanos, String service, bo
     return (!isOpen || closed == 0)
         && (closed == 0 || closed >= startUnixNanos)
         && (endUnixNanos == 0 || incident.getStartUnixNano() < endUnixNanos)
-        && (service.isEmpty() || concernsService(incident));
-  }
-
-  private boolean concernsService(Incident incident) {
-    return service.equals(incident.getRule().getLabelsOrDefault(SERVICE_LABEL, ""))
-        || incident.getFindingsList().stream()
-            .anyMatch(finding -> finding.getService().equals(service));
+        && (service.isEmpty() || IncidentStates.services(incident).contains(service));
   }
 }

@@ -5,6 +5,7 @@ import io.heliograph.api.v1.SloAlert;
 import io.heliograph.syntax.GoNumbers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A condition that holds while the burn rate exceeds a threshold in two windows. The long window
@@ -119,6 +120,18 @@ public record BurnAlert(
   @Override
   public boolean holds(BurnRates rates) {
     return isExceeded(rates.last(longWindow), rates.last(shortWindow));
+  }
+
+  @Override
+  public String reason(BurnRates rates) {
+    return String.format(
+        Locale.ROOT,
+        "the burn rate is %.1f× over %s and %.1f× over %s, both above %s×",
+        rates.last(longWindow),
+        DurationFields.text(longWindow),
+        rates.last(shortWindow),
+        DurationFields.text(shortWindow),
+        GoNumbers.plain(burnRate));
   }
 
   /** Whether the condition holds. A window without events has a burn rate of NaN. */

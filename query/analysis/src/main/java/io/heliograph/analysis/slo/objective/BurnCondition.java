@@ -40,6 +40,9 @@ public sealed interface BurnCondition permits BurnAlert, EarlyWarning {
 
   boolean holds(BurnRates rates);
 
+  /** A clause that explains why the condition {@link #holds}. */
+  String reason(BurnRates rates);
+
   /** Groups conditions into rules, keeping their order. */
   static <T extends BurnCondition> Map<String, List<T>> bySeverity(List<T> conditions) {
     return conditions.stream()

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.heliograph.api.v1.AlertRule;
+import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.syntax.GoNumbers;
 import io.heliograph.syntax.Literals;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Derives an SLO's alerting rules. Each severity has one rule, so an outage that satisfies several
@@ -22,6 +24,8 @@ public final class BurnRules {
   /** The folder of the rules in the UI. */
   public static final String FOLDER = "SLOs";
 
+  private static final String TITLE_PREFIX = "SLO: ";
+  private static final String NAME_LABEL = "slo";
   private static final int EVALUATIONS_PER_SHORT_WINDOW = 10;
   private static final Duration INTERVAL_MAX = Duration.ofMinutes(10);
 
@@ -41,7 +45,7 @@ public final class BurnRules {
         .forEach((severity, conditions) -> {
           AlertRule.Builder rule =
               AlertRule.newBuilder()
-                  .setTitle("SLO: " + slo.getTitle())
+                  .setTitle(TITLE_PREFIX + slo.getTitle())
                   .setFolder(FOLDER)
                   .setPaused(slo.getAlertsPaused())
                   .setLanguage(slo.hasInterval() ? "traceql" : "")
@@ -55,6 +59,12 @@ public final class BurnRules {
           rules.put(severity, rule.build());
         });
     return rules;
+  }
+
+  /** The name of the SLO from which a rule was derived. */
+  public static Optional<String> sloOf(FiredRule rule) {
+    return Optional.ofNullable(rule.getLabelsMap().get(NAME_LABEL))
+        .filter(_ -> rule.getName().startsWith(TITLE_PREFIX));
   }
 
   /** TraceQL cannot express the conditions, so the rule of an interval only shows its burn rate. */
@@ -73,7 +83,7 @@ public final class BurnRules {
 
   private static Map<String, String> labels(Slo slo, String name, String severity) {
     Map<String, String> labels = new LinkedHashMap<>(slo.getLabelsMap());
-    labels.put("slo", name);
+    labels.put(NAME_LABEL, name);
     labels.put("severity", severity);
     if (!slo.getService().isEmpty()) {
       labels.put("service", slo.getService());

@@ -7,6 +7,7 @@ import com.google.common.collect.Comparators;
 import io.heliograph.syntax.GoNumbers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -106,8 +107,25 @@ public record EarlyWarning(Duration longWindow) implements BurnCondition {
 
   @Override
   public boolean holds(BurnRates rates) {
-    return Double.isNaN(rates.in(QUIET, AGE_MAX))
-        && LEVELS.stream()
-            .anyMatch(level -> level.isExceeded(rates.last(longWindow), rates.last(SHORT_WINDOW)));
+    return Double.isNaN(rates.in(QUIET, AGE_MAX)) && exceeded(rates).isPresent();
+  }
+
+  @Override
+  public String reason(BurnRates rates) {
+    Level level = exceeded(rates).orElseThrow();
+    return String.format(
+        Locale.ROOT,
+        "over %.0f %% of the budget is spent in the SLO's first %d days, and the burn rate is %.1f× over %s, above %s×",
+        100 * level.spent,
+        AGE_MAX.toDays(),
+        rates.last(SHORT_WINDOW),
+        text(SHORT_WINDOW),
+        GoNumbers.plain(level.burnRate));
+  }
+
+  private Optional<Level> exceeded(BurnRates rates) {
+    return LEVELS.stream()
+        .filter(level -> level.isExceeded(rates.last(longWindow), rates.last(SHORT_WINDOW)))
+        .findFirst();
   }
 }

@@ -70,6 +70,11 @@ public record Objective(
     return spans.filter(IntervalSelection.class::isInstance).map(IntervalSelection.class::cast);
   }
 
+  /** The time until the latest events can be counted. */
+  public Duration delay() {
+    return intervals().map(IntervalSelection::delay).orElse(Duration.ZERO);
+  }
+
   /** The signal in which the events are counted. */
   public String signal() {
     return slo.hasInterval() ? "traces" : "metrics";

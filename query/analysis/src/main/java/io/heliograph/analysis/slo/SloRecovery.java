@@ -1,0 +1,55 @@
+package io.heliograph.analysis.slo;
+
+import io.grpc.StatusRuntimeException;
+import io.heliograph.analysis.slo.objective.BurnRules;
+import io.heliograph.analysis.slo.objective.Objective;
+import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.Slo;
+import io.heliograph.promql.evaluation.EvaluationException;
+import io.heliograph.query.alert.AlertDocuments;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.detection.RecoveryCheck;
+import io.heliograph.query.document.MessageDocuments;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.storage.budget.SearchBudgetExceededException;
+import io.heliograph.storage.file.CapacityExceededException;
+
+/** Finds the alerts of SLOs that have stopped burning their budgets. Thread-safe. */
+public final class SloRecovery implements RecoveryCheck {
+
+  private final QueryContext context;
+  private final MessageDocuments<Slo> documents;
+
+  public SloRecovery(QueryContext context) {
+    this.context = context;
+    this.documents =
+        new MessageDocuments<>(
+            AlertDocuments.SLO,
+            Slo.getDefaultInstance(),
+            context.documents(),
+            context.documentChanges());
+  }
+
+  @Override
+  public boolean isRecovering(Call call, FiredRule rule, long unixNanos) {
+    try {
+      return BurnRules.sloOf(rule)
+          .map(name -> documents.all(call.tenant()).get(name))
+          .filter(slo -> isCalm(call, Objective.of(slo), unixNanos / EventQueries.NANOS_PER_MILLI))
+          .isPresent();
+    } catch (SearchBudgetExceededException
+        | IllegalArgumentException
+        | EvaluationException
+        | CapacityExceededException
+        | StatusRuntimeException _) {
+      // The alert stands. The SLO's status reports the failure.
+      return false;
+    }
+  }
+
+  private boolean isCalm(Call call, Objective objective, long unixMillis) {
+    EventQueries queries = EventQueries.of(objective, context.promql(), context.traceql(), call);
+    long end = Math.min(unixMillis, context.clock().millis() - objective.delay().toMillis());
+    return CalmPeriod.before(end, queries, objective.budget()).isPresent();
+  }
+}

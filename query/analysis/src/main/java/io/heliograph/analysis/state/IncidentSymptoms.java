@@ -1,0 +1,134 @@
+package io.heliograph.analysis.state;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.heliograph.analysis.slo.objective.BurnRules;
+import io.heliograph.api.v1.DetectedSignal;
+import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.tracestore.red.GraphNode;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The symptoms that incidents and alerts report at one time. Confined to the call's thread. */
+final class IncidentSymptoms {
+
+  /** Anomaly detection reports the silence of all senders for a service without a name. */
+  private static final Subject ALL = Subject.service("");
+
+  private final ListMultimap<Subject, Symptom> symptoms = ArrayListMultimap.create();
+  private final long time;
+  private final Function<Incident, String> titles;
+  private final Predicate<FiredRule> isRecovering;
+
+  IncidentSymptoms(
+      long time, Function<Incident, String> titles, Predicate<FiredRule> isRecovering) {
+    this.time = time;
+    this.titles = titles;
+    this.isRecovering = isRecovering;
+  }
+
+  void add(Incident incident) {
+    if (!isRecent(incident.getStartUnixNano(), IncidentStates.end(incident))) {
+      return;
+    }
+    if (incident.hasRule()) {
+      addAlert(incident);
+    }
+    incident.getFindingsList().forEach(finding -> addFinding(incident, finding));
+  }
+
+  private boolean isRecent(long start, long end) {
+    return start <= time && end > time - RequestHistory.RECENT;
+  }
+
+  private void addAlert(Incident incident) {
+    FiredRule rule = incident.getRule();
+    long end = IncidentStates.end(incident);
+    // An SLO's alert resolves long after the recovery, so its end is not the time of one.
+    if (end > time ? isRecovering.test(rule) : BurnRules.sloOf(rule).isPresent()) {
+      return;
+    }
+    Symptom symptom = symptom(State.STATE_ALERTING, incident, incident.getStartUnixNano(), end);
+    IncidentStates.services(incident).forEach(name -> symptoms.put(Subject.service(name), symptom));
+  }
+
+  private void addFinding(Incident incident, IncidentFinding finding) {
+    long start = Math.max(incident.getStartUnixNano(), finding.getStartUnixNano());
+    long end = IncidentStates.end(incident, finding);
+    if (!isRecent(start, end)) {
+      return;
+    }
+    Incident alone = Incident.newBuilder().setId(incident.getId()).addFindings(finding).build();
+    Symptom symptom =
+        symptom(
+            state(finding),
+            alone,
+            aligned(start, incident.getStartUnixNano()),
+            end > time ? end : Math.min(time, aligned(end, IncidentStates.end(incident))));
+    symptoms.put(Subject.service(finding.getService()), symptom);
+    if (!finding.getOperation().isEmpty()) {
+      symptoms.put(
+          Subject.operation(finding.getService(), finding.getOperation(), finding.getKindValue()),
+          symptom);
+    }
+    if (finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_ERRORS
+        || finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_DURATION) {
+      // A finding does not have the type of its peer. A service has findings of its own.
+      EnumSet.complementOf(EnumSet.of(GraphNode.Type.SERVICE))
+          .forEach(
+              type -> symptoms.put(Subject.of(new GraphNode(type, finding.getSubject())), symptom));
+    }
+  }
+
+  /** Estimates of one moment differ between findings. Pages should show a single time for it. */
+  private static long aligned(long own, long ofIncident) {
+    return Math.abs(own - ofIncident) <= RequestHistory.MINUTE ? ofIncident : own;
+  }
+
+  private Symptom symptom(State state, Incident incident, long start, long end) {
+    return new Symptom(
+        state, titles.apply(incident), start, end > time ? Symptom.ONGOING : end, incident.getId());
+  }
+
+  private static State state(IncidentFinding finding) {
+    return switch (finding.getSignal()) {
+      case DETECTED_SIGNAL_TRAFFIC -> State.STATE_SILENT;
+      case DETECTED_SIGNAL_ERRORS, DETECTED_SIGNAL_CALL_ERRORS, DETECTED_SIGNAL_INSTANCE_ERRORS ->
+          State.STATE_FAILING;
+      case DETECTED_SIGNAL_DURATION,
+          DETECTED_SIGNAL_TAIL_LATENCY,
+          DETECTED_SIGNAL_CALL_DURATION,
+          DETECTED_SIGNAL_NETWORK_TIME,
+          DETECTED_SIGNAL_INSTANCE_DURATION ->
+          State.STATE_SLOW;
+      default -> State.STATE_ALERTING;
+    };
+  }
+
+  List<Symptom> of(Subject subject, RequestHistory history) {
+    Stream<Symptom> shared =
+        symptoms.get(ALL).stream()
+            .filter(one -> one.state() == State.STATE_SILENT && history.wasActiveAt(one.start()));
+    return Stream.concat(symptoms.get(subject).stream(), shared)
+        .map(one -> one.state() == State.STATE_SILENT ? lowTraffic(one, history) : one)
+        .toList();
+  }
+
+  /** Low traffic is silence only if the subject has no requests at all. */
+  private static Symptom lowTraffic(Symptom symptom, RequestHistory history) {
+    boolean isSilent = history.pauseNanos() > 0;
+    return new Symptom(
+        isSilent ? State.STATE_SILENT : State.STATE_ALERTING,
+        isSilent ? history.pauseText() : symptom.reason(),
+        symptom.start(),
+        symptom.end(),
+        symptom.incidentId());
+  }
+}

@@ -1,0 +1,132 @@
+package io.heliograph.analysis.state;
+
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import io.heliograph.analysis.slo.SloRecovery;
+import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.ListStatesRequest;
+import io.heliograph.api.v1.ListStatesResponse;
+import io.heliograph.api.v1.StateServiceGrpc;
+import io.heliograph.api.v1.SubjectState;
+import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.call.ApiConversions;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.detection.Detection;
+import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.feature.QueryFeature;
+import io.heliograph.query.spans.Traces;
+import io.heliograph.query.trace.red.RedMessages;
+import io.heliograph.storage.UnixNanos;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Implements {@code StateService}. Thread-safe. */
+public final class StateApi implements BindableService {
+
+  private static final Comparator<SubjectState> MOST_URGENT_FIRST =
+      Comparator.comparing(SubjectState::getState)
+          .thenComparingDouble(
+              one -> one.getState() == State.STATE_FAILING ? -one.getCurrent().getErrorRatio() : 0)
+          .thenComparing(one -> one.getNode().getName())
+          .thenComparing(one -> one.getNode().getType())
+          .thenComparing(SubjectState::getOperation)
+          .thenComparingInt(SubjectState::getKindValue);
+
+  private final Traces traces;
+  private final Detection detection;
+  private final SloRecovery slos;
+  private final CallRunner calls;
+
+  private StateApi(QueryContext context) {
+    this.traces = context.traces();
+    this.detection = context.detection();
+    this.slos = new SloRecovery(context);
+    this.calls = context.calls();
+  }
+
+  public static QueryFeature feature() {
+    return new QueryFeature(StateApi::new);
+  }
+
+  @Override
+  public ServerServiceDefinition bindService() {
+    return new Rpcs(calls, StateServiceGrpc.getServiceDescriptor())
+        .unary(StateServiceGrpc.getListStatesMethod(), this::list)
+        .buildReading(DocumentStore.NAME);
+  }
+
+  private ListStatesResponse list(Call call, ListStatesRequest request) {
+    long now = UnixNanos.of(detection.now());
+    long requested = request.getEndUnixNano();
+    long time = Math.max(RequestReads.TIME_MIN, requested > 0 ? Math.min(requested, now) : now);
+    Optional<String> environment = nonEmpty(request.getEnvironment());
+    RequestReads reads = new RequestReads(traces.red(call), call.budget(), environment, time);
+    Map<Subject, RequestHistory> histories = histories(reads, request);
+    boolean isComplete = reads.outcome().isComplete() && call.shards().warnings().isEmpty();
+    IncidentSymptoms incidents = incidents(call, environment, time);
+    List<SubjectState> states = new ArrayList<>();
+    histories.forEach((subject, history) -> {
+      SubjectState.Builder state =
+          StateDecision.of(history, incidents.of(subject, history), isComplete)
+              .setNode(RedMessages.node(subject.node()))
+              .setOperation(subject.operation().orElse(""))
+              .setKindValue(subject.kind());
+      if (state.getState() == State.STATE_FAILING && subject.operation().isEmpty()) {
+        state.addAllFailingCallers(reads.failingCallers(subject.node(), history.latest()));
+      }
+      states.add(state.build());
+    });
+    states.sort(MOST_URGENT_FIRST);
+    return ListStatesResponse.newBuilder()
+        .addAllStates(states)
+        .setStatistics(ApiConversions.statistics(reads.outcome()))
+        .build();
+  }
+
+  private static Map<Subject, RequestHistory> histories(
+      RequestReads reads, ListStatesRequest request) {
+    Optional<String> service = nonEmpty(request.getService());
+    return switch (request.getSubjects()) {
+      case SUBJECTS_UNSPECIFIED, SUBJECTS_SERVICES -> reads.services(service);
+      case SUBJECTS_OPERATIONS -> reads.operations(service);
+      case SUBJECTS_DEPENDENCIES -> {
+        if (service.isPresent()) {
+          throw ApiErrors.invalid("service", "not allowed with dependencies");
+        }
+        yield reads.dependencies();
+      }
+      case UNRECOGNIZED ->
+          throw ApiErrors.invalid(
+              "subjects", "unknown (expected: services, operations or dependencies)");
+    };
+  }
+
+  private IncidentSymptoms incidents(Call call, Optional<String> environment, long time) {
+    IncidentSymptoms symptoms =
+        new IncidentSymptoms(
+            time,
+            incident -> detection.described(incident).getTitle(),
+            rule -> slos.isRecovering(call, rule, time));
+    detection.incidents(call.tenant()).stream()
+        .map(GetIncidentResponse::getIncident)
+        .filter(one ->
+            environment.isEmpty()
+                || IncidentStates.environment(one).or(() -> environment).equals(environment))
+        .sorted(Comparator.comparingLong(Incident::getStartUnixNano).thenComparing(Incident::getId))
+        .forEach(symptoms::add);
+    return symptoms;
+  }
+
+  private static Optional<String> nonEmpty(String text) {
+    return Optional.of(text).filter(value -> !value.isEmpty());
+  }
+}

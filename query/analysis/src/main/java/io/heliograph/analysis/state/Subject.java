@@ -1,0 +1,25 @@
+package io.heliograph.analysis.state;
+
+import io.heliograph.tracestore.red.GraphNode;
+import java.util.Optional;
+
+/**
+ * A service, one of its operations, or a dependency.
+ *
+ * @param operation the span name of an operation
+ * @param kind OTLP's number of an operation's span kind
+ */
+record Subject(GraphNode node, Optional<String> operation, int kind) {
+
+  static Subject of(GraphNode node) {
+    return new Subject(node, Optional.empty(), 0);
+  }
+
+  static Subject service(String name) {
+    return of(new GraphNode(GraphNode.Type.SERVICE, name));
+  }
+
+  static Subject operation(String service, String name, int kind) {
+    return new Subject(service(service).node, Optional.of(name), kind);
+  }
+}

@@ -1,0 +1,198 @@
+package io.heliograph.analysis.state;
+
+import static io.heliograph.analysis.state.RequestHistory.MINUTE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.heliograph.analysis.AnalysisFixture;
+import io.heliograph.api.v1.DetectionServiceGrpc;
+import io.heliograph.api.v1.DocumentKey;
+import io.heliograph.api.v1.DocumentServiceGrpc;
+import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.ListIncidentsRequest;
+import io.heliograph.api.v1.ListSlosRequest;
+import io.heliograph.api.v1.ListStatesRequest;
+import io.heliograph.api.v1.PutDocumentRequest;
+import io.heliograph.api.v1.SloServiceGrpc;
+import io.heliograph.api.v1.SloStatus;
+import io.heliograph.api.v1.StateServiceGrpc;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.QueryFixture;
+import io.heliograph.query.ShardedFixture;
+import io.heliograph.query.Telemetry;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.trace.v1.ScopeSpans;
+import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.TracesData;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Ten minutes in two shards. Half of ledger's requests fail in the last three, and feed stops then.
+ * The SLO of quotes has bad events in minutes 3 to 6.
+ */
+class StateApiTest {
+
+  private ShardedFixture cluster;
+  private QueryFixture front;
+
+  @BeforeEach
+  void send(@TempDir Path directory) {
+    cluster = AnalysisFixture.cluster(directory, 2);
+    front = cluster.front();
+    cluster.advance(Duration.ofMinutes(10));
+    front.server.detection.now = Instant.EPOCH.plusNanos(minute(10));
+    cluster.send(0, Signal.TRACES, QueryFixture.TENANT, requests("ledger", 10, 7));
+    cluster.send(1, Signal.TRACES, QueryFixture.TENANT, requests("feed", 7, 10));
+    cluster.send(1, Signal.TRACES, QueryFixture.TENANT, requests("quotes", 10, 10));
+    cluster.tick();
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private static long minute(int minute) {
+    return Telemetry.START_UNIX_NANOS / MINUTE * MINUTE + minute * MINUTE;
+  }
+
+  private static TracesData requests(String service, int minutes, int failingFrom) {
+    TracesData.Builder data = TracesData.newBuilder();
+    ScopeSpans.Builder spans =
+        data.addResourceSpansBuilder()
+            .setResource(Telemetry.resource(service))
+            .addScopeSpansBuilder();
+    for (int i = 0; i < 30 * minutes; i++) {
+      long start = minute(0) + i * MINUTE / 30;
+      spans
+          .addSpansBuilder()
+          .setTraceId(Telemetry.traceId(1_000 * service.charAt(0) + i))
+          .setSpanId(ByteString.copyFromUtf8("12345678"))
+          .setName("serve")
+          .setKind(Span.SpanKind.SPAN_KIND_SERVER)
+          .setStartTimeUnixNano(start)
+          .setEndTimeUnixNano(start + 1_000)
+          .getStatusBuilder()
+          .setCodeValue(start >= minute(failingFrom) && i % 2 == 0 ? 2 : 0);
+    }
+    return data.build();
+  }
+
+  private List<String> states(ListStatesRequest.Builder request) {
+    return front
+        .stub(StateServiceGrpc.StateServiceBlockingStub.class)
+        .listStates(request.build())
+        .getStatesList()
+        .stream()
+        .map(one ->
+            "%s %s %s"
+                .formatted(
+                    one.getNode().getName(),
+                    one.getState().name().substring("STATE_".length()),
+                    one.getIncidentIdsList()))
+        .toList();
+  }
+
+  private static ListStatesRequest.Builder at(long time) {
+    return ListStatesRequest.newBuilder().setEndUnixNano(time);
+  }
+
+  private void fire(String id, FiredRule.Builder rule) {
+    front.server.detection.put(
+        Incident.newBuilder().setId(id).setStartUnixNano(minute(5)).setRule(rule).build());
+  }
+
+  @Test
+  void states_combine_requests_and_alerts_at_any_time() {
+    fire("query", FiredRule.newBuilder().setExpression("sum(depth{job=\"shop/quotes\"}) > 1"));
+    fire("label", FiredRule.newBuilder().putLabels("service_name", "ledger"));
+    fire(
+        "both",
+        FiredRule.newBuilder().setExpression("a{service=\"feed\"} > a{service=\"ledger\"}"));
+
+    assertThat(states(at(0)))
+        .containsExactly("feed SILENT []", "ledger FAILING [label]", "quotes ALERTING [query]");
+    assertThat(states(at(minute(30)))).as("a client whose clock is ahead").isEqualTo(states(at(0)));
+    assertThat(states(at(minute(0) + 1)))
+        .as("the first request")
+        .containsExactly("feed UNKNOWN []", "ledger UNKNOWN []", "quotes UNKNOWN []");
+    assertThat(states(at(1))).isEmpty();
+    assertThat(
+            states(
+                at(0)
+                    .setSubjects(ListStatesRequest.Subjects.SUBJECTS_OPERATIONS)
+                    .setService("ledger")))
+        .containsExactly("ledger FAILING []");
+  }
+
+  @Test
+  void slo_incident_and_service_recover_together_while_the_alert_fires() {
+    MetricsData.Builder gauges = MetricsData.newBuilder();
+    for (String name : List.of("bad", "total")) {
+      Metric.Builder gauge = Metric.newBuilder().setName(name);
+      for (int i = 1; i <= 10; i++) {
+        gauge
+            .getGaugeBuilder()
+            .addDataPointsBuilder()
+            .setTimeUnixNano(minute(i))
+            .setAsInt(name.equals("total") ? 500 : i >= 3 && i <= 6 ? 50 : 1);
+      }
+      gauges.addResourceMetrics(Telemetry.metrics("quotes", gauge.build()));
+    }
+    cluster.send(0, Signal.METRICS, QueryFixture.TENANT, gauges.build());
+    cluster.tick();
+    var _ =
+        front
+            .stub(DocumentServiceGrpc.DocumentServiceBlockingStub.class)
+            .putDocument(
+                PutDocumentRequest.newBuilder()
+                    .setKey(DocumentKey.newBuilder().setKind("slo").setName("fresh"))
+                    .setJson(
+                        """
+                        {"title": "Fresh", "targetPercent": 99, "window": {"duration": "1d"},
+                         "ratio": {"bad": "bad", "total": "total", "sampled": true}}
+                        """)
+                    .build());
+    fire(
+        "slo",
+        FiredRule.newBuilder()
+            .setName("SLO: Fresh")
+            .putLabels("slo", "fresh")
+            .putLabels("service", "quotes"));
+
+    assertThat(views(6)).containsExactly("BURN_BURNING", "STATE_ONGOING", "quotes ALERTING [slo]");
+    assertThat(views(8)).containsExactly("BURN_RECOVERING", "STATE_RECOVERING", "quotes NORMAL []");
+    assertThat(slo(8).getBurnReason())
+        .contains(
+            "fallen to 0.2× in the last 2 min", "warning condition holds: over 75 % of the budget");
+  }
+
+  private List<String> views(int minute) {
+    front.server.detection.now = Instant.EPOCH.plusNanos(minute(minute));
+    Incident incident =
+        front
+            .stub(DetectionServiceGrpc.DetectionServiceBlockingStub.class)
+            .listIncidents(ListIncidentsRequest.getDefaultInstance())
+            .getIncidents(0);
+    return List.of(
+        slo(minute).getBurn().name(),
+        incident.getState().name(),
+        states(at(0).setService("quotes")).getFirst());
+  }
+
+  private SloStatus slo(int minute) {
+    return front
+        .stub(SloServiceGrpc.SloServiceBlockingStub.class)
+        .listSlos(ListSlosRequest.newBuilder().setEndUnixNano(minute(minute)).build())
+        .getSlos(0);
+  }
+}

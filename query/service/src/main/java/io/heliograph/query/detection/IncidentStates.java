@@ -1,0 +1,130 @@
+package io.heliograph.query.detection;
+
+import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.query.call.Budgets;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallShards;
+import io.heliograph.storage.UnixNanos;
+import io.heliograph.storage.budget.SearchBudget;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Decides whether an incident lasts, and which services it concerns. Thread-safe. */
+public final class IncidentStates {
+
+  /** Incidents are listed without a query slot, so the checks must be brief. */
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final List<String> SERVICE_LABELS =
+      List.of("service", "service_name", "service.name", "resource.service.name");
+  private static final List<String> ENVIRONMENT_LABELS =
+      List.of(
+          "deployment_environment_name",
+          "deployment_environment",
+          "resource.deployment.environment.name");
+
+  /** An equality matcher of PromQL, LogQL or TraceQL. */
+  private static final Pattern MATCHER =
+      Pattern.compile("(?<![\\w.])([\\w.]++)\\s*=\\s*\"([^\"\\\\]+)\"");
+
+  private final List<RecoveryCheck> checks;
+  private final Budgets budgets;
+
+  public IncidentStates(List<RecoveryCheck> checks, Budgets budgets) {
+    this.checks = List.copyOf(checks);
+    this.budgets = budgets.limitedTo(CHECK_TIMEOUT);
+  }
+
+  /** Sets the state and the services of incidents. */
+  List<Incident> complete(String tenant, List<Incident> incidents, Instant now) {
+    try (SearchBudget budget = budgets.begin(() -> false)) {
+      Call call = new Call(tenant, budget, true, new CallShards(CallShards.Policy.COMPLETE));
+      return incidents.stream().map(one -> complete(call, one, UnixNanos.of(now))).toList();
+    }
+  }
+
+  private Incident complete(Call call, Incident incident, long now) {
+    Incident.State state = state(call, incident, now);
+    Incident.Builder completed =
+        incident.toBuilder().setState(state).addAllServices(services(incident));
+    if (incident.hasRule() && state == Incident.State.STATE_RECOVERING) {
+      // The alert's summary describes its windows as if they were the present.
+      completed.setTitle(incident.getRule().getName() + " is recovering");
+    }
+    return completed.build();
+  }
+
+  private Incident.State state(Call call, Incident incident, long now) {
+    if (incident.getClosedUnixNano() != 0) {
+      return Incident.State.STATE_RESOLVED;
+    }
+    if (incident.getEndUnixNano() != 0) {
+      return Incident.State.STATE_RECOVERED;
+    }
+    boolean isRecovering =
+        incident.getFindingsCount() > 0
+            ? incident.getFindingsList().stream()
+                .allMatch(one -> end(incident, one) != Long.MAX_VALUE)
+            : checks.stream().anyMatch(check -> check.isRecovering(call, incident.getRule(), now));
+    return isRecovering ? Incident.State.STATE_RECOVERING : Incident.State.STATE_ONGOING;
+  }
+
+  /** The end of an incident's problem; {@link Long#MAX_VALUE} while it lasts. */
+  public static long end(Incident incident) {
+    return incident.getEndUnixNano() == 0 ? Long.MAX_VALUE : incident.getEndUnixNano();
+  }
+
+  /** The time from which a finding is normal again; {@link Long#MAX_VALUE} while it is not. */
+  public static long end(Incident incident, IncidentFinding finding) {
+    if (finding.getEndUnixNano() != 0) {
+      return finding.getEndUnixNano();
+    }
+    return finding.getWithinBaseline() ? incident.getUpdatedUnixNano() : end(incident);
+  }
+
+  /** The services of an incident, starting with its origin. */
+  public static List<String> services(Incident incident) {
+    FiredRule rule = incident.getRule();
+    // The label job has the service's namespace as a prefix.
+    Optional<String> alerting =
+        value(rule, SERVICE_LABELS)
+            .or(() -> value(rule, List.of("job")).map(job -> job.substring(job.indexOf('/') + 1)));
+    return Stream.concat(
+            incident.getFindingsList().stream().map(IncidentFinding::getService), alerting.stream())
+        .filter(service -> !service.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  /** The deployment environment to which an incident is limited. */
+  public static Optional<String> environment(Incident incident) {
+    return value(incident.getRule(), ENVIRONMENT_LABELS);
+  }
+
+  /** An alert's value of a label, or else the only value that its query selects. */
+  private static Optional<String> value(FiredRule rule, List<String> names) {
+    return names.stream()
+        .map(name -> rule.getLabelsOrDefault(name, ""))
+        .filter(value -> !value.isEmpty())
+        .findFirst()
+        .or(() -> selected(rule.getExpression(), names));
+  }
+
+  private static Optional<String> selected(String query, List<String> names) {
+    List<String> values =
+        MATCHER
+            .matcher(query)
+            .results()
+            .filter(match -> names.contains(match.group(1)))
+            .map(match -> match.group(2))
+            .distinct()
+            .toList();
+    return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
+  }
+}

@@ -1,0 +1,34 @@
+import type { UnixNanos } from "../time/units";
+import {
+  readListStatesResponse,
+  readStateFigures,
+  type StateFigures,
+  type SubjectState,
+} from "./generated/readers/state";
+import type { HttpClient } from "./http";
+import { enumJson } from "./wire";
+
+/** The server's state of a service, operation or dependency. Only this decides what is shown in red. */
+export interface Health extends SubjectState {
+  readonly current: StateFigures;
+}
+export type HealthState = Health["state"];
+export type Subjects = "services" | "operations" | "dependencies";
+
+/** The most urgent first. An empty `service` selects all. */
+export async function listStates(
+  http: HttpClient,
+  subjects: Subjects,
+  service: string,
+  end: UnixNanos,
+  signal: AbortSignal,
+) {
+  const request = { subjects: enumJson("SUBJECTS_", subjects), service, endUnixNano: String(end) };
+  const { states, statistics } = readListStatesResponse(
+    await http.call("StateService/ListStates", request, signal),
+  );
+  return {
+    states: states.map((one): Health => ({ ...one, current: one.current ?? readStateFigures({}) })),
+    statistics,
+  };
+}
