@@ -8,9 +8,11 @@ import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.ListStatesResponse;
 import io.heliograph.api.v1.StateServiceGrpc;
+import io.heliograph.api.v1.StoreStatus;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.SubjectState.State;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.admin.ShardStatuses;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -44,12 +46,14 @@ public final class StateApi implements BindableService {
   private final Traces traces;
   private final Detection detection;
   private final SloRecovery slos;
+  private final ShardStatuses status;
   private final CallRunner calls;
 
   private StateApi(QueryContext context) {
     this.traces = context.traces();
     this.detection = context.detection();
     this.slos = new SloRecovery(context);
+    this.status = context.status();
     this.calls = context.calls();
   }
 
@@ -67,9 +71,11 @@ public final class StateApi implements BindableService {
   private ListStatesResponse list(Call call, ListStatesRequest request) {
     long now = UnixNanos.of(detection.now());
     long requested = request.getEndUnixNano();
-    long time = Math.max(RequestReads.TIME_MIN, requested > 0 ? Math.min(requested, now) : now);
+    long time = requested > 0 ? Math.min(requested, now) : now;
     Optional<String> environment = nonEmpty(request.getEnvironment());
-    RequestReads reads = new RequestReads(traces.red(call), call.budget(), environment, time);
+    RequestReads reads =
+        new RequestReads(
+            traces.red(call), call.budget(), environment, indexedUntil(call, time, now));
     Map<Subject, RequestHistory> histories = histories(reads, request);
     boolean isComplete = reads.outcome().isComplete() && call.shards().warnings().isEmpty();
     IncidentSymptoms incidents = incidents(call, environment, time);
@@ -90,6 +96,25 @@ public final class StateApi implements BindableService {
         .addAllStates(states)
         .setStatistics(ApiConversions.statistics(reads.outcome()))
         .build();
+  }
+
+  /** Requests that wait for indexing must not look like silence. */
+  private long indexedUntil(Call call, long time, long now) {
+    long lag =
+        status.of(call).getStoresList().stream()
+            .filter(store -> store.getSignal().equals("traces"))
+            .mapToLong(StoreStatus::getLagNanos)
+            .max()
+            .orElse(0);
+    long indexed = Math.min(time, now - lag);
+    long minutes = (time - indexed) / RequestHistory.MINUTE;
+    if (minutes > 0) {
+      call.shards()
+          .warn(
+              "indexing of traces lags, so the figures are %d min old; incidents and alerts are current"
+                  .formatted(minutes));
+    }
+    return Math.max(RequestReads.TIME_MIN, indexed);
   }
 
   private static Map<Subject, RequestHistory> histories(
