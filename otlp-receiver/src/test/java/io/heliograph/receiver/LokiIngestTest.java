@@ -127,7 +127,7 @@ final class LokiIngestTest {
 
   /** Some clients treat the response as a failure of the whole push. Loki deduplicates lines. */
   @Test
-  void repeatedPartlyBadPush_getsTheSameResponse_andIsKeptOnce() {
+  void repeatedPartlyBadPush_getsTheSameResponse_andTheSameDigest() {
     byte[] push =
         "{\"streams\":[{\"stream\":{\"a\":\"b\"},\"values\":[[\"0\",\"x\"],[\"1\",\"y\"]]}]}"
             .getBytes(UTF_8);
@@ -138,13 +138,16 @@ final class LokiIngestTest {
 
     HttpResponse<String> first = post(push, "a");
     HttpResponse<String> second = post(push, "a");
-    assertThat(open.log.frames()).hasSize(1);
     HttpResponse<String> ofAnother = post(push, "b");
 
     assertThat(List.of(first, second, ofAnother))
         .extracting(HttpResponse::statusCode, HttpResponse::body)
         .containsOnly(tuple(400, first.body()));
-    assertThat(open.log.frames()).hasSize(2);
+    List<IngestFrame> frames = open.log.frames();
+    assertThat(frames.get(1).requestId())
+        .isNotNull()
+        .isEqualTo(frames.get(0).requestId())
+        .isNotEqualTo(frames.get(2).requestId());
   }
 
   private HttpResponse<String> post(byte[] json, String tenant) {

@@ -3,6 +3,7 @@ package io.heliograph.receiver.ingest;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.receiver.retry.DigestingLog;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.wire.MalformedOtlpException;
 import java.time.InstantSource;
@@ -125,9 +126,18 @@ public final class Ingestion {
       appendParts(request, check, omitted, completion);
       return;
     }
-    log.append(
-        request.frame(buffer, completion.receivedUnixNanos, check.isFullyValid()),
-        result -> completion.complete(outcome(result, accepted)));
+    logFor(request, omitted)
+        .append(
+            request.frame(buffer, completion.receivedUnixNanos, check.isFullyValid()),
+            result -> completion.complete(outcome(result, accepted)));
+  }
+
+  /**
+   * A Loki push with invalid lines gets an error, after which some clients retry although its other
+   * lines are stored. Such a push is therefore always recognized by its bytes.
+   */
+  private IngestLog logFor(IngestRequest request, DroppedItems omitted) {
+    return request.signal() == Signal.LOGS && omitted.items() > 0 ? DigestingLog.always(log) : log;
   }
 
   private void appendParts(
@@ -146,7 +156,7 @@ public final class Ingestion {
       return;
     }
     parts.append(
-        log,
+        logFor(request, omitted),
         result -> {
           parts.close();
           completion.complete(outcome(result, accepted));

@@ -1,13 +1,17 @@
 package io.heliograph.receiver.loki;
 
 import com.linecorp.armeria.common.HttpHeaderNames;
+import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.RequestHeaders;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.http.BodyEncoding;
 import io.heliograph.receiver.http.HttpExport;
 import io.heliograph.receiver.http.HttpExport.Step;
+import io.heliograph.receiver.http.HttpExport.Translation;
 import io.heliograph.receiver.translation.PushProtocol;
 import io.heliograph.receiver.translation.SnappyBlock;
+import io.heliograph.receiver.translation.TextResponses;
 import io.heliograph.receiver.translation.UnsupportedContentException;
 import java.util.List;
 
@@ -23,8 +27,6 @@ public final class LokiProtocol implements PushProtocol {
 
   private static final String SNAPPY = "snappy";
 
-  private final PartialPushes partialPushes = new PartialPushes();
-
   @Override
   public HttpExport export(RequestHeaders headers, String tenant)
       throws UnsupportedContentException {
@@ -34,14 +36,22 @@ public final class LokiProtocol implements PushProtocol {
           BodyEncoding.ofHeader(encoding)
               .orElseThrow(() -> unsupported(encoding, "gzip, zstd or none for JSON"))
               .steps();
-      return new PushExport(tenant, PushJson::translate, partialPushes)
-          .export("loki/json", decompression);
+      return push("loki/json", decompression, PushJson::translate);
     }
     if (!encoding.isEmpty() && !encoding.equalsIgnoreCase(SNAPPY)) {
       throw unsupported(encoding, "snappy or none; protobuf bodies are always read as Snappy");
     }
-    return new PushExport(tenant, PushProtobuf::translate, partialPushes)
-        .export("loki/protobuf", List.of(SnappyBlock::decode));
+    return push("loki/protobuf", List.of(SnappyBlock::decode), PushProtobuf::translate);
+  }
+
+  private static HttpExport push(
+      String protocol, List<Step> decompression, Translation translation) {
+    return HttpExport.translated(
+        Signal.LOGS,
+        protocol,
+        decompression,
+        translation,
+        outcome -> TextResponses.of(outcome, HttpStatus.NO_CONTENT));
   }
 
   private static UnsupportedContentException unsupported(String encoding, String expected) {

@@ -9,6 +9,7 @@ import io.heliograph.ingestlog.retry.RequestDigests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * A log that gives a digest to each export request whose repetition adds no items. Spans have IDs,
@@ -17,16 +18,30 @@ import java.util.function.BooleanSupplier;
  */
 public final class DigestingLog extends ForwardingLog {
   private final IngestLog log;
-  private final BooleanSupplier isEnabled;
+  private final Predicate<IngestFrame> isIdentified;
 
   /**
    * @param log the delegate, which the caller closes
    * @param isEnabled called for every request
    */
   public DigestingLog(IngestLog log, BooleanSupplier isEnabled) {
+    this(
+        log,
+        frame ->
+            isEnabled.getAsBoolean()
+                && frame.kind().isExport()
+                && (frame.kind() != FrameKind.LOGS || LogRequestIdentity.isUnique(frame)));
+  }
+
+  private DigestingLog(IngestLog log, Predicate<IngestFrame> isIdentified) {
     super(log);
     this.log = log;
-    this.isEnabled = isEnabled;
+    this.isIdentified = isIdentified;
+  }
+
+  /** A log that needs no evidence. */
+  public static IngestLog always(IngestLog log) {
+    return new DigestingLog(log, _ -> true);
   }
 
   @Override
@@ -44,10 +59,6 @@ public final class DigestingLog extends ForwardingLog {
   }
 
   private IngestFrame stamp(IngestFrame frame, int index) {
-    boolean isIdentified =
-        isEnabled.getAsBoolean()
-            && frame.kind().isExport()
-            && (frame.kind() != FrameKind.LOGS || LogRequestIdentity.isUnique(frame));
-    return isIdentified ? RequestDigests.stamp(frame, index) : frame;
+    return isIdentified.test(frame) ? RequestDigests.stamp(frame, index) : frame;
   }
 }
