@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 /**
  * Applies one store's size limits. Items with shorter periods go first, so a unit that has several
  * periods is thinned early instead of dropped. A unit with items that a rule keeps is dropped only
- * after that risk has been reported for a delay, or on a full disk. Confined to one thread.
+ * after that risk has been reported for a delay, which a full disk shortens. Confined to one
+ * thread.
  *
  * @param <T> the store's partitions or blocks
  */
@@ -33,6 +34,9 @@ public final class SizeLimits<T> {
 
   /** A running leader provides the rules, and repeats a cutoff, well within this time. */
   private static final long LEADER_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** Long enough to deliver an alert, and shorter than the five minutes that exporters retry. */
+  private static final long FULL_DISK_DELAY_NANOS = Duration.ofMinutes(3).toNanos();
 
   private static final long LOSS_REPORT_NANOS = Duration.ofDays(1).toNanos();
 
@@ -117,6 +121,7 @@ public final class SizeLimits<T> {
 
     final Lifetime lifetime;
     final long now = guard.trustedUnixNanos();
+    final boolean isDiskFull = guard.disk().isFull();
     final Map<T, DropReason> dropped = new LinkedHashMap<>();
     final Map<Scope, Wait> nextWaits = new HashMap<>();
     final Set<EarlyThinning> thinnings = new LinkedHashSet<>();
@@ -160,14 +165,15 @@ public final class SizeLimits<T> {
       List<RankedUnit<T>> fallback = first(units, RankedUnit.DROP_ORDER, excessBytes);
       boolean risksKept = fallback.stream().anyMatch(RankedUnit::isKept);
       Wait wait =
-          continueWait(scope, risksKept, preferred.stream().anyMatch(RankedUnit::hasOnlyKept));
+          continueWait(
+              scope, risksKept, isDiskFull || preferred.stream().anyMatch(RankedUnit::hasOnlyKept));
       long since = risksKept ? wait.reportedUnixNanos.orElse(now) : wait.sinceUnixNanos;
       boolean isOverdue = now - since >= delayNanos();
-      for (RankedUnit<T> unit : isOverdue ? fallback : preferred) {
+      for (RankedUnit<T> unit : isOverdue || isDiskFull ? fallback : preferred) {
         if (excessBytes <= 0) {
           break;
         }
-        if (isOverdue || unit.isDroppedAtOnce()) {
+        if (isOverdue || unit.isDroppedAtOnce() || (isDiskFull && !unit.isKept())) {
           excessBytes -= drop(unit, units, scope.reason);
         } else {
           excessBytes -= postpone(unit);
@@ -191,7 +197,9 @@ public final class SizeLimits<T> {
     }
 
     private long delayNanos() {
-      long nanos = guard.disk().isFull() ? 0 : guard.sizeDelay().toNanos();
+      long nanos =
+          Math.min(
+              guard.sizeDelay().toNanos(), isDiskFull ? FULL_DISK_DELAY_NANOS : Long.MAX_VALUE);
       return lifetime.rules().isKnown() ? nanos : Math.max(nanos, LEADER_NANOS);
     }
 

@@ -121,7 +121,7 @@ class SizeLimitsTest {
   }
 
   @Test
-  void fullDisk_waitsOnlyForTheRules() {
+  void fullDisk_waitsOnlyForTheRules_andForTheAlertAboutKeptData() {
     add("audit", 7);
     add("audit", 7);
     add("long", 0);
@@ -130,6 +130,9 @@ class SizeLimitsTest {
     rules = RulePeriods.UNKNOWN;
     assertThat(dropped(10)).isEmpty();
     rules = RULES;
+    assertThat(dropped(10)).containsExactly(2);
+    assertThat(risks()).singleElement().returns(false, Risk::isDropped);
+    now += Duration.ofMinutes(3).toNanos();
     assertThat(dropped(10)).containsExactly(2, 0);
     assertThat(risks()).singleElement().returns(true, Risk::isDropped);
   }
