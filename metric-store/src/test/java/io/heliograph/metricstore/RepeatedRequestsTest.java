@@ -82,6 +82,14 @@ class RepeatedRequestsTest {
     assertThat(values()).containsExactlyInAnyOrder(1.0, 20.0);
   }
 
+  @Test
+  void correction_isUndone_althoughOtherSeriesOverflow() {
+    List.of(orders("a", 10), orders("b", 20), orders("a", 99), orders("a", 10))
+        .forEach(harness::append);
+
+    assertThat(values()).containsExactlyInAnyOrder(10.0, 20.0);
+  }
+
   private IngestFrame price(double value) {
     return request(Points.gauge("shop", "price", Points.point(NOW, value)));
   }

@@ -287,6 +287,14 @@ public final class FrameApplier {
       }
     }
 
+    /** Whether the point's series was within the limits at its time. */
+    private boolean hadOwnSeries(PointView point) {
+      int series = finder.existing(point.attributes());
+      return series != SeriesFinder.NONE
+          && generation.leastTime(series) <= point.timeUnixNanos()
+          && point.timeUnixNanos() <= generation.greatestTime(series);
+    }
+
     /** Returns the point's series, or NONE if the point is dropped. */
     private int seriesOf(PointView point) {
       long time = point.timeUnixNanos();
@@ -299,7 +307,9 @@ public final class FrameApplier {
         return SeriesFinder.NONE;
       }
       boolean mayBeSummed = bounds.isRepeated() && finder.isSummable();
-      if (mayBeSummed && records.history().hasOverflowed(tenant, finder.currentMetric(), time)) {
+      if (mayBeSummed
+          && records.history().hasOverflowed(tenant, finder.currentMetric(), time)
+          && !hadOwnSeries(point)) {
         return SeriesFinder.NONE;
       }
       int firstNewSeries = generation.seriesCount();

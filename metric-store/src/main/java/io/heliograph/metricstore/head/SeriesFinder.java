@@ -146,17 +146,22 @@ final class SeriesFinder {
 
   /** The series of a point of the current metric; NONE if it is new and a limit is reached. */
   int series(AttributesView attributes) {
-    sent.reset();
-    putSent(OtlpTag.Values.VALUES, attributes);
-    if (!findSent(PartKind.ATTRIBUTES)) {
-      find(PartKind.ATTRIBUTES, canonical.attributes(attributes));
-    }
-    int series = knownSeries();
+    int series = existing(attributes);
     if (series == NONE && limits.hasRoom(generation, seriesOfMetric(), newPartBytes())) {
       series = define();
     }
     expected = series + 1;
     return series;
+  }
+
+  /** The same, without creating a series. */
+  int existing(AttributesView attributes) {
+    sent.reset();
+    putSent(OtlpTag.Values.VALUES, attributes);
+    if (!findSent(PartKind.ATTRIBUTES)) {
+      find(PartKind.ATTRIBUTES, canonical.attributes(attributes));
+    }
+    return knownSeries();
   }
 
   /**
