@@ -61,7 +61,7 @@ final class LineStreams {
 
   HttpResponse toResponse() {
     return LokiJson.success(
-        statistics.getWarningsList().stream().distinct().toList(),
+        statistics.getWarningsList(),
         out -> {
           out.writeStartObject();
           out.writeStringField("resultType", "streams");

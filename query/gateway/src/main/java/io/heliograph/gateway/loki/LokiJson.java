@@ -50,7 +50,9 @@ final class LokiJson {
    */
   static HttpResponse success(List<String> warnings, JsonResponseWriter.Part data) {
     return HttpResponse.of(
-        HttpStatus.OK, MediaType.JSON_UTF_8, ResponseEnvelope.success(data, warnings, List.of()));
+        HttpStatus.OK,
+        MediaType.JSON_UTF_8,
+        ResponseEnvelope.success(data, warnings.stream().distinct().toList(), List.of()));
   }
 
   /** Writes a sample: its time in seconds as a number, and its value as a string. */
