@@ -428,7 +428,9 @@ class AccessIT {
     json(gated.call("AdminService/DeleteLogRecords", "{\"query\":\"lynx\"}", bearer(token)));
 
     // A change is audited before its response, so all earlier records are written too.
-    assertThat(audit("lynx"))
+    assertThat(audit("eraser"))
+        .doesNotContain("lynx")
+        .contains("sha256:7c18")
         .contains("token:eraser: AdminService/DeleteLogRecords in erased: begun")
         .contains("token:eraser: AdminService/DeleteLogRecords in erased: ok", "127.0.0.1");
     assertThat(audit("ocelot_total")).contains("token:eraser: MetricService/Query in erased: ok");

@@ -6,7 +6,10 @@ import io.heliograph.access.Identity;
 import io.heliograph.access.Permission;
 import io.heliograph.api.v1.CheckDocumentRequest;
 import io.heliograph.api.v1.ClusterStatus;
+import io.heliograph.api.v1.DeleteDataPointsRequest;
 import io.heliograph.api.v1.DeleteDocumentRequest;
+import io.heliograph.api.v1.DeleteLogRecordsRequest;
+import io.heliograph.api.v1.DeleteSpansRequest;
 import io.heliograph.api.v1.DocumentKey;
 import io.heliograph.api.v1.GetDocumentRequest;
 import io.heliograph.api.v1.GetDocumentResponse;
@@ -83,6 +86,8 @@ final class MessageRules {
           case PutDocumentRequest put -> put.toBuilder().clearJson().build();
           case CheckDocumentRequest check -> check.toBuilder().clearJson().build();
           case TestReceiverRequest test -> test.toBuilder().clearUnsaved().build();
+          case DeleteSpansRequest _, DeleteLogRecordsRequest _, DeleteDataPointsRequest _ ->
+              DeletionAudit.masked((Message) request);
           case RevokeTokenRequest revoke when revoke.getId().length() > TOKEN_ID_LENGTH -> "";
           default -> request;
         };
