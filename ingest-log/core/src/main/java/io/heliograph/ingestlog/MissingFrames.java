@@ -1,5 +1,6 @@
 package io.heliograph.ingestlog;
 
+import com.google.common.collect.Iterables;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
 import io.heliograph.storage.encoding.ByteInput;
@@ -32,12 +33,18 @@ final class MissingFrames {
    * @param lastUnixNanos when the consumer's last frame before the gap was received
    */
   void add(Gap gap, long lastUnixNanos) {
+    if (isOfRestore(gap) && extend(gap)) {
+      return;
+    }
     if (gaps.stream().anyMatch(known -> covers(known, gap))) {
       return;
     }
     long after = gap.afterUnixNanos() == 0 ? lastUnixNanos : gap.afterUnixNanos();
     int last = lastOf(gap.partition());
-    if (last >= 0 && gaps.get(last).beforeUnixNanos() >= after && !gap.isDeclared()) {
+    if (last >= 0
+        && gaps.get(last).beforeUnixNanos() >= after
+        && !gap.isDeclared()
+        && !isOfRestore(gap)) {
       Gap first = gaps.get(last);
       replace(last, between(first, gap.toOffset(), first.afterUnixNanos(), gap.beforeUnixNanos()));
       return;
@@ -45,6 +52,34 @@ final class MissingFrames {
     List<Gap> extended = new ArrayList<>(gaps);
     extended.add(between(gap, gap.toOffset(), after, gap.beforeUnixNanos()));
     gaps = List.copyOf(extended);
+  }
+
+  /** The detail of such a gap names both its times, so it is not merged into another. */
+  private static boolean isOfRestore(Gap gap) {
+    return gap.reason() == GapReason.TRUNCATED
+        && gap.afterUnixNanos() > Gap.ALL_HISTORY
+        && gap.beforeUnixNanos() != OPEN;
+  }
+
+  /** Replaces an earlier report of a gap, and returns whether there was one. */
+  private boolean extend(Gap gap) {
+    int index =
+        Iterables.indexOf(
+            gaps, known -> covers(known, gap) && known.afterUnixNanos() == gap.afterUnixNanos());
+    if (index >= 0 && gaps.get(index).beforeUnixNanos() < gap.beforeUnixNanos()) {
+      Gap known = gaps.get(index);
+      replace(
+          index,
+          new Gap(
+              known.partition(),
+              known.fromOffset(),
+              known.toOffset(),
+              gap.reason(),
+              gap.detail(),
+              gap.afterUnixNanos(),
+              gap.beforeUnixNanos()));
+    }
+    return index >= 0;
   }
 
   private static boolean covers(Gap known, Gap gap) {

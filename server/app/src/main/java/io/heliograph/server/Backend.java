@@ -104,7 +104,8 @@ record Backend(
     Storage storage = mode.storage();
     host.start(storage);
     IngestLog log = storage.ingestLog();
-    Optional<Archiving> archiving = source.map(found -> Archiving.prepare(settings, found, mode));
+    Optional<Archiving> archiving =
+        source.map(found -> Archiving.prepare(settings, found, mode, clock.instant()));
     SelfTelemetry telemetry =
         open.add(
             SelfTelemetry.start(

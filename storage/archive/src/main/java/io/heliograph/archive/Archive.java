@@ -81,7 +81,7 @@ public final class Archive implements AutoCloseable {
    * the store is unavailable.
    *
    * @param root the data directory
-   * @param mayTakeOver whether a restored directory may replace the writer of the archive
+   * @param mayTakeOver whether a restored or copied directory may replace the writer of the archive
    * @throws IOException if the store is unavailable, does not honour create-only writes, or holds
    *     the archive of another log
    */
@@ -90,11 +90,19 @@ public final class Archive implements AutoCloseable {
       throws IOException {
     UUID writer = UUID.randomUUID();
     Optional<Timeline> noted = Timelines.noted(store, root, log.incarnation());
-    if (noted.isPresent()) {
-      return new Archive(store, noted.get(), writer, config, log, false, mayTakeOver);
+    // A copy on a shared log is one more replica.
+    if (noted.isPresent()
+        && log instanceof FileIngestLog
+        && !mayTakeOver
+        && DirectoryIdentity.isCopy(root)) {
+      throw new Timelines.TakeOverRequiredException(store);
     }
-    Timeline entered = Timelines.enter(store, root, log.incarnation(), writer, mayTakeOver);
-    return new Archive(store, entered, writer, config, log, true, mayTakeOver);
+    Timeline timeline =
+        noted.isPresent()
+            ? noted.get()
+            : Timelines.enter(store, root, log.incarnation(), writer, mayTakeOver);
+    DirectoryIdentity.record(root);
+    return new Archive(store, timeline, writer, config, log, noted.isEmpty(), mayTakeOver);
   }
 
   static void check(ObjectStore store) throws IOException {

@@ -26,7 +26,9 @@ public final class Timelines {
     }
   }
 
-  /** A restored directory would replace the archive's writer, which may still be running. */
+  /**
+   * A restored or copied directory would replace the archive's writer, which may still be running.
+   */
   public static final class TakeOverRequiredException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -35,7 +37,7 @@ public final class Timelines {
     }
 
     public static String message(ObjectStore store) {
-      return ("this restored copy cannot back up to %s, which belongs to the original; if the original is"
+      return ("this copy cannot back up to %s, which belongs to the original; if the original is"
               + " gone for good, start once with object-store.take-over=true; to run beside it, set"
               + " object-store.read-only=true")
           .formatted(store.url());
@@ -88,7 +90,7 @@ public final class Timelines {
     if (!mayTakeOver
         && !all.isEmpty()
         && continues(noted, all.getLast(), incarnation)
-        && !noted.equals(Optional.of(all.getLast()))) {
+        && (!noted.equals(Optional.of(all.getLast())) || DirectoryIdentity.isCopy(root))) {
       throw new TakeOverRequiredException(store);
     }
     Archive.check(store);

@@ -179,12 +179,10 @@ class BackupIT {
         Files.copy(file, directory.resolve("copy").resolve(from.relativize(file)));
       }
     }
-    Node original = start("original");
-    assertThat(original.delete("apple")).doesNotContain(NOT_BACKED_UP);
-
     Node copy = start("copy");
     assertThat(copy.delete("apple")).contains(NOT_BACKED_UP);
-    copy.run("servers").failsWith("HeliographBackupForeignWriter");
+    copy.run("servers").failsWith("HeliographBackupForeignWriter", "object-store.take-over");
+    Node original = start("original");
     assertThat(original.delete("apple")).doesNotContain(NOT_BACKED_UP);
     copy.server.close();
 

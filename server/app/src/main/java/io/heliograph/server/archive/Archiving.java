@@ -7,6 +7,8 @@ import io.heliograph.archive.ArchivedStore;
 import io.heliograph.archive.Timelines;
 import io.heliograph.archive.log.SharedLogShipper;
 import io.heliograph.cluster.snapshot.Snapshots;
+import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.kafkalog.Progress;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
@@ -20,6 +22,7 @@ import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,6 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class Archiving {
 
   private static final Logger LOG = LoggerFactory.getLogger(Archiving.class);
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(30);
 
   private final Settings settings;
   private final ArchiveSource source;
@@ -95,7 +99,7 @@ public final class Archiving {
    *
    * @throws ConfigException if this server cannot use the object store
    */
-  public static Archiving prepare(Settings settings, ArchiveSource source, Mode mode) {
+  public static Archiving prepare(Settings settings, ArchiveSource source, Mode mode, Instant now) {
     Storage storage = mode.storage();
     try {
       Optional<Archive> archive =
@@ -113,6 +117,12 @@ public final class Archiving {
         LOG.warn(
             "remove {} after this start, or a copy with these settings will take over the archive",
             ConfigKey.OBJECT_STORE_TAKE_OVER.key());
+      }
+      Optional<RestoreGap> restored = archive.flatMap(_ -> RestoreGap.read(storage.root()));
+      if (restored.isPresent()) {
+        RestoreGap gap =
+            ObjectStoreSettings.AT_START.run(() -> restored.get().current(source.store()));
+        storage.consumers().forEach(store -> gap.report(store, gap.startOffset() - 1, now));
       }
       return new Archiving(settings, source, mode, archive);
     } catch (Timelines.TakeOverRequiredException e) {
@@ -159,6 +169,7 @@ public final class Archiving {
     ArchiveReport report =
         new ArchiveReport(source, archive, settings.enabled(ConfigKey.AUTH_ENABLED), clock);
     if (archive.isPresent()) {
+      RestoreGap.read(storage.root()).ifPresent(_ -> commitRestoreGap(running, clock));
       Snapshots snapshots =
           running
               .snapshots()
@@ -175,6 +186,23 @@ public final class Archiving {
               });
     }
     return report;
+  }
+
+  /**
+   * Stores commit only after a new frame. After a failure, the next start extends the gap again.
+   */
+  private void commitRestoreGap(Mode.Running running, InstantSource clock) {
+    try {
+      if (storage.ingestLog().append(TimeFrames.frame(clock.instant())).join()
+              instanceof AppendResult.Appended
+          && running.agents().flush(FLUSH_TIMEOUT)) {
+        RestoreGap.delete(storage.root());
+      }
+    } catch (IOException e) {
+      throw ObjectStoreSettings.rejection(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private SharedLogShipper.Source shippingSource(Mode.SharedLog log, InstantSource clock) {

@@ -11,10 +11,8 @@ import io.heliograph.archive.log.RunMarks.Ending;
 import io.heliograph.archive.log.ShippedLog;
 import io.heliograph.archive.log.ShippedObjects;
 import io.heliograph.cluster.snapshot.Staging;
-import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
-import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.kafkalog.Progress;
 import io.heliograph.server.config.ConfigException;
@@ -42,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -229,14 +228,16 @@ public final class Restoration {
           Instant.ofEpochSecond(
               0, shipped.lastReceivedUnixNanos().orElse(point.commit().takenUnixNanos()));
       Ending ending = ending(point, shipped);
+      String place = isOfCluster(point) ? " on shard " + source.shard() : "";
+      long endOffset = shipped.endOffset(0);
       long nextOffset =
           beginLog(
               directory,
               storage,
               shipped.nextOffsetMin(storage.consumers()),
-              ending,
-              last,
-              isOfCluster(point));
+              start ->
+                  new RestoreGap(
+                      timelines.getLast().number(), endOffset, ending, start, last, place));
       link(point, shipped, nextOffset).write(root);
       return new Outcome(point.taken(), last, gaps, ending, nextOffset, isOfCluster(point));
     }
@@ -290,12 +291,7 @@ public final class Restoration {
    * @return the log's first offset
    */
   private long beginLog(
-      DataDirectory directory,
-      Storage storage,
-      long offsetMin,
-      Ending ending,
-      Instant last,
-      boolean isOfCluster)
+      DataDirectory directory, Storage storage, long offsetMin, LongFunction<RestoreGap> gapBefore)
       throws IOException, InterruptedException {
     try (IngestLog log =
         FileIngestLog.open(
@@ -306,41 +302,18 @@ public final class Restoration {
             environment.nanoTime())) {
       long start = log.startOffset(0);
       Instant now = environment.clock().instant();
+      RestoreGap gap = gapBefore.apply(start);
+      gap.write(directory.root());
       for (LogConsumer store : storage.consumers()) {
         long from = store.checkpointedOffset(0);
         store.follow(log.incarnation(), 0, start);
-        if (hasGap(store, ending)) {
-          store.missing(
-              gap(from, start, last, now, isOfCluster ? " on shard " + source.shard() : ""));
-        }
+        gap.report(store, from, now);
         store.checkpoint(0, start);
       }
       storage.metrics().checkpoint();
       replay(log, storage);
       return log.endOffset(0);
     }
-  }
-
-  /**
-   * A telemetry gap flags only queries over its time range. A document gap flags every list, so it
-   * is not recorded merely because an old archive has no record of clean stops.
-   */
-  private static boolean hasGap(LogConsumer store, Ending ending) {
-    return ending == Ending.OPEN
-        || (ending == Ending.UNRECORDED && !store.name().equals(DocumentStore.NAME));
-  }
-
-  private static LogEntry.Gap gap(
-      long fromOffset, long toOffset, Instant last, Instant now, String place) {
-    return new LogEntry.Gap(
-        0,
-        fromOffset,
-        toOffset,
-        LogEntry.GapReason.TRUNCATED,
-        "data received between %s and the restore at %s%s; deletions and revocations of that period may have been undone"
-            .formatted(last, now, place),
-        UnixNanos.of(last),
-        UnixNanos.of(now));
   }
 
   /** Returns once the stores have durably applied the whole log. */

@@ -1,5 +1,6 @@
 package io.heliograph.server.simulation;
 
+import io.heliograph.archive.DirectoryIdentity;
 import io.heliograph.storage.file.FileLinks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +37,7 @@ final class Disks {
             FileLinks.deleteTree(to);
             List<Entry> before = list(from);
             for (Entry entry : before) {
-              Files.copy(entry.path, to.resolve(from.relativize(entry.path)));
+              copy(entry.path, to.resolve(from.relativize(entry.path)));
             }
             return before.equals(list(from));
           } catch (IOException | UncheckedIOException e) {
@@ -44,6 +45,15 @@ final class Disks {
             return false;
           }
         });
+  }
+
+  /** The result stands for the same directory, not for a copy of it. */
+  private static void copy(Path from, Path to) throws IOException {
+    if (from.getFileName().toString().startsWith(DirectoryIdentity.FILE_PREFIX)) {
+      Files.createLink(to, from);
+    } else {
+      Files.copy(from, to);
+    }
   }
 
   private static List<Entry> list(Path root) throws IOException {
