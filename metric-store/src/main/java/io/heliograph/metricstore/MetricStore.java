@@ -1,5 +1,6 @@
 package io.heliograph.metricstore;
 
+import com.google.common.collect.SetMultimap;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
@@ -325,6 +326,11 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
   /** The tenants for which {@link #spanStepsEnd} is not 0. */
   public Set<String> spanTenants() {
     return ingest.spanTenants();
+  }
+
+  /** The error patterns that span metrics have counted but not yet written, by service. */
+  public SetMultimap<String, String> openErrorPatterns(String tenant) {
+    return ingest.openErrorPatterns(tenant);
   }
 
   /**

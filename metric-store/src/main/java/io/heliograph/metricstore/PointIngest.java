@@ -2,6 +2,7 @@ package io.heliograph.metricstore;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.SetMultimap;
 import com.google.common.util.concurrent.AtomicLongMap;
 import io.heliograph.ingestlog.ConsumerAgent;
 import io.heliograph.ingestlog.FrameKind;
@@ -325,6 +326,13 @@ final class PointIngest implements LogConsumer {
     int limit = log.series().announced().limit();
     if (limit != before) {
       LOG.atInfo().addKeyValue("series", limit).log("server-wide series limit set");
+    }
+  }
+
+  /** Thread-safe. */
+  SetMultimap<String, String> openErrorPatterns(String tenant) {
+    synchronized (applyLock) {
+      return log.spans().errorPatterns(tenant);
     }
   }
 

@@ -11,7 +11,9 @@ import io.heliograph.storage.filter.Value;
 import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.testkit.fs.FileOperation;
+import io.heliograph.testkit.otlp.OtlpValues;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,6 +103,56 @@ class DeletionTest {
       requireOnlyB(store);
       assertThat(new ManifestFile(files.path("/other")).read().deletions()).isEmpty();
       assertThat(store.statistics().blockPoints()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void exemplars_areSelectedByTheirOwnAttributes_andTheirPointsStay() {
+    OneAfterTheOther background = new OneAfterTheOther();
+    StoreHarness other =
+        new StoreHarness(StoreHarness.CONFIG, () -> files.path("/other"), background);
+    MetricStore store = other.store();
+    try (store;
+        background) {
+      sendWithUsers(other);
+      other.pass(Duration.ofHours(3));
+      store.checkpoint();
+      background.runWaiting();
+      sendWithUsers(other);
+      String unit = store.sealedStore().sealed().getFirst().name();
+
+      Filter ofKim = Filter.equal(Field.anyAttribute("user"), Value.of("kim"));
+      var _ = other.delete(TENANT, Filter.and(OF_A, ofKim), 0, Long.MAX_VALUE);
+
+      requireExemplars(store, 6);
+      background.runWaiting();
+      requireExemplars(store, 6);
+      assertThat(new ManifestFile(files.path("/other")).read().deletions()).isEmpty();
+      assertThat(store.statistics().blockPoints()).isEqualTo(4);
+      assertThat(store.sealedStore().sealed().getFirst().name()).isEqualTo(unit + "-e3");
+    }
+  }
+
+  private static void sendWithUsers(StoreHarness target) {
+    NumberDataPoint.Builder point =
+        Points.withExemplar(
+            Points.withExemplar(Points.point(target.clock.unixNanos(), 1), TRACE), TRACE)
+            .toBuilder();
+    point
+        .getExemplarsBuilder(0)
+        .addFilteredAttributes(OtlpValues.attribute("user", OtlpValues.text("kim")));
+    point
+        .getExemplarsBuilder(1)
+        .addFilteredAttributes(OtlpValues.attribute("user", OtlpValues.text("lee")));
+    List.of("a", "b")
+        .forEach(service -> target.send(TENANT, Points.counter(service, "m", point.build())));
+  }
+
+  private static void requireExemplars(MetricStore store, int count) {
+    for (OtlpBytes trace : List.of(OtlpBytes.EMPTY, new OtlpBytes(TRACE))) {
+      ExemplarQuery query = new ExemplarQuery(Filter.ALL, trace, 0, Long.MAX_VALUE, 10);
+      assertThat(store.listExemplars(TENANT, query, StoreHarness.budget()).exemplars())
+          .hasSize(count);
     }
   }
 

@@ -14,8 +14,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Reads the points and exemplars of one block. Caches a bounded number of recent pages and decoded
@@ -239,6 +241,13 @@ public final class PointScan {
     }
     ExemplarIndex all = exemplars.get();
     return all.firstOf(row, Long.MIN_VALUE) < all.firstOf(row + 1, Long.MIN_VALUE);
+  }
+
+  /** Whether an exemplar of a row matches, given the time of its point and its OTLP bytes. */
+  public boolean hasExemplar(int row, BiPredicate<Long, byte[]> matches) {
+    ExemplarIndex all = exemplars.get();
+    return IntStream.range(all.firstOf(row, Long.MIN_VALUE), all.firstOf(row + 1, Long.MIN_VALUE))
+        .anyMatch(each -> matches.test(all.pointTime(each), exemplar(each)));
   }
 
   private SeriesPoints withExemplars(int row, SeriesPoints points) {

@@ -44,7 +44,11 @@ final class IncrementScan {
   private void addPieces(int series, PointShape shape, List<SeriesPoints> pieces) {
     int row = scan.index().rowOf(series);
     if (row >= 0) {
-      DeletedPoints.forEachRemaining(deletionsOf(series), scan.read(row, shape, true), pieces::add);
+      SeriesPoints points = scan.read(row, shape, true);
+      if (points.hasExemplars() && !deleted.isEmpty()) {
+        points = generation.whileLocked(() -> deleted.exemplarsOf(series)).removeFrom(points);
+      }
+      DeletedPoints.forEachRemaining(deletionsOf(series), points, pieces::add);
     }
   }
 

@@ -1,8 +1,12 @@
 package io.heliograph.metricstore.deletion;
 
+import io.heliograph.metricstore.index.ExemplarFilter;
 import io.heliograph.metricstore.index.SeriesFilter;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.metricstore.span.SpanSeriesFilter;
+import io.heliograph.storage.filter.Filter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -14,12 +18,19 @@ import java.util.function.Consumer;
 public final class DeletedPoints {
 
   private record Part(
-      SeriesFilter filter, Optional<RemovedSeries> removed, PointDeletion deletion) {
+      SeriesFilter filter,
+      Optional<RemovedSeries> removed,
+      Optional<ExemplarFilter> exemplars,
+      PointDeletion deletion) {
 
     static Part of(PointDeletion deletion, SeriesIndex index) {
       return new Part(
           SeriesFilter.of(deletion.filter(), index),
           deletion.rules().map(rules -> new RemovedSeries(index, rules)),
+          // The many exemplars of span metrics have no attributes, and need not be read.
+          Optional.of(Filter.and(Filter.not(SpanSeriesFilter.GENERATED), deletion.filter()))
+              .filter(_ -> deletion.selectsExemplars())
+              .map(filter -> new ExemplarFilter(filter, index)),
           deletion);
     }
 
@@ -74,9 +85,21 @@ public final class DeletedPoints {
     return parts.stream().filter(part -> part.matches(series)).map(Part::deletion).toList();
   }
 
+  public DeletedExemplars exemplarsOf(int series) {
+    List<DeletedExemplars.Selection> selections = new ArrayList<>();
+    for (Part part : parts) {
+      part.exemplars
+          .filter(_ -> !part.matches(series))
+          .flatMap(filter -> filter.of(series))
+          .ifPresent(test -> selections.add(new DeletedExemplars.Selection(part.deletion, test)));
+    }
+    return new DeletedExemplars(selections);
+  }
+
   /** Passes the remaining points of a series to the sink, in non-empty runs. */
   public void forEachRemaining(int series, SeriesPoints points, Consumer<SeriesPoints> sink) {
-    forEachRemaining(of(series), points, sink);
+    forEachRemaining(
+        of(series), points.hasExemplars() ? exemplarsOf(series).removeFrom(points) : points, sink);
   }
 
   /** Passes the points that remain after the given deletions to the sink, in non-empty runs. */

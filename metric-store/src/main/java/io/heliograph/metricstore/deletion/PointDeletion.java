@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.deletion;
 
+import io.heliograph.metricstore.index.ExemplarFilter;
 import io.heliograph.storage.filter.Filter;
 import java.util.Optional;
 
@@ -26,6 +27,11 @@ public record PointDeletion(
 
   /** Retention rules, and the means to evaluate them. */
   public record Rules(SeriesRules rules, RuleCompiler compiler) {}
+
+  /** Whether it may select exemplars of series that it does not match. */
+  public boolean selectsExemplars() {
+    return rules.isEmpty() && ExemplarFilter.isAffected(filter);
+  }
 
   /** Whether a point of this time is deleted. */
   public boolean contains(long unixNanos) {

@@ -8,7 +8,8 @@ import io.heliograph.metricstore.block.BlockSummary;
  *
  * @param tenant the owner of the points
  * @param file the file's number in the tenant's directory; never reused
- * @param generation the generation of an increment; unused for a sealed block
+ * @param generation the generation of an increment; 0 or {@link #WITHOUT_SOME_EXEMPLARS} for a
+ *     sealed block
  * @param rank for an increment, the number of times that its points were merged. For a sealed
  *     block, n + i if it holds slice i of a generation's n slices, otherwise 0
  * @param frames the frames that its points come from; for an increment, those of its generation
@@ -30,6 +31,9 @@ public record BlockEntry(
     long pointCount,
     long cleanSequence,
     boolean isCorrupt) {
+
+  /** Marks a sealed block from which a deletion has removed exemplars, but not their points. */
+  public static final long WITHOUT_SOME_EXEMPLARS = Integer.MAX_VALUE;
 
   private static final String SUFFIX = ".block";
 

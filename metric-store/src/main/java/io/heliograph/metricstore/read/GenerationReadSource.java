@@ -3,6 +3,7 @@ package io.heliograph.metricstore.read;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.Definitions;
 import io.heliograph.metricstore.block.PointScan;
+import io.heliograph.metricstore.deletion.DeletedExemplars;
 import io.heliograph.metricstore.deletion.DeletedPoints;
 import io.heliograph.metricstore.deletion.PointDeletion;
 import io.heliograph.metricstore.head.Generation;
@@ -111,14 +112,17 @@ final class GenerationReadSource implements ReadSource {
     int row = increment.scan.index().rowOf(series);
     if (row >= 0) {
       List<PointDeletion> matching = deletionsOf(increment, series);
+      DeletedExemplars exemplars =
+          withExemplars ? exemplarsOf(increment, series) : DeletedExemplars.NONE;
       session.read(
           increment.scan,
           row,
           shape(series),
           withExemplars,
-          matching.isEmpty()
+          matching.isEmpty() && exemplars.isEmpty()
               ? sink
-              : points -> DeletedPoints.forEachRemaining(matching, points, sink));
+              : points ->
+                  DeletedPoints.forEachRemaining(matching, exemplars.removeFrom(points), sink));
     }
   }
 
@@ -153,6 +157,12 @@ final class GenerationReadSource implements ReadSource {
     return increment.deleted.isEmpty()
         ? List.of()
         : generation.whileLocked(() -> increment.deleted.of(series));
+  }
+
+  private DeletedExemplars exemplarsOf(Increment increment, int series) {
+    return increment.deleted.isEmpty()
+        ? DeletedExemplars.NONE
+        : generation.whileLocked(() -> increment.deleted.exemplarsOf(series));
   }
 
   /** Reads the points that are still in memory. Afterwards, the increments cover all others. */
@@ -259,7 +269,8 @@ final class GenerationReadSource implements ReadSource {
 
   private boolean isDeleted(Increment increment, StoredExemplar exemplar) {
     return deletionsOf(increment, exemplar.series()).stream()
-        .anyMatch(deletion -> deletion.contains(exemplar.pointTime()));
+            .anyMatch(deletion -> deletion.contains(exemplar.pointTime()))
+        || exemplarsOf(increment, exemplar.series()).has(exemplar.pointTime(), exemplar.message());
   }
 
   private void ofTrace(

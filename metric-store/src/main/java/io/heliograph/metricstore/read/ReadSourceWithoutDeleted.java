@@ -57,7 +57,7 @@ final class ReadSourceWithoutDeleted implements ReadSource {
     source.read(
         series,
         withExemplars,
-        mayHaveDeletedPoints(series)
+        withExemplars || mayHaveDeletedPoints(series)
             ? points -> deleted.forEachRemaining(series, points, sink)
             : sink);
   }
@@ -114,7 +114,10 @@ final class ReadSourceWithoutDeleted implements ReadSource {
         traceHigh,
         traceLow,
         exemplar -> {
-          if (!deleted.has(exemplar.series(), exemplar.pointTime())) {
+          if (!deleted.has(exemplar.series(), exemplar.pointTime())
+              && !deleted
+                  .exemplarsOf(exemplar.series())
+                  .has(exemplar.pointTime(), exemplar.message())) {
             sink.accept(exemplar);
           }
         });

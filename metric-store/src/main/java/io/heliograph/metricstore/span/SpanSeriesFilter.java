@@ -28,6 +28,9 @@ public final class SpanSeriesFilter {
 
   private static final Field SCOPE_NAME = Field.intrinsic("scope_name");
 
+  /** The label that has the first words of an error message. */
+  public static final String ERROR_PATTERN = OpenStep.ERROR_PATTERN;
+
   /** Matches all generated series. */
   public static final Filter GENERATED = Filter.equal(SCOPE_NAME, Value.of(StepMetrics.SCOPE));
 
@@ -66,6 +69,14 @@ public final class SpanSeriesFilter {
           });
     });
     return Filter.and(GENERATED, new Filter.Or(any));
+  }
+
+  /** Matches the generated series that count some error patterns of a service. */
+  public static Filter ofErrorPatterns(String service, List<String> patterns) {
+    return Filter.and(
+        GENERATED,
+        in("service", List.of(Value.of(service))),
+        in(ERROR_PATTERN, patterns.stream().<Value>map(Value::of).toList()));
   }
 
   private static Filter in(String label, List<Value> values) {

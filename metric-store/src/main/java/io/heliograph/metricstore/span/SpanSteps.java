@@ -1,5 +1,7 @@
 package io.heliograph.metricstore.span;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.store.FrameReader;
@@ -12,6 +14,7 @@ import io.heliograph.wire.validation.ItemValidator;
 import java.time.Duration;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -197,6 +200,14 @@ public final class SpanSteps {
     if (steps != null) {
       steps.delete(filter);
     }
+  }
+
+  /** The error patterns of a tenant's open steps, by service. */
+  public SetMultimap<String, String> errorPatterns(String tenant) {
+    SetMultimap<String, String> patterns = HashMultimap.create();
+    Optional.ofNullable(tenants.get(tenant))
+        .ifPresent(steps -> steps.forEachErrorPattern(patterns::put));
+    return patterns;
   }
 
   /** The tenants that have closed steps. Thread-safe. */

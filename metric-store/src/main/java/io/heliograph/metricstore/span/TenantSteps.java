@@ -2,9 +2,12 @@ package io.heliograph.metricstore.span;
 
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.wire.Slice;
 import java.time.Duration;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The open steps of one tenant, and its clock. Confined to one thread. */
@@ -98,6 +101,17 @@ final class TenantSteps {
   void delete(SpanSeriesFilter filter) {
     open.values().forEach(filter::removeFrom);
     calls.delete(filter);
+  }
+
+  /** Visits the service and the pattern of each count of errors in an open step. */
+  void forEachErrorPattern(BiConsumer<String, String> visitor) {
+    Slice text = new Slice();
+    for (OpenStep step : open.values()) {
+      KeyedSums<?> sums = step.errorPatterns();
+      IntStream.range(0, sums.size())
+          .filter(sums::hasLabels)
+          .forEach(i -> visitor.accept(sums.first(i, text).utf8(), sums.second(i, text).utf8()));
+    }
   }
 
   /** The log's time at which spans last arrived. */

@@ -12,11 +12,13 @@ import io.heliograph.metricstore.compaction.SealedMerge;
 import io.heliograph.metricstore.compaction.SourceWithoutDeleted;
 import io.heliograph.metricstore.compaction.StoredIncrement;
 import io.heliograph.metricstore.compaction.Windows;
+import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.FrameRange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -110,9 +112,16 @@ final class BlockMerges {
     FrameRange frames =
         old.stream().map(block -> block.entry().frames()).reduce(FrameRange::and).orElseThrow();
     int rank = old.size() == 1 ? old.getFirst().entry().rank() : 0;
+    boolean losesExemplars =
+        old.stream()
+            .anyMatch(block ->
+                block.entry().generation() == BlockEntry.WITHOUT_SOME_EXEMPLARS
+                    || new BlockSeries(block, Optional.empty())
+                        .losesExemplarsTo(before.deletionsOf(block, window)));
+    long generation = losesExemplars ? BlockEntry.WITHOUT_SOME_EXEMPLARS : 0;
     List<OpenBlock> merged = merge(tenant, sources, Windows.days(), sequence, frames);
     List<OpenBlock> blocks =
-        clean(merged.stream().map(block -> block.of(0, rank)).toList(), before, window);
+        clean(merged.stream().map(block -> block.of(generation, rank)).toList(), before, window);
     commitOrRelease(blocks, () -> catalog.commit(tenant, now -> now.withReplaced(old, blocks)));
     old.forEach(OpenBlock::discard);
   }

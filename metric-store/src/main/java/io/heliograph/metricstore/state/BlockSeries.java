@@ -1,6 +1,8 @@
 package io.heliograph.metricstore.state;
 
 import io.heliograph.metricstore.block.BlockIndex;
+import io.heliograph.metricstore.block.PointScan;
+import io.heliograph.metricstore.deletion.DeletedExemplars;
 import io.heliograph.metricstore.deletion.DeletedPoints;
 import io.heliograph.metricstore.deletion.PointDeletion;
 import io.heliograph.metricstore.head.Generation;
@@ -37,17 +39,47 @@ public record BlockSeries(OpenBlock block, Optional<Generation> generation) {
     }
   }
 
-  /** Whether any of the deletions may remove points. */
+  /** Whether any of the deletions may remove points or exemplars. */
   boolean isHitBy(List<PointDeletion> deletions) {
     if (deletions.isEmpty()) {
       return false;
     }
     try {
       DeletedPoints deleted = deletedBy(deletions);
-      return !forEach((index, series, first, last) -> !deleted.hits(series, first, last));
+      return !forEach((index, series, first, last) -> !deleted.hits(series, first, last))
+          || losesExemplarsTo(deletions);
     } finally {
       // The indexes of several months do not fit into memory.
       block.reader().dropIndex();
+    }
+  }
+
+  /** Whether any of the deletions removes an exemplar without its point. */
+  boolean losesExemplarsTo(List<PointDeletion> deletions) {
+    if (block.reader().summary().exemplarCount() == 0
+        || deletions.stream().noneMatch(PointDeletion::selectsExemplars)) {
+      return false;
+    }
+    DeletedPoints deleted = deletedBy(deletions);
+    PointScan scan = PointScan.forMerge(block.reader());
+    for (int row = 0; row < scan.index().seriesCount(); row++) {
+      if (scan.hasExemplars(row)) {
+        DeletedExemplars exemplars =
+            exemplarsOf(deleted, generation.isPresent() ? scan.index().number(row) : row);
+        if (!exemplars.isEmpty() && scan.hasExemplar(row, exemplars::has)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private DeletedExemplars exemplarsOf(DeletedPoints deleted, int series) {
+    lock();
+    try {
+      return index().isDefined(series) ? deleted.exemplarsOf(series) : DeletedExemplars.NONE;
+    } finally {
+      unlock();
     }
   }
 

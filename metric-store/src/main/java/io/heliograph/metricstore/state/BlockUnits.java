@@ -22,6 +22,8 @@ final class BlockUnits {
    * The manifest does not record whether a block was written for a whole day. If a deletion leaves
    * such a block with points in only one two-hour window, it gets that window's name, which
    * describes it equally well.
+   *
+   * A deletion of exemplars leaves the point count, so the name then has their count.
    */
 
   private BlockUnits() {}
@@ -65,7 +67,9 @@ final class BlockUnits {
     BlockSummary held = block.reader().summary();
     return new SealedUnit(
         entry.tenant(),
-        name(entry),
+        entry.generation() == BlockEntry.WITHOUT_SOME_EXEMPLARS
+            ? name(entry) + "-e" + held.exemplarCount()
+            : name(entry),
         held.pointCount(),
         entry.frames().from(),
         entry.frames().to(),

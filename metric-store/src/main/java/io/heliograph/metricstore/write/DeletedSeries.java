@@ -1,6 +1,7 @@
 package io.heliograph.metricstore.write;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The outcome of a deletion.
@@ -13,5 +14,12 @@ public record DeletedSeries(long count, List<String> unread) {
 
   public DeletedSeries {
     unread = List.copyOf(unread);
+  }
+
+  /** The outcome of two deletions together. */
+  public DeletedSeries plus(DeletedSeries other) {
+    return new DeletedSeries(
+        count + other.count,
+        Stream.concat(unread.stream(), other.unread.stream()).distinct().toList());
   }
 }

@@ -35,18 +35,23 @@ public final class SeriesDeletion {
 
   /**
    * Publishes the deletion, unless it is known to match nothing. Later reads do not see the points.
-   * Evicted blocks are not read, because frames may be waiting for this thread.
+   * Evicted blocks and exemplars are not read, because frames may be waiting for this thread.
    *
    * @param log the log state to commit with the deletion
    * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public SeriesCount publish(BlockCatalog catalog, LogState log) {
     SeriesCount found = tenant.withBlocks(this::find);
-    if (!found.isDone()) {
+    boolean isUncertain =
+        !found.isDone()
+            || (deletion.selectsExemplars()
+                && tenant.view().series().stream()
+                    .anyMatch(it -> it.block().reader().summary().exemplarCount() > 0));
+    if (isUncertain) {
       // Validate the filter before publishing it: it may not have been compiled yet.
       var _ = SeriesFilter.of(deletion.filter(), new Generation(0));
     }
-    if (!found.isDone() || found.result().count() > 0) {
+    if (isUncertain || found.result().count() > 0) {
       catalog.delete(tenant, deletion, log);
       boolean ignored = tenant.withBlocks(this::retime);
     }

@@ -4,6 +4,7 @@ import com.google.common.collect.Streams;
 import com.linecorp.armeria.common.grpc.GrpcSerializationFormats;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.grpc.GrpcService;
+import com.linecorp.armeria.server.grpc.GrpcServiceBuilder;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -112,7 +113,8 @@ public final class QueryService implements AutoCloseable {
       AlertTester alerts,
       Detection detection,
       TenantAccounts accounts,
-      Access access) {}
+      Access access,
+      InstantSource clock) {}
 
   /**
    * Authentication and authorization.
@@ -141,11 +143,13 @@ public final class QueryService implements AutoCloseable {
         ShardQueries.open(
             config,
             stores.shards(),
-            new ShardQueries.Server(server.watermark(), server.status(), server.deletions()),
+            new ShardQueries.Server(
+                server.watermark(), server.status(), server.deletions(), server.clock()),
             features,
             nanoTime);
+    stores.documents().deletions().listen(shard.slow::clear);
     CallRunner calls = shard.calls;
-    InstantSource clock = shard.clock;
+    InstantSource clock = server.clock();
     UsageReports usage = new UsageReports(stores.shards(), server.accounts(), shard.rates());
     ResultCache cache = new ResultCache(stores.shards(), config.cacheBytes());
     QueryContext context =
@@ -234,25 +238,25 @@ public final class QueryService implements AutoCloseable {
    */
   public void install(ServerBuilder builder, List<BindableService> others) {
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
-    GrpcService grpc =
-        GrpcService.builder()
+    builder.service(
+        grpc()
             .addServiceDefinitions(services)
             .addServices(others)
             .addService(health.getHealthService())
-            .addService(ProtoReflectionServiceV1.newInstance())
-            // The gateway serves JSON. A JSON marshaller per message would double startup time.
-            .supportedSerializationFormats(
-                GrpcSerializationFormats.PROTO,
-                GrpcSerializationFormats.PROTO_WEB,
-                GrpcSerializationFormats.PROTO_WEB_TEXT)
-            .build();
-    builder.service(grpc);
-    // Armeria allows one reflection service per GrpcService; each one lists all services.
-    builder.service(
-        GrpcService.builder()
-            .addService(alphaReflection())
-            .supportedSerializationFormats(GrpcSerializationFormats.PROTO)
             .build());
+    // A GrpcService with reflection lists the services of the whole server once for each of its
+    // routes.
+    builder.service(grpc().addService(ProtoReflectionServiceV1.newInstance()).build());
+    builder.service(grpc().addService(alphaReflection()).build());
+  }
+
+  /** The gateway serves JSON. A JSON marshaller per message would double startup time. */
+  private static GrpcServiceBuilder grpc() {
+    return GrpcService.builder()
+        .supportedSerializationFormats(
+            GrpcSerializationFormats.PROTO,
+            GrpcSerializationFormats.PROTO_WEB,
+            GrpcSerializationFormats.PROTO_WEB_TEXT);
   }
 
   @SuppressWarnings("deprecation") // many clients support no other version

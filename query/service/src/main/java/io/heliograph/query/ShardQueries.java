@@ -50,9 +50,9 @@ public final class ShardQueries implements AutoCloseable {
   private static final int BACKGROUND_MEMORY_DIVISOR = 4;
 
   /** The server's state and operations that the parts of queries use. */
-  public record Server(ReadWatermark watermark, ServerStatus status, RowDeletions deletions) {}
+  public record Server(
+      ReadWatermark watermark, ServerStatus status, RowDeletions deletions, InstantSource clock) {}
 
-  final InstantSource clock = InstantSource.system();
   final Budgets backgroundBudgets;
   final Logs logs;
   final QueryPlans plans;
@@ -72,6 +72,7 @@ public final class ShardQueries implements AutoCloseable {
       Server server,
       List<QueryFeature> others,
       LongSupplier nanoTime) {
+    InstantSource clock = server.clock;
     QueryThreads threads = QueryThreads.open();
     MemoryBudget memory = new MemoryBudget(config.maxMemoryBytes());
     Budgets budgets = new Budgets(config.limits(), memory, nanoTime, threads::part);

@@ -9,6 +9,7 @@ import io.grpc.Channel;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry.Gap;
@@ -340,6 +341,11 @@ public class QueryFixture implements AutoCloseable {
       traces.consumer().apply(frame, position);
       logs.consumer().apply(frame, position);
       metrics.consumer().apply(frame, position);
+      if (frame.kind() == FrameKind.DELETION) {
+        synchronized (this) {
+          documents.consumer().apply(frame, new LogPosition(0, changes++));
+        }
+      }
     }
     traces.consumer().tick(0, frames);
     logs.consumer().tick(0, frames);

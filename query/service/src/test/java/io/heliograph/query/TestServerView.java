@@ -19,6 +19,7 @@ import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,8 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
         new NoTrials(),
         detection,
         new NoAccounts(),
-        QueryService.Access.NONE);
+        QueryService.Access.NONE,
+        InstantSource.system());
   }
 
   /** Stores only the length of a secret. */

@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.BindableService;
+import io.grpc.Channel;
 import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.cluster.Lease;
@@ -92,6 +93,10 @@ public final class HeliographServer implements WarmUp.ScratchServer {
   private final Optional<OtlpReceiver> receiver;
   private final QueryPort queryPort;
   private final StatusReport status;
+  private final Optional<Channel> api;
+
+  /** The query port, and on a front server the in-process channel to its native API. */
+  private record Queries(QueryPort port, Optional<Channel> api) {}
 
   /** The OTLP ports, and the listeners that track their requests. */
   private record Ingest(OtlpReceiver receiver, IngestFeedRing feed, TenantIngestUsage ledger) {}
@@ -100,12 +105,13 @@ public final class HeliographServer implements WarmUp.ScratchServer {
       Closeables open,
       Storage storage,
       Optional<OtlpReceiver> receiver,
-      QueryPort queryPort,
+      Queries queries,
       StatusReport status) {
     this.storage = storage;
     this.open = open;
     this.receiver = receiver;
-    this.queryPort = queryPort;
+    this.queryPort = queries.port;
+    this.api = queries.api;
     this.status = status;
   }
 
@@ -181,23 +187,27 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Optional<OtlpReceiver> receiver = ingest.map(Ingest::receiver);
     StatusReport status = new StatusReport(settings, UnixNanos.of(startTime), backend, receiver);
     backend.problems().add(OutageNotice.Kind.DISK_FULL, status::diskProblem);
-    QueryPort queryPort =
+    Queries queries =
         switch (backend.role()) {
           case FRONT ->
               openQueryPort(settings, backend, access, ingest.orElseThrow(), status, open);
-          case SHARD -> openShardPort(settings, backend, access, status, open);
+          case SHARD ->
+              new Queries(openShardPort(settings, backend, access, status, open), Optional.empty());
           case RECEIVER ->
-              open.add(
-                  openRestrictedPort(
-                      settings, backend, access, status, receiver.orElseThrow()::mount));
+              new Queries(
+                  open.add(
+                      openRestrictedPort(
+                          settings, backend, access, status, receiver.orElseThrow()::mount)),
+                  Optional.empty());
         };
+    QueryPort queryPort = queries.port;
     status.queryPort(queryPort.port());
     backend.running().announce(queryPort.port(), backend::shardingReport);
     if (backend.role() == Role.FRONT) {
       open.add(dashboardFiles(settings, backend));
     }
     HeliographServer server =
-        new HeliographServer(open, backend.storage(), receiver, queryPort, status);
+        new HeliographServer(open, backend.storage(), receiver, queries, status);
     log.atInfo()
         .addKeyValue("otlp_grpc", server.otlpGrpcPort())
         .addKeyValue("otlp_http", server.otlpHttpPort())
@@ -247,7 +257,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     return new Ingest(open.add(receiver), feed, ledger);
   }
 
-  private static QueryPort openQueryPort(
+  private static Queries openQueryPort(
       Settings settings,
       Backend backend,
       Access access,
@@ -278,8 +288,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             alerting.detectionQueries(),
             ingest.ledger(),
             access.api(
-                new ClusterApi(
-                    settings, backend.sharding(), backend.documents(), backend.clock())));
+                new ClusterApi(settings, backend.sharding(), backend.documents(), backend.clock())),
+            backend.clock());
     ServerRetention retention = retention(settings, backend);
     QueryService queries =
         open.add(
@@ -316,30 +326,32 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Gateway gateway = new Gateway(queries.channel(), backend.clock());
     List<BindableService> otherServices = new ArrayList<>(gateway.grpcServices());
     otherServices.addAll(OtlpReceiver.mountedServices());
-    return open.add(
-        QueryPort.open(
-            settings.address(ConfigKey.QUERY_ADDRESS),
-            access.guard(Port.QUERY),
-            SiteSettings.basePath(settings),
-            builder -> {
-              queries.install(builder, otherServices);
-              if (backend.isShared()) {
-                builder.service(queries.shard().service().http());
-              }
-              gateway.install(
-                  builder,
-                  alerting.rules(),
-                  HealthPaths.queries(status),
-                  SiteSettings.basePath(settings));
-              ingest.receiver().mount(builder);
-              backend.running().install(builder);
-              access.install(builder);
-            },
-            status,
-            backend.telemetry()::prometheusText,
-            Optional.ofNullable(System.getProperty(UI_PROPERTY)).map(Path::of),
-            longestQuery(settings),
-            settings.duration(ConfigKey.DRAIN_TIMEOUT)));
+    QueryPort port =
+        open.add(
+            QueryPort.open(
+                settings.address(ConfigKey.QUERY_ADDRESS),
+                access.guard(Port.QUERY),
+                SiteSettings.basePath(settings),
+                builder -> {
+                  queries.install(builder, otherServices);
+                  if (backend.isShared()) {
+                    builder.service(queries.shard().service().http());
+                  }
+                  gateway.install(
+                      builder,
+                      alerting.rules(),
+                      HealthPaths.queries(status),
+                      SiteSettings.basePath(settings));
+                  ingest.receiver().mount(builder);
+                  backend.running().install(builder);
+                  access.install(builder);
+                },
+                status,
+                backend.telemetry()::prometheusText,
+                Optional.ofNullable(System.getProperty(UI_PROPERTY)).map(Path::of),
+                longestQuery(settings),
+                settings.duration(ConfigKey.DRAIN_TIMEOUT)));
+    return new Queries(port, Optional.of(queries.channel()));
   }
 
   private static QueryPort openShardPort(
@@ -357,7 +369,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             ShardQueries.open(
                 StoreConfigs.query(settings),
                 shards,
-                new ShardQueries.Server(backend.agents(), status, deletions),
+                new ShardQueries.Server(backend.agents(), status, deletions, backend.clock()),
                 features(retention),
                 System::nanoTime));
     QueryMetrics.register(backend.meter(), queries::load);
@@ -469,6 +481,11 @@ public final class HeliographServer implements WarmUp.ScratchServer {
   /** The log that this server's stores consume, for tests. */
   IngestLog ingestLog() {
     return storage.ingestLog();
+  }
+
+  /** The native API as the gateway calls it, with access control. Only a front server has it. */
+  public Channel api() {
+    return api.orElseThrow();
   }
 
   /** The port of OTLP/gRPC; 0 on a shard server. */

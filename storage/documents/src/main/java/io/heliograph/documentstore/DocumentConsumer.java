@@ -36,6 +36,7 @@ final class DocumentConsumer implements LogConsumer {
   private final LongSupplier nanoTime;
   private final DiskSpace disk;
   private final DocumentFeed feed;
+  private final DeletionMasks masks;
   private final Outcomes<ChangeResult> outcomes = new Outcomes<>();
   private final AtomicLong malformed = new AtomicLong();
 
@@ -55,7 +56,9 @@ final class DocumentConsumer implements LogConsumer {
       LongSupplier nanoTime,
       DocumentFeed feed,
       DiskSpace disk,
-      DocumentFilter filter) {
+      DocumentFilter filter,
+      DeletionMasks masks) {
+    this.masks = masks;
     this.disk = disk;
     this.directory = directory;
     this.nanoTime = nanoTime;
@@ -82,7 +85,7 @@ final class DocumentConsumer implements LogConsumer {
 
   @Override
   public Set<FrameKind> kinds() {
-    return Set.of(FrameKind.DOCUMENT, FrameKind.TIME);
+    return Set.of(FrameKind.DOCUMENT, FrameKind.TIME, FrameKind.DELETION);
   }
 
   @Override
@@ -115,6 +118,9 @@ final class DocumentConsumer implements LogConsumer {
       ChangeResult result = documents.apply(frame);
       log.advance(position.partition(), position.offset() + 1);
       report(frame, position, result);
+    } else if (frame.kind() == FrameKind.DELETION) {
+      masks.apply(frame, documents);
+      log.advance(position.partition(), position.offset() + 1);
     } else {
       timeFrames++;
       log.advance(position.partition(), position.offset() + 1);
@@ -224,6 +230,7 @@ final class DocumentConsumer implements LogConsumer {
       }
     } finally {
       outcomes.cancel();
+      masks.outcomes().cancel();
     }
   }
 }

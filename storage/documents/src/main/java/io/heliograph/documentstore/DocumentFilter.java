@@ -1,9 +1,8 @@
 package io.heliograph.documentstore;
 
 /**
- * Removes content that an earlier release accepted, but that must not be kept. The store filters
- * its files when it opens them, and each change in the log. Versions keep their numbers, times and
- * authors, so replicas agree whenever they were upgraded. Thread-safe.
+ * Removes content that must not be kept. Versions keep their numbers, times and authors, so
+ * replicas agree whenever they were upgraded. Thread-safe.
  */
 public interface DocumentFilter {
 
@@ -22,6 +21,8 @@ public interface DocumentFilter {
 
   boolean appliesTo(DocumentKey key);
 
-  /** The JSON to keep. Must be idempotent, depend only on the JSON, and accept invalid JSON. */
+  /**
+   * The JSON to keep. Must be idempotent, depend only on its arguments, and accept invalid JSON.
+   */
   String filter(String tenant, Document document);
 }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
 
 /**
  * The documents of all tenants as of a log position, and the changes that are not yet in a file.
@@ -113,6 +114,32 @@ final class DocumentState {
           documents.forget(purged);
           forgotten.add(new Forgotten(newVersion.tenant(), purged));
         });
+  }
+
+  /**
+   * Filters all versions of a tenant's documents. The next commit purges each changed document and
+   * adds its versions again.
+   *
+   * @param beforeChange called for each such document
+   */
+  void rewrite(String tenant, DocumentFilter edit, Consumer<DocumentKey> beforeChange) {
+    TenantDocuments documents = tenants.get(tenant);
+    if (documents == null) {
+      return;
+    }
+    for (DocumentKey key :
+        documents.newest().map(it -> it.version().key()).filter(edit::appliesTo).toList()) {
+      List<StoredVersion> before = documents.history(key);
+      List<StoredVersion> after = before.stream().map(version -> version.filtered(edit)).toList();
+      if (!after.equals(before)) {
+        List<StoredVersion> copies = after.stream().map(StoredVersion::copy).toList();
+        beforeChange.accept(key);
+        documents.replace(key, copies);
+        forgotten.add(new Forgotten(tenant, key));
+        uncommitted.addAll(copies);
+        uncommittedBytes += copies.stream().mapToLong(version -> version.json().length()).sum();
+      }
+    }
   }
 
   /** Compressed JSON that is held in memory until the next commit. */

@@ -2,11 +2,13 @@ package io.heliograph.documentstore;
 
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.Outcomes;
+import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.storage.DiskSpace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -18,10 +20,16 @@ public final class DocumentStore implements AutoCloseable {
 
   private final DocumentFeed feed = new DocumentFeed();
   private final DocumentConsumer consumer;
+  private final DeletionMasks masks;
 
   private DocumentStore(
-      Path directory, LongSupplier nanoTime, DiskSpace disk, DocumentFilter filter) {
-    this.consumer = new DocumentConsumer(directory, nanoTime, feed, disk, filter);
+      Path directory,
+      LongSupplier nanoTime,
+      DiskSpace disk,
+      DocumentFilter filter,
+      DeletionMasks masks) {
+    this.masks = masks;
+    this.consumer = new DocumentConsumer(directory, nanoTime, feed, disk, filter, masks);
   }
 
   /**
@@ -31,13 +39,28 @@ public final class DocumentStore implements AutoCloseable {
    * @throws io.heliograph.storage.file.StorageException if the directory can't be used
    */
   public static DocumentStore open(Path directory, LongSupplier nanoTime) {
-    return open(directory, nanoTime, DiskSpace.UNLIMITED, DocumentFilter.NONE);
+    return open(
+        directory, nanoTime, DiskSpace.UNLIMITED, DocumentFilter.NONE, _ -> DocumentFilter.NONE);
   }
 
-  /** Opens a store that postpones its commits while the disk is exhausted. */
+  /**
+   * Opens a store that postpones its commits while the disk is exhausted.
+   *
+   * @param filter removes content that an earlier release accepted, from files and from the log
+   * @param deletions removes the quotations of deleted telemetry
+   */
   public static DocumentStore open(
-      Path directory, LongSupplier nanoTime, DiskSpace disk, DocumentFilter filter) {
-    return new DocumentStore(directory, nanoTime, disk, filter);
+      Path directory,
+      LongSupplier nanoTime,
+      DiskSpace disk,
+      DocumentFilter filter,
+      Function<RowDeletion, DocumentFilter> deletions) {
+    return new DocumentStore(directory, nanoTime, disk, filter, new DeletionMasks(deletions));
+  }
+
+  /** The effects of deletions of telemetry. */
+  public DeletionMasks deletions() {
+    return masks;
   }
 
   /** The log consumer that feeds it. */

@@ -80,6 +80,11 @@ final class StoredVersion {
     }
   }
 
+  /** The same version for another file. It stays when this one is dropped. */
+  StoredVersion copy() {
+    return new StoredVersion(tenant, version, requestId, json);
+  }
+
   /** A filtered copy in memory, or this version if it is unaffected or corrupt. */
   StoredVersion filtered(DocumentFilter filter) {
     if (version.isDeleted() || !filter.appliesTo(version.key())) {

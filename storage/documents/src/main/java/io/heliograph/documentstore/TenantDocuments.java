@@ -252,6 +252,12 @@ final class TenantDocuments {
         .key();
   }
 
+  /** Replaces the versions of a document by others with the same numbers. */
+  void replace(DocumentKey key, List<StoredVersion> versions) {
+    history(key).forEach(StoredVersion::drop);
+    historiesFor(key).put(key, versions);
+  }
+
   /** Purges a document with all its versions. */
   void forget(DocumentKey key) {
     List<StoredVersion> history = historiesFor(key).remove(key);

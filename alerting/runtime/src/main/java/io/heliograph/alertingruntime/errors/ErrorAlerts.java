@@ -8,6 +8,7 @@ import io.heliograph.analysis.errors.ErrorWatch;
 import io.heliograph.api.v1.ErrorAlert;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -79,7 +80,7 @@ public final class ErrorAlerts implements AutoCloseable {
 
   private void run() {
     try {
-      while (!closing.await(INTERVAL.toNanos(), NANOSECONDS)) {
+      while (ServerClock.of(clock).awaitNextRound(closing, INTERVAL)) {
         check();
       }
     } catch (InterruptedException e) {

@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.documentstore.DocumentChange;
+import io.heliograph.documentstore.DocumentFilter;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.alert.AlertDocuments;
@@ -46,7 +47,9 @@ class RuleFileFilterTest {
       change(release, 2, null);
     }
 
-    DocumentStore.open(directory, () -> 0, DiskSpace.UNLIMITED, new RuleFileFilter()).close();
+    DocumentStore.open(
+            directory, () -> 0, DiskSpace.UNLIMITED, new RuleFileFilter(), _ -> DocumentFilter.NONE)
+        .close();
 
     try (DocumentStore unfiltered = DocumentStore.open(directory, () -> 0)) {
       assertThat(history(unfiltered)).containsExactly(CLEAN, "not JSON", "");
@@ -59,7 +62,12 @@ class RuleFileFilterTest {
   void changes_areCleanedBeforeTheLog_andWhenAReleaseHasLoggedThem(@TempDir Path directory) {
     assertThat(RuleFileFilter.accept(MIXED)).isEqualTo(CLEAN);
     try (DocumentStore store =
-        DocumentStore.open(directory, () -> 0, DiskSpace.UNLIMITED, new RuleFileFilter())) {
+        DocumentStore.open(
+            directory,
+            () -> 0,
+            DiskSpace.UNLIMITED,
+            new RuleFileFilter(),
+            _ -> DocumentFilter.NONE)) {
       change(store, 0, MIXED);
       assertThat(history(store)).containsExactly(CLEAN);
     }

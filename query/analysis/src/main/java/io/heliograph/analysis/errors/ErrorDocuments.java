@@ -15,7 +15,9 @@ import java.util.function.UnaryOperator;
 /** The states of error groups, and each tenant's merged groups and settings. Thread-safe. */
 public final class ErrorDocuments {
 
-  private static final String STATE = "error-group";
+  /** The kind of the documents with the states of groups. */
+  public static final String STATE = "error-group";
+
   private static final String SETTINGS = "error-settings";
   private static final String NOTIFICATIONS = "notifications";
   private static final String MERGES = "merges";

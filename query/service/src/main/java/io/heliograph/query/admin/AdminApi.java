@@ -144,7 +144,6 @@ public final class AdminApi implements BindableService {
       throws InterruptedException {
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SPAN, "filter");
-    reports.slow().clear(tenant);
     responses.send(
         operations.deletions.spans(
             tenant, filter, DeletionChecks.range(request.getRange()), responses));
@@ -156,17 +155,10 @@ public final class AdminApi implements BindableService {
     if (request.getLogql().isEmpty()) {
       calls.subscription(
           observer,
-          (tenant, responses) -> {
-            reports.slow().clear(tenant);
-            responses.send(records.delete(tenant, request, responses::isCancelled));
-          });
+          (tenant, responses) ->
+              responses.send(records.delete(tenant, request, responses::isCancelled)));
     } else {
-      calls.stream(
-          observer,
-          (call, responses) -> {
-            reports.slow().clear(call.tenant());
-            responses.send(records.delete(call, request));
-          });
+      calls.stream(observer, (call, responses) -> responses.send(records.delete(call, request)));
     }
   }
 
@@ -177,7 +169,6 @@ public final class AdminApi implements BindableService {
       throws InterruptedException {
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SERIES, "filter");
-    reports.slow().clear(tenant);
     DeletedSeries deleted =
         operations.deletions.dataPoints(
             tenant, filter, DeletionChecks.range(request.getRange()), responses);

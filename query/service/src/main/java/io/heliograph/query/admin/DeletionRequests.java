@@ -30,8 +30,9 @@ public final class DeletionRequests {
   public DeletionRequests(
       Shards shards, Logs logs, DerivedSeries derived, RowDeletions rows, Budgets budgets) {
     this.derived = derived;
-    this.records = new RecordDeletions(shards, logs, rows, budgets);
-    this.spans = new SpanDeletions(shards, derived, rows, budgets);
+    ErrorPatternSeries patterns = new ErrorPatternSeries(rows, derived, budgets);
+    this.records = new RecordDeletions(shards, logs, patterns, rows, budgets);
+    this.spans = new SpanDeletions(shards, derived, patterns, rows, budgets);
     this.points = new PointDeletions(shards, rows, budgets);
   }
 

@@ -26,6 +26,8 @@ import java.util.Set;
  */
 public final class DerivedSeries {
 
+  private static final List<String> BEHIND = List.of("the stores are behind the ingest log");
+
   /**
    * @param filter selects the series to delete; empty if there are none
    * @param warnings about names that may remain
@@ -81,15 +83,20 @@ public final class DerivedSeries {
       return new Plan(Optional.empty(), warnings);
     }
     warnings.add(
-        "span metrics for names that occur only in these spans are also deleted; incidents, alerts and"
+        "span metrics for names that occur only in these spans are also deleted; later incidents and"
             + " the state of anomaly detection may still contain those names");
     return new Plan(Optional.of(SpanSeriesFilter.ofLabels(labels)), warnings);
+  }
+
+  /** Waits until this server's stores have all acknowledged data, or returns why they do not. */
+  List<String> awaitStores() throws InterruptedException {
+    return watermark.awaitApplied(timeout) ? List.of() : BEHIND;
   }
 
   private Exclusive exclusive(LocalShard shard, Call call, Request request)
       throws InterruptedException {
     if (!watermark.awaitApplied(request.timeout())) {
-      return new Exclusive(List.of(), List.of("the stores are behind the ingest log"));
+      return new Exclusive(List.of(), BEHIND);
     }
     TraceStore store = shard.traces();
     Listing<SpanLabel> labels =
@@ -100,8 +107,8 @@ public final class DerivedSeries {
     return new Exclusive(labels.entries(), warnings);
   }
 
-  private static String remains(String reason) {
-    return "span metrics may still contain names of the deleted spans; delete them with"
+  static String remains(String reason) {
+    return "span metrics may still contain text of the deleted items; delete them with"
         + " DeleteDataPoints: "
         + reason;
   }

@@ -9,6 +9,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Deletes data points on every shard. Thread-safe. */
@@ -36,10 +37,7 @@ final class PointDeletions {
     try (SearchBudget budget = budgets.begin(isCancelled)) {
       return shards
           .all(new Call(tenant, budget), delete, new Request(filter, range))
-          .merge(all ->
-              new DeletedSeries(
-                  all.stream().mapToLong(DeletedSeries::count).sum(),
-                  all.stream().flatMap(shard -> shard.unread().stream()).distinct().toList()));
+          .merge(all -> all.stream().reduce(new DeletedSeries(0, List.of()), DeletedSeries::plus));
     }
   }
 

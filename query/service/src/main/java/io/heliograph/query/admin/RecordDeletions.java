@@ -2,6 +2,7 @@ package io.heliograph.query.admin;
 
 import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.DeleteLogRecordsResponse;
+import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.filter.LogFilters;
@@ -14,7 +15,10 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Deletes log records on all shards. The request is translated to a filter once, with the keys of
@@ -29,20 +33,30 @@ final class RecordDeletions {
 
   private final Shards shards;
   private final Logs logs;
+  private final ErrorPatternSeries patterns;
   private final RowDeletions rows;
   private final Budgets budgets;
 
-  RecordDeletions(Shards shards, Logs logs, RowDeletions rows, Budgets budgets) {
+  RecordDeletions(
+      Shards shards, Logs logs, ErrorPatternSeries patterns, RowDeletions rows, Budgets budgets) {
     this.shards = shards;
     this.logs = logs;
+    this.patterns = patterns;
     this.rows = rows;
     this.budgets = budgets;
   }
 
   private DeletedRows deleteIn(LocalShard shard, Call call, Selection records)
       throws InterruptedException {
-    return PendingDeletion.await(
-        rows.logRecords(call.tenant(), records.filter, records.range), call.budget()::isAbandoned);
+    CompletableFuture<DeletedSeries> series =
+        patterns.delete(shard.metrics(), call.tenant(), records.filter, records.range);
+    BooleanSupplier isCancelled = call.budget()::isAbandoned;
+    DeletedRows deleted =
+        PendingDeletion.await(
+            rows.logRecords(call.tenant(), records.filter, records.range), isCancelled);
+    List<String> ofSeries = PendingDeletion.await(series, isCancelled).unread();
+    return new DeletedRows(
+        deleted.count(), Stream.concat(deleted.unread().stream(), ofSeries.stream()).toList());
   }
 
   /** Runs a request without LogQL, which reads no records and so needs no query slot. */

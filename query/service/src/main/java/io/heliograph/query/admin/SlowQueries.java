@@ -110,7 +110,7 @@ public final class SlowQueries implements CompletedCall.Listener {
   }
 
   /** Clears a tenant's list for a deletion, because the searches before it have its text. */
-  void clear(String tenant) {
+  public void clear(String tenant) {
     recent.clear(tenant);
   }
 }

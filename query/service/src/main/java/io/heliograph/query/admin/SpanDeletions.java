@@ -36,12 +36,19 @@ final class SpanDeletions {
 
   private final Shards shards;
   private final DerivedSeries derived;
+  private final ErrorPatternSeries patterns;
   private final RowDeletions rows;
   private final Budgets budgets;
 
-  SpanDeletions(Shards shards, DerivedSeries derived, RowDeletions rows, Budgets budgets) {
+  SpanDeletions(
+      Shards shards,
+      DerivedSeries derived,
+      ErrorPatternSeries patterns,
+      RowDeletions rows,
+      Budgets budgets) {
     this.shards = shards;
     this.derived = derived;
+    this.patterns = patterns;
     this.rows = rows;
     this.budgets = budgets;
   }
@@ -83,7 +90,10 @@ final class SpanDeletions {
         request
             .series()
             .map(ofSeries -> rows.dataPoints(call.tenant(), ofSeries, points))
-            .orElseGet(() -> CompletableFuture.completedFuture(new DeletedSeries(0, List.of())));
+            .orElseGet(() -> CompletableFuture.completedFuture(new DeletedSeries(0, List.of())))
+            .thenCombine(
+                patterns.delete(shard.metrics(), call.tenant(), request.spans(), request.range()),
+                DeletedSeries::plus);
     BooleanSupplier isCancelled = call.budget()::isAbandoned;
     DeletedRows spans =
         PendingDeletion.await(

@@ -49,7 +49,7 @@ public final class MessageDocuments<T extends Message> {
    * @param message null if the version is unreadable
    * @param isFinal false if another attempt may be able to read it
    */
-  private record ParsedVersion<T>(long version, @Nullable T message, boolean isFinal) {}
+  private record ParsedVersion<T>(DocumentVersion version, @Nullable T message, boolean isFinal) {}
 
   /**
    * @param prototype the default message, which is the value of a document that doesn't exist yet
@@ -110,13 +110,14 @@ public final class MessageDocuments<T extends Message> {
     return documents.newest(tenant, new DocumentKey(kind, name, ""));
   }
 
+  @SuppressWarnings("ReferenceEquality") // a deletion changes a version's JSON, but not its number
   private Optional<T> read(String tenant, DocumentVersion version) {
     ParsedVersion<T> result =
         known(tenant)
             .compute(
                 version.key(),
                 (key, known) -> {
-                  if (known == null || known.version != version.version()) {
+                  if (known == null || known.version != version) {
                     return parse(tenant, version, Level.WARN);
                   }
                   return known.isFinal ? known : parse(tenant, version, Level.DEBUG);
@@ -126,15 +127,12 @@ public final class MessageDocuments<T extends Message> {
 
   private ParsedVersion<T> parse(String tenant, DocumentVersion version, Level failureLevel) {
     try {
-      Message.Builder message = prototype.newBuilderForType();
+
       Optional<Document> document = documents.read(tenant, version.key(), version.version());
       if (document.isEmpty()) {
-        return new ParsedVersion<>(version.version(), null, true);
+        return new ParsedVersion<>(version, null, true);
       }
-      JsonFormat.parser().ignoringUnknownFields().merge(document.get().json(), message);
-      @SuppressWarnings("unchecked") // a message's builder builds its type
-      T built = (T) message.build();
-      return new ParsedVersion<>(version.version(), built, true);
+      return new ParsedVersion<>(version, parse(document.get().json()), true);
     } catch (InvalidProtocolBufferException | StorageException e) {
       log.atLevel(failureLevel)
           .log(
@@ -142,8 +140,15 @@ public final class MessageDocuments<T extends Message> {
               version.key(),
               tenant,
               e.getMessage());
-      return new ParsedVersion<>(version.version(), null, !(e instanceof StorageException));
+      return new ParsedVersion<>(version, null, !(e instanceof StorageException));
     }
+  }
+
+  @SuppressWarnings("unchecked") // a message's builder builds its type
+  private T parse(String json) throws InvalidProtocolBufferException {
+    Message.Builder message = prototype.newBuilderForType();
+    JsonFormat.parser().ignoringUnknownFields().merge(json, message);
+    return (T) message.build();
   }
 
   /**
@@ -160,6 +165,9 @@ public final class MessageDocuments<T extends Message> {
       T before =
           newest.filter(it -> !it.isDeleted()).flatMap(it -> read(tenant, it)).orElse(prototype);
       T after = change.apply(before);
+      if (!after.equals(before) && newest.isPresent()) {
+        after = withoutDeletedText(tenant, newest.get(), after);
+      }
       if (after.equals(before)) {
         return before;
       }
@@ -167,6 +175,16 @@ public final class MessageDocuments<T extends Message> {
       if (put(tenant, name, base, principal, json(after), attempt < ATTEMPTS)) {
         return after;
       }
+    }
+  }
+
+  private T withoutDeletedText(String tenant, DocumentVersion base, T message) {
+    String json = json(message);
+    String kept = documents.deletions().reapply(tenant, base, json);
+    try {
+      return kept.equals(json) ? message : parse(kept);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("masking deleted text made " + base.key() + " invalid", e);
     }
   }
 

@@ -27,11 +27,11 @@ import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.RulePeriods;
+import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.SizePressure;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.thinning.Thinning;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +52,8 @@ public final class ServerRetention implements RetentionHost {
   private final Settings settings;
   private final Storage storage;
   private final Mode.Running running;
-  private final InstantSource clock;
-  private volatile long rulesReadNanos = System.nanoTime();
+  private final ServerClock clock;
+  private volatile long rulesReadNanos;
 
   /** Held while the frames of a decision are appended, which must not alternate with another's. */
   private final ReentrantLock appending = new ReentrantLock();
@@ -62,12 +62,13 @@ public final class ServerRetention implements RetentionHost {
    * @throws ConfigException if the shortest period of a tenant exceeds its longest
    */
   public ServerRetention(
-      Settings settings, Storage storage, Mode.Running running, InstantSource clock) {
+      Settings settings, Storage storage, Mode.Running running, ServerClock clock) {
 
     this.settings = settings;
     this.storage = storage;
     this.running = running;
     this.clock = clock;
+    this.rulesReadNanos = clock.nanoTime();
     checkBounds("");
     settings
         .tenantDurations(ConfigKey.RETENTION_RULES_TENANT_MIN_PERIOD)
@@ -133,12 +134,12 @@ public final class ServerRetention implements RetentionHost {
   /** Lets the stores expire their data by periods that were read after this server started. */
   void rulesRead(RulePeriods periods) {
     storage.guard().rulesRead(periods);
-    rulesReadNanos = System.nanoTime();
+    rulesReadNanos = clock.nanoTime();
   }
 
   @Override
   public Optional<String> expiryPause() {
-    if (System.nanoTime() - rulesReadNanos < REPORTED_PAUSE.toNanos()) {
+    if (clock.nanoTime() - rulesReadNanos < REPORTED_PAUSE.toNanos()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -29,6 +29,7 @@ public final class LoggedChanges implements RowDeletions {
   private final Outcomes<DeletedRows> spans;
   private final Outcomes<DeletedRows> logRecords;
   private final Outcomes<DeletedSeries> dataPoints;
+  private final Outcomes<Boolean> documents;
   private final InstantSource clock;
 
   public LoggedChanges(IngestLog log, Storage storage, InstantSource clock) {
@@ -36,6 +37,7 @@ public final class LoggedChanges implements RowDeletions {
     this.spans = storage.traces().consumer().deletions();
     this.logRecords = storage.logs().consumer().deletions();
     this.dataPoints = storage.metrics().deletions();
+    this.documents = storage.documents().deletions().outcomes();
     this.clock = clock;
   }
 
@@ -63,6 +65,7 @@ public final class LoggedChanges implements RowDeletions {
       String tenant, RowDeletion deletion, Outcomes<T> outcomes) {
     UUID request = UUID.randomUUID();
     CompletableFuture<T> outcome = outcomes.await(request);
+    CompletableFuture<Boolean> masked = documents.await(request);
     byte[] payload = deletion.toPayload();
     log.append(
         new IngestFrame(
@@ -76,6 +79,7 @@ public final class LoggedChanges implements RowDeletions {
             request),
         result -> {
           if (result instanceof AppendResult.Rejected rejected) {
+            masked.cancel(false);
             outcomes.fail(
                 request,
                 new StorageUnavailableException(
@@ -83,6 +87,6 @@ public final class LoggedChanges implements RowDeletions {
                     new IOException("ingest log: " + rejected.reason())));
           }
         });
-    return outcome;
+    return outcome.thenCompose(deleted -> masked.thenApply(_ -> deleted));
   }
 }

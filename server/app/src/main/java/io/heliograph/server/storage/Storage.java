@@ -1,5 +1,6 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.alertingruntime.incident.DeletedQuotes;
 import io.heliograph.alertingruntime.rules.RuleFileFilter;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.documentstore.DocumentStore;
@@ -209,7 +210,11 @@ public final class Storage implements AutoCloseable {
     DocumentStore documents =
         open.add(
             DocumentStore.open(
-                directory.documents(), nanoTime, environment.guard().disk(), new RuleFileFilter()));
+                directory.documents(),
+                nanoTime,
+                environment.guard().disk(),
+                new RuleFileFilter(),
+                DeletedQuotes::new));
     IngestLog ingestLog = open.add(log.open(consumers(traces, logs, metrics, documents)));
     return new Storage(
         open,

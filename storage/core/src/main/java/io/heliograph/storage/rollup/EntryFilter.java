@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Applies a deletion's filter to the entries of summaries, which know only some fields of their
  * rows. Confined to one thread.
  */
-final class EntryFilter {
+public final class EntryFilter {
 
   /** A shorter attribute value, such as {@code GET} or {@code error}, is in a text by chance. */
   private static final int MENTION_LENGTH_MIN = 6;
@@ -40,8 +40,9 @@ final class EntryFilter {
 
   private final Filter filter;
   private final Map<Filter, ValuePredicate> predicates = new HashMap<>();
+  private final Map<String, MaskedPhrase> phrases = new HashMap<>();
 
-  EntryFilter(Filter filter) {
+  public EntryFilter(Filter filter) {
     this.filter = filter;
   }
 
@@ -57,7 +58,7 @@ final class EntryFilter {
    *
    * @param sources the names of the fields that the text can come from
    */
-  boolean finds(SummaryEntry entry, Set<String> sources, String text) {
+  public boolean finds(SummaryEntry entry, Set<String> sources, String text) {
     Match match =
         evaluate(
             filter,
@@ -120,8 +121,16 @@ final class EntryFilter {
           ? Match.MENTIONED
           : known;
     }
+    List<String> withValues =
+        text.contains(MaskedPhrase.WILDCARD)
+            ? literals(leaf).stream().filter(MaskedPhrase::hasValue).toList()
+            : List.of();
+    if (withValues.stream().anyMatch(literal -> phrase(literal).isIn(text))) {
+      return Match.FOUND;
+    }
     if (isSearch(leaf)) {
-      return test(leaf, Value.of(text)) ? Match.FOUND : Match.NO;
+      Match otherwise = withValues.isEmpty() ? Match.NO : Match.UNKNOWN;
+      return test(leaf, Value.of(text)) ? Match.FOUND : otherwise;
     }
     if (equalTexts(leaf).stream().noneMatch(whole -> isExcerpt(text, whole))) {
       return known;
@@ -130,15 +139,22 @@ final class EntryFilter {
     return known == Match.YES ? Match.MENTIONED : Match.FOUND;
   }
 
+  private MaskedPhrase phrase(String literal) {
+    return phrases.computeIfAbsent(literal, _ -> MaskedPhrase.of(literal, MENTION_LENGTH_MIN));
+  }
+
+  private static List<String> literals(Filter.Leaf leaf) {
+    return switch (leaf) {
+      case Filter.Word word -> List.of(word.word());
+      case Filter.Phrase phrase -> List.of(phrase.text());
+      case Filter.Substring substring -> List.of(substring.text());
+      case Filter.Regex regex -> List.of(regex.pattern().replace(".*", ""));
+      default -> equalTexts(leaf);
+    };
+  }
+
   private static boolean isMentioned(Filter.Leaf leaf, String text) {
-    List<String> literals =
-        switch (leaf) {
-          case Filter.Word word -> List.of(word.word());
-          case Filter.Phrase phrase -> List.of(phrase.text());
-          case Filter.Substring substring -> List.of(substring.text());
-          default -> equalTexts(leaf);
-        };
-    return literals.stream()
+    return literals(leaf).stream()
         .anyMatch(literal -> literal.length() >= MENTION_LENGTH_MIN && text.contains(literal));
   }
 
