@@ -10,6 +10,7 @@ import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.logs.v1.SeverityNumber;
 import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
@@ -17,10 +18,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The telemetry of one event: a span, its log record and a data point. Each has the batch's number
- * and its secret. Other names are those that {@code tenant-questions.txt} queries.
+ * The telemetry of one event: a span, its log record, a data point and an exemplar of another
+ * series. Each has the batch's number and its secret. Other names are those that {@code
+ * tenant-questions.txt} queries.
  */
-record Batch(int number, Category category, Instant time) {
+record Batch(int number, String tenant, Category category, Instant time) {
 
   /** The label by which retention rules select items. */
   enum Category {
@@ -91,6 +93,7 @@ record Batch(int number, Category category, Instant time) {
         .setTraceId(traceId())
         .setSpanId(spanId())
         .setTimeUnixNano(UnixNanos.of(time))
+        .setSeverityNumber(SeverityNumber.SEVERITY_NUMBER_ERROR)
         .setBody(OtlpValues.text(message()))
         .addAllAttributes(attributes())
         .addAttributes(attribute("log.record.uid", letters()));
@@ -110,11 +113,31 @@ record Batch(int number, Category category, Instant time) {
         .setTimeUnixNano(UnixNanos.of(time))
         .setAsInt(value)
         .addAllAttributes(attributes());
+    request
+        .getResourceMetricsBuilder(0)
+        .getScopeMetricsBuilder(0)
+        .addMetricsBuilder()
+        .setName("zebra.wait")
+        .getGaugeBuilder()
+        .addDataPointsBuilder()
+        .setTimeUnixNano(UnixNanos.of(time))
+        .setAsInt(1)
+        .addExemplarsBuilder()
+        .setTimeUnixNano(UnixNanos.of(time))
+        .setAsInt(1)
+        .setTraceId(traceId())
+        .setSpanId(spanId())
+        .addAllFilteredAttributes(attributes());
     return request.build();
   }
 
-  private String message() {
-    return "zebra rejected the password " + secret();
+  String message() {
+    return "zebra rejected the password " + phrase() + " times";
+  }
+
+  /** The secret with a number, which patterns mask. */
+  String phrase() {
+    return secret() + " 42";
   }
 
   /** The instance spreads data points over the shards. */

@@ -1,20 +1,19 @@
 package io.heliograph.server.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.server.simulation.Model.Token;
-import io.heliograph.server.simulation.RemovalOperations.Delete;
+import io.heliograph.testkit.Rounds;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Compares the servers with the model after a step. Confined to one thread. */
 final class Checks {
@@ -24,47 +23,59 @@ final class Checks {
   /** The model notes a change's time before its request, and a loaded machine may delay that. */
   private static final Duration REQUEST_TIME_MAX = Duration.ofSeconds(5);
 
-  /** An ordinary step queries one in this many routes. */
-  private static final int ROUTE_STRIDE = 30;
-
   private final World world;
   private final Model model;
-  private int step;
-  private boolean hasSizeLimitAlerted;
+  private final SizeLimitChecks sizeLimits;
+  private int searchedChanges;
 
   Checks(World world) {
     this.world = world;
     this.model = world.model;
+    this.sizeLimits = new SizeLimitChecks(world);
   }
 
-  void after(Operation operation, boolean isLast) throws Exception {
-    step++;
-    hasSizeLimitAlerted |= !model.sizeLimited.isEmpty() && isSizeLimitAlerting();
-    for (Signal signal : Signal.values()) {
-      Contents contents = world.read(signal);
-      model.expire(world.now());
-      model.items.stream()
-          .filter(item -> item.signal == signal)
-          .forEach(item -> checkItem(item, contents));
+  void run(boolean isLast) throws Exception {
+    for (Client front : world.servers.clients()) {
+      sizeLimits.noteAlerts(front);
+      for (Signal signal : Signal.values()) {
+        checkItems(front, signal);
+      }
+      if (isLast || searchedChanges != world.changes) {
+        checkRoutes(front, isLast || Boolean.getBoolean(Rounds.PROPERTY));
+      }
+      model.tokens.forEach((number, token) -> checkToken(front.as(token.secret()), number));
     }
-    // The other routes only translate native RPCs.
-    checkRoutes(route ->
-        isLast
-            || (operation instanceof Delete && route.startsWith("heliograph."))
-            || (route.hashCode() + step) % ROUTE_STRIDE == 0);
-    model.tokens.forEach(this::checkToken);
+    searchedChanges = world.changes;
     Invariant.ONE_WRITER.require(
         world.bucket.foreignWrites().isEmpty(),
         "a copy wrote to production's archive: %s",
         world.bucket.foreignWrites());
   }
 
-  private boolean isSizeLimitAlerting() {
-    JsonNode status = world.client().call("RetentionService/GetRetentionStatus", "");
-    return status.path("blockers").toString().contains("size limit");
+  private void checkItems(Client front, Signal signal) {
+    List<Item> returned = new ArrayList<>();
+    List<Item> dropped = new ArrayList<>();
+    model
+        .itemsOf(signal)
+        .forEach((tenant, items) -> {
+          Contents contents = world.read(front.in(tenant), signal);
+          model.expire(world.now());
+          Invariant.STORED_ONCE.require(
+              items.stream().mapToInt(item -> contents.valuesOf(item).size()).sum()
+                  == contents.values().size(),
+              "tenant %s has batches that it has not sent: %s",
+              tenant,
+              contents.values());
+          items.stream().filter(item -> isDroppedForSize(item, contents)).forEach(dropped::add);
+          items.stream()
+              .filter(item -> item.state == Item.State.STORED && contents.hasOnce(item))
+              .forEach(returned::add);
+        });
+    sizeLimits.check(front, dropped, returned);
   }
 
-  private void checkItem(Item item, Contents contents) {
+  /** Checks an item, and returns whether only a size limit explains its absence. */
+  private boolean isDroppedForSize(Item item, Contents contents) {
     List<Long> values = contents.valuesOf(item);
     Invariant.STAYS_DELETED.require(
         values.isEmpty() || !model.deletions.containsKey(item.batch), "%s has returned", item);
@@ -73,14 +84,14 @@ final class Checks {
     if (item.state == Item.State.REMOVABLE
         || contents.hasOnce(item)
         || contents.lacksEvictedData()) {
-      return;
+      return false;
     }
     if (item.state == Item.State.LOST) {
       requireReport(
           "the loss of " + item,
           item.received,
           contents.isComplete() ? List.of() : contents.warnings());
-      return;
+      return false;
     }
     Invariant.STORED_ONCE.require(
         values.isEmpty() && model.sizeLimited.contains(item.signal),
@@ -90,30 +101,25 @@ final class Checks {
         world.now(),
         item.value,
         contents.warnings());
-    Invariant.LOSS_REPORTED.require(
-        hasSizeLimitAlerted || !model.retention.isProtected(item, world.now()),
-        "a size limit took %s without an alert, although a rule keeps it",
-        item);
-    item.state = Item.State.REMOVABLE;
+    return true;
   }
 
-  private void checkRoutes(Predicate<String> isSelected) throws Exception {
-    if (model.deletions.isEmpty()) {
-      return;
-    }
-    Map<String, String> responses =
-        new Routes(world.client(), model.deletions.lastEntry().getKey(), world.now())
-            .query(isSelected);
-    for (Batch batch : model.deletions.keySet()) {
-      Set<String> routes =
-          Maps.filterValues(responses, response -> response.contains(batch.secret())).keySet();
-      Invariant.STAYS_DELETED.require(
-          routes.isEmpty(), "the secret of batch %d appears in %s", batch.number(), routes);
+  private void checkRoutes(Client front, boolean withGateway) throws Exception {
+    for (List<Batch> deleted :
+        model.deletions.keySet().stream().collect(Collectors.groupingBy(Batch::tenant)).values()) {
+      Map<String, String> responses =
+          new Routes(front, deleted.getLast(), world.now()).query(withGateway);
+      for (Batch batch : deleted) {
+        Set<String> routes =
+            Maps.filterValues(responses, response -> response.contains(batch.secret())).keySet();
+        Invariant.STAYS_DELETED.require(
+            routes.isEmpty(), "the secret of batch %d appears in %s", batch.number(), routes);
+      }
     }
   }
 
-  private void checkToken(int number, Token token) {
-    boolean works = isAccepted(world.client().as(token.secret()));
+  private void checkToken(Client owner, int number) {
+    boolean works = isAccepted(owner);
     if (model.revocations.containsKey(number)) {
       Invariant.STAYS_DELETED.require(!works, "the revoked token %d works", number);
     } else {

@@ -21,6 +21,7 @@ import io.heliograph.api.definition.ApiServices;
 import io.heliograph.cli.Invocation;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.server.GatedServer;
+import io.heliograph.server.HeliographServer;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.logs.v1.LogsServiceGrpc;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
@@ -36,8 +37,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A user of the query port, who reads with strong consistency. Thread-safe. */
-record Client(int port, ManagedChannel connection, HttpClient http, String token)
+/**
+ * A user who reads with strong consistency. Native RPCs bypass the network, which is cheaper.
+ * Thread-safe.
+ */
+record Client(
+    int port, Channel api, ManagedChannel connection, HttpClient http, String token, String tenant)
     implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -48,24 +53,37 @@ record Client(int port, ManagedChannel connection, HttpClient http, String token
           ApiServices.methods(),
           rpc -> rpc.call().getFullMethodName().replace("heliograph.v1.", ""));
 
-  static Client ofAdministrator(int port) {
+  static Client ofAdministrator(HeliographServer server) {
+    int port = server.queryPort();
     return new Client(
         port,
+        server.api(),
         NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().directExecutor().build(),
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .executor(Runnable::run)
             .build(),
-        Deployment.ADMIN_TOKEN);
+        Deployment.ADMIN_TOKEN,
+        World.FIRST_TENANT);
   }
 
   /** Another user on the same connections. */
   Client as(String otherToken) {
-    return new Client(port, connection, http, otherToken);
+    return new Client(port, api, connection, http, otherToken, tenant);
+  }
+
+  Client in(String otherTenant) {
+    return new Client(port, api, connection, http, token, otherTenant);
   }
 
   private Map<String, String> headers() {
-    return Map.of("authorization", "Bearer " + token, "x-heliograph-consistency", "strong");
+    return Map.of(
+        "authorization",
+        "Bearer " + token,
+        "x-heliograph-consistency",
+        "strong",
+        "x-scope-orgid",
+        tenant);
   }
 
   Channel channel() {
@@ -111,7 +129,10 @@ record Client(int port, ManagedChannel connection, HttpClient http, String token
   Stream<Message> call(ApiMethod rpc, Message request) {
     return Streams.stream(
         ClientCalls.blockingServerStreamingCall(
-            channel(), rpc.call(), CallOptions.DEFAULT.withDeadlineAfter(Waits.TIMEOUT), request));
+            GatedServer.with(api, headers()),
+            rpc.call(),
+            CallOptions.DEFAULT.withDeadlineAfter(Waits.TIMEOUT),
+            request));
   }
 
   /** The warnings anywhere in a response. */
@@ -134,7 +155,8 @@ record Client(int port, ManagedChannel connection, HttpClient http, String token
         name -> Optional.of(token).filter(_ -> name.equals("HELIOGRAPH_TOKEN")),
         HeliographClient::connect,
         Stream.concat(
-                Stream.of(arguments).map(String::valueOf), Stream.of("--server=127.0.0.1:" + port))
+                Stream.of(arguments).map(String::valueOf),
+                Stream.of("--server=127.0.0.1:" + port, "--tenant=" + tenant))
             .toArray(String[]::new));
   }
 

@@ -19,14 +19,23 @@ final class DataOperations {
 
   private DataOperations() {}
 
+  /** Makes the other tenant that of later batches and rules. */
+  record SwitchTenant() implements Operation {
+    @Override
+    public void apply(World world) {
+      world.tenant =
+          world.tenant.equals(World.FIRST_TENANT) ? World.SECOND_TENANT : World.FIRST_TENANT;
+    }
+  }
+
   /** Sends a new batch, whose timestamps are that far in the past. */
   record Send(int batch, Category category, String lateness) implements Operation {
     @Override
     public void apply(World world) {
       Instant time = world.now().minus(SimulatedClock.duration(lateness));
       for (Signal signal : Signal.values()) {
-        Item item = new Item(new Batch(batch, category, time), signal, world.now());
-        world.client().send(item.request());
+        Item item = new Item(new Batch(batch, world.tenant, category, time), signal, world.now());
+        world.client(item.tenant()).send(item.request());
         world.model.items.add(item);
       }
     }
@@ -40,7 +49,7 @@ final class DataOperations {
       Instant earliest = Comparators.max(now.minus(RETRY_WINDOW), world.model.deduplicatedSince);
       for (Item item : world.model.itemsOf(batch)) {
         if (item.received.isAfter(earliest)) {
-          world.client().send(item.request());
+          world.client(item.tenant()).send(item.request());
           if (item.state == Item.State.LOST) {
             item.storedAgain(now);
           }
@@ -60,7 +69,7 @@ final class DataOperations {
           .ifPresent(point -> {
             point.value = value;
             point.storedAgain(world.now());
-            world.client().send(point.request());
+            world.client(point.tenant()).send(point.request());
           });
     }
   }
@@ -78,7 +87,7 @@ final class DataOperations {
       Instant time = item.get().batch.time();
       Invocation export =
           world
-              .client()
+              .client(item.get().tenant())
               .run(
                   "export",
                   World.nameOf(signal),
@@ -90,7 +99,7 @@ final class DataOperations {
         world.model.exports.put(item.get(), target);
       } else {
         Invariant.OPERATIONS_SUCCEED.require(
-            !world.read(signal).isComplete(), "export failed: %s", export);
+            !world.read(item.get()).isComplete(), "export failed: %s", export);
       }
     }
   }
@@ -113,7 +122,7 @@ final class DataOperations {
         item.value = Item.FIRST_VALUE;
         item.storedAgain(world.now());
       }
-      Invocation result = world.client().run("import", export, "--skip-existing");
+      Invocation result = world.client(item.tenant()).run("import", export, "--skip-existing");
       Invariant.OPERATIONS_SUCCEED.require(result.status() == 0, "import failed: %s", result);
       world.model.deduplicatedSince = world.now();
     }

@@ -1,5 +1,7 @@
 package io.heliograph.server.simulation;
 
+import static java.util.Objects.requireNonNull;
+
 import io.heliograph.server.ClusterFixture;
 import io.heliograph.server.HeliographServer;
 import io.heliograph.server.RunningServer;
@@ -9,20 +11,32 @@ import io.heliograph.storage.file.FileLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
-/** Real servers in this JVM: a single one or, with Kafka, one per shard. Confined to one thread. */
+/**
+ * Real servers in this JVM: a single one or, with Kafka, one per shard and up to two front servers.
+ * Confined to one thread.
+ */
 final class Deployment implements AutoCloseable {
 
   static final String ADMIN_TOKEN = "a".repeat(64);
+
+  /** A server has the number of its shard, except for this second front server. */
+  private static final int REPLICA = Kafka.SHARDS_MAX;
+
+  /** A server that is down for longer than the restore window must be replaced. */
+  private static final Duration DOWNTIME_MAX = Duration.ofHours(20);
 
   private final Path directory;
   private final SimulatedClock clock;
@@ -31,8 +45,13 @@ final class Deployment implements AutoCloseable {
   private final boolean isProduction;
   private final Map<String, String> settings = new HashMap<>();
   private final NavigableMap<Integer, HeliographServer> servers = new TreeMap<>();
+  private final Map<Integer, Client> clients = new HashMap<>();
+
+  /** The front servers that should run, in the order of their starts. */
+  private final SequencedSet<Integer> fronts = new LinkedHashSet<>(List.of(0));
+
   private Optional<ClusterFixture> topics;
-  private @Nullable Client administrator;
+  private Instant frontStopped = Instant.MIN;
   private int shardCount = 1;
   private volatile boolean isKilled;
 
@@ -61,7 +80,7 @@ final class Deployment implements AutoCloseable {
         "auth.admin-token-file",
         Files.writeString(directory.resolve("admin.token"), ADMIN_TOKEN).toString());
     // These only make a run cheaper.
-    production.set("auth.audit", "false");
+    production.set("auth.audit-queries", "false");
     production.set("drain-timeout", "10ms");
     production.set("detection.enabled", "false");
     production.set("ingest-log.segment-size", "1MiB");
@@ -91,26 +110,52 @@ final class Deployment implements AutoCloseable {
   }
 
   Client client() {
-    if (administrator == null) {
-      administrator = Client.ofAdministrator(servers.firstEntry().getValue().queryPort());
-    }
-    return administrator;
+    return clients().getFirst();
   }
 
-  /** Starts the servers that are not running, the front server last. */
+  /** A client of each front server. */
+  List<Client> clients() {
+    return fronts.stream()
+        .map(front ->
+            clients.computeIfAbsent(
+                front, _ -> Client.ofAdministrator(requireNonNull(servers.get(front)))))
+        .toList();
+  }
+
+  /** Starts the servers that are not running, the front servers last. */
   void start() {
-    for (int shard = shardCount - 1; shard >= 0; shard--) {
+    for (int shard = shardCount - 1; shard > 0; shard--) {
       servers.computeIfAbsent(shard, this::startServer);
     }
+    fronts.forEach(front -> servers.computeIfAbsent(front, this::startServer));
     if (isProduction) {
-      clock.awaitTasks("log-shipper", shardCount);
-      clock.awaitTasks("archive", shardCount);
+      clock.awaitTasks("log-shipper", servers.size());
+      clock.awaitTasks("archive", servers.size());
     }
   }
 
-  private HeliographServer startServer(int shard) {
+  boolean hasReplica() {
+    return fronts.size() > 1;
+  }
+
+  /** Adds the other front server for the next start. */
+  void addReplica() throws IOException {
+    int other = fronts.contains(0) ? REPLICA : 0;
+    if (frontStopped.plus(DOWNTIME_MAX).isBefore(clock.instant())) {
+      FileLinks.deleteTree(diskOf(other));
+    }
+    fronts.add(other);
+  }
+
+  /** Stops the front server that has run longer. */
+  void removeReplica() {
+    frontStopped = clock.instant();
+    stop(fronts.removeFirst());
+  }
+
+  private HeliographServer startServer(int server) {
     return HeliographServer.start(
-        settingsOf(shard),
+        settingsOf(server),
         UnaryOperator.identity(),
         clock,
         store -> bucket.connect(store, isProduction, () -> isKilled));
@@ -122,11 +167,14 @@ final class Deployment implements AutoCloseable {
   }
 
   void stop() {
+    fronts.forEach(this::stop);
+    List.copyOf(servers.keySet()).forEach(this::stop);
+  }
+
+  private void stop(int server) {
     // A server would wait for open connections to drain.
-    Optional.ofNullable(administrator).ifPresent(Client::close);
-    administrator = null;
-    servers.values().forEach(HeliographServer::close);
-    servers.clear();
+    Optional.ofNullable(clients.remove(server)).ifPresent(Client::close);
+    Optional.ofNullable(servers.remove(server)).ifPresent(HeliographServer::close);
   }
 
   /** Ends the servers so that their shutdown reaches neither their disks nor the bucket. */
@@ -141,6 +189,8 @@ final class Deployment implements AutoCloseable {
   /** Kills the servers, and deletes their disks and topics. */
   void destroy() throws IOException {
     loseDisks();
+    fronts.clear();
+    fronts.add(0);
     topics.ifPresent(Deployment::deleteTopics);
     topics = newTopics();
   }
@@ -163,14 +213,18 @@ final class Deployment implements AutoCloseable {
     return directory.resolve(isProduction ? "production" : "copy");
   }
 
-  private Settings settingsOf(int shard) {
-    String name = "shard-" + shard;
+  private Path diskOf(int server) {
+    return disks().resolve("server-" + server);
+  }
+
+  private Settings settingsOf(int server) {
+    int shard = server == REPLICA ? 0 : server;
     Map<String, String> all = new HashMap<>(settings);
-    topics.ifPresent(cluster -> all.putAll(cluster.settings(name, shard, Map.of())));
+    topics.ifPresent(cluster -> all.putAll(cluster.settings("server-" + server, shard, Map.of())));
     if (isProduction && kafka.isPresent()) {
-      all.put("query-address", "127.0.0.1:" + kafka.get().queryPorts().get(shard));
+      all.put("query-address", "127.0.0.1:" + kafka.get().queryPorts().get(server));
     }
-    return RunningServer.settings(disks().resolve(name), all);
+    return RunningServer.settings(diskOf(server), all);
   }
 
   private Optional<ClusterFixture> newTopics() {

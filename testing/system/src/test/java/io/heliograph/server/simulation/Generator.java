@@ -1,14 +1,18 @@
 package io.heliograph.server.simulation;
 
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.server.simulation.AlertOperations.AlertOnNewErrors;
+import io.heliograph.server.simulation.AlertOperations.OpenIncident;
 import io.heliograph.server.simulation.Batch.Category;
 import io.heliograph.server.simulation.DataOperations.CorrectPoint;
 import io.heliograph.server.simulation.DataOperations.Export;
 import io.heliograph.server.simulation.DataOperations.Import;
 import io.heliograph.server.simulation.DataOperations.Retry;
 import io.heliograph.server.simulation.DataOperations.Send;
+import io.heliograph.server.simulation.DataOperations.SwitchTenant;
 import io.heliograph.server.simulation.RemovalOperations.CreateToken;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
+import io.heliograph.server.simulation.RemovalOperations.DeleteElsewhere;
 import io.heliograph.server.simulation.RemovalOperations.RevokeToken;
 import io.heliograph.server.simulation.RetentionOperations.DeleteRule;
 import io.heliograph.server.simulation.RetentionOperations.KeepTrace;
@@ -26,6 +30,8 @@ import io.heliograph.server.simulation.ServerOperations.RemoveShard;
 import io.heliograph.server.simulation.ServerOperations.Restart;
 import io.heliograph.server.simulation.ServerOperations.RestoreToEarlierTime;
 import io.heliograph.server.simulation.ServerOperations.StartCopy;
+import io.heliograph.server.simulation.ServerOperations.StartReplica;
+import io.heliograph.server.simulation.ServerOperations.StopReplica;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -86,6 +92,8 @@ final class Generator {
     }
     if (percent(50)) {
       add(3, () -> new Delete(batch()));
+      add(1, () -> new OpenIncident(batch()));
+      add(1, AlertOnNewErrors::new);
     }
     if (percent(30)) {
       add(2, () -> new CreateToken(++tokens));
@@ -111,6 +119,13 @@ final class Generator {
     }
     if (percent(40)) {
       add(2, () -> percent(60) ? new AddShard() : new RemoveShard(oneOf(1, 2)));
+    }
+    if (percent(40)) {
+      add(4, () -> percent(60) ? new StartReplica() : new StopReplica());
+    }
+    if (percent(35)) {
+      add(3, SwitchTenant::new);
+      add(1, () -> new DeleteElsewhere(batch()));
     }
   }
 

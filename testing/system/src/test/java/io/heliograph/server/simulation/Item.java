@@ -34,6 +34,10 @@ final class Item {
     this.received = received;
   }
 
+  String tenant() {
+    return batch.tenant();
+  }
+
   void storedAgain(Instant now) {
     state = State.STORED;
     received = now;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * The broker and the ports that consecutive simulations of a cluster share.
  *
- * @param queryPorts by shard. A server that keeps its port need not be discovered again
+ * @param queryPorts by server. A server that keeps its port need not be discovered again
  */
 record Kafka(LocalBrokers brokers, List<Integer> queryPorts) implements AutoCloseable {
 
@@ -18,7 +18,7 @@ record Kafka(LocalBrokers brokers, List<Integer> queryPorts) implements AutoClos
   static Kafka start(Path directory) {
     return new Kafka(
         LocalBrokers.start(directory, 1),
-        Stream.generate(ReservedPorts::next).limit(SHARDS_MAX).toList());
+        Stream.generate(ReservedPorts::next).limit(SHARDS_MAX + 1).toList());
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.heliograph.server.simulation;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Maps;
 import io.heliograph.ingestlog.Signal;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -13,6 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Everything that the servers have promised so far. Confined to one thread. */
 final class Model {
@@ -32,7 +36,8 @@ final class Model {
 
   record Token(String id, String secret, Instant created) {}
 
-  final RetentionModel retention = new RetentionModel();
+  final Map<String, RetentionModel> retentions =
+      Maps.toMap(List.of(World.FIRST_TENANT, World.SECOND_TENANT), _ -> new RetentionModel());
   final List<Item> items = new ArrayList<>();
   final SequencedMap<Batch, Removal> deletions = new LinkedHashMap<>();
   final Map<Integer, Token> tokens = new TreeMap<>();
@@ -52,6 +57,17 @@ final class Model {
   /** Requests before this time may count twice if retried; see docs/operating.md. */
   Instant deduplicatedSince = SimulatedClock.START;
 
+  RetentionModel retention(String tenant) {
+    return requireNonNull(retentions.get(tenant));
+  }
+
+  /** The items of a signal, by tenant. */
+  Map<String, List<Item>> itemsOf(Signal signal) {
+    return items.stream()
+        .filter(item -> item.signal == signal)
+        .collect(Collectors.groupingBy(Item::tenant));
+  }
+
   /** Empty if shrinking has removed the step that sent the batch. */
   List<Item> itemsOf(int batch) {
     return items.stream().filter(item -> item.batch.number() == batch).toList();
@@ -68,7 +84,8 @@ final class Model {
   /** Allows the removal of the items whose periods have ended. A later rule does not undo that. */
   void expire(Instant now) {
     for (Item item : items) {
-      if (!retention.keeps(item, item(item.batch.number(), Signal.TRACES).orElseThrow(), now)) {
+      if (!retention(item.tenant())
+          .keeps(item, item(item.batch.number(), Signal.TRACES).orElseThrow(), now)) {
         item.state = Item.State.REMOVABLE;
       }
     }

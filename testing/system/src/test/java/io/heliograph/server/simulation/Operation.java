@@ -14,6 +14,9 @@ interface Operation {
 
   /** The Java expression that creates this operation. */
   default String source() {
+    if (!getClass().isRecord()) {
+      return "world -> ...";
+    }
     StringJoiner call = new StringJoiner(", ", "new " + getClass().getSimpleName() + "(", ")");
     for (RecordComponent component : getClass().getRecordComponents()) {
       try {

@@ -2,8 +2,6 @@ package io.heliograph.server.simulation;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.collect.Maps;
-import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.simulation.Model.Removal;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RemovalOperations.RevokeToken;
@@ -33,11 +31,12 @@ record Recovery(World world, boolean isToEarlierTime) {
     if (until.isPresent() || !world.servers.isCluster()) {
       world.servers.restore(until);
     }
+    world.clock.skip(DOWNTIME);
     world.servers.set("object-store.take-over", "true");
     world.start();
     world.servers.set("object-store.take-over", "false");
     Recovery recovery = new Recovery(world, until.isPresent());
-    recovery.adoptRules();
+    world.model.retentions.forEach(recovery::adoptRules);
     recovery.adoptItems();
     recovery.repeatDeletions();
     recovery.repeatRevocations();
@@ -51,9 +50,8 @@ record Recovery(World world, boolean isToEarlierTime) {
     return isAtRisk(removal.time()) && (isToEarlierTime || !removal.survivesDisaster());
   }
 
-  private void adoptRules() {
-    RetentionModel retention = world.model.retention;
-    Map<Rule, String> restored = new RuleDocuments(world.client()).periods();
+  private void adoptRules(String tenant, RetentionModel retention) {
+    Map<Rule, String> restored = new RuleDocuments(world.client(tenant)).periods();
     if (!restored.equals(retention.rules())) {
       Invariant.STORED_ONCE.require(
           isAtRisk(retention.lastChange()),
@@ -69,11 +67,13 @@ record Recovery(World world, boolean isToEarlierTime) {
   }
 
   private void adoptItems() {
-    Map<Signal, Contents> contents = Maps.toMap(List.of(Signal.values()), world::read);
-    world.model.expire(world.now());
     for (Item item : world.model.items) {
-      Contents found = requireNonNull(contents.get(item.signal));
-      if (item.state != Item.State.STORED || !isAtRisk(item.received) || found.hasOnce(item)) {
+      if (item.state != Item.State.STORED || !isAtRisk(item.received)) {
+        continue;
+      }
+      Contents found = world.read(item);
+      world.model.expire(world.now());
+      if (item.state != Item.State.STORED || found.hasOnce(item)) {
         continue;
       }
       if (found.valuesOf(item).isEmpty()) {
@@ -91,7 +91,7 @@ record Recovery(World world, boolean isToEarlierTime) {
       Removal deletion = requireNonNull(world.model.deletions.get(batch));
       if (isAtRisk(deletion)) {
         for (Item item : world.model.itemsOf(batch.number())) {
-          Contents found = world.read(item.signal);
+          Contents found = world.read(item);
           if (!found.valuesOf(item).isEmpty()) {
             Checks.requireReport("the return of " + item, deletion.time(), found.warnings());
           }

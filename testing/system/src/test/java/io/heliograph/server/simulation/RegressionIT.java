@@ -6,19 +6,27 @@ import static io.heliograph.ingestlog.Signal.TRACES;
 import static io.heliograph.server.simulation.Batch.Category.AUDIT;
 import static io.heliograph.server.simulation.Batch.Category.DEBUG;
 import static io.heliograph.server.simulation.Simulation.SINGLE_SERVER;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.server.simulation.AlertOperations.AlertOnNewErrors;
+import io.heliograph.server.simulation.AlertOperations.OpenIncident;
 import io.heliograph.server.simulation.DataOperations.CorrectPoint;
 import io.heliograph.server.simulation.DataOperations.Export;
 import io.heliograph.server.simulation.DataOperations.Import;
 import io.heliograph.server.simulation.DataOperations.Send;
+import io.heliograph.server.simulation.DataOperations.SwitchTenant;
 import io.heliograph.server.simulation.RemovalOperations.CreateToken;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RemovalOperations.RevokeToken;
+import io.heliograph.server.simulation.RetentionOperations.ExpectRemoved;
+import io.heliograph.server.simulation.RetentionOperations.LimitSize;
 import io.heliograph.server.simulation.RetentionOperations.PassTime;
 import io.heliograph.server.simulation.RetentionOperations.SaveRule;
 import io.heliograph.server.simulation.RetentionOperations.SetRetention;
 import io.heliograph.server.simulation.ServerOperations.Disaster;
 import io.heliograph.server.simulation.ServerOperations.StartCopy;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -82,5 +90,57 @@ class RegressionIT {
   @Test
   void point_can_be_corrected_back_to_its_first_value() {
     SINGLE_SERVER.run(new Send(1, AUDIT, "0s"), new CorrectPoint(1, 99), new CorrectPoint(1, 10));
+  }
+
+  @Test
+  void deletion_reaches_alerts_incidents_and_the_error_patterns_of_span_metrics() {
+    SINGLE_SERVER.run(
+        new AlertOnNewErrors(),
+        new Send(1, AUDIT, "0s"),
+        new PassTime("1m"),
+        new Send(2, AUDIT, "0s"),
+        new OpenIncident(2),
+        new PassTime("1m"),
+        new Send(3, AUDIT, "0s"),
+        new Delete(3),
+        new Delete(2),
+        new PassTime("1m"));
+  }
+
+  @Test
+  void size_limit_takes_kept_data_last_and_after_an_alert() {
+    SINGLE_SERVER.run(
+        new SaveRule(LOGS, AUDIT, "90d"),
+        new Send(1, AUDIT, "0s"),
+        new PassTime("2d"),
+        new SwitchTenant(),
+        new Send(2, AUDIT, "0s"),
+        new PassTime("2d"),
+        new LimitSize(LOGS, "100B"),
+        new ExpectRemoved(2, LOGS),
+        new PassTime("10m"),
+        world -> assertThat(world.model.stored(1, LOGS)).isPresent(),
+        world -> world.awaitAlert("HeliographKeptDataAtRisk"),
+        new PassTime("7h"),
+        new ExpectRemoved(1, LOGS));
+  }
+
+  @Test
+  void data_that_the_original_receives_after_the_restore_is_reported_as_lost() throws Exception {
+    try (World world = new World(Optional.empty());
+        Deployment copy = world.servers.copy()) {
+      world.start();
+      copy.restore(Optional.empty());
+      new PassTime("7h").apply(world);
+      Instant sent = world.now();
+      new Send(1, AUDIT, "0s").apply(world);
+      world.servers.stop();
+
+      copy.set("object-store.take-over", "true");
+      copy.start();
+      copy.kill();
+      copy.start();
+      Checks.requireReport("batch 1", sent, world.read(copy.client(), LOGS).warnings());
+    }
   }
 }

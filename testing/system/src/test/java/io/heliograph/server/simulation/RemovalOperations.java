@@ -2,6 +2,7 @@ package io.heliograph.server.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.simulation.Model.Removal;
 import io.heliograph.server.simulation.Model.Token;
 import java.time.Instant;
@@ -25,18 +26,21 @@ final class RemovalOperations {
       Batch deleted = items.getFirst().batch;
       Instant now = world.now();
       try {
-        List<String> warnings = delete(world.client(), deleted.secret());
+        List<String> warnings = delete(world.client(deleted.tenant()), deleted);
         world.model.deletions.putIfAbsent(deleted, Removal.of(now, warnings));
       } catch (StatusRuntimeException e) {
         // Evicted data cannot be rewritten during an outage.
         Invariant.OPERATIONS_SUCCEED.require(!world.bucket.isAvailable(), "deletion failed: %s", e);
       }
       world.model.deduplicatedSince = world.now();
+      world.changes++;
     }
 
-    private static List<String> delete(Client client, String secret) {
+    private static List<String> delete(Client client, Batch batch) {
+      String secret = batch.secret();
+      String query = batch.number() % 2 == 0 ? secret : '"' + batch.phrase() + '"';
       return Stream.of(
-              client.call("AdminService/DeleteLogRecords", "query: '%s'", secret),
+              client.call("AdminService/DeleteLogRecords", "query: '%s'", query),
               client.call(
                   "AdminService/DeleteSpans", "%s", containing("exception.message", secret)),
               client.call("AdminService/DeleteDataPoints", "%s", containing("password", secret)))
@@ -47,6 +51,21 @@ final class RemovalOperations {
     private static String containing(String attribute, String text) {
       return "filter {condition {attribute: '%s' comparison: COMPARISON_MATCHES value {string_value: '.*%s.*'}}}"
           .formatted(attribute, text);
+    }
+  }
+
+  /** Deletes a batch's secret in the tenant that has not sent it, which must remove nothing. */
+  record DeleteElsewhere(int batch) implements Operation {
+    @Override
+    public void apply(World world) {
+      world
+          .model
+          .item(batch, Signal.LOGS)
+          .filter(item -> !item.tenant().equals(world.tenant) && world.bucket.isAvailable())
+          .ifPresent(item -> {
+            var _ = Delete.delete(world.client(world.tenant), item.batch);
+            world.model.deduplicatedSince = world.now();
+          });
     }
   }
 

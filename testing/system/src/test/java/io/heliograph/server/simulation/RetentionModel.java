@@ -31,6 +31,7 @@ final class RetentionModel {
   private final Map<Batch, Kept> keptTraces = new HashMap<>();
   private Duration retention = Duration.ZERO;
   private Instant lastChange = Instant.MIN;
+  private boolean isPlain = true;
 
   void setRetention(Duration period) {
     retention = period;
@@ -45,6 +46,7 @@ final class RetentionModel {
    */
   void change(Rule rule, Optional<String> period, Instant now) {
     lastChange = now;
+    isPlain = false;
     replaced.add(new Replaced(Map.copyOf(rules), now));
     rules.compute(rule, (_, _) -> period.orElse(null));
   }
@@ -55,12 +57,18 @@ final class RetentionModel {
   }
 
   void keep(Batch batch, Duration period, Instant now) {
+    isPlain = false;
     keptTraces.put(batch, new Kept(now, now.plus(period)));
   }
 
   void release(Batch batch, Instant now) {
     keptTraces.computeIfPresent(
         batch, (_, kept) -> new Kept(kept.since, Comparators.min(kept.until, now.plus(DELAY))));
+  }
+
+  /** Whether all items have always had the configured retention. */
+  boolean isPlain() {
+    return isPlain;
   }
 
   Instant lastChange() {

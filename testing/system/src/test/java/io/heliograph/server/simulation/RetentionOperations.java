@@ -27,8 +27,8 @@ final class RetentionOperations {
     @Override
     public void apply(World world) {
       Rule rule = new Rule(signal, category);
-      world.model.retention.change(rule, Optional.of(period), world.now());
-      new RuleDocuments(world.client()).save(rule, period);
+      world.model.retention(world.tenant).change(rule, Optional.of(period), world.now());
+      new RuleDocuments(world.client(world.tenant)).save(rule, period);
     }
   }
 
@@ -36,9 +36,9 @@ final class RetentionOperations {
     @Override
     public void apply(World world) {
       Rule rule = new Rule(signal, category);
-      if (world.model.retention.rules().containsKey(rule)) {
-        world.model.retention.change(rule, Optional.empty(), world.now());
-        new RuleDocuments(world.client()).delete(rule);
+      if (world.model.retention(world.tenant).rules().containsKey(rule)) {
+        world.model.retention(world.tenant).change(rule, Optional.empty(), world.now());
+        new RuleDocuments(world.client(world.tenant)).delete(rule);
       }
     }
   }
@@ -47,12 +47,15 @@ final class RetentionOperations {
     @Override
     public void apply(World world) {
       Optional<Item> span = world.model.stored(batch, Signal.TRACES);
-      if (span.isPresent() && world.read(Signal.TRACES).hasOnce(span.get())) {
+      if (span.isPresent() && world.read(span.get()).hasOnce(span.get())) {
         Batch kept = span.get().batch;
-        world.model.retention.keep(kept, SimulatedClock.duration(period), world.now());
+        world
+            .model
+            .retention(kept.tenant())
+            .keep(kept, SimulatedClock.duration(period), world.now());
         var _ =
             world
-                .client()
+                .client(kept.tenant())
                 .call(
                     "RetentionService/KeepTrace",
                     "trace_id: '%s' period: '%s'",
@@ -70,12 +73,13 @@ final class RetentionOperations {
           .model
           .item(batch, Signal.TRACES)
           .map(span -> span.batch)
-          .filter(kept -> world.model.retention.isKept(kept, now.plus(RetentionModel.DELAY)))
+          .filter(kept ->
+              world.model.retention(kept.tenant()).isKept(kept, now.plus(RetentionModel.DELAY)))
           .ifPresent(kept -> {
-            world.model.retention.release(kept, now);
+            world.model.retention(kept.tenant()).release(kept, now);
             var _ =
                 world
-                    .client()
+                    .client(kept.tenant())
                     .call(
                         "RetentionService/ReleaseTrace",
                         "trace_id: '%s'",
@@ -103,6 +107,20 @@ final class RetentionOperations {
       world.servers.set(World.nameOf(signal) + ".max-size", size);
       world.model.sizeLimited.add(signal);
       world.start();
+    }
+  }
+
+  /** Requires a removal, which the model only allows. Only regression tests use this. */
+  record ExpectRemoved(int batch, Signal signal) implements Operation {
+    @Override
+    public void apply(World world) {
+      Item item = world.model.item(batch, signal).orElseThrow();
+      Waits.until(
+          "the removal of " + item,
+          () -> {
+            world.runRounds(1);
+            return world.read(item).valuesOf(item).isEmpty();
+          });
     }
   }
 }

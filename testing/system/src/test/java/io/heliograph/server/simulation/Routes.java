@@ -1,11 +1,12 @@
 package io.heliograph.server.simulation;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterators;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import com.google.protobuf.TextFormat;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.definition.ApiMethod;
@@ -28,7 +29,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +47,8 @@ final class Routes {
   private static final Set<String> STEPWISE =
       Set.of("PreviewSlo", "AnalyzeLatency", "ListClockOffsets");
 
+  private static final Set<String> QUOTING = Set.of("incident", "error-group");
+
   /** The same for all servers, and costly to fetch. */
   private static @Nullable ReflectedGrpc compatibleApis;
 
@@ -58,7 +60,7 @@ final class Routes {
    * @param focus the batch to query where a route needs an ID or a short range
    */
   Routes(Client client, Batch focus, Instant now) {
-    this.client = client;
+    this.client = client.in(focus.tenant());
     this.variables = variables(focus);
     this.allTime =
         TimeRange.newBuilder()
@@ -67,19 +69,20 @@ final class Routes {
             .build();
   }
 
-  /** The response or error of each selected route, by its name. */
-  Map<String, String> query(Predicate<String> isSelected) throws Exception {
+  /**
+   * The response or error of each route, by its name.
+   *
+   * @param withGateway false omits the routes that keep no data, and only translate native RPCs
+   */
+  Map<String, String> query(boolean withGateway) throws Exception {
     Map<String, String> responses = new TreeMap<>();
-
-    for (Map.Entry<String, Callable<String>> route : all().entrySet()) {
-      if (isSelected.test(route.getKey())) {
-        responses.put(route.getKey(), route.getValue().call());
-      }
+    for (Map.Entry<String, Callable<String>> route : all(withGateway).entrySet()) {
+      responses.put(route.getKey(), route.getValue().call());
     }
     return responses;
   }
 
-  private Map<String, Callable<String>> all() throws IOException {
+  private Map<String, Callable<String>> all(boolean withGateway) throws IOException {
     Map<String, Question> questions = new HashMap<>();
     TenantQuestions.all().forEach(question -> questions.putIfAbsent(question.subject(), question));
     Map<String, Callable<String>> routes = new TreeMap<>();
@@ -93,11 +96,38 @@ final class Routes {
       }
     }
     for (Question question : questions.values()) {
-      if (WITH_DATA.contains(question.kind())) {
+      if (withGateway && WITH_DATA.contains(question.kind())) {
         routes.put(question.subject(), () -> callOther(question.with(variables)));
       }
     }
+    routes.put(
+        "audit log",
+        () ->
+            client
+                .in("_audit")
+                .call("LogService/SearchLogs", "range {%s} query: 'begun'", allTime)
+                .toString());
+    routes.put("documents", this::readDocuments);
     return routes;
+  }
+
+  /** All versions of the documents that quote telemetry. */
+  private String readDocuments() {
+    StringBuilder all = new StringBuilder();
+    for (JsonNode info : client.call("DocumentService/ListDocuments", "").findParents("key")) {
+      for (int version = info.path("version").asInt();
+          version > 0 && QUOTING.contains(info.at("/key/kind").asText());
+          version--) {
+        all.append(
+            client.call(
+                "DocumentService/GetDocument",
+                "key {kind: %s name: %s} version: %d",
+                info.at("/key/kind"),
+                info.at("/key/name"),
+                version));
+      }
+    }
+    return all.toString();
   }
 
   private static boolean isRead(ApiMethod rpc) {
@@ -115,7 +145,7 @@ final class Routes {
     try {
       return client
           .call(rpc, request.build())
-          .map(TextFormat.printer()::printToString)
+          .map(message -> message.toByteString().toString(ISO_8859_1))
           .collect(joining());
     } catch (StatusRuntimeException e) {
       return e.toString();

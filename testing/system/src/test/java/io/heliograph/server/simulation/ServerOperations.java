@@ -29,6 +29,27 @@ final class ServerOperations {
     }
   }
 
+  /** Starts a second front server, which is empty or replays the log that it has missed. */
+  record StartReplica() implements Operation {
+    @Override
+    public void apply(World world) throws IOException {
+      if (world.servers.isCluster() && !world.servers.hasReplica() && world.bucket.isAvailable()) {
+        world.servers.addReplica();
+        world.start();
+      }
+    }
+  }
+
+  /** Stops the older of two front servers, so that the other takes over. */
+  record StopReplica() implements Operation {
+    @Override
+    public void apply(World world) {
+      if (world.servers.hasReplica()) {
+        world.servers.removeReplica();
+      }
+    }
+  }
+
   record AddShard() implements Operation {
     @Override
     public void apply(World world) {

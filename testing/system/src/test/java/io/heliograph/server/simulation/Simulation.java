@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.heliograph.server.Tally;
 import io.heliograph.server.simulation.Invariant.Violation;
+import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.ServerOperations.AddShard;
 import io.heliograph.testkit.Seeds;
 import java.util.ArrayList;
@@ -94,6 +95,9 @@ record Simulation(Optional<Kafka> kafka) {
   private Optional<Failure> attempt(List<Operation> steps, boolean checksEveryStep) {
     List<Operation> begun = new ArrayList<>();
     try (World world = new World(kafka)) {
+      // The audit log costs a tenant's partitions, and matters only to deletions.
+      world.servers.set(
+          "auth.audit", Boolean.toString(steps.stream().anyMatch(Delete.class::isInstance)));
       world.start();
       new AddShard().apply(world);
       world.model.backedUp = world.now();
@@ -104,7 +108,7 @@ record Simulation(Optional<Kafka> kafka) {
         world.model.expire(world.now());
         boolean isLast = begun.size() == steps.size();
         if (checksEveryStep || isLast) {
-          checks.after(step, isLast);
+          checks.run(isLast);
         }
       }
       return Optional.empty();

@@ -3,6 +3,8 @@ package io.heliograph.server.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
+import io.heliograph.server.simulation.AlertOperations.AlertOnNewErrors;
+import io.heliograph.server.simulation.AlertOperations.OpenIncident;
 import io.heliograph.server.simulation.Batch.Category;
 import io.heliograph.server.simulation.DataOperations.Send;
 import io.heliograph.server.simulation.RetentionOperations.PassTime;
@@ -37,12 +39,13 @@ class SimulationIT {
   void routes_show_text_that_is_not_deleted() throws Exception {
     try (World world = new World(Optional.empty())) {
       world.start();
+      new AlertOnNewErrors().apply(world);
       new Send(1, Category.AUDIT, "0s").apply(world);
+      new OpenIncident(1).apply(world);
       new PassTime("10d").apply(world);
       Batch batch = world.model.items.getFirst().batch;
 
-      Map<String, String> responses =
-          new Routes(world.client(), batch, world.now()).query(_ -> true);
+      Map<String, String> responses = new Routes(world.client(), batch, world.now()).query(true);
 
       assertThat(
               Maps.filterValues(responses, response -> response.contains(batch.secret())).keySet())
@@ -50,10 +53,13 @@ class SimulationIT {
               "heliograph.v1.LogService/GetLogPatterns",
               "heliograph.v1.ErrorService/ListErrorGroups",
               "heliograph.v1.MetricService/ListSeries",
+              "heliograph.v1.MetricService/ListExemplars",
+              "heliograph.v1.DetectionService/ListIncidents",
               "jaeger.api_v3.QueryService/GetTrace",
               "/loki/loki/api/v1/query_range",
               "/prometheus/api/v1/series",
               "/tempo/api/traces/:");
+      assertThat(responses.get("documents")).contains("error-group", batch.message());
     }
   }
 }

@@ -21,6 +21,9 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class World implements AutoCloseable {
 
+  static final String FIRST_TENANT = "default";
+  static final String SECOND_TENANT = "other";
+
   private static final String FIRST_RETENTION = "30d";
 
   /** The longest interval of a periodic task. */
@@ -35,6 +38,12 @@ final class World implements AutoCloseable {
   final Bucket bucket;
   final Deployment servers;
 
+  /** The tenant of new batches and rules. */
+  String tenant = FIRST_TENANT;
+
+  /** Counts the events that can bring deleted text back: deletions, starts and rounds of tasks. */
+  int changes;
+
   World(Optional<Kafka> kafka) throws IOException {
     directory = Disks.create();
     bucket = new Bucket(directory.resolve("bucket"), clock);
@@ -46,9 +55,13 @@ final class World implements AutoCloseable {
     return clock.instant();
   }
 
-  /** A client with all permissions. */
+  /** A client with all permissions, in the first tenant. */
   Client client() {
     return servers.client();
+  }
+
+  Client client(String ofTenant) {
+    return client().in(ofTenant);
   }
 
   /** Sets the retention of all signals for the next start. */
@@ -56,7 +69,7 @@ final class World implements AutoCloseable {
     for (Signal signal : Signal.values()) {
       servers.set(nameOf(signal) + ".retention", period);
     }
-    model.retention.setRetention(SimulatedClock.duration(period));
+    model.retentions.values().forEach(each -> each.setRetention(SimulatedClock.duration(period)));
   }
 
   static String nameOf(Enum<?> constant) {
@@ -86,6 +99,7 @@ final class World implements AutoCloseable {
 
   void runRounds(int count) {
     for (int round = 0; round < count; round++) {
+      changes++;
       clock.skip(ROUND);
       clock.runTasks();
       awaitShards();
@@ -98,7 +112,7 @@ final class World implements AutoCloseable {
     Waits.until(
         "a complete response from all shards",
         () -> {
-          if (doAllShardsRespond()) {
+          if (servers.clients().stream().allMatch(this::doAllShardsRespond)) {
             return true;
           }
           clock.runTasks();
@@ -107,12 +121,12 @@ final class World implements AutoCloseable {
   }
 
   /** Queries a range without data, which no gap or outage affects. */
-  private boolean doAllShardsRespond() {
+  private boolean doAllShardsRespond(Client client) {
     long tomorrow = UnixNanos.of(now().plus(Duration.ofDays(1)));
     String request =
         "range {start_unix_nano: %d end_unix_nano: %d}".formatted(tomorrow, tomorrow + 1);
     try {
-      JsonNode response = client().call("LogService/ListLogFields", "%s", request);
+      JsonNode response = client.call("LogService/ListLogFields", "%s", request);
       return response.at("/statistics/complete").asBoolean();
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
@@ -122,14 +136,31 @@ final class World implements AutoCloseable {
     }
   }
 
-  /** Reads all items of a signal. */
-  Contents read(Signal signal) {
+  /** Runs the periodic tasks until the status has a built-in alert. */
+  void awaitAlert(String name) {
+    Waits.until(
+        name,
+        () -> {
+          runRounds(1);
+          return client()
+              .call("AdminService/GetStatus", "")
+              .findValuesAsText("alert")
+              .contains(name);
+        });
+  }
+
+  /** Reads all items with the tenant and signal of one. */
+  Contents read(Item item) {
+    return read(client(item.tenant()), item.signal);
+  }
+
+  Contents read(Client client, Signal signal) {
     AtomicReference<Contents> contents = new AtomicReference<>();
     // A server remembers a failed download for a second of real time.
     Waits.until(
         "evicted data",
         () ->
-            !contents.updateAndGet(_ -> Contents.read(client(), signal, now())).lacksEvictedData()
+            !contents.updateAndGet(_ -> Contents.read(client, signal, now())).lacksEvictedData()
                 || !bucket.isAvailable());
     return requireNonNull(contents.get());
   }
