@@ -9,6 +9,7 @@ tests are new or have a changed subject, and the commit's hash orders the others
 import hashlib
 import json
 import os
+import re
 import shlex
 import subprocess
 import sys
@@ -151,7 +152,8 @@ def main(options: list[str]) -> int:
     try:
         # After a failure, only the tests that the summary names get a result, or else all.
         failures = (ROOT / "target/test-results/failures").read_text()
-        for name in [name for name in names if name in failures] or names:
+        failed = [name for name in names if re.search(rf"\b{re.escape(name)}\b", failures)]
+        for name in failed or names:
             results[name] = Result(head(history), time.time(), status == 0)
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(json.dumps({name: asdict(result) for name, result in results.items()}))
