@@ -22,3 +22,4 @@ initContainers:
     image: registry.example/msk-iam
     command: [cp, /aws-msk-iam-auth-all.jar, /jars/]
     volumeMounts: [{ name: extra-jars, mountPath: /jars }]
+    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }

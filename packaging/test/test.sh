@@ -34,7 +34,7 @@ run_scripts() {
 }
 
 run_scripts image deb chart >"$work/results" &
-run_scripts archive
+run_scripts archive kubernetes release
 wait
 cat "$work/results"
 echo 'done'
