@@ -7,6 +7,7 @@ import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.connection.PortGuard;
 import io.heliograph.receiver.grpc.GrpcIngestServer;
+import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.http.HttpIngestServer;
 import io.heliograph.receiver.http.OtlpGrpcService;
 import io.heliograph.receiver.http.OtlpHttpService;
@@ -24,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
@@ -39,6 +41,7 @@ public final class OtlpReceiver implements AutoCloseable {
   private final ReceiverThreads threads;
   private final GrpcIngestServer grpc;
   private final HttpIngestServer http;
+  private final Optional<HaTracker> haTracker;
   private final Duration drainTimeout;
 
   private OtlpReceiver(
@@ -46,11 +49,13 @@ public final class OtlpReceiver implements AutoCloseable {
       ReceiverThreads threads,
       GrpcIngestServer grpc,
       HttpIngestServer http,
+      Optional<HaTracker> haTracker,
       Duration drainTimeout) {
     this.ingestion = ingestion;
     this.threads = threads;
     this.grpc = grpc;
     this.http = http;
+    this.haTracker = haTracker;
     this.drainTimeout = drainTimeout;
   }
 
@@ -95,7 +100,7 @@ public final class OtlpReceiver implements AutoCloseable {
       grpc = openGrpc(config.grpcAddress(), safeguards.grpc(), ingestion, threads);
       HttpIngestServer http = openHttp(config, safeguards.http(), ingestion, threads, drainTimeout);
       opened = true;
-      return new OtlpReceiver(ingestion, threads, grpc, http, drainTimeout);
+      return new OtlpReceiver(ingestion, threads, grpc, http, safeguards.haTracker(), drainTimeout);
     } finally {
       if (!opened) {
         if (grpc != null) {
@@ -169,7 +174,7 @@ public final class OtlpReceiver implements AutoCloseable {
     }
     mount(builder, "/prometheus/api/v1/otlp", Signal.METRICS);
     mount(builder, "/loki/otlp", Signal.LOGS);
-    mount(builder, RemoteWriteProtocol.PATH, new RemoteWriteProtocol(ingestion::pointTimes));
+    mount(builder, RemoteWriteProtocol.PATH, new RemoteWriteProtocol(ingestion, haTracker));
     mount(builder, ZipkinProtocol.PATH_2, ZipkinProtocol.version2(ingestion::nowUnixNanos));
     mount(builder, ZipkinProtocol.PATH_1, ZipkinProtocol.version1(ingestion::nowUnixNanos));
     mount(builder, LokiProtocol.PATH, new LokiProtocol());

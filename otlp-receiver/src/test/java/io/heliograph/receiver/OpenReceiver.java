@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -47,7 +48,7 @@ final class OpenReceiver implements AutoCloseable {
         OtlpReceiver.open(
             new ReceiverConfig(
                 anyPort, anyPort, maxRequestBytes, maxInFlightBytes, requestTimeout, origins, 2),
-            new Safeguards(PortGuard.NONE, PortGuard.NONE, policy),
+            new Safeguards(PortGuard.NONE, PortGuard.NONE, policy, Optional.empty()),
             log,
             events::add,
             InstantSource.system(),

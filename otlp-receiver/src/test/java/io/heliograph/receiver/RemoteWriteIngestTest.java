@@ -85,6 +85,21 @@ final class RemoteWriteIngestTest {
         .isNotEmpty();
   }
 
+  @Test
+  void pairOfReplicas_isStoredAsSent_withAWarningInTheFeed() {
+    for (String replica : List.of("a", "a", "b")) {
+      var _ =
+          post2(
+              PrometheusSeries.of(
+                  Map.of("__name__", "up", "prometheus_replica", replica), new Sample(TIME, 0, 0)));
+    }
+
+    assertThat(open.log.frames()).hasSize(3);
+    assertThat(open.events)
+        .map(event -> event.outcome().toString().contains("ha-replica-label to prometheus_replica"))
+        .containsExactly(false, false, true);
+  }
+
   /** Version 1.0 clients name no protobuf message, and some send no content type. */
   @ParameterizedTest
   @CsvSource({

@@ -11,6 +11,12 @@ public record DroppedItems(long items, String message, String withoutQuotes) {
 
   public static final DroppedItems NOTHING = new DroppedItems(0, "", "");
 
+  /** Adds a warning that quotes nothing from the request; it may be empty. */
+  public DroppedItems withWarning(String warning) {
+    return new DroppedItems(
+        items, RequestCheck.join(message, warning), RequestCheck.join(withoutQuotes, warning));
+  }
+
   /** Returns this report without quoted data, for tenants with redaction rules. */
   DroppedItems redacted() {
     return new DroppedItems(items, withoutQuotes, withoutQuotes);

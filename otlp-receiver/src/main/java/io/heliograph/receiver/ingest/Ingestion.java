@@ -198,6 +198,11 @@ public final class Ingestion {
     new Completion(request, callback).complete(overloaded());
   }
 
+  /** Rejects a request for another reason that will pass. */
+  public void rejectForNow(IngestRequest request, String reason, Consumer<IngestOutcome> callback) {
+    new Completion(request, callback).complete(retryableRejection(reason));
+  }
+
   private IngestOutcome overloaded() {
     return retryableRejection("too many bytes in flight (otlp.max-in-flight-size)");
   }

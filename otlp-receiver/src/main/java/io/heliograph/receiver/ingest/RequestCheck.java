@@ -72,7 +72,7 @@ record RequestCheck(long accepted, long rejected, String message, DroppedItems u
         join(join(omitted.message(), message), untimely.message()));
   }
 
-  private static String join(String first, String second) {
+  static String join(String first, String second) {
     return first.isEmpty() || second.isEmpty() ? first + second : first + "; " + second;
   }
 

@@ -29,13 +29,28 @@ final class RemoteWriteExport {
   private static final CharSequence EXEMPLARS =
       HttpHeaderNames.of(WRITTEN_HEADER.formatted("exemplars"));
 
+  /** Held requests are added until the request has an eighth of its size limit. */
+  private static final int HELD_SHARE_DIVISOR = 8;
+
   private final RemoteWriteVersion version;
   private final String tenant;
   private final MetricFamilies families;
   private final WriteTally tally;
+  private final ReplicaHandling replicas;
+  private final int maxBytes;
 
+  /**
+   * @param maxBytes the size limit of the translated request
+   */
   RemoteWriteExport(
-      RemoteWriteVersion version, String tenant, MetricFamilies families, PointTimes pointTimes) {
+      RemoteWriteVersion version,
+      String tenant,
+      MetricFamilies families,
+      PointTimes pointTimes,
+      ReplicaHandling replicas,
+      int maxBytes) {
+    this.replicas = replicas;
+    this.maxBytes = maxBytes;
     this.tally = new WriteTally(pointTimes);
     this.version = version;
     this.tenant = tenant;
@@ -51,17 +66,42 @@ final class RemoteWriteExport {
         this::toResponse);
   }
 
-  private DroppedItems translate(Slice body, RequestBuffer target) throws IOException {
+  DroppedItems translate(Slice body, RequestBuffer target) throws IOException {
+    translate(version, body, target, tally, replicas);
+    replicas.finish(
+        version,
+        body,
+        new ReplicaHandling.Output() {
+          @Override
+          public boolean hasRoom() {
+            return target.length() < maxBytes / HELD_SHARE_DIVISOR;
+          }
+
+          @Override
+          public void add(RemoteWriteVersion format, Slice message, SampleFilter filter)
+              throws IOException {
+            translate(format, message, target, new WriteTally(PointTimes.ALL), filter);
+          }
+        });
+    return tally.omitted().withWarning(replicas.notice());
+  }
+
+  private void translate(
+      RemoteWriteVersion format,
+      Slice body,
+      RequestBuffer target,
+      WriteTally counts,
+      SampleFilter filter)
+      throws IOException {
     SeriesLabelReader labelReader =
-        switch (version) {
+        switch (format) {
           case V1 -> new V1LabelReader(families, tenant);
           case V2 -> new V2LabelReader(body.array());
         };
     try {
-      new RemoteWriteTranslation(version, body, labelReader, target, tally).translate();
-      return tally.omitted();
+      new RemoteWriteTranslation(format, body, labelReader, target, counts, filter).translate();
     } catch (MalformedOtlpException e) {
-      throw new MalformedMessageException(version.messageName(), body.length(), e);
+      throw new MalformedMessageException(format.messageName(), body.length(), e);
     }
   }
 
@@ -70,6 +110,7 @@ final class RemoteWriteExport {
    * accepted.
    */
   private HttpResponse toResponse(IngestOutcome outcome) {
+    replicas.complete(outcome);
     WriteTally written =
         outcome instanceof IngestOutcome.Accepted ? tally : new WriteTally(PointTimes.ALL);
     HttpHeaders counts =

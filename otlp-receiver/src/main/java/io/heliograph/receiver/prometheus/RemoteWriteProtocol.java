@@ -2,11 +2,13 @@ package io.heliograph.receiver.prometheus;
 
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.RequestHeaders;
+import io.heliograph.receiver.ha.HaTracker;
+import io.heliograph.receiver.ha.PairNotice;
 import io.heliograph.receiver.http.HttpExport;
-import io.heliograph.receiver.ingest.PointTimes;
+import io.heliograph.receiver.ingest.Ingestion;
 import io.heliograph.receiver.translation.PushProtocol;
 import io.heliograph.receiver.translation.UnsupportedContentException;
-import java.util.function.Function;
+import java.util.Optional;
 
 /**
  * Prometheus remote write 1.0 and 2.0: Snappy-compressed protobuf. Thread-safe.
@@ -21,13 +23,16 @@ public final class RemoteWriteProtocol implements PushProtocol {
   private static final String SNAPPY = "snappy";
 
   private final MetricFamilies families = new MetricFamilies();
-  private final Function<String, PointTimes> pointTimes;
+  private final PairNotice pairs = new PairNotice();
+  private final Ingestion ingestion;
+  private final Optional<HaTracker> haTracker;
 
   /**
-   * @param pointTimes returns the timestamps that a tenant's samples may have now
+   * @param haTracker empty to store the samples of all replicas
    */
-  public RemoteWriteProtocol(Function<String, PointTimes> pointTimes) {
-    this.pointTimes = pointTimes;
+  public RemoteWriteProtocol(Ingestion ingestion, Optional<HaTracker> haTracker) {
+    this.ingestion = ingestion;
+    this.haTracker = haTracker;
   }
 
   @Override
@@ -47,6 +52,18 @@ public final class RemoteWriteProtocol implements PushProtocol {
     if (!encoding.equalsIgnoreCase(SNAPPY)) {
       throw new UnsupportedContentException("Content-Encoding", encoding, SNAPPY);
     }
-    return new RemoteWriteExport(version, tenant, families, pointTimes.apply(tenant)).export();
+    long nowMillis = ingestion.nowUnixNanos() / SampleTime.NANOS_PER_MILLI;
+    ReplicaHandling replicas =
+        haTracker.isPresent()
+            ? new ElectedReplicas(haTracker.get(), tenant, "", nowMillis)
+            : new AllReplicas(pairs, tenant, nowMillis);
+    return new RemoteWriteExport(
+            version,
+            tenant,
+            families,
+            ingestion.pointTimes(tenant),
+            replicas,
+            ingestion.limits().maxBytes())
+        .export();
   }
 }

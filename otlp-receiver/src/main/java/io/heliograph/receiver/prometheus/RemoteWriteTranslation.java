@@ -2,6 +2,7 @@ package io.heliograph.receiver.prometheus;
 
 import io.heliograph.receiver.ingest.FullException;
 import io.heliograph.receiver.ingest.RequestBuffer;
+import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.Exemplar;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.Sample;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.TimeSeries;
@@ -24,6 +25,7 @@ final class RemoteWriteTranslation {
   private final SeriesLabelReader labelReader;
   private final RequestPieces pieces;
   private final WriteTally tally;
+  private final SampleFilter filter;
   private final SeriesWriter writer;
   private final WireCursor itemCursor = new WireCursor();
   private final WireCursor valueCursor = new WireCursor();
@@ -38,19 +40,23 @@ final class RemoteWriteTranslation {
    * @param body the message
    * @param labelReader reads the request's labels and metadata
    * @param target receives the OTLP request
+   * @param filter the samples that it skips count as written, or Prometheus would report them as
+   *     lost
    */
   RemoteWriteTranslation(
       RemoteWriteVersion version,
       Slice body,
       SeriesLabelReader labelReader,
       RequestBuffer target,
-      WriteTally tally) {
+      WriteTally tally,
+      SampleFilter filter) {
     this.version = version;
     this.body = body;
     this.labelReader = labelReader;
     this.pieces = new RequestPieces(target, body.length());
     this.writer = new SeriesWriter(pieces.out());
     this.tally = tally;
+    this.filter = filter;
   }
 
   /**
@@ -59,7 +65,7 @@ final class RemoteWriteTranslation {
    * @throws FullException if the target is full
    * @throws io.heliograph.wire.MalformedOtlpException if the message is malformed
    */
-  void translate() throws FullException {
+  void translate() throws FullException, RetryLaterException {
     WireCursor request = new WireCursor().reset(body);
     while (request.nextField()) {
       if (request.tag() != version.seriesTag()) {
@@ -75,14 +81,17 @@ final class RemoteWriteTranslation {
     drain();
   }
 
-  private void translateSeries(Slice message) throws FullException {
-    boolean isFastPath = labelReader.readFastPath(message, fastPath);
+  private void translateSeries(Slice message) throws FullException, RetryLaterException {
+    boolean isFastPath = !filter.needsLabels() && labelReader.readFastPath(message, fastPath);
     labels.clear();
     try {
       if (isFastPath) {
         writer.begin(fastPath, labelReader.metadata(message, fastPath.name()));
       } else {
         readLabels(message);
+        if (filter.needsLabels()) {
+          filter.begin(labels);
+        }
         writer.begin(labels, labelReader.metadata(message, labels.value(SeriesWriter.METRIC_NAME)));
       }
     } catch (DefectException e) {
@@ -143,7 +152,9 @@ final class RemoteWriteTranslation {
     } else if (tag == version.histogramsTag()) {
       histogram.read(itemCursor);
       SampleTime time = histogram.time();
-      writer.histogram(time, histogram);
+      if (filter.keeps(time)) {
+        writer.histogram(time, histogram);
+      }
       tally.histogram(time);
     } else if (tag == version.exemplarsTag()) {
       translateExemplar(exemplar.wrap(itemCursor));
@@ -164,7 +175,9 @@ final class RemoteWriteTranslation {
       }
     }
     SampleTime time = SampleTime.ofMillis(unixMillis, startUnixMillis);
-    writer.sample(time, valueBits);
+    if (filter.keeps(time)) {
+      writer.sample(time, valueBits);
+    }
     tally.sample(time);
   }
 
@@ -183,7 +196,9 @@ final class RemoteWriteTranslation {
     labelReader.readLabels(message, exemplarLabels);
     exemplarLabels.complete();
     SampleTime time = SampleTime.ofMillis(unixMillis, 0);
-    writer.exemplar(time, valueBits, exemplarLabels);
+    if (filter.keeps(time)) {
+      writer.exemplar(time, valueBits, exemplarLabels);
+    }
     tally.exemplar(time);
   }
 

@@ -127,6 +127,15 @@ public final class LabelSet {
     return Utf8.isValid(text.array(), text.offset(), text.length());
   }
 
+  /** Removes the label with a name, if there is one. */
+  public void remove(byte[] name) {
+    Slice value = value(name);
+    if (!value.isEmpty()) {
+      value.clear();
+      dropEmpty();
+    }
+  }
+
   private void dropEmpty() {
     int kept = 0;
     for (int i = 0; i < size; i++) {

@@ -19,6 +19,7 @@ import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.Safeguards;
+import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ingest.IngestPolicy;
 import io.heliograph.retention.RetentionApi;
 import io.heliograph.server.access.Access;
@@ -33,9 +34,11 @@ import io.heliograph.server.document.DashboardFiles;
 import io.heliograph.server.document.Secrets;
 import io.heliograph.server.http.HealthPaths;
 import io.heliograph.server.http.QueryPort;
+import io.heliograph.server.ingest.HaTracking;
 import io.heliograph.server.ingest.IngestFeedRing;
 import io.heliograph.server.ingest.IngestMetrics;
 import io.heliograph.server.ingest.IngestPolicySettings;
+import io.heliograph.server.ingest.StoredElections;
 import io.heliograph.server.ingest.TenantIngestUsage;
 import io.heliograph.server.retention.RetentionTasks;
 import io.heliograph.server.retention.RulePeriodsFeed;
@@ -242,10 +245,16 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     IngestFeedRing feed = new IngestFeedRing();
     IngestMetrics metrics =
         IngestMetrics.register(backend.telemetry().api(), storage, backend.agents());
+    StoredElections elections =
+        new StoredElections(storage.documents(), backend.documents(), backend::areDocumentsReady);
+    Optional<HaTracker> haTracker =
+        HaTracking.start(settings, elections, ServerClock.of(backend.clock()))
+            .map(tracking -> open.add(tracking).tracker());
     OtlpReceiver receiver =
         OtlpReceiver.open(
             StoreConfigs.receiver(settings),
-            new Safeguards(access.guard(Port.OTLP_GRPC), access.guard(Port.OTLP_HTTP), policy),
+            new Safeguards(
+                access.guard(Port.OTLP_GRPC), access.guard(Port.OTLP_HTTP), policy, haTracker),
             backend.receiverLog(settings),
             event -> {
               feed.onRequest(event);

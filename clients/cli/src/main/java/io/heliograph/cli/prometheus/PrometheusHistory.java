@@ -31,11 +31,16 @@ final class PrometheusHistory {
 
   private final PrometheusConnection connection;
   private final List<List<LabelMatcher>> selectors;
+  private final List<String> droppedLabels;
   private final Retries retries;
   private SourceConfiguration configuration = SourceConfiguration.UNKNOWN;
 
   PrometheusHistory(
-      PrometheusConnection connection, List<List<LabelMatcher>> selectors, Retries retries) {
+      PrometheusConnection connection,
+      List<List<LabelMatcher>> selectors,
+      List<String> droppedLabels,
+      Retries retries) {
+    this.droppedLabels = droppedLabels;
     this.connection = connection;
     this.selectors = selectors;
     this.retries = retries;
@@ -68,7 +73,12 @@ final class PrometheusHistory {
             .toList();
     try {
       return send(
-          READ, RemoteRead.request(narrowed, period, false), body -> RemoteRead.series(all(body)));
+              READ,
+              RemoteRead.request(narrowed, period, false),
+              body -> RemoteRead.series(all(body)))
+          .stream()
+          .map(this::withoutDroppedLabels)
+          .toList();
     } catch (TransferException e) {
       if (period.lengthMillis() == 1
           || !String.valueOf(e.getMessage()).contains("exceeded sample limit")) {
@@ -96,7 +106,19 @@ final class PrometheusHistory {
     return found.stream()
         .map(series -> new SourceSeries(external.with(series.labels()), series.items()))
         .filter(series -> matchers.stream().anyMatch(one -> one.matches(series.labels())))
+        .map(this::withoutDroppedLabels)
         .toList();
+  }
+
+  /** A series' own value of such a label stays, so that distinct series are not merged. */
+  private SourceSeries withoutDroppedLabels(SourceSeries series) {
+    Labels labels = series.labels();
+    return new SourceSeries(
+        labels.without(
+            droppedLabels.stream()
+                .filter(name -> labels.get(name).equals(externalLabels().get(name)))
+                .toList()),
+        series.items());
   }
 
   /** Must precede the reads of series. Mimir and some proxies do not serve the configuration. */
@@ -110,6 +132,11 @@ final class PrometheusHistory {
       }
       notices.accept(
           "note: the source does not serve /api/v1/status/config; if it has external labels, then --match, exemplars and the check for overlap may be wrong");
+    }
+    for (String name : droppedLabels) {
+      if (externalLabels().get(name).isEmpty()) {
+        throw new TransferException("drop-label: the source has no external label '" + name + "'");
+      }
     }
     if (configuration.readsRemotely()) {
       notices.accept(

@@ -92,6 +92,12 @@ public final class PrometheusOptions implements ServerSourceOptions {
       description = "X-Scope-OrgID for the source")
   private @Nullable String tenant;
 
+  @Option(
+      names = "--drop-label",
+      paramLabel = "NAME",
+      description = "external label to remove; may be repeated")
+  private @Nullable List<String> droppedLabels;
+
   public PrometheusOptions(Environment environment) {
     this.clock = environment.clock();
     this.range = new RangeOptions(environment);
@@ -101,7 +107,15 @@ public final class PrometheusOptions implements ServerSourceOptions {
   public boolean isGiven() {
     return range.isGiven()
         || Stream.of(
-                selectors, tenant, tokenFile, user, passwordFile, caFile, certificateFile, keyFile)
+                selectors,
+                droppedLabels,
+                tenant,
+                tokenFile,
+                user,
+                passwordFile,
+                caFile,
+                certificateFile,
+                keyFile)
             .anyMatch(option -> option != null);
   }
 
@@ -118,10 +132,15 @@ public final class PrometheusOptions implements ServerSourceOptions {
             typed("--since"),
             typed("--until"),
             typed("--source-tenant"),
-            isAppending ? "--append" : "");
+            isAppending ? "--append" : "",
+            droppedLabels == null ? "" : "--drop-label=" + droppedLabels);
     return new PrometheusSource(
         new PrometheusSource.Selection(identity.strip(), period(), Steps.STEP_BYTES, !isAppending),
-        new PrometheusHistory(connection, texts.stream().map(this::matchers).toList(), retries),
+        new PrometheusHistory(
+            connection,
+            texts.stream().map(this::matchers).toList(),
+            droppedLabels == null ? List.of() : droppedLabels,
+            retries),
         new TargetItems(target, retries),
         clock,
         notices::print);

@@ -52,6 +52,9 @@ final class FakePrometheus implements AutoCloseable {
   /** If set, the server requires this tenant and has no configuration, like Mimir. */
   volatile Optional<String> tenant = Optional.empty();
 
+  /** As JSON. */
+  volatile String configuration = "[]";
+
   private final HttpServer server;
   private final Optional<String> authorization;
 
@@ -70,17 +73,21 @@ final class FakePrometheus implements AutoCloseable {
   private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       boolean isRead = exchange.getRequestURI().getPath().equals("/api/v1/read");
+      boolean isConfiguration = exchange.getRequestURI().getPath().endsWith("/config");
       byte[] body =
           isRead
               ? read(exchange.getRequestBody().readAllBytes())
-              : "{\"status\":\"success\",\"data\":[]}".getBytes(UTF_8);
+              : ("{\"status\":\"success\",\"data\":"
+                      + (isConfiguration ? configuration : "[]")
+                      + "}")
+                  .getBytes(UTF_8);
       Fault fault = isRead && body.length > 0 ? faults.poll() : null;
       String given = exchange.getRequestHeaders().getFirst("Authorization");
       int status = fault == Fault.UNAVAILABLE ? 503 : 200;
       if (!tenant.equals(
           Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Scope-OrgID")))) {
         status = 401;
-      } else if (tenant.isPresent() && exchange.getRequestURI().getPath().endsWith("/config")) {
+      } else if (tenant.isPresent() && isConfiguration) {
         status = 404;
       }
       exchange.getResponseHeaders().set("Connection", "close");

@@ -130,6 +130,7 @@ class PrometheusSourceTest {
         new PrometheusHistory(
             connection,
             Stream.of(selectors).map(one -> Parser.parseSelector(one).matchers()).toList(),
+            List.of(),
             retries),
         new TargetItems(target, retries),
         () -> Console.NOW,
@@ -289,6 +290,22 @@ class PrometheusSourceTest {
       assertThat(written(batches(open(url, "--source-tenant=shop", "--since=5h", "--append"), "")))
           .hasSameSizeAs(all(mimir));
       assertThat(open(url, "--source-tenant=a").identity()).isNotEqualTo(open(url).identity());
+    }
+  }
+
+  @Test
+  void droppedLabel_isRemovedOnlyWhereItIsTheExternalOne() throws Exception {
+    try (FakePrometheus prometheus = filled(HttpServer.create(), Optional.empty())) {
+      prometheus.configuration =
+          "{\"yaml\":\"global:\\n  external_labels:\\n    i: \\\"0\\\"\\n\"}";
+      String url = "http://127.0.0.1:" + prometheus.port();
+
+      assertThat(written(batches(open(url, "--drop-label=i", "--since=5h", "--append"), "")))
+          .hasSameSizeAs(all(prometheus))
+          .noneMatch(sample -> sample.contains("i=\"0\""))
+          .anyMatch(sample -> sample.contains("i=\"1\""));
+      assertThatThrownBy(() -> open(url, "--drop-label=j").start(""))
+          .hasMessageContaining("no external label 'j'");
     }
   }
 

@@ -268,6 +268,21 @@ public enum ConfigKey {
       Kind.SWITCH,
       "true",
       "Derive rate, error, duration and service graph metrics from spans"),
+  METRICS_HA_REPLICA_LABEL(
+      "metrics.ha-replica-label",
+      Kind.TEXT,
+      "",
+      "Label that distinguishes the replicas of a Prometheus HA pair; turns on their deduplication"),
+  METRICS_HA_CLUSTER_LABELS(
+      "metrics.ha-cluster-labels",
+      Kind.LIST,
+      "cluster,prometheus",
+      "Labels that distinguish one such pair from another"),
+  METRICS_HA_FAILOVER_TIMEOUT(
+      "metrics.ha-failover-timeout",
+      Kind.DURATION,
+      "15s",
+      "Time without requests from the elected replica before another takes over"),
 
   MAX_TENANTS("max-tenants", Kind.COUNT, "100", "Maximum number of tenants whose data is stored"),
   QUERY_TIMEOUT("query.timeout", Kind.DURATION, "30s", "Maximum run time per query"),

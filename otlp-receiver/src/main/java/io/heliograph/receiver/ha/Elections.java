@@ -1,0 +1,17 @@
+package io.heliograph.receiver.ha;
+
+import io.heliograph.receiver.ingest.RetryLaterException;
+import java.util.function.UnaryOperator;
+
+/** The elections that all servers share, by the name of their cluster. Thread-safe. */
+public interface Elections {
+
+  /** Returns {@link Election#NONE} for an unknown name. */
+  Election read(String name) throws RetryLaterException;
+
+  /** Changes an election by compare-and-set, and waits until {@link #read} returns the result. */
+  void update(String name, UnaryOperator<Election> change) throws RetryLaterException;
+
+  /** Deletes the elections whose replica was last seen before a time. */
+  void expire(long unixMillis) throws RetryLaterException;
+}

@@ -1,0 +1,38 @@
+package io.heliograph.receiver.ha;
+
+import com.github.luben.zstd.Zstd;
+import io.heliograph.wire.Slice;
+import java.util.Arrays;
+
+/**
+ * A request of a standby replica, kept in memory until the elected replica has sent newer samples.
+ *
+ * @param newestMillis the time of the replica's newest sample in it
+ * @param sizeBytes its share of the body, which can also be held for other clusters
+ */
+public record HeldRequest(
+    String replica, long newestMillis, long receivedMillis, Body body, int sizeBytes) {
+
+  /** Estimated memory per instance. */
+  public static final int OVERHEAD_BYTES = 500;
+
+  /**
+   * A compressed message.
+   *
+   * @param format identifies the version of remote write
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared or modified
+  public record Body(String format, byte[] compressed, int length) {
+
+    public static Body of(String format, Slice message) {
+      return new Body(
+          format,
+          Zstd.compress(Arrays.copyOfRange(message.array(), message.offset(), message.end()), 1),
+          message.length());
+    }
+
+    public Slice message() {
+      return new Slice().wrap(Zstd.decompress(compressed, length), 0, length);
+    }
+  }
+}
