@@ -34,6 +34,7 @@ import io.heliograph.logindex.search.RemovedRecords;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.logindex.search.TimeCounts;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
@@ -169,8 +170,8 @@ public final class LogIndex implements AutoCloseable {
    * @throws io.heliograph.storage.file.CapacityExceededException if the result exceeds the budget's
    *     memory limit
    */
-  public LogSearchResult search(String tenant, LogSearch search, SearchBudget budget) {
-    return read(tenant, budget, reads -> reads.search(tenant, search));
+  public LogSearchResult search(TenantScope scope, LogSearch search, SearchBudget budget) {
+    return read(scope, budget, reads -> reads.search(scope, search));
   }
 
   /**
@@ -182,12 +183,12 @@ public final class LogIndex implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #search}
    */
   public ResultStatistics scan(
-      String tenant,
+      TenantScope scope,
       LogScan scan,
       RecordPredicate test,
       SearchBudget budget,
       RecordsInOrder.Visitor visitor) {
-    return read(tenant, budget, reads -> reads.scan(scan, test, visitor));
+    return read(scope, budget, reads -> reads.scan(scan, test, visitor));
   }
 
   /**
@@ -198,10 +199,14 @@ public final class LogIndex implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #search}
    */
   public <A extends Accumulator<MatchedPage, A>> Aggregated<A> aggregate(
-      String tenant, TimeRange range, Filter pages, SearchBudget budget, Supplier<A> accumulators) {
+      TenantScope scope,
+      TimeRange range,
+      Filter pages,
+      SearchBudget budget,
+      Supplier<A> accumulators) {
     RecordQuery query = RecordQuery.wholePages(pages, range, ScanOrder.OLDEST_FIRST);
     return count(
-        tenant,
+        scope,
         budget,
         source -> new Aggregated<>(source.aggregate(query, accumulators), source.statistics()));
   }
@@ -213,16 +218,17 @@ public final class LogIndex implements AutoCloseable {
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
    *     exceeded
    */
-  public PageCounts countPages(String tenant, TimeRange range, Filter filter, SearchBudget budget) {
+  public PageCounts countPages(
+      TenantScope scope, TimeRange range, Filter filter, SearchBudget budget) {
     RecordQuery query = RecordQuery.of(filter, range, ScanOrder.OLDEST_FIRST);
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
       return snapshot.count(query.candidates(), range, budget);
     }
   }
 
   /** Opens a snapshot to sample from. The caller must close it. */
-  public LogSamples samples(String tenant, SearchBudget budget) {
-    return new LogSamples(store.snapshot(tenant), budget);
+  public LogSamples samples(TenantScope scope, SearchBudget budget) {
+    return new LogSamples(store.snapshot(scope), budget);
   }
 
   /**
@@ -233,13 +239,13 @@ public final class LogIndex implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #search}
    */
   public LogStreams streams(
-      String tenant, TimeRange range, Filter pages, Filter filter, SearchBudget budget) {
+      TenantScope scope, TimeRange range, Filter pages, Filter filter, SearchBudget budget) {
     RecordQuery query =
         RecordQuery.of(filter, range, ScanOrder.OLDEST_FIRST)
             .among(RecordQuery.of(pages, range, ScanOrder.OLDEST_FIRST).candidates());
     PageStreams wholePages = filter.equals(Filter.ALL) ? pageStreams : null;
     return count(
-        tenant,
+        scope,
         budget,
         source -> {
           StreamCounts counts = source.aggregate(query, () -> new StreamCounts(wholePages, budget));
@@ -256,9 +262,9 @@ public final class LogIndex implements AutoCloseable {
    * @throws io.heliograph.storage.file.StorageException if the record is evicted and can't be read
    */
   public Optional<LogContext> context(
-      String tenant, LogRecordId id, int before, int after, SearchBudget budget) {
+      TenantScope scope, LogRecordId id, int before, int after, SearchBudget budget) {
 
-    return read(tenant, budget, reads -> reads.context(id, before, after));
+    return read(scope, budget, reads -> reads.context(id, before, after));
   }
 
   /** Returns warnings for the ingest log gaps that affect a read of the range. */
@@ -272,8 +278,8 @@ public final class LogIndex implements AutoCloseable {
    * @param subject the time range for which gaps in the ingest log are reported
    */
   public FoundRecords neighbours(
-      String tenant, Neighbourhood around, TimeRange subject, SearchBudget budget) {
-    return read(tenant, budget, reads -> reads.neighbours(around, subject));
+      TenantScope scope, Neighbourhood around, TimeRange subject, SearchBudget budget) {
+    return read(scope, budget, reads -> reads.neighbours(around, subject));
   }
 
   /**
@@ -282,8 +288,8 @@ public final class LogIndex implements AutoCloseable {
    * @param range contains the times of all keys
    */
   public FoundRecords records(
-      String tenant, Set<RecordKey> keys, TimeRange range, SearchBudget budget) {
-    return read(tenant, budget, reads -> reads.records(keys, range));
+      TenantScope scope, Set<RecordKey> keys, TimeRange range, SearchBudget budget) {
+    return read(scope, budget, reads -> reads.records(keys, range));
   }
 
   /**
@@ -291,10 +297,9 @@ public final class LogIndex implements AutoCloseable {
    *
    * @throws IllegalArgumentException as {@link #search}
    */
-  public LogExtent extent(String tenant, TimeRange range, Filter filter, SearchBudget budget) {
+  public LogExtent extent(TenantScope scope, TimeRange range, Filter filter, SearchBudget budget) {
     RecordQuery query = RecordQuery.of(filter, range, ScanOrder.OLDEST_FIRST);
-    return count(
-        tenant, budget, source -> new LogExtent(source.extent(query), source.statistics()));
+    return count(scope, budget, source -> new LogExtent(source.extent(query), source.statistics()));
   }
 
   /**
@@ -303,9 +308,9 @@ public final class LogIndex implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #search}
    */
   public LogHistogram histogram(
-      String tenant, TimeBuckets buckets, Filter filter, SearchBudget budget) {
+      TenantScope scope, TimeBuckets buckets, Filter filter, SearchBudget budget) {
     RecordQuery query = RecordQuery.of(filter, buckets.range(), ScanOrder.OLDEST_FIRST);
-    return count(tenant, budget, source -> TimeCounts.histogram(source, query, buckets));
+    return count(scope, budget, source -> TimeCounts.histogram(source, query, buckets));
   }
 
   /**
@@ -317,7 +322,7 @@ public final class LogIndex implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #search}
    */
   public PartialFacets facets(
-      String tenant,
+      TenantScope scope,
       TimeRange range,
       Filter filter,
       List<Field> fields,
@@ -325,7 +330,7 @@ public final class LogIndex implements AutoCloseable {
       SearchBudget budget) {
     fields.forEach(RecordFields::check);
     return count(
-        tenant, budget, source -> FacetCounts.count(source, range, filter, fields, sampling));
+        scope, budget, source -> FacetCounts.count(source, range, filter, fields, sampling));
   }
 
   /**
@@ -336,13 +341,13 @@ public final class LogIndex implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #search}
    */
   public PartialPatterns patterns(
-      String tenant,
+      TenantScope scope,
       TimeBuckets buckets,
       Filter filter,
       RecordPredicate test,
       Sampling sampling,
       SearchBudget budget) {
-    try (RollupReader reader = rollups.reader(tenant, budget)) {
+    try (RollupReader reader = rollups.reader(scope, budget)) {
       return new PatternReadScan(reader, filter, buckets, sampling, budget).count(test);
     }
   }
@@ -356,28 +361,28 @@ public final class LogIndex implements AutoCloseable {
    *     exceeded before anything was found
    */
   public PartialPatterns comparePatterns(
-      String tenant,
+      TenantScope scope,
       TimeBuckets buckets,
       TimeRange baseline,
       Filter filter,
       Sampling sampling,
       SearchBudget budget) {
-    try (RollupReader reader = rollups.reader(tenant, budget)) {
+    try (RollupReader reader = rollups.reader(scope, budget)) {
       return new PatternReadScan(reader, filter, buckets, sampling, budget).compare(baseline);
     }
   }
 
   /** The attribute keys of the pages that have a record in the range. */
-  public LogKeys keys(String tenant, TimeRange range, SearchBudget budget) {
-    return read(tenant, budget, reads -> reads.keys(range));
+  public LogKeys keys(TenantScope scope, TimeRange range, SearchBudget budget) {
+    return read(scope, budget, reads -> reads.keys(range));
   }
 
   /**
    * A superset of {@link #keys}, mostly from {@link #keyRollup}. Empty if a page could not be read
    * or the budget ran out.
    */
-  public Optional<KnownLogKeys> knownKeys(String tenant, TimeRange range, SearchBudget budget) {
-    try (RollupReader reader = rollups.reader(tenant, budget)) {
+  public Optional<KnownLogKeys> knownKeys(TenantScope scope, TimeRange range, SearchBudget budget) {
+    try (RollupReader reader = rollups.reader(scope, budget)) {
       return keyCatalog.keys(reader, range, budget);
     }
   }
@@ -386,31 +391,31 @@ public final class LogIndex implements AutoCloseable {
    * Whether any record, at any time, has a string, number or boolean under an attribute key,
    * including keys nested in maps. Empty if none was found but an archived object was unreadable.
    */
-  public Optional<Boolean> hasKey(String tenant, String key) {
+  public Optional<Boolean> hasKey(TenantScope scope, String key) {
     Field field = Field.anyAttribute(key);
     Filter hasValue =
         Filter.or(
             Filter.compare(field, Filter.Comparison.GREATER_OR_EQUAL, Value.of("")),
             Filter.compare(field, Filter.Comparison.NOT_EQUAL, Value.of(Double.NaN)),
             new Filter.In(field, List.of(Value.of(true), Value.of(false))));
-    try (SearchSnapshot snapshot = store.snapshot(tenant);
+    try (SearchSnapshot snapshot = store.snapshot(scope);
         SearchBudget budget =
             SearchBudget.unlimited(environment.memory(), environment.nanoTime())) {
       LogSearch first = LogSearch.newest(TimeRange.ALL, hasValue, 1);
       boolean isFound =
-          !new LogReads(snapshot, budget).search(tenant, first).batch().entries().isEmpty();
+          !new LogReads(snapshot, budget).search(scope, first).batch().entries().isEmpty();
       return isFound || snapshot.unread().isEmpty() ? Optional.of(isFound) : Optional.empty();
     }
   }
 
-  private <T> T read(String tenant, SearchBudget budget, Function<LogReads, T> action) {
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+  private <T> T read(TenantScope scope, SearchBudget budget, Function<LogReads, T> action) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
       return action.apply(new LogReads(snapshot, budget));
     }
   }
 
-  private <T> T count(String tenant, SearchBudget budget, Function<RecordSource, T> action) {
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+  private <T> T count(TenantScope scope, SearchBudget budget, Function<RecordSource, T> action) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
       return action.apply(new RecordSource(snapshot, budget));
     }
   }
@@ -421,9 +426,9 @@ public final class LogIndex implements AutoCloseable {
    * @param capacity maximum number of records per call of {@link LogTail#next}
    * @throws IllegalArgumentException as {@link #search}
    */
-  public LogTail tail(String tenant, Filter filter, int capacity) {
+  public LogTail tail(TenantScope scope, Filter filter, int capacity) {
     RecordQuery query = RecordQuery.of(filter, TimeRange.ALL, ScanOrder.NEWEST_FIRST);
-    return new LogTail(store, consumer.visibleFrames(), tenant, query, capacity);
+    return new LogTail(store, consumer.visibleFrames(), scope, query, capacity);
   }
 
   /** The log position up to which frames are searchable. A search with a cursor waits on it. */
@@ -437,8 +442,8 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /** The storage used by the tenant's records in {@code range}, by service and by attribute. */
-  public PageUsage usage(String tenant, TimeRange range, SearchBudget budget) {
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+  public PageUsage usage(TenantScope scope, TimeRange range, SearchBudget budget) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
       snapshot.ignoreThinning();
       return PageUsageReader.read(
           snapshot, range, new PatternRows(), PageUsageReader.SAMPLED_PAGES, budget);

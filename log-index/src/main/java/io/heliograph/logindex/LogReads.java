@@ -18,6 +18,7 @@ import io.heliograph.logindex.search.RecordRanking;
 import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.count.KeyTypes;
@@ -53,8 +54,8 @@ final class LogReads {
     return source.statistics();
   }
 
-  LogSearchResult search(String tenant, LogSearch search) {
-    long hash = search.hash(tenant);
+  LogSearchResult search(TenantScope scope, LogSearch search) {
+    long hash = search.hash(scope);
     RecordQuery query = RecordQuery.of(search.filter(), search.range(), search.order().ofPages());
     Cursor cursor = search.cursor().isEmpty() ? null : Cursor.decode(search.cursor(), hash);
     LogEnds visible = cursor == null ? snapshot.applied() : cursor.pinnedIn(snapshot);

@@ -3,6 +3,7 @@ package io.heliograph.logindex;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.heliograph.logindex.search.LogQueryHash;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.page.Bytes;
@@ -65,8 +66,8 @@ public record LogSearch(TimeRange range, Filter filter, Order order, int limit, 
   }
 
   /** The query hash of this search's cursors. */
-  public long hash(String tenant) {
-    return LogQueryHash.of(tenant, filter, range, order.ofPages());
+  public long hash(TenantScope scope) {
+    return LogQueryHash.of(scope.key(), filter, range, order.ofPages());
   }
 
   /** Whether the search is a look-up by trace ID, which only gaps near its records affect. */

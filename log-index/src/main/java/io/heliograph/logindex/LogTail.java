@@ -9,6 +9,7 @@ import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.engine.PageStore;
@@ -55,7 +56,7 @@ public final class LogTail {
 
   private final PageStore<RecordRows> store;
   private final Watermark visibleFrames;
-  private final String tenant;
+  private final TenantScope scope;
   private final RecordQuery query;
   private final int capacity;
 
@@ -78,15 +79,15 @@ public final class LogTail {
   LogTail(
       PageStore<RecordRows> store,
       Watermark visibleFrames,
-      String tenant,
+      TenantScope scope,
       RecordQuery query,
       int capacity) {
     this.store = store;
     this.visibleFrames = visibleFrames;
-    this.tenant = tenant;
+    this.scope = scope;
     this.query = query;
     this.capacity = capacity;
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
       this.position = TailPosition.at(snapshot.applied());
     }
   }
@@ -159,7 +160,7 @@ public final class LogTail {
   }
 
   private Arrived arrived(SearchBudget budget) {
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
       LogEnds appliedEnds = snapshot.applied();
       LogReads reads = new LogReads(snapshot, budget);
       if (!position.needed().isWithin(appliedEnds)) {

@@ -9,6 +9,7 @@ import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;
@@ -106,7 +107,7 @@ class BodyFieldsRandomizedTest {
   private static void search(LogIndexFixture fixture, Filter filter) {
     LogSearch search = LogSearch.oldest(TimeRange.ALL, filter, LogSearch.LIMIT_MAX);
     LogSearchResult answer =
-        fixture.index().search(LogIndexFixture.TENANT, search, fixture.budget());
+        fixture.index().search(TenantScope.all(LogIndexFixture.TENANT), search, fixture.budget());
 
     assertThat(Answers.ids(answer.batch()))
         .as("%s", filter)
@@ -122,7 +123,7 @@ class BodyFieldsRandomizedTest {
         fixture
             .index()
             .facets(
-                LogIndexFixture.TENANT,
+                TenantScope.all(LogIndexFixture.TENANT),
                 TimeRange.ALL,
                 Filter.ALL,
                 List.of(field),

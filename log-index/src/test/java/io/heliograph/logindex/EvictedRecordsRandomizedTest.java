@@ -16,6 +16,7 @@ import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Filter;
@@ -76,7 +77,7 @@ class EvictedRecordsRandomizedTest {
 
   @Test
   void everyResult_isUnchangedByEviction_orReportsMissingData() throws IOException {
-    String start = index().tail(TENANT, Filter.ALL, 1).cursor();
+    String start = index().tail(TenantScope.all(TENANT), Filter.ALL, 1).cursor();
     try (LogIndexFixture other = open("/other", 11)) {
       fill(List.of(fixture, other));
       for (int i = 0; i < SEARCHES; i++) {
@@ -97,12 +98,13 @@ class EvictedRecordsRandomizedTest {
   private void addQuery(TimeRange range, Filter filter) {
     for (LogSearch.Order order : LogSearch.Order.values()) {
       LogSearch first = new LogSearch(range, filter, order, 7, "");
-      String cursor = read(budget -> index().search(TENANT, first, budget)).nextCursor();
+      String cursor =
+          read(budget -> index().search(TenantScope.all(TENANT), first, budget)).nextCursor();
       for (LogSearch search : List.of(first, new LogSearch(range, filter, order, 70, cursor))) {
         addQuery(
             search.toString(),
             budget -> {
-              LogSearchResult answer = index().search(TENANT, search, budget);
+              LogSearchResult answer = index().search(TenantScope.all(TENANT), search, budget);
               return answer(
                   List.of(Answers.records(answer.batch()), answer.nextCursor()),
                   answer.statistics());
@@ -119,7 +121,9 @@ class EvictedRecordsRandomizedTest {
         "facets",
         budget -> {
           LogFacets facets =
-              index().facets(TENANT, range, filter, List.of(), Sampling.NONE, budget).top(5);
+              index()
+                  .facets(TenantScope.all(TENANT), range, filter, List.of(), Sampling.NONE, budget)
+                  .top(5);
           return answer(facets.total(), facets.statistics());
         });
     addQuery(
@@ -132,13 +136,14 @@ class EvictedRecordsRandomizedTest {
     addQuery(
         "streams",
         budget -> {
-          LogStreams streams = index().streams(TENANT, range, Filter.ALL, filter, budget);
+          LogStreams streams =
+              index().streams(TenantScope.all(TENANT), range, Filter.ALL, filter, budget);
           return answer(streams.streams().size(), streams.statistics());
         });
     addQuery(
         "keys",
         budget -> {
-          LogKeys keys = index().keys(TENANT, TimeRange.ALL, budget);
+          LogKeys keys = index().keys(TenantScope.all(TENANT), TimeRange.ALL, budget);
           return answer(keys.keys(), keys.statistics());
         });
   }
@@ -148,7 +153,8 @@ class EvictedRecordsRandomizedTest {
         "context",
         budget -> {
           try {
-            LogContext context = index().context(TENANT, id, 3, 3, budget).orElseThrow();
+            LogContext context =
+                index().context(TenantScope.all(TENANT), id, 3, 3, budget).orElseThrow();
             return answer(Answers.records(context.batch()), context.statistics());
           } catch (StorageException e) {
             return new Answer("", List.of(String.valueOf(e.getMessage())));
@@ -157,7 +163,7 @@ class EvictedRecordsRandomizedTest {
   }
 
   private Answer tail(String cursor, SearchBudget budget) {
-    LogTail tail = index().tail(TENANT, Filter.ALL, 1_000);
+    LogTail tail = index().tail(TenantScope.all(TENANT), Filter.ALL, 1_000);
     tail.resume(cursor);
     List<LogRecordId> ids = new ArrayList<>();
     try {
@@ -193,15 +199,15 @@ class EvictedRecordsRandomizedTest {
   void tailAndUnknownKey_makeNoRequest_andAKeyInTheHistoryIsNotForgotten() throws Exception {
     fill(List.of(fixture));
     objects.evictAll(fixture.sealedStore(objects), fixture::tick);
-    LogTail tail = index().tail(TENANT, Filter.ALL, 10);
+    LogTail tail = index().tail(TenantScope.all(TENANT), Filter.ALL, 10);
     fixture.send(Requests.of("gateway", Requests.at(1, "new")));
     try (SearchBudget budget = fixture.budget()) {
       assertThat(Requests.bodies(tail.next(Duration.ZERO, budget).batch())).containsExactly("new");
     }
-    assertThat(index().hasKey(TENANT, "nobody.has.it")).contains(false);
+    assertThat(index().hasKey(TenantScope.all(TENANT), "nobody.has.it")).contains(false);
     assertThat(objects.reads()).isZero();
 
     objects.unavailableWhen(() -> true);
-    assertThat(index().hasKey(TENANT, KEY).orElse(true)).isTrue();
+    assertThat(index().hasKey(TenantScope.all(TENANT), KEY).orElse(true)).isTrue();
   }
 }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -55,7 +56,7 @@ class ExceptionSearchTest {
   private LogSearchResult search(String query) throws SearchBoxException {
     try (SearchBudget budget = fixture.budget()) {
       LogSearch search = LogSearch.oldest(TimeRange.ALL, SearchBox.filter(query, _ -> false), 10);
-      return fixture.index().search(TENANT, search, budget);
+      return fixture.index().search(TenantScope.all(TENANT), search, budget);
     }
   }
 

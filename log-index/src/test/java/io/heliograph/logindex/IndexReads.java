@@ -8,6 +8,7 @@ import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.RecordPredicate;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -26,13 +27,13 @@ record IndexReads(LogIndex index, SearchBudget budget) {
   }
 
   private LogExtent extent(TimeRange range, Filter filter) {
-    return index.extent(TENANT, range, filter, budget);
+    return index.extent(TenantScope.all(TENANT), range, filter, budget);
   }
 
   LogHistogram histogram(TimeRange range, Filter filter, int most) {
     ResultStatistics ofExtent = extent(range, filter).statistics();
     return buckets(range, filter, most)
-        .map(buckets -> index.histogram(TENANT, buckets, filter, budget))
+        .map(buckets -> index.histogram(TenantScope.all(TENANT), buckets, filter, budget))
         .map(found ->
             new LogHistogram(
                 found.buckets(), found.total(), ofExtent.followedBy(found.statistics())))
@@ -44,7 +45,13 @@ record IndexReads(LogIndex index, SearchBudget budget) {
     return buckets(range, filter, most)
         .map(buckets ->
             top(
-                index.patterns(TENANT, buckets, filter, RecordPredicate.ALL, sampling, budget),
+                index.patterns(
+                    TenantScope.all(TENANT),
+                    buckets,
+                    filter,
+                    RecordPredicate.ALL,
+                    sampling,
+                    budget),
                 buckets,
                 limit))
         .map(found -> found.with(ofExtent.followedBy(found.statistics())))
@@ -59,7 +66,7 @@ record IndexReads(LogIndex index, SearchBudget budget) {
       TimeRange range, TimeRange baseline, Filter filter, Sampling sampling) {
     TimeBuckets buckets = buckets(range, filter, 1).orElseThrow();
     return top(
-        index.comparePatterns(TENANT, buckets, baseline, filter, sampling, budget),
+        index.comparePatterns(TenantScope.all(TENANT), buckets, baseline, filter, sampling, budget),
         buckets,
         Integer.MAX_VALUE);
   }
@@ -68,6 +75,6 @@ record IndexReads(LogIndex index, SearchBudget budget) {
     return partial.patterns(
         buckets,
         all -> all.stream().limit(limit).toList(),
-        keys -> index.records(TENANT, keys, buckets.range(), budget));
+        keys -> index.records(TenantScope.all(TENANT), keys, buckets.range(), budget));
   }
 }

@@ -3,6 +3,7 @@ package io.heliograph.logindex;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.logindex.result.KnownLogKeys;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.search.TimeRange;
@@ -48,7 +49,8 @@ class KnownKeysTest {
       long start = Requests.START + random.nextLong(5 * HOUR);
       TimeRange range = new TimeRange(start, start + random.nextLong(1, 2 * HOUR));
       try (SearchBudget budget = logs.budget()) {
-        List<AttributeKey> scanned = logs.index().keys(TENANT, range, budget).keys();
+        List<AttributeKey> scanned =
+            logs.index().keys(TenantScope.all(TENANT), range, budget).keys();
         assertThat(known(range, budget).keys()).containsAll(scanned);
       }
     }
@@ -98,6 +100,6 @@ class KnownKeysTest {
   }
 
   private KnownLogKeys known(TimeRange range, SearchBudget budget) {
-    return logs.index().knownKeys(TENANT, range, budget).orElseThrow();
+    return logs.index().knownKeys(TenantScope.all(TENANT), range, budget).orElseThrow();
   }
 }

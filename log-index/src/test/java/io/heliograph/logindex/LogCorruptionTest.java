@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -34,17 +35,26 @@ class LogCorruptionTest {
     try (SearchBudget budget = fixture.budget()) {
       return List.of(
           index
-              .search(TENANT, LogSearch.newest(TimeRange.ALL, Filter.ALL, RECORDS), budget)
+              .search(
+                  TenantScope.all(TENANT),
+                  LogSearch.newest(TimeRange.ALL, Filter.ALL, RECORDS),
+                  budget)
               .statistics(),
           new IndexReads(index, budget).histogram(TimeRange.ALL, Filter.ALL, 10).statistics(),
           index
-              .facets(TENANT, TimeRange.ALL, Filter.ALL, List.of(), Sampling.NONE, budget)
+              .facets(
+                  TenantScope.all(TENANT),
+                  TimeRange.ALL,
+                  Filter.ALL,
+                  List.of(),
+                  Sampling.NONE,
+                  budget)
               .top(10)
               .statistics(),
           new IndexReads(index, budget)
               .patterns(TimeRange.ALL, Filter.ALL, 10, 10, Sampling.NONE)
               .statistics(),
-          index.keys(TENANT, TimeRange.ALL, budget).statistics());
+          index.keys(TenantScope.all(TENANT), TimeRange.ALL, budget).statistics());
     }
   }
 

@@ -6,6 +6,7 @@ import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.FieldFacet.ValueCount;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -63,7 +64,7 @@ class LogFacetsRandomizedTest {
         fixture
             .index()
             .facets(
-                LogIndexFixture.TENANT,
+                TenantScope.all(LogIndexFixture.TENANT),
                 TimeRange.ALL,
                 filter,
                 fields,

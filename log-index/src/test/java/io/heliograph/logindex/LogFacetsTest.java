@@ -6,6 +6,7 @@ import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.FieldFacet.ValueCount;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -30,7 +31,12 @@ class LogFacetsTest {
     return fixture
         .index()
         .facets(
-            LogIndexFixture.TENANT, TimeRange.ALL, Filter.ALL, List.of(USER), Sampling.NONE, budget)
+            TenantScope.all(LogIndexFixture.TENANT),
+            TimeRange.ALL,
+            Filter.ALL,
+            List.of(USER),
+            Sampling.NONE,
+            budget)
         .top(3);
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.heliograph.ingestlog.RollBackException;
 import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.LogSearchResult;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Filter;
@@ -135,7 +136,8 @@ class LogIndexCrashTest {
     List<LogRecordId> found() {
       try (SearchBudget budget = fixture.budget()) {
         LogSearch all = LogSearch.oldest(TimeRange.ALL, Filter.ALL, LogSearch.LIMIT_MAX);
-        LogSearchResult answer = fixture.index().search(LogIndexFixture.TENANT, all, budget);
+        LogSearchResult answer =
+            fixture.index().search(TenantScope.all(LogIndexFixture.TENANT), all, budget);
         assertThat(answer.statistics().warnings()).isEmpty();
         return Answers.ids(answer.batch());
       }

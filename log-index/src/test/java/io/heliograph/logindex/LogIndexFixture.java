@@ -10,6 +10,7 @@ import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.PageMatcher;
 import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
@@ -244,7 +245,7 @@ final class LogIndexFixture implements AutoCloseable {
     PageMatcher matcher = PageMatcher.of(scan.filter());
     return index()
         .scan(
-            TENANT,
+            TenantScope.all(TENANT),
             scan,
             (page, rows, _) -> rows.and(matcher.match(page, budget)),
             budget,

@@ -10,6 +10,7 @@ import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.result.LogStream;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Field;
@@ -109,7 +110,7 @@ class LogIndexRandomizedTest {
         fixture
             .index()
             .facets(
-                LogIndexFixture.TENANT,
+                TenantScope.all(LogIndexFixture.TENANT),
                 range,
                 Filter.ALL,
                 List.of(LogFields.SERVICE),
@@ -139,7 +140,7 @@ class LogIndexRandomizedTest {
     int from = 0;
     for (int pages = 0; pages < 3; pages++) {
       LogSearchResult answer =
-          fixture.index().search(LogIndexFixture.TENANT, search, fixture.budget());
+          fixture.index().search(TenantScope.all(LogIndexFixture.TENANT), search, fixture.budget());
       int to = Math.min(expected.size(), from + limit);
       assertRecords(answer, expected.subList(from, to), search);
       assertThat(answer.nextCursor().isEmpty()).as("%s", search).isEqualTo(to == expected.size());
@@ -182,7 +183,12 @@ class LogIndexRandomizedTest {
     for (LogStream stream :
         fixture
             .index()
-            .streams(LogIndexFixture.TENANT, range, Filter.ALL, filter, fixture.budget())
+            .streams(
+                TenantScope.all(LogIndexFixture.TENANT),
+                range,
+                Filter.ALL,
+                filter,
+                fixture.budget())
             .streams()) {
       counts.merge(Answers.resource(stream.resource()), stream.records(), Long::sum);
     }

@@ -18,6 +18,7 @@ import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.budget.SearchBudget;
@@ -77,7 +78,7 @@ class LogIndexTest {
 
   private LogSearchResult search(LogSearch search) {
     try (SearchBudget budget = fixture.budget()) {
-      return fixture.index().search(TENANT, search, budget);
+      return fixture.index().search(TenantScope.all(TENANT), search, budget);
     }
   }
 
@@ -188,7 +189,7 @@ class LogIndexTest {
 
     try (SearchBudget budget = fixture.budget()) {
       LogSearchResult answer =
-          fixture.index().search(TENANT, LogSearch.ofTrace(traceId, 10), budget);
+          fixture.index().search(TenantScope.all(TENANT), LogSearch.ofTrace(traceId, 10), budget);
       assertThat(bodies(answer.batch())).containsExactly("a", "c");
     }
   }
@@ -281,12 +282,20 @@ class LogIndexTest {
     LogRecordId id = Answers.ids(search("g5", 1).batch()).getFirst();
 
     try (SearchBudget budget = fixture.budget()) {
-      LogContext context = fixture.index().context(TENANT, id, 2, 5, budget).orElseThrow();
+      LogContext context =
+          fixture.index().context(TenantScope.all(TENANT), id, 2, 5, budget).orElseThrow();
       assertThat(bodies(context.batch())).containsExactly("g3", "g4", "g5", "g7", "g9");
       assertThat(context.position()).isEqualTo(2);
-      assertThat(fixture.index().context(TENANT, new LogRecordId(0, 0, 99), 1, 1, budget))
+      assertThat(
+              fixture
+                  .index()
+                  .context(TenantScope.all(TENANT), new LogRecordId(0, 0, 99), 1, 1, budget))
           .isEmpty();
-      assertThat(fixture.index().context(TENANT, new LogRecordId(1, 0, 0), 1, 1, budget)).isEmpty();
+      assertThat(
+              fixture
+                  .index()
+                  .context(TenantScope.all(TENANT), new LogRecordId(1, 0, 0), 1, 1, budget))
+          .isEmpty();
     }
   }
 
@@ -297,7 +306,10 @@ class LogIndexTest {
 
     try (SearchBudget budget = fixture.budget()) {
       LogContext context =
-          fixture.index().context(TENANT, new LogRecordId(0, 0, 180), 1, 1, budget).orElseThrow();
+          fixture
+              .index()
+              .context(TenantScope.all(TENANT), new LogRecordId(0, 0, 180), 1, 1, budget)
+              .orElseThrow();
       assertThat(bodies(context.batch())).containsExactly("line179", "line180", "line181");
     }
   }
@@ -341,7 +353,11 @@ class LogIndexTest {
       assertThat(histogram.buckets().getFirst().startUnixNanos()).isEqualTo(START + 100);
       assertThat(histogram.buckets().getLast().endUnixNanos()).isEqualTo(START + 201);
 
-      assertThat(fixture.index().extent("other", TimeRange.ALL, Filter.ALL, budget).times())
+      assertThat(
+              fixture
+                  .index()
+                  .extent(TenantScope.all("other"), TimeRange.ALL, Filter.ALL, budget)
+                  .times())
           .isEmpty();
     }
   }
@@ -362,7 +378,7 @@ class LogIndexTest {
     fixture.send(Requests.of("gateway", at(3).addAttributes(attribute("live", "x")).build()));
 
     try (SearchBudget budget = fixture.budget()) {
-      assertThat(fixture.index().keys(TENANT, TimeRange.ALL, budget).keys())
+      assertThat(fixture.index().keys(TenantScope.all(TENANT), TimeRange.ALL, budget).keys())
           .containsExactly(
               new AttributeKey("code", Level.ITEM, Set.of(ValueType.STRING, ValueType.INT)),
               new AttributeKey("live", Level.ITEM, Set.of(ValueType.STRING)),
@@ -378,13 +394,14 @@ class LogIndexTest {
 
     try (SearchBudget budget = fixture.budget()) {
       LogSearch all = LogSearch.newest(TimeRange.ALL, Filter.ALL, 10);
-      assertThat(bodies(fixture.index().search("one", all, budget).batch()))
+      assertThat(bodies(fixture.index().search(TenantScope.all("one"), all, budget).batch()))
           .containsExactly("secret");
-      assertThat(bodies(fixture.index().search("two", all, budget).batch()))
+      assertThat(bodies(fixture.index().search(TenantScope.all("two"), all, budget).batch()))
           .containsExactly("other");
-      assertThat(fixture.index().search("three", all, budget).batch().entries()).isEmpty();
+      assertThat(fixture.index().search(TenantScope.all("three"), all, budget).batch().entries())
+          .isEmpty();
       LogRecordId id = new LogRecordId(0, 0, 0);
-      assertThat(fixture.index().context("two", id, 1, 1, budget)).isEmpty();
+      assertThat(fixture.index().context(TenantScope.all("two"), id, 1, 1, budget)).isEmpty();
       assertThat(fixture.index().tenants()).containsExactlyInAnyOrder("one", "two");
     }
   }
@@ -423,7 +440,7 @@ class LogIndexTest {
         new SearchBudget.Limits(Duration.ofSeconds(9), Long.MAX_VALUE, 4 * MIB);
     try (SearchBudget budget = new SearchBudget(limits, fixture.memory, fixture.clock::nanoTime)) {
       LogSearch all = LogSearch.newest(TimeRange.ALL, Filter.ALL, 100);
-      assertThatThrownBy(() -> fixture.index().search(TENANT, all, budget))
+      assertThatThrownBy(() -> fixture.index().search(TenantScope.all(TENANT), all, budget))
           .isInstanceOf(CapacityExceededException.class);
     }
   }
@@ -458,7 +475,12 @@ class LogIndexTest {
         new SearchBudget.Limits(Duration.ofSeconds(9), 20_000, Long.MAX_VALUE);
     try (SearchBudget budget = new SearchBudget(limits, fixture.memory, fixture.clock::nanoTime)) {
       LogSearchResult answer =
-          fixture.index().search(TENANT, LogSearch.newest(TimeRange.ALL, Filter.ALL, 900), budget);
+          fixture
+              .index()
+              .search(
+                  TenantScope.all(TENANT),
+                  LogSearch.newest(TimeRange.ALL, Filter.ALL, 900),
+                  budget);
       assertThat(answer.statistics().complete()).isFalse();
       assertThat(answer.statistics().warnings().getFirst()).contains("decoded size limit");
       assertThat(bodies(answer.batch()).getFirst()).isEqualTo("order 999");
@@ -486,7 +508,9 @@ class LogIndexTest {
     try (SearchBudget budget =
         new SearchBudget(limits, fixture.memory, () -> nanos.getAndAdd(10_000_000))) {
       LogSearchResult answer =
-          fixture.index().search(TENANT, LogSearch.newest(TimeRange.ALL, filter, 10), budget);
+          fixture
+              .index()
+              .search(TenantScope.all(TENANT), LogSearch.newest(TimeRange.ALL, filter, 10), budget);
       assertThat(answer.statistics().complete()).isFalse();
       assertThat(answer.statistics().warnings().getFirst()).contains("search time limit exceeded");
     }
@@ -609,7 +633,7 @@ class LogIndexTest {
       short_.send(Requests.of("gateway", at(2, "new")));
       try (SearchBudget budget = short_.budget()) {
         LogSearch all = LogSearch.newest(TimeRange.ALL, Filter.ALL, 10);
-        assertThat(bodies(short_.index().search(TENANT, all, budget).batch()))
+        assertThat(bodies(short_.index().search(TenantScope.all(TENANT), all, budget).batch()))
             .containsExactly("new");
       }
     }

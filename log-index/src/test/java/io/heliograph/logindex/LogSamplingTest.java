@@ -9,6 +9,7 @@ import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -76,7 +77,12 @@ class LogSamplingTest {
     return fixture
         .index()
         .facets(
-            LogIndexFixture.TENANT, TimeRange.ALL, filter, List.of(), sampling, fixture.budget())
+            TenantScope.all(LogIndexFixture.TENANT),
+            TimeRange.ALL,
+            filter,
+            List.of(),
+            sampling,
+            fixture.budget())
         .top(5);
   }
 

@@ -5,6 +5,7 @@ import static io.heliograph.logindex.Requests.at;
 import static io.heliograph.logindex.Requests.bodies;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class LogTailTest {
   @Test
   void tail_returnsOnlyNewRecords() throws InterruptedException {
     fixture.send(Requests.of("gateway", at(1, "error before")));
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 100);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 100);
     assertThat(next(tail).batch().entries()).isEmpty();
 
     fixture.send(Requests.of("gateway", at(9, "error 1"), at(2, "fine"), at(3, "error 2")));
@@ -56,7 +57,7 @@ class LogTailTest {
 
   @Test
   void tail_continuesThroughCutsAndSeals() throws InterruptedException {
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 100);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 100);
     for (int round = 0; round < 20; round++) {
       int number = round;
       fixture.send(
@@ -78,7 +79,7 @@ class LogTailTest {
   /** Each batch is read from a new tail, so that every position is tested as a cursor. */
   @Test
   void resumedTail_returnsItsBacklogInOrderOfArrival() throws InterruptedException {
-    String cursor = fixture.index().tail(TENANT, ERROR, 3).cursor();
+    String cursor = fixture.index().tail(TenantScope.all(TENANT), ERROR, 3).cursor();
     for (int from = 0; from < 140; from += 7) {
       sendErrors(from, from + 7);
       fixture.send(Requests.of("gateway", at(1, "fine")));
@@ -87,7 +88,7 @@ class LogTailTest {
 
     List<String> given = new ArrayList<>();
     for (int part = 0; part < 140; part++) {
-      LogTail tail = fixture.index().tail(TENANT, ERROR, 3);
+      LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 3);
       tail.resume(cursor);
       given.addAll(bodies(next(tail).batch()));
       cursor = tail.cursor();
@@ -97,7 +98,7 @@ class LogTailTest {
 
   @Test
   void resumedTail_ofAnIndexThatCatchesUpAtOnce_skipsNothing() throws InterruptedException {
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 2);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 2);
     tail.resume(tail.cursor());
     assertThat(next(tail).batch().entries()).isEmpty();
 
@@ -109,7 +110,7 @@ class LogTailTest {
 
   @Test
   void resumedTail_withTooLongABacklog_countsSkippedRecords() throws InterruptedException {
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 1);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 1);
     tail.resume(tail.cursor());
     sendErrors(0, LogTail.BACKLOG_CAPACITIES + 20);
 
@@ -126,7 +127,7 @@ class LogTailTest {
   void tailOpenedRightAfterARestart_doesNotReturnExistingRecords() throws InterruptedException {
     fixture.send(Requests.of("gateway", at(1, "error before")));
     fixture.reopen();
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 100);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 100);
     fixture.replay();
     assertThat(next(tail).batch().entries()).isEmpty();
 
@@ -136,7 +137,7 @@ class LogTailTest {
 
   @Test
   void slowReader_getsTheLatestAndTheSkippedCount() throws InterruptedException {
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 5);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 5);
     for (int i = 0; i < 30; i++) {
       fixture.send(Requests.of("gateway", at(i, "error " + i)));
     }
@@ -150,7 +151,7 @@ class LogTailTest {
 
   @Test
   void waitingReader_isWokenByAnArrival() throws Exception {
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 5);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 5);
     CompletableFuture<LogTail.Arrived> arrived = new CompletableFuture<>();
     Thread reader =
         Thread.ofVirtual()
@@ -170,7 +171,7 @@ class LogTailTest {
 
   @Test
   void closedIndex_endsTheWait() throws Exception {
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 5);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 5);
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(() -> {
@@ -200,7 +201,7 @@ class LogTailTest {
 
   @Test
   void tail_thatRunsOutOfBudget_deliversEveryRecordWithLaterBudgets() throws InterruptedException {
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 1_000);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 1_000);
     for (int from = 0; from < 300; from += 10) {
       sendErrors(from, from + 10);
     }
@@ -214,7 +215,7 @@ class LogTailTest {
 
   @Test
   void tail_whoseBudgetIsTooSmallForOnePart_warnsAndContinues() throws InterruptedException {
-    LogTail tail = fixture.index().tail(TENANT, ERROR, 1_000);
+    LogTail tail = fixture.index().tail(TenantScope.all(TENANT), ERROR, 1_000);
     sendErrors(0, 300);
 
     assertThat(drain(tail, 100).stream().flatMap(part -> part.warnings().stream()))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -55,7 +56,7 @@ class LogUsageTest {
 
   private static PageUsage usage(LogIndexFixture logs, TimeRange range) {
     try (SearchBudget budget = logs.budget()) {
-      return logs.index().usage(LogIndexFixture.TENANT, range, budget);
+      return logs.index().usage(TenantScope.all(LogIndexFixture.TENANT), range, budget);
     }
   }
 

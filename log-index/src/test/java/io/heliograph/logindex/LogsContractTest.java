@@ -6,6 +6,7 @@ import io.heliograph.ingestlog.LogConsumerContractTest;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.result.LogSearchResult;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
@@ -68,7 +69,8 @@ class LogsContractTest extends LogConsumerContractTest {
 
     private LogSearchResult search(String tenant, TimeRange range) {
       try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
-        return index.search(tenant, LogSearch.newest(range, Filter.ALL, 1_000), budget);
+        return index.search(
+            TenantScope.all(tenant), LogSearch.newest(range, Filter.ALL, 1_000), budget);
       }
     }
 

@@ -15,6 +15,7 @@ import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -93,7 +94,10 @@ class RecordThinningRandomizedTest {
       try (SearchBudget budget = logs.budget()) {
         LogBatch found =
             logs.index()
-                .search(TENANT, LogSearch.oldest(TimeRange.ALL, Filter.ALL, 10_000), budget)
+                .search(
+                    TenantScope.all(TENANT),
+                    LogSearch.oldest(TimeRange.ALL, Filter.ALL, 10_000),
+                    budget)
                 .batch();
         assertThat(found.entries().stream().map(entry -> List.of(entry.id(), entry.message())))
             .containsExactlyInAnyOrderElementsOf(
@@ -184,9 +188,17 @@ class RecordThinningRandomizedTest {
     try (SearchBudget budget = logs.budget()) {
       LogPatterns patterns =
           logs.index()
-              .patterns(TENANT, buckets, Filter.ALL, RecordPredicate.ALL, Sampling.DEFAULT, budget)
               .patterns(
-                  buckets, all -> all, keys -> logs.index().records(TENANT, keys, range, budget));
+                  TenantScope.all(TENANT),
+                  buckets,
+                  Filter.ALL,
+                  RecordPredicate.ALL,
+                  Sampling.DEFAULT,
+                  budget)
+              .patterns(
+                  buckets,
+                  all -> all,
+                  keys -> logs.index().records(TenantScope.all(TENANT), keys, range, budget));
       assertThat(budget.thinned()).isEmpty();
       return patterns.patterns().stream().mapToLong(MessagePattern::count).sum();
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.remote.MemoryObjects;
 import io.heliograph.storage.search.TimeRange;
@@ -46,7 +47,7 @@ class SubstringSearchTest {
   private LogSearchResult search(String query) throws SearchBoxException {
     try (SearchBudget budget = fixture.budget()) {
       LogSearch search = LogSearch.oldest(TimeRange.ALL, SearchBox.filter(query, _ -> false), 10);
-      return fixture.index().search(TENANT, search, budget);
+      return fixture.index().search(TenantScope.all(TENANT), search, budget);
     }
   }
 

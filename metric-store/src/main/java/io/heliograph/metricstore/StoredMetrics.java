@@ -10,6 +10,7 @@ import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.state.Tenant;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -74,14 +75,14 @@ public sealed class StoredMetrics permits MetricStore {
   }
 
   private ReadSession session(
-      String tenant, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
+      TenantScope scope, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
     return ReadSession.open(
-        tenants.apply(tenant), startUnixNanos, endUnixNanos, budget, environment);
+        tenants.apply(scope.tenant()), startUnixNanos, endUnixNanos, budget, environment);
   }
 
-  private SeriesScan scan(String tenant, ReadSession session) {
+  private SeriesScan scan(TenantScope scope, ReadSession session) {
     return new SeriesScan(
-        session, limits.get().in(tenant, session.startUnixNanos(), session.endUnixNanos()));
+        session, limits.get().in(scope.tenant(), session.startUnixNanos(), session.endUnixNanos()));
   }
 
   /** The metrics among {@code names} that may have been read since startup. */
@@ -100,29 +101,33 @@ public sealed class StoredMetrics permits MetricStore {
    * [start, end)}. A series matches if the time range of its points in a block overlaps.
    */
   public MetricList listMetrics(
-      String tenant, String contains, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
+      TenantScope scope,
+      String contains,
+      long startUnixNanos,
+      long endUnixNanos,
+      SearchBudget budget) {
     Filter filter = MetricList.nameContains(contains);
-    try (ReadSession session = session(tenant, startUnixNanos, endUnixNanos, budget)) {
-      scan(tenant, session).warnOfLimits(filter);
+    try (ReadSession session = session(scope, startUnixNanos, endUnixNanos, budget)) {
+      scan(scope, session).warnOfLimits(filter);
       return new MetricLister(session).metrics(filter);
     }
   }
 
   /** Lists the attribute keys of the selected series. The query's limit is ignored. */
-  public AttributeKeyList attributeKeys(String tenant, SeriesQuery query, SearchBudget budget) {
+  public AttributeKeyList attributeKeys(TenantScope scope, SeriesQuery query, SearchBudget budget) {
     try (ReadSession session =
-        session(tenant, query.startUnixNanos(), query.endUnixNanos(), budget)) {
-      scan(tenant, session).warnOfLimits(query.filter());
+        session(scope, query.startUnixNanos(), query.endUnixNanos(), budget)) {
+      scan(scope, session).warnOfLimits(query.filter());
       return new MetricLister(session).keys(query.filter());
     }
   }
 
   /** Lists an attribute's values in the selected series. The query's limit applies to values. */
   public AttributeValueList attributeValues(
-      String tenant, Level level, String key, SeriesQuery query, SearchBudget budget) {
+      TenantScope scope, Level level, String key, SeriesQuery query, SearchBudget budget) {
     try (ReadSession session =
-        session(tenant, query.startUnixNanos(), query.endUnixNanos(), budget)) {
-      scan(tenant, session).warnOfLimits(query.filter());
+        session(scope, query.startUnixNanos(), query.endUnixNanos(), budget)) {
+      scan(scope, session).warnOfLimits(query.filter());
       return new MetricLister(session).values(level, key, query);
     }
   }
@@ -135,26 +140,27 @@ public sealed class StoredMetrics permits MetricStore {
    *     exceeded
    */
   public SeriesReadResult readSeries(
-      String tenant, SeriesQuery query, SearchBudget budget, SeriesVisitor visitor) {
+      TenantScope scope, SeriesQuery query, SearchBudget budget, SeriesVisitor visitor) {
     try (ReadSession session =
-        session(tenant, query.startUnixNanos(), query.endUnixNanos(), budget)) {
-      scan(tenant, session).warnOfLimits(query.filter());
-      return new SeriesReader(session.recordingReads(readsOf(tenant))).read(query, visitor);
+        session(scope, query.startUnixNanos(), query.endUnixNanos(), budget)) {
+      scan(scope, session).warnOfLimits(query.filter());
+      return new SeriesReader(session.recordingReads(readsOf(scope.tenant()))).read(query, visitor);
     }
   }
 
   /** Begins a scan of the points in {@code [startUnixNanos, endUnixNanos)}. */
   public SeriesScan scanSeries(
-      String tenant, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
+      TenantScope scope, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
     return scan(
-        tenant,
-        session(tenant, startUnixNanos, endUnixNanos, budget).recordingReads(readsOf(tenant)));
+        scope,
+        session(scope, startUnixNanos, endUnixNanos, budget)
+            .recordingReads(readsOf(scope.tenant())));
   }
 
   /** Begins a scan that {@link #usage} does not count as a read, for surveys of all metrics. */
   public SeriesScan surveySeries(
-      String tenant, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
-    return scan(tenant, session(tenant, startUnixNanos, endUnixNanos, budget));
+      TenantScope scope, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
+    return scan(scope, session(scope, startUnixNanos, endUnixNanos, budget));
   }
 
   /**
@@ -164,10 +170,14 @@ public sealed class StoredMetrics permits MetricStore {
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
    */
   public Map<String, Long> countSeriesByMetric(
-      String tenant, Filter filter, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
+      TenantScope scope,
+      Filter filter,
+      long startUnixNanos,
+      long endUnixNanos,
+      SearchBudget budget) {
     try (ReadSession session =
         ReadSession.openWithoutPoints(
-            tenants.apply(tenant), startUnixNanos, endUnixNanos, budget, environment)) {
+            tenants.apply(scope.tenant()), startUnixNanos, endUnixNanos, budget, environment)) {
       return session.countByMetric(filter);
     }
   }
@@ -179,53 +189,54 @@ public sealed class StoredMetrics permits MetricStore {
    * @param serviceOfResource returns the service name of an OTLP Resource
    */
   public SeriesUsage usage(
-      String tenant,
+      TenantScope scope,
       long startUnixNanos,
       long endUnixNanos,
       Function<OtlpBytes, String> serviceOfResource,
       SearchBudget budget) {
-    return usage(tenant, Filter.ALL, startUnixNanos, endUnixNanos, serviceOfResource, budget);
+    return usage(scope, Filter.ALL, startUnixNanos, endUnixNanos, serviceOfResource, budget);
   }
 
   /** The storage used by the points of the series that match a filter. */
   public SeriesUsage usage(
-      String tenant,
+      TenantScope scope,
       Filter filter,
       long startUnixNanos,
       long endUnixNanos,
       Function<OtlpBytes, String> serviceOfResource,
       SearchBudget budget) {
-    try (ReadSession session = session(tenant, startUnixNanos, endUnixNanos, budget)) {
+    try (ReadSession session = session(scope, startUnixNanos, endUnixNanos, budget)) {
       return new SeriesUsageReader(session, filter, serviceOfResource, budget)
-          .read(readsOf(tenant));
+          .read(readsOf(scope.tenant()));
     }
   }
 
   /** Reads the series of some resources, without exemplars, in the order of the filters. */
   public ReadStatistics readSeriesOfResources(
-      String tenant,
+      TenantScope scope,
       ResourceSeriesQuery query,
       SearchBudget budget,
       ResourceSeriesVisitor visitor) {
     try (ReadSession session =
-        session(tenant, query.startUnixNanos(), query.endUnixNanos(), budget)) {
+        session(scope, query.startUnixNanos(), query.endUnixNanos(), budget)) {
       return SeriesReader.read(session, query, visitor);
     }
   }
 
   /** Lists the exemplars of a trace or of the matching series. */
-  public ExemplarList listExemplars(String tenant, ExemplarQuery query, SearchBudget budget) {
+  public ExemplarList listExemplars(TenantScope scope, ExemplarQuery query, SearchBudget budget) {
     // A gap in the extra hour of points must not flag the queried range as incomplete.
     ReadSession.Environment ofQuery =
         environment.with((start, _) -> environment.gapWarnings().in(start, query.endUnixNanos()));
     try (ReadSession session =
         ReadSession.open(
-            tenants.apply(tenant),
+            tenants.apply(scope.tenant()),
             query.startUnixNanos(),
             query.pointEndUnixNanos(),
             budget,
             ofQuery)) {
-      return new ExemplarReader(session.recordingReads(readsOf(tenant)), query, budget).read();
+      return new ExemplarReader(session.recordingReads(readsOf(scope.tenant())), query, budget)
+          .read();
     }
   }
 
@@ -236,21 +247,21 @@ public sealed class StoredMetrics permits MetricStore {
    * @param limit maximum number of entries per list, at least 1
    */
   public CardinalityReport cardinality(
-      String tenant, long startUnixNanos, long endUnixNanos, int limit, SearchBudget budget) {
-    return cardinalityCounts(tenant, startUnixNanos, endUnixNanos, budget).report(limit);
+      TenantScope scope, long startUnixNanos, long endUnixNanos, int limit, SearchBudget budget) {
+    return cardinalityCounts(scope, startUnixNanos, endUnixNanos, budget).report(limit);
   }
 
   /** The counts from which {@link #cardinality} is reported. */
   public CardinalityCounts cardinalityCounts(
-      String tenant, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
+      TenantScope scope, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
     List<LimitedMetric> limited =
         tenants
-            .apply(tenant)
+            .apply(scope.tenant())
             .map(known -> LimitedMetric.of(known.limited().counts()))
             .orElse(List.of());
     try (ReadSession session =
         ReadSession.openWithoutPoints(
-            tenants.apply(tenant), startUnixNanos, endUnixNanos, budget, environment)) {
+            tenants.apply(scope.tenant()), startUnixNanos, endUnixNanos, budget, environment)) {
       return new CardinalityReader(session, budget).read(limited);
     }
   }

@@ -9,6 +9,7 @@ import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.TimeWindows;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -71,7 +72,8 @@ class CachedSelectionRandomizedTest {
   }
 
   private void requireSame(MetricStore store, String tenant, long start, long end) {
-    try (SeriesScan scan = store.scanSeries(tenant, start, end, StoreHarness.budget());
+    try (SeriesScan scan =
+            store.scanSeries(TenantScope.all(tenant), start, end, StoreHarness.budget());
         SeriesScan.Reader reader = scan.reader()) {
       views++;
       SeriesView.InRange<List<SelectedSeries>> view = scan.view(new AllSeries());

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.metricstore.CardinalityReport.AttributeEntry;
 import io.heliograph.metricstore.CardinalityReport.KeyEntry;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -46,7 +47,9 @@ class CardinalityTest {
   }
 
   private CardinalityReport report(int limit) {
-    return harness.store().cardinality(TENANT, 0, Long.MAX_VALUE, limit, StoreHarness.budget());
+    return harness
+        .store()
+        .cardinality(TenantScope.all(TENANT), 0, Long.MAX_VALUE, limit, StoreHarness.budget());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.write.DeletedSeries;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -151,7 +152,10 @@ class DeletionTest {
   private static void requireExemplars(MetricStore store, int count) {
     for (OtlpBytes trace : List.of(OtlpBytes.EMPTY, new OtlpBytes(TRACE))) {
       ExemplarQuery query = new ExemplarQuery(Filter.ALL, trace, 0, Long.MAX_VALUE, 10);
-      assertThat(store.listExemplars(TENANT, query, StoreHarness.budget()).exemplars())
+      assertThat(
+              store
+                  .listExemplars(TenantScope.all(TENANT), query, StoreHarness.budget())
+                  .exemplars())
           .hasSize(count);
     }
   }
@@ -164,21 +168,27 @@ class DeletionTest {
   private static void requireOnlyB(MetricStore store) {
     List<String> found = new ArrayList<>();
     store.readSeries(
-        TENANT,
+        TenantScope.all(TENANT),
         StoreHarness.everything(),
         StoreHarness.budget(),
         (series, points) -> found.add(series.metric().name() + " " + points.size()));
     assertThat(found).containsExactly("of-b 2");
-    assertThat(store.listMetrics(TENANT, "", 0, Long.MAX_VALUE, StoreHarness.budget()).metrics())
+    assertThat(
+            store
+                .listMetrics(TenantScope.all(TENANT), "", 0, Long.MAX_VALUE, StoreHarness.budget())
+                .metrics())
         .extracting(entry -> entry.metric().name())
         .containsExactly("of-b");
     ExemplarQuery query =
         new ExemplarQuery(Filter.ALL, new OtlpBytes(TRACE), 0, Long.MAX_VALUE, 10);
-    assertThat(store.listExemplars(TENANT, query, StoreHarness.budget()).exemplars())
+    assertThat(
+            store.listExemplars(TenantScope.all(TENANT), query, StoreHarness.budget()).exemplars())
         .hasSize(2)
         .allMatch(exemplar -> exemplar.series().metric().name().equals("of-b"));
     assertThat(
-            store.cardinality(TENANT, 0, Long.MAX_VALUE, 10, StoreHarness.budget()).seriesCount())
+            store
+                .cardinality(TenantScope.all(TENANT), 0, Long.MAX_VALUE, 10, StoreHarness.budget())
+                .seriesCount())
         .isEqualTo(1);
   }
 

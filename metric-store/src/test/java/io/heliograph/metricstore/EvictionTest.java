@@ -14,6 +14,7 @@ import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.state.BlockFormat;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StoreSnapshot;
@@ -98,7 +99,9 @@ class EvictionTest {
     byte[] bytes = Files.readAllBytes(day.unit().path());
     Path scratch = Files.createDirectories(day.files.path("/scratch"));
     try (PackedUnit packed = day.store().sealedStore().pack(day.unit(), scratch).orElseThrow();
-        SeriesScan scan = day.store().scanSeries(TENANT, 0, Long.MAX_VALUE, StoreHarness.budget());
+        SeriesScan scan =
+            day.store()
+                .scanSeries(TenantScope.all(TENANT), 0, Long.MAX_VALUE, StoreHarness.budget());
         SeriesScan.Reader reader = scan.reader()) {
       day.evict();
       List<Integer> sizes = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -93,7 +94,7 @@ class MetricStoreConcurrencyTest {
     SeriesQuery query = new SeriesQuery(Filter.ALL, 0, Long.MAX_VALUE, 10, false);
     SeriesReadResult answer =
         store.readSeries(
-            TENANT,
+            TenantScope.all(TENANT),
             query,
             StoreHarness.budget(),
             (series, points) -> {

@@ -16,6 +16,7 @@ import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.budget.MemoryBudget;
@@ -127,7 +128,10 @@ class MetricStoreTest {
     Filter oneMetric = Filter.equal(Field.intrinsic("name"), Value.of("metric-7"));
     SeriesQuery query = new SeriesQuery(oneMetric, 0, Long.MAX_VALUE, 100, false);
     SeriesReadResult answer =
-        harness.store().readSeries(TENANT, query, StoreHarness.budget(), (series, points) -> true);
+        harness
+            .store()
+            .readSeries(
+                TenantScope.all(TENANT), query, StoreHarness.budget(), (series, points) -> true);
     assertThat(answer.seriesRead()).isEqualTo(40);
     assertThat(answer.statistics().pagesRead()).isLessThan(10);
   }
@@ -279,7 +283,9 @@ class MetricStoreTest {
     harness.store().checkpoint();
     harness.send(TENANT, Points.counter("a", "requests", Points.point(now + 9, 1)));
     MetricList list =
-        harness.store().listMetrics(TENANT, "", 0, Long.MAX_VALUE, StoreHarness.budget());
+        harness
+            .store()
+            .listMetrics(TenantScope.all(TENANT), "", 0, Long.MAX_VALUE, StoreHarness.budget());
     assertThat(list.metrics()).hasSize(2);
     MetricList.Entry requests = list.metrics().get(1);
     assertThat(requests.metric().name()).isEqualTo("requests");
@@ -291,7 +297,8 @@ class MetricStoreTest {
     assertThat(
             harness
                 .store()
-                .listMetrics(TENANT, "ea", 0, Long.MAX_VALUE, StoreHarness.budget())
+                .listMetrics(
+                    TenantScope.all(TENANT), "ea", 0, Long.MAX_VALUE, StoreHarness.budget())
                 .metrics())
         .extracting(entry -> entry.metric().name())
         .containsExactly("heap");
@@ -304,7 +311,10 @@ class MetricStoreTest {
     harness.send(
         TENANT, Points.gauge("b", "m", Points.point(now, 1, RandomMetrics.text("n", "x"))));
     AttributeKeyList keys =
-        harness.store().attributeKeys(TENANT, StoreHarness.everything(), StoreHarness.budget());
+        harness
+            .store()
+            .attributeKeys(
+                TenantScope.all(TENANT), StoreHarness.everything(), StoreHarness.budget());
     assertThat(keys.keys())
         .containsExactly(
             new AttributeKey("service.name", Level.RESOURCE, Set.of(ValueType.STRING)),
@@ -313,7 +323,7 @@ class MetricStoreTest {
         harness
             .store()
             .attributeValues(
-                TENANT,
+                TenantScope.all(TENANT),
                 Level.RESOURCE,
                 "service.name",
                 StoreHarness.everything(),
@@ -336,7 +346,8 @@ class MetricStoreTest {
       }
       ExemplarQuery query =
           new ExemplarQuery(Filter.ALL, new OtlpBytes(TRACE), 0, Long.MAX_VALUE, 10);
-      ExemplarList list = harness.store().listExemplars(TENANT, query, StoreHarness.budget());
+      ExemplarList list =
+          harness.store().listExemplars(TenantScope.all(TENANT), query, StoreHarness.budget());
       assertThat(list.exemplars()).hasSize(i + 1);
       assertThat(list.exemplars().getFirst().timeUnixNanos()).isEqualTo(now + i);
       assertThat(list.exemplars().getFirst().series().metric().name()).isEqualTo("requests");
@@ -348,7 +359,11 @@ class MetricStoreTest {
             now + 1,
             now + 2,
             10);
-    assertThat(harness.store().listExemplars(TENANT, bySeries, StoreHarness.budget()).exemplars())
+    assertThat(
+            harness
+                .store()
+                .listExemplars(TenantScope.all(TENANT), bySeries, StoreHarness.budget())
+                .exemplars())
         .hasSize(1);
   }
 
@@ -396,7 +411,11 @@ class MetricStoreTest {
   }
 
   private List<Long> times(ExemplarQuery query) {
-    return harness.store().listExemplars(TENANT, query, StoreHarness.budget()).exemplars().stream()
+    return harness
+        .store()
+        .listExemplars(TenantScope.all(TENANT), query, StoreHarness.budget())
+        .exemplars()
+        .stream()
         .map(ExemplarList.Entry::timeUnixNanos)
         .toList();
   }
@@ -417,7 +436,11 @@ class MetricStoreTest {
     for (int bit = 0; bit < traces.size(); bit++) {
       ExemplarQuery query =
           new ExemplarQuery(Filter.ALL, new OtlpBytes(traces.get(bit)), 0, Long.MAX_VALUE, 10);
-      assertThat(harness.store().listExemplars(TENANT, query, StoreHarness.budget()).exemplars())
+      assertThat(
+              harness
+                  .store()
+                  .listExemplars(TenantScope.all(TENANT), query, StoreHarness.budget())
+                  .exemplars())
           .extracting(ExemplarList.Entry::timeUnixNanos)
           .containsExactly(now + bit);
     }
@@ -431,7 +454,11 @@ class MetricStoreTest {
         TENANT, Points.counter("b", "second", Points.withExemplar(Points.point(now, 1), TRACE)));
     Filter filter = Filter.equal(Field.intrinsic("service"), Value.of("b"));
     ExemplarQuery query = new ExemplarQuery(filter, new OtlpBytes(TRACE), 0, Long.MAX_VALUE, 10);
-    assertThat(harness.store().listExemplars(TENANT, query, StoreHarness.budget()).exemplars())
+    assertThat(
+            harness
+                .store()
+                .listExemplars(TenantScope.all(TENANT), query, StoreHarness.budget())
+                .exemplars())
         .extracting(found -> found.series().metric().name())
         .containsExactly("second");
   }
@@ -451,7 +478,9 @@ class MetricStoreTest {
             () -> 0);
     ExemplarQuery query =
         new ExemplarQuery(Filter.ALL, new OtlpBytes(TRACE), 0, Long.MAX_VALUE, 10);
-    assertThat(harness.store().listExemplars(TENANT, query, forOneSeries).exemplars()).hasSize(1);
+    assertThat(
+            harness.store().listExemplars(TenantScope.all(TENANT), query, forOneSeries).exemplars())
+        .hasSize(1);
   }
 
   @Test
@@ -464,7 +493,7 @@ class MetricStoreTest {
     Series linked =
         harness
             .store()
-            .listExemplars(TENANT, trace, StoreHarness.budget())
+            .listExemplars(TenantScope.all(TENANT), trace, StoreHarness.budget())
             .exemplars()
             .getFirst()
             .series();
@@ -520,7 +549,7 @@ class MetricStoreTest {
     harness
         .store()
         .readSeriesOfResources(
-            TENANT,
+            TenantScope.all(TENANT),
             new ResourceSeriesQuery(resources, first, 0, Long.MAX_VALUE, limit),
             StoreHarness.budget(),
             visitor);
@@ -537,7 +566,7 @@ class MetricStoreTest {
         harness
             .store()
             .readSeries(
-                TENANT,
+                TenantScope.all(TENANT),
                 StoreHarness.everything(),
                 StoreHarness.budget(),
                 (series, points) -> {
@@ -587,7 +616,11 @@ class MetricStoreTest {
     SeriesReadResult answer =
         harness
             .store()
-            .readSeries(TENANT, StoreHarness.everything(), bytes, (series, points) -> true);
+            .readSeries(
+                TenantScope.all(TENANT),
+                StoreHarness.everything(),
+                bytes,
+                (series, points) -> true);
     assertThat(answer.statistics().complete()).isFalse();
     assertThat(answer.statistics().warnings()).hasSize(1);
   }
@@ -603,7 +636,11 @@ class MetricStoreTest {
     assertThatThrownBy(() ->
             harness
                 .store()
-                .readSeries(TENANT, StoreHarness.everything(), memory, (series, points) -> true))
+                .readSeries(
+                    TenantScope.all(TENANT),
+                    StoreHarness.everything(),
+                    memory,
+                    (series, points) -> true))
         .isInstanceOf(CapacityExceededException.class);
   }
 
@@ -731,7 +768,7 @@ class MetricStoreTest {
     bounded
         .store()
         .readSeries(
-            TENANT,
+            TenantScope.all(TENANT),
             StoreHarness.everything(),
             StoreHarness.budget(),
             (series, points) -> {
@@ -751,7 +788,7 @@ class MetricStoreTest {
       harness
           .store()
           .readSeries(
-              TENANT,
+              TenantScope.all(TENANT),
               StoreHarness.everything(),
               StoreHarness.budget(),
               (series, points) -> ids.add(series.id().toString()));
@@ -775,7 +812,8 @@ class MetricStoreTest {
     SeriesQuery query = new SeriesQuery(filter, 0, Long.MAX_VALUE, 100, false);
     return harness
         .store()
-        .readSeries(TENANT, query, StoreHarness.budget(), (series, points) -> true);
+        .readSeries(
+            TenantScope.all(TENANT), query, StoreHarness.budget(), (series, points) -> true);
   }
 
   private List<Double> values(Filter filter) {
@@ -784,7 +822,7 @@ class MetricStoreTest {
     harness
         .store()
         .readSeries(
-            TENANT,
+            TenantScope.all(TENANT),
             query,
             StoreHarness.budget(),
             (series, points) -> {

@@ -7,6 +7,7 @@ import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.wire.OtlpTag;
@@ -69,7 +70,10 @@ class PartialReadTest {
     harness.send(TENANT, Points.data("a", histogram(point)));
     writeBlock();
 
-    try (SeriesScan scan = harness.store().scanSeries(TENANT, now, now + 1, StoreHarness.budget());
+    try (SeriesScan scan =
+            harness
+                .store()
+                .scanSeries(TenantScope.all(TENANT), now, now + 1, StoreHarness.budget());
         SeriesScan.Reader whole = scan.reader();
         SeriesScan.Reader totals = scan.totalsReader()) {
       SelectedSeries series = scan.select(Filter.ALL).getFirst();
@@ -128,7 +132,7 @@ class PartialReadTest {
     harness
         .store()
         .readSeries(
-            TENANT,
+            TenantScope.all(TENANT),
             new SeriesQuery(Filter.ALL, startUnixNanos, endUnixNanos, 10, true),
             StoreHarness.budget(),
             (series, points) -> read.add(new Read(series, points)));

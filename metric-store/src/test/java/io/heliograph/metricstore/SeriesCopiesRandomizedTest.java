@@ -9,6 +9,7 @@ import io.heliograph.metricstore.read.SeriesCopier;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
@@ -54,7 +55,9 @@ class SeriesCopiesRandomizedTest {
   private SeriesCopies copies() {
     SeriesCopies copies = new SeriesCopies(StoreHarness.budget());
     try (SeriesScan scan =
-        harness.store().scanSeries(TENANT, 0, Long.MAX_VALUE, StoreHarness.budget())) {
+        harness
+            .store()
+            .scanSeries(TenantScope.all(TENANT), 0, Long.MAX_VALUE, StoreHarness.budget())) {
       SeriesCopier copier = scan.copier(copies::add);
       for (SelectedSeries series : scan.select(Filter.ALL)) {
         var _ = copier.add(series, CopyDetail.EXEMPLARS);
@@ -72,7 +75,7 @@ class SeriesCopiesRandomizedTest {
     List<OtlpBytes> all = new ArrayList<>();
     var _ =
         source.readSeries(
-            TENANT,
+            TenantScope.all(TENANT),
             new SeriesQuery(Filter.ALL, startUnixNanos, endUnixNanos, Integer.MAX_VALUE, true),
             StoreHarness.budget(),
             (series, points) ->

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -123,7 +124,7 @@ class SeriesLimitTest {
     harness
         .store()
         .readSeries(
-            TENANT,
+            TenantScope.all(TENANT),
             StoreHarness.everything(),
             StoreHarness.budget(),
             (series, points) ->

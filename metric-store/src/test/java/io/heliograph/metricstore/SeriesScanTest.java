@@ -8,6 +8,7 @@ import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.read.SummaryRequest;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -129,7 +130,7 @@ class SeriesScanTest {
   private SeriesScan scan(long[] cuts) {
     return harness
         .store()
-        .scanSeries(TENANT, cuts[0], cuts[cuts.length - 1], StoreHarness.budget());
+        .scanSeries(TenantScope.all(TENANT), cuts[0], cuts[cuts.length - 1], StoreHarness.budget());
   }
 
   private static List<PointSummary> summaries(SeriesScan scan, String metric, SummaryRequest need) {
@@ -148,7 +149,11 @@ class SeriesScanTest {
     SeriesQuery query = new SeriesQuery(named(metric), 0, Long.MAX_VALUE, 1, false);
     harness
         .store()
-        .readSeries(TENANT, query, StoreHarness.budget(), (series, points) -> found.add(points));
+        .readSeries(
+            TenantScope.all(TENANT),
+            query,
+            StoreHarness.budget(),
+            (series, points) -> found.add(points));
     return found.getFirst();
   }
 

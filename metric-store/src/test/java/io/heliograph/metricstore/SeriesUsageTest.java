@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.heliograph.metricstore.read.ReadMetricNames;
 import io.heliograph.metricstore.read.SeriesScan;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -40,7 +41,9 @@ class SeriesUsageTest {
   }
 
   private SeriesUsage usage(String tenant, long from, long to) {
-    return harness.store().usage(tenant, from, to, resource -> "shop", StoreHarness.budget());
+    return harness
+        .store()
+        .usage(TenantScope.all(tenant), from, to, resource -> "shop", StoreHarness.budget());
   }
 
   private SeriesUsage usage(String tenant) {
@@ -102,12 +105,14 @@ class SeriesUsageTest {
     send(TENANT, "surveyed", false);
     send("other", "asked", false);
     MetricStore store = harness.store();
-    try (SeriesScan scan = store.surveySeries(TENANT, 0, Long.MAX_VALUE, StoreHarness.budget())) {
+    try (SeriesScan scan =
+        store.surveySeries(TenantScope.all(TENANT), 0, Long.MAX_VALUE, StoreHarness.budget())) {
       read(scan, Filter.ALL);
     }
     assertThat(usage(TENANT).unread()).containsOnlyKeys("asked", "surveyed");
 
-    try (SeriesScan scan = store.scanSeries(TENANT, 0, Long.MAX_VALUE, StoreHarness.budget())) {
+    try (SeriesScan scan =
+        store.scanSeries(TenantScope.all(TENANT), 0, Long.MAX_VALUE, StoreHarness.budget())) {
       read(scan, new Filter.In(Field.intrinsic("name"), List.of(Value.of("asked"))));
     }
 
@@ -125,7 +130,9 @@ class SeriesUsageTest {
   void whenTooManyWereRead_noneIsReportedAsUnread() {
     send(TENANT, "never", false);
     try (SeriesScan scan =
-        harness.store().scanSeries(TENANT, 0, Long.MAX_VALUE, StoreHarness.budget())) {
+        harness
+            .store()
+            .scanSeries(TenantScope.all(TENANT), 0, Long.MAX_VALUE, StoreHarness.budget())) {
       IntStream.rangeClosed(0, ReadMetricNames.NAMES_MAX).forEach(i -> scan.noteRead("metric" + i));
     }
 

@@ -10,6 +10,7 @@ import io.heliograph.metricstore.manifest.SeriesAllowance;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -203,7 +204,12 @@ class ServerSeriesLimitTest {
     MemoryBudget memory = new MemoryBudget(10_000);
 
     assertThatThrownBy(() ->
-            store().scanSeries("a", 0, Long.MAX_VALUE, SearchBudget.unlimited(memory, () -> 0)))
+            store()
+                .scanSeries(
+                    TenantScope.all("a"),
+                    0,
+                    Long.MAX_VALUE,
+                    SearchBudget.unlimited(memory, () -> 0)))
         .isInstanceOf(CapacityExceededException.class);
     assertThat(memory.usedBytes()).isZero();
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.wire.trace.SqlDriverStep;
@@ -50,7 +51,7 @@ class SpanMetricsTest {
     harness
         .store()
         .readSeries(
-            TENANT,
+            TenantScope.all(TENANT),
             StoreHarness.everything(),
             StoreHarness.budget(),
             (series, of) -> {
@@ -244,7 +245,7 @@ class SpanMetricsTest {
         harness
             .store()
             .listExemplars(
-                TENANT,
+                TenantScope.all(TENANT),
                 new ExemplarQuery(
                     Filter.ALL,
                     new OtlpBytes(slow.getTraceId().toByteArray()),

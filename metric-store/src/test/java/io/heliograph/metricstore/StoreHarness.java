@@ -17,6 +17,7 @@ import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -218,7 +219,7 @@ final class StoreHarness {
   static SeriesReadResult read(
       MetricStore store, String tenant, SeriesQuery query, PointModel returned) {
     return store.readSeries(
-        tenant,
+        TenantScope.all(tenant),
         query,
         budget(),
         (series, points) -> {

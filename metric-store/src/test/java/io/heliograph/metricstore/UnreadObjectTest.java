@@ -11,6 +11,7 @@ import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.write.DeletedSeries;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -53,17 +54,38 @@ class UnreadObjectTest {
     SummaryRequest need = new SummaryRequest(new long[] {0, END}, false);
     return List.of(
         day::warnings,
-        () -> day.store().listMetrics(TENANT, "", 0, END, budget()).statistics().warnings(),
-        () -> day.store().attributeKeys(TENANT, all, budget()).statistics().warnings(),
         () ->
             day.store()
-                .attributeValues(TENANT, Level.ITEM, "k", all, budget())
+                .listMetrics(TenantScope.all(TENANT), "", 0, END, budget())
                 .statistics()
                 .warnings(),
-        () -> day.store().usage(TENANT, 0, END, resource -> "", budget()).warnings(),
-        () -> day.store().cardinality(TENANT, 0, END, 1, budget()).statistics().warnings(),
-        () -> day.store().listExemplars(TENANT, ofTrace, budget()).statistics().warnings(),
-        () -> day.store().listExemplars(TENANT, ofSeries, budget()).statistics().warnings(),
+        () ->
+            day.store()
+                .attributeKeys(TenantScope.all(TENANT), all, budget())
+                .statistics()
+                .warnings(),
+        () ->
+            day.store()
+                .attributeValues(TenantScope.all(TENANT), Level.ITEM, "k", all, budget())
+                .statistics()
+                .warnings(),
+        () ->
+            day.store().usage(TenantScope.all(TENANT), 0, END, resource -> "", budget()).warnings(),
+        () ->
+            day.store()
+                .cardinality(TenantScope.all(TENANT), 0, END, 1, budget())
+                .statistics()
+                .warnings(),
+        () ->
+            day.store()
+                .listExemplars(TenantScope.all(TENANT), ofTrace, budget())
+                .statistics()
+                .warnings(),
+        () ->
+            day.store()
+                .listExemplars(TenantScope.all(TENANT), ofSeries, budget())
+                .statistics()
+                .warnings(),
         this::readResources,
         () -> scan((reader, series) -> reader.read(series, points -> {})),
         () -> scan((reader, series) -> reader.times(series, times -> {})),
@@ -82,11 +104,13 @@ class UnreadObjectTest {
           public void end(int resource, long seriesOmitted) {}
         };
     ResourceSeriesQuery query = new ResourceSeriesQuery(List.of(Filter.ALL), Set.of(), 0, END, 9);
-    return day.store().readSeriesOfResources(TENANT, query, budget(), visitor).warnings();
+    return day.store()
+        .readSeriesOfResources(TenantScope.all(TENANT), query, budget(), visitor)
+        .warnings();
   }
 
   private List<String> scan(BiConsumer<SeriesScan.Reader, SelectedSeries> action) {
-    try (SeriesScan scan = day.store().scanSeries(TENANT, 0, END, budget())) {
+    try (SeriesScan scan = day.store().scanSeries(TenantScope.all(TENANT), 0, END, budget())) {
       for (SelectedSeries series : scan.select(Filter.ALL)) {
         try (SeriesScan.Reader reader = scan.reader()) {
           action.accept(reader, series);
@@ -129,7 +153,11 @@ class UnreadObjectTest {
             new MemoryBudget(1 << 20),
             nanos::get);
     nanos.set(2_000_000_000L);
-    assertThat(day.store().listMetrics(TENANT, "", 0, END, budget).statistics().complete())
+    assertThat(
+            day.store()
+                .listMetrics(TenantScope.all(TENANT), "", 0, END, budget)
+                .statistics()
+                .complete())
         .isFalse();
     assertThat(objects.requests).hasValue(0);
   }

@@ -10,6 +10,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.retention.Policy.Stage;
 import io.heliograph.retention.RetentionPlanner.Decision;
 import io.heliograph.retention.Schedule.Run;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -81,7 +82,8 @@ final class Decisions {
 
   /** A call that sees all acknowledged data of other shards, or fails. */
   static Call strong(String tenant, SearchBudget budget) {
-    return new Call(tenant, budget, false, new CallShards(CallShards.Policy.STRONG));
+    return new Call(
+        TenantScope.all(tenant), budget, false, new CallShards(CallShards.Policy.STRONG));
   }
 
   Optional<Decision> thinSeries(Target target, SeriesThinningStatus.Day day, Duration age)

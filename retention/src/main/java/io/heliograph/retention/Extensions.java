@@ -9,6 +9,7 @@ import io.heliograph.query.shard.Partial;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.retention.ShardRetention.State;
 import io.heliograph.retention.ShardRetention.States;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -59,7 +60,7 @@ final class Extensions {
     while (!remaining.isEmpty()) {
       try (SearchBudget budget = Decisions.budget(isLeader)) {
         CallShards available = new CallShards(CallShards.Policy.PARTIAL);
-        Call call = new Call(remaining.removeFirst(), budget, false, available);
+        Call call = new Call(TenantScope.all(remaining.removeFirst()), budget, false, available);
         States states = methods.states(shards, call);
         states.shards().stream()
             .flatMap(shard -> shard.value().tenantsWithoutExpiry().stream())

@@ -15,6 +15,7 @@ import io.heliograph.query.call.Principal;
 import io.heliograph.query.document.DocumentRequests;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.trace.TraceIdText;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -89,7 +90,9 @@ final class KeptTraces {
   /** The reasons why a trace that is now kept may be removed nevertheless. */
   private List<String> risks(String tenant, TraceSummary trace) {
     try (SearchBudget budget = context.backgroundBudgets().begin(() -> false)) {
-      Call call = new Call(tenant, budget, false, new CallShards(CallShards.Policy.PARTIAL));
+      Call call =
+          new Call(
+              TenantScope.all(tenant), budget, false, new CallShards(CallShards.Policy.PARTIAL));
       ShardRetention.States states = new ShardRetention(host).states(context.shards(), call);
       TimeRange times = TimeRange.closed(trace.startUnixNanos(), trace.endUnixNanos());
       Stream<String> pending =
@@ -106,7 +109,7 @@ final class KeptTraces {
 
   private TraceSummary find(String tenant, String text) {
     try (SearchBudget budget = context.backgroundBudgets().begin(() -> false)) {
-      Call call = new Call(tenant, budget);
+      Call call = new Call(TenantScope.all(tenant), budget);
       TraceId id = TraceIdText.find(context.traces(), call, FIELD, text);
       Filter filter = Filter.equal(Field.intrinsic(FIELD), Value.of(id.toBytes()));
       TraceSearchResult found =

@@ -80,13 +80,13 @@ final class PageSamples {
     SearchBudget budget = call.budget();
     if (request.signal == RuleSignal.TRACES) {
       SpanScan scan = new SpanScan(range, Filter.ALL, SpanScan.Extent.SPANS);
-      ReadOutcome outcome = shard.traces().scan(call.tenant(), scan, budget, this::addSpans);
+      ReadOutcome outcome = shard.traces().scan(call.scope(), scan, budget, this::addSpans);
       CompleteReads.require(outcome.warnings(), shard.traces().gapWarnings(range));
     } else {
       ResultStatistics statistics =
           shard
               .logs()
-              .aggregate(call.tenant(), range, Filter.ALL, budget, () -> new Records(budget))
+              .aggregate(call.scope(), range, Filter.ALL, budget, () -> new Records(budget))
               .statistics();
       CompleteReads.require(statistics.warnings(), shard.logs().gapWarnings(range));
     }

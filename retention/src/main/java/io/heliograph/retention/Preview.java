@@ -68,7 +68,7 @@ final class Preview {
   Preview(Shards shards, Call call, TenantRules rules, ShardRetention methods) {
     this.shards = shards;
     // Without all shards, the figures would understate a loss.
-    this.call = new Call(call.tenant(), call.budget());
+    this.call = new Call(call.scope(), call.budget());
     this.rules = rules;
     this.states = methods.states(shards, this.call);
   }

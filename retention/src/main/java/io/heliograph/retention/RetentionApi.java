@@ -127,7 +127,7 @@ public final class RetentionApi implements BindableService {
     TenantRules rules = documents.read(call.tenant());
     // A missing shard is a blocker to report, not a reason to fail.
     Call partial =
-        new Call(call.tenant(), call.budget(), false, new CallShards(CallShards.Policy.PARTIAL));
+        new Call(call.scope(), call.budget(), false, new CallShards(CallShards.Policy.PARTIAL));
     ShardRetention.States states = new ShardRetention(host).states(context.shards(), partial);
     response.addAllBlockers(RetentionStatus.warnings(states));
     if (!rules.needsThinning()) {

@@ -99,11 +99,7 @@ final class ShardRetention {
               shard
                   .traces()
                   .splitTraces(
-                      call.tenant(),
-                      scope.afterOffset,
-                      scope.lastOffset,
-                      scope.range,
-                      call.budget())
+                      call.scope(), scope.afterOffset, scope.lastOffset, scope.range, call.budget())
                   .orElseThrow(() -> CompleteReads.failure("some spans are unreadable")));
 
   static final ShardCall<SeriesDay, SeriesThinning> DECIDE_SERIES =

@@ -81,7 +81,7 @@ final class TraceMatches {
     ReadOutcome outcome =
         ShardCopySources.forScans(shard, call)
             .scan(
-                call.tenant(),
+                call.scope(),
                 scan(request, filters),
                 budget,
                 traces -> {

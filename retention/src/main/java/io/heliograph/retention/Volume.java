@@ -6,6 +6,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;
 import io.heliograph.storage.view.StorageTotals;
@@ -41,13 +42,13 @@ record Volume(long items, long sizeBytes, TimeRange stored) {
       case TRACES ->
           of(
               range,
-              shard.traces().usage(tenant, range, call.budget()),
+              shard.traces().usage(TenantScope.all(tenant), range, call.budget()),
               shard.traces().storageTotals(tenant),
               shard.traces().gapWarnings(range));
       case LOGS ->
           of(
               range,
-              shard.logs().usage(tenant, range, call.budget()),
+              shard.logs().usage(TenantScope.all(tenant), range, call.budget()),
               shard.logs().storageTotals(tenant),
               shard.logs().gapWarnings(range));
       case METRICS -> {
@@ -55,7 +56,11 @@ record Volume(long items, long sizeBytes, TimeRange stored) {
             shard
                 .metrics()
                 .usage(
-                    tenant, range.startUnixNanos(), range.endUnixNanos(), _ -> "", call.budget());
+                    TenantScope.all(tenant),
+                    range.startUnixNanos(),
+                    range.endUnixNanos(),
+                    _ -> "",
+                    call.budget());
         usage.warnings().forEach(call.shards()::warn);
         SeriesUsage.Amount sum = usage.services().getOrDefault("", new SeriesUsage.Amount(0, 0, 0));
         MetricStoreStatistics all = shard.metrics().statistics(tenant);

@@ -31,6 +31,7 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RulePeriods;
 import io.heliograph.storage.SizePressure;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -276,7 +277,7 @@ final class RetentionCluster implements AutoCloseable {
         shard
             .traces()
             .scan(
-                TENANT,
+                TenantScope.all(TENANT),
                 new SpanScan(TimeRange.ALL, Filter.ALL, SpanScan.Extent.SPANS),
                 budget,
                 rows -> {
@@ -292,7 +293,12 @@ final class RetentionCluster implements AutoCloseable {
     return stored((shard, budget, found) ->
         shard
             .logs()
-            .aggregate(TENANT, TimeRange.ALL, Filter.ALL, budget, () -> new SpanIds(found)));
+            .aggregate(
+                TenantScope.all(TENANT),
+                TimeRange.ALL,
+                Filter.ALL,
+                budget,
+                () -> new SpanIds(found)));
   }
 
   private record SpanIds(Set<Long> found) implements Accumulator<MatchedPage, SpanIds> {

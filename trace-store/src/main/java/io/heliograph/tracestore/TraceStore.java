@@ -4,6 +4,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.ingestlog.store.PublishedFrames;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
@@ -159,24 +160,24 @@ public final class TraceStore implements AutoCloseable {
 
   /** Copies the spans of traces to another shard; see {@link SpanCopier#copy}. */
   public SpanCopy copy(
-      String tenant,
+      TenantScope scope,
       int shard,
       List<TraceId> traceIds,
       Optional<LogEnds> pinned,
       SearchBudget budget) {
-    return read(tenant, budget, reads -> SpanCopier.copy(reads, shard, traceIds, pinned));
+    return read(scope, budget, reads -> SpanCopier.copy(reads, shard, traceIds, pinned));
   }
 
   /** Copies the extents of traces to another shard; see {@link ExtentCopier#copy}. */
   public CopiedExtents copyExtents(
-      String tenant,
+      TenantScope scope,
       int shard,
       long fromOffset,
       long rowsMax,
       Predicate<TraceId> isShared,
       SearchBudget budget) {
     return read(
-        tenant, budget, reads -> ExtentCopier.copy(reads, shard, fromOffset, rowsMax, isShared));
+        scope, budget, reads -> ExtentCopier.copy(reads, shard, fromOffset, rowsMax, isShared));
   }
 
   /** The log consumer for spans and deletions; it is closed with the store. */
@@ -216,9 +217,8 @@ public final class TraceStore implements AutoCloseable {
    * @return empty if the read was incomplete
    */
   public Optional<TraceSet> splitTraces(
-      String tenant, long afterOffset, long lastOffset, TimeRange range, SearchBudget budget) {
-    return read(
-        tenant, budget, reads -> CrossingTraces.find(reads, afterOffset, lastOffset, range));
+      TenantScope scope, long afterOffset, long lastOffset, TimeRange range, SearchBudget budget) {
+    return read(scope, budget, reads -> CrossingTraces.find(reads, afterOffset, lastOffset, range));
   }
 
   /** The event times at which spans were added or removed. */
@@ -230,15 +230,20 @@ public final class TraceStore implements AutoCloseable {
    * Reads a whole trace exactly as it was sent, without duplicate spans. Spans of one resource and
    * scope may be spread over several {@code ResourceSpans}, even within a part.
    */
-  public TraceRead trace(String tenant, TraceId traceId, SearchBudget budget, TraceParts parts) {
-    return readTrace(tenant, traceId, budget, reads -> TraceReader.all(reads, traceId, parts));
+  public TraceRead trace(
+      TenantScope scope, TraceId traceId, SearchBudget budget, TraceParts parts) {
+    return readTrace(scope, traceId, budget, reads -> TraceReader.all(reads, traceId, parts));
   }
 
   /** Reads the given spans of a trace exactly as they were sent. Unknown span IDs are ignored. */
   public TraceRead spans(
-      String tenant, TraceId traceId, Set<SpanId> spanIds, SearchBudget budget, TraceParts parts) {
+      TenantScope scope,
+      TraceId traceId,
+      Set<SpanId> spanIds,
+      SearchBudget budget,
+      TraceParts parts) {
     return readTrace(
-        tenant, traceId, budget, reads -> TraceReader.some(reads, traceId, spanIds, parts));
+        scope, traceId, budget, reads -> TraceReader.some(reads, traceId, spanIds, parts));
   }
 
   /**
@@ -248,13 +253,13 @@ public final class TraceStore implements AutoCloseable {
    * @param parts receives the bytes in parts and takes ownership of each buffer. May block
    */
   public TraceRead skeleton(
-      String tenant,
+      TenantScope scope,
       TraceId traceId,
       boolean withSpanIds,
       SearchBudget budget,
       Consumer<ByteBuffer> parts) {
     return readTrace(
-        tenant, traceId, budget, reads -> TreeReader.skeleton(reads, traceId, withSpanIds, parts));
+        scope, traceId, budget, reads -> TreeReader.skeleton(reads, traceId, withSpanIds, parts));
   }
 
   /**
@@ -265,8 +270,11 @@ public final class TraceStore implements AutoCloseable {
    *     previous tree's memory; the last tree counts against the budget until the budget is closed
    */
   public ReadOutcome trees(
-      String tenant, List<TraceId> traceIds, SearchBudget budget, Consumer<StoredTree> visitor) {
-    return read(tenant, budget, reads -> TreeReader.show(reads, traceIds, visitor));
+      TenantScope scope,
+      List<TraceId> traceIds,
+      SearchBudget budget,
+      Consumer<StoredTree> visitor) {
+    return read(scope, budget, reads -> TreeReader.show(reads, traceIds, visitor));
   }
 
   /**
@@ -275,12 +283,13 @@ public final class TraceStore implements AutoCloseable {
    * @throws IllegalArgumentException if the filter names an unknown field or has a malformed value
    *     or expression, or the cursor belongs to another search; the message says what was expected
    */
-  public TraceSearchResult search(String tenant, TraceSearch search, SearchBudget budget) {
+  public TraceSearchResult search(TenantScope scope, TraceSearch search, SearchBudget budget) {
     return read(
-        tenant,
+        scope,
         budget,
         reads ->
-            SearchGaps.limit(reads, search, TraceSearcher.search(reads, search, outlines, tenant)));
+            SearchGaps.limit(
+                reads, search, TraceSearcher.search(reads, search, outlines, scope.tenant())));
   }
 
   /** The log position up to which frames are searchable. A search with a cursor waits on it. */
@@ -296,8 +305,8 @@ public final class TraceStore implements AutoCloseable {
    * @throws IllegalArgumentException if the filter is malformed
    */
   public TraceSearchResult slowest(
-      String tenant, TimeRange range, Filter filter, int limit, SearchBudget budget) {
-    return read(tenant, range, budget, reads -> SlowestTraces.find(reads, range, filter, limit));
+      TenantScope scope, TimeRange range, Filter filter, int limit, SearchBudget budget) {
+    return read(scope, range, budget, reads -> SlowestTraces.find(reads, range, filter, limit));
   }
 
   /**
@@ -307,22 +316,23 @@ public final class TraceStore implements AutoCloseable {
    *     or expression
    */
   public ReadOutcome aggregate(
-      String tenant, SpanScan scan, SearchBudget budget, Aggregation<SpanRows, ?> aggregation) {
+      TenantScope scope, SpanScan scan, SearchBudget budget, Aggregation<SpanRows, ?> aggregation) {
     return read(
-        tenant,
+        scope,
         scan.range(),
         budget,
-        reads -> SpanScanner.aggregate(reads, scan, () -> outlines.of(tenant), aggregation));
+        reads ->
+            SpanScanner.aggregate(reads, scan, () -> outlines.of(scope.tenant()), aggregation));
   }
 
   /** As {@link #aggregate}, but selects spans by their end time. */
   public EndedSpanScan.Outcome aggregateEnded(
-      String tenant,
+      TenantScope scope,
       EndedSpanScan scan,
       SearchBudget budget,
       Aggregation<SpanRows, ?> aggregation) {
     return read(
-        tenant, scan.ends(), budget, reads -> EndedSpanScanner.aggregate(reads, scan, aggregation));
+        scope, scan.ends(), budget, reads -> EndedSpanScanner.aggregate(reads, scan, aggregation));
   }
 
   /**
@@ -331,21 +341,24 @@ public final class TraceStore implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #aggregate}
    */
   public ReadOutcome join(
-      String tenant, JoinScan scan, SearchBudget budget, Aggregation<JoinedSpans, ?> aggregation) {
+      TenantScope scope,
+      JoinScan scan,
+      SearchBudget budget,
+      Aggregation<JoinedSpans, ?> aggregation) {
     return read(
-        tenant, scan.range(), budget, reads -> TraceJoin.aggregate(reads, scan, aggregation));
+        scope, scan.range(), budget, reads -> TraceJoin.aggregate(reads, scan, aggregation));
   }
 
   /** As {@link #join}, but selects spans by their end time. */
   public EndedSpanScan.Outcome joinEnded(
-      String tenant,
+      TenantScope scope,
       EndedSpanScan scan,
       NeededSpans needed,
       Projection projection,
       SearchBudget budget,
       Aggregation<JoinedSpans, ?> aggregation) {
     return read(
-        tenant,
+        scope,
         scan.ends(),
         budget,
         reads -> EndedSpanScanner.join(reads, scan, needed, projection, aggregation));
@@ -357,8 +370,8 @@ public final class TraceStore implements AutoCloseable {
    * @param sink called concurrently, in no particular order
    */
   public ReadOutcome scan(
-      String tenant, SpanScan scan, SearchBudget budget, Consumer<SpanRows> sink) {
-    return aggregate(tenant, scan, budget, new Aggregation<>(() -> new Forwarder(sink)));
+      TenantScope scope, SpanScan scan, SearchBudget budget, Consumer<SpanRows> sink) {
+    return aggregate(scope, scan, budget, new Aggregation<>(() -> new Forwarder(sink)));
   }
 
   private record Forwarder(Consumer<SpanRows> sink) implements Accumulator<SpanRows, Forwarder> {
@@ -380,24 +393,25 @@ public final class TraceStore implements AutoCloseable {
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
    *     exceeded
    */
-  public PageCounts countPages(String tenant, TimeRange range, Filter filter, SearchBudget budget) {
+  public PageCounts countPages(
+      TenantScope scope, TimeRange range, Filter filter, SearchBudget budget) {
     Candidates candidates =
         CandidateDerivation.derive(SpanFilter.bind(filter), SpanFields.INSTANCE);
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
       return snapshot.count(candidates, range, budget);
     }
   }
 
   /** Opens a snapshot to sample from. The caller must close it. */
-  public SpanSamples samples(String tenant, SearchBudget budget) {
-    return new SpanSamples(new TraceReads(store.snapshot(tenant), budget, sources));
+  public SpanSamples samples(TenantScope scope, SearchBudget budget) {
+    return new SpanSamples(new TraceReads(store.snapshot(scope), budget, sources));
   }
 
   /** Lists the services that have spans starting in {@code range}, sorted by name. */
-  public Listing<ServiceCount> services(String tenant, TimeRange range, SearchBudget budget) {
-    RollupView view = serviceRollups.view(tenant);
+  public Listing<ServiceCount> services(TenantScope scope, TimeRange range, SearchBudget budget) {
+    RollupView view = serviceRollups.view(scope.tenant());
     return read(
-        tenant,
+        scope,
         budget,
         reads ->
             reads.snapshot().isThinned(range)
@@ -406,8 +420,8 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /** Queries the rate, errors and duration of this store's spans. */
-  public RedCatalogue red(String tenant, SearchBudget budget) {
-    return new RedCatalogue(request -> List.of(sums(tenant, request, budget)), false, budget);
+  public RedCatalogue red(TenantScope scope, SearchBudget budget) {
+    return new RedCatalogue(request -> List.of(sums(scope, request, budget)), false, budget);
   }
 
   /**
@@ -415,14 +429,14 @@ public final class TraceStore implements AutoCloseable {
    *
    * @throws IllegalArgumentException if the request's filter is malformed
    */
-  public RedSums sums(String tenant, RedRequest request, SearchBudget budget) {
-    RollupView view = serviceRollups.view(tenant);
-    return read(tenant, budget, reads -> request.read(new RedReads(view, reads)));
+  public RedSums sums(TenantScope scope, RedRequest request, SearchBudget budget) {
+    RollupView view = serviceRollups.view(scope.tenant());
+    return read(scope, budget, reads -> request.read(new RedReads(view, reads)));
   }
 
   /** Runs this store's part of the analysis of a database, queue or external host. */
-  public <R> R analyze(String tenant, DependencyRead<R> part, SearchBudget budget) {
-    try (RollupReader reader = rollups.reader(tenant, budget)) {
+  public <R> R analyze(TenantScope scope, DependencyRead<R> part, SearchBudget budget) {
+    try (RollupReader reader = rollups.reader(scope, budget)) {
       return part.read(new TraceReads(reader.snapshot(), budget, sources), reader);
     }
   }
@@ -434,8 +448,8 @@ public final class TraceStore implements AutoCloseable {
    * @throws IllegalArgumentException if the filter is malformed
    */
   public Listing<AttributeKey> attributeKeys(
-      String tenant, TimeRange range, Filter filter, SearchBudget budget) {
-    return read(tenant, budget, reads -> AttributeKeys.list(reads, range, filter));
+      TenantScope scope, TimeRange range, Filter filter, SearchBudget budget) {
+    return read(scope, budget, reads -> AttributeKeys.list(reads, range, filter));
   }
 
   /**
@@ -444,12 +458,12 @@ public final class TraceStore implements AutoCloseable {
    * @throws IllegalArgumentException if the filter is malformed or the field unknown
    */
   public Listing<AttributeValueCount> attributeValues(
-      String tenant, AttributeValueRequest request, SearchBudget budget) {
-    return read(tenant, budget, reads -> AttributeValues.list(reads, request));
+      TenantScope scope, AttributeValueRequest request, SearchBudget budget) {
+    return read(scope, budget, reads -> AttributeValues.list(reads, request));
   }
 
-  private <T> T read(String tenant, SearchBudget budget, Function<TraceReads, T> action) {
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+  private <T> T read(TenantScope scope, SearchBudget budget, Function<TraceReads, T> action) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
       return action.apply(new TraceReads(snapshot, budget, sources));
     }
   }
@@ -459,9 +473,9 @@ public final class TraceStore implements AutoCloseable {
    * gaps in the range are reported.
    */
   private <T> T read(
-      String tenant, TimeRange range, SearchBudget budget, Function<TraceReads, T> action) {
+      TenantScope scope, TimeRange range, SearchBudget budget, Function<TraceReads, T> action) {
     return read(
-        tenant,
+        scope,
         budget,
         reads -> {
           reads.snapshot().limitGapsTo(range);
@@ -470,9 +484,12 @@ public final class TraceStore implements AutoCloseable {
   }
 
   private TraceRead readTrace(
-      String tenant, TraceId traceId, SearchBudget budget, Function<TraceReads, TraceRead> action) {
+      TenantScope scope,
+      TraceId traceId,
+      SearchBudget budget,
+      Function<TraceReads, TraceRead> action) {
     try (SearchSnapshot snapshot =
-        store.snapshot(tenant, lane -> lane.has(traceId.high(), traceId.low()))) {
+        store.snapshot(scope, lane -> lane.has(traceId.high(), traceId.low()))) {
       snapshot.ignoreThinning();
       return action.apply(new TraceReads(snapshot, budget, sources));
     }
@@ -485,13 +502,13 @@ public final class TraceStore implements AutoCloseable {
    * @throws IllegalArgumentException if the filter is malformed
    */
   public Listing<SpanLabel> exclusiveLabels(
-      String tenant,
+      TenantScope scope,
       Filter filter,
       TimeRange range,
       Optional<List<SpanLabel>> among,
       SearchBudget budget) {
     return read(
-        tenant,
+        scope,
         budget,
         reads -> {
           ThinnedNames thinned = ThinnedNames.of(rollups, reads, new SpanDeletion(filter, range));
@@ -513,8 +530,8 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /** The storage used by the tenant's spans in {@code range}, by service and by attribute. */
-  public PageUsage usage(String tenant, TimeRange range, SearchBudget budget) {
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+  public PageUsage usage(TenantScope scope, TimeRange range, SearchBudget budget) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
       snapshot.ignoreThinning();
       return PageUsageReader.read(
           snapshot, range, new ServiceTally.Usage(), PageUsageReader.SAMPLED_PAGES, budget);

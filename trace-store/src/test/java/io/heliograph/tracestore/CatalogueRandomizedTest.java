@@ -3,6 +3,7 @@ package io.heliograph.tracestore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.count.AttributeKey;
@@ -97,14 +98,19 @@ class CatalogueRandomizedTest {
   private void check(TestStore store, TimeRange range) {
     List<SentSpan> spans = reference.in(range);
     assertThat(
-            entries(store.read(budget -> store.store().services(TestStore.TENANT, range, budget))))
+            entries(
+                store.read(budget ->
+                    store.store().services(TenantScope.all(TestStore.TENANT), range, budget))))
         .isEqualTo(services(spans));
     Optional<String> service =
         random.nextBoolean() ? Optional.empty() : Optional.of("service-" + random.nextInt(3));
     assertThat(
             entries(
                 store.read(budget ->
-                    store.store().red(TestStore.TENANT, budget).operations(service, range))))
+                    store
+                        .store()
+                        .red(TenantScope.all(TestStore.TENANT), budget)
+                        .operations(service, range))))
         .isEqualTo(operations(spans, service));
     checkSeries(store, range, spans);
     Filter filter =
@@ -116,7 +122,9 @@ class CatalogueRandomizedTest {
     assertThat(
             entries(
                 store.read(budget ->
-                    store.store().attributeKeys(TestStore.TENANT, range, filter, budget))))
+                    store
+                        .store()
+                        .attributeKeys(TenantScope.all(TestStore.TENANT), range, filter, budget))))
         .isEqualTo(keys(matching));
     checkTotals(
         store,
@@ -181,8 +189,11 @@ class CatalogueRandomizedTest {
         new OperationSeriesRequest(SpanChoice.of(Optional.empty(), Optional.empty()), steps, 1_000);
     List<OperationSeries> found =
         entries(
-            store.read(
-                budget -> store.store().red(TestStore.TENANT, budget).operationSeries(request)));
+            store.read(budget ->
+                store
+                    .store()
+                    .red(TenantScope.all(TestStore.TENANT), budget)
+                    .operationSeries(request)));
     assertThat(found)
         .isSortedAccordingTo(
             Comparator.comparingDouble(OperationSeries::durationSeconds).reversed());
@@ -211,7 +222,10 @@ class CatalogueRandomizedTest {
     List<OperationSeries> totals =
         entries(
             store.read(budget ->
-                store.store().red(TestStore.TENANT, budget).operationTotals(choice, range)));
+                store
+                    .store()
+                    .red(TenantScope.all(TestStore.TENANT), budget)
+                    .operationTotals(choice, range)));
     assertThat(totals.stream().mapToLong(total -> total.steps().getFirst().red().spanCount()).sum())
         .isEqualTo(chosen.size());
     for (OperationSeries total : totals) {
@@ -306,7 +320,9 @@ class CatalogueRandomizedTest {
           entries(
               store.read(budget ->
                   AttributeValues.top(
-                      store.store().attributeValues(TestStore.TENANT, request, budget),
+                      store
+                          .store()
+                          .attributeValues(TenantScope.all(TestStore.TENANT), request, budget),
                       request.limit())));
       assertThat(found)
           .isSortedAccordingTo(Comparator.comparingLong(AttributeValueCount::spanCount).reversed());
@@ -356,7 +372,9 @@ class CatalogueRandomizedTest {
               entries(
                   store.read(budget ->
                       AttributeValues.top(
-                          store.store().attributeValues(TestStore.TENANT, request, budget),
+                          store
+                              .store()
+                              .attributeValues(TenantScope.all(TestStore.TENANT), request, budget),
                           request.limit()))))
           .singleElement()
           .extracting(AttributeValueCount::value)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.store.EvictedResults;
 import io.heliograph.ingestlog.store.EvictedResults.Answer;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Field;
@@ -73,7 +74,10 @@ class EvictedSpansRandomizedTest {
       queryAll();
       answers.evict(store.sealedStore(objects), other.sealedStore(objects), store::tick);
     }
-    assertThat(store.read(budget -> spans().services(TENANT, TimeRange.ALL, budget)).entries())
+    assertThat(
+            store
+                .read(budget -> spans().services(TenantScope.all(TENANT), TimeRange.ALL, budget))
+                .entries())
         .isNotEmpty();
     assertThat(store.trace(TestSpans.traceId(1))).isEmpty();
     assertThat(objects.reads()).isZero();
@@ -85,7 +89,11 @@ class EvictedSpansRandomizedTest {
     TraceStoreConfig otherCuts =
         new TraceStoreConfig(Duration.ofSeconds(1), 17, TestStore.SMALL.pages());
     Function<SearchBudget, Object> operations =
-        budget -> spans().red(TENANT, budget).operations(Optional.empty(), TimeRange.ALL).entries();
+        budget ->
+            spans()
+                .red(TenantScope.all(TENANT), budget)
+                .operations(Optional.empty(), TimeRange.ALL)
+                .entries();
     try (TestStore other = new TestStore(otherCuts, FaultFileSystem.create())) {
       fill(List.of(store, other));
       Object before = store.read(operations);
@@ -138,36 +146,49 @@ class EvictedSpansRandomizedTest {
     addQuery(
         "slowest",
         budget ->
-            new Answer("", spans().slowest(TENANT, range, filter, 5, budget).outcome().warnings()));
-    addQuery("services", budget -> answer(spans().services(TENANT, range, budget)));
+            new Answer(
+                "",
+                spans()
+                    .slowest(TenantScope.all(TENANT), range, filter, 5, budget)
+                    .outcome()
+                    .warnings()));
+    addQuery(
+        "services", budget -> answer(spans().services(TenantScope.all(TENANT), range, budget)));
     addQuery(
         "operations",
-        budget -> answer(spans().red(TENANT, budget).operations(Optional.empty(), range)));
+        budget ->
+            answer(
+                spans().red(TenantScope.all(TENANT), budget).operations(Optional.empty(), range)));
     addQuery(
         "values",
         budget ->
             answer(
                 AttributeValues.top(
-                    spans().attributeValues(TENANT, names, budget), names.limit())));
+                    spans().attributeValues(TenantScope.all(TENANT), names, budget),
+                    names.limit())));
     addQuery(
         "keys",
         budget ->
             new Answer(
-                "", spans().attributeKeys(TENANT, range, filter, budget).outcome().warnings()));
+                "",
+                spans()
+                    .attributeKeys(TenantScope.all(TENANT), range, filter, budget)
+                    .outcome()
+                    .warnings()));
     addQuery(
         "graph",
         budget ->
             new Answer(
                 "",
                 spans()
-                    .red(TENANT, budget)
+                    .red(TenantScope.all(TENANT), budget)
                     .serviceGraph(Optional.empty(), range)
                     .outcome()
                     .warnings()));
     addQuery(
         "usage",
         budget -> {
-          PageUsage usage = spans().usage(TENANT, range, budget);
+          PageUsage usage = spans().usage(TenantScope.all(TENANT), range, budget);
           return new Answer(
               usage.services().stream().mapToLong(PageUsage.OfService::rows).sum(),
               usage.warnings());
@@ -178,7 +199,7 @@ class EvictedSpansRandomizedTest {
           AtomicLong rows = new AtomicLong();
           JoinScan scan = new JoinScan(range, Filter.ALL, NeededSpans.ALL, Projection.NONE);
           var tables = JoinedTables.to(table -> rows.addAndGet(table.visible().count()));
-          ReadOutcome outcome = spans().join(TENANT, scan, budget, tables);
+          ReadOutcome outcome = spans().join(TenantScope.all(TENANT), scan, budget, tables);
           return new Answer(rows.get(), outcome.warnings());
         });
     addQuery(
@@ -187,7 +208,12 @@ class EvictedSpansRandomizedTest {
           AtomicLong rows = new AtomicLong();
           SpanScan scan = new SpanScan(range, Filter.ALL, SpanScan.Extent.TRACES);
           ReadOutcome outcome =
-              spans().scan(TENANT, scan, budget, page -> rows.addAndGet(page.inRange().count()));
+              spans()
+                  .scan(
+                      TenantScope.all(TENANT),
+                      scan,
+                      budget,
+                      page -> rows.addAndGet(page.inRange().count()));
           return new Answer(rows.get(), outcome.warnings());
         });
   }
@@ -197,14 +223,14 @@ class EvictedSpansRandomizedTest {
         "trace",
         budget -> {
           ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-          TraceRead read = spans().trace(TENANT, id, budget, bytes::write);
+          TraceRead read = spans().trace(TenantScope.all(TENANT), id, budget, bytes::write);
           return new Answer(
               Set.copyOf(SentSpan.parse(bytes.toByteArray())), read.outcome().warnings());
         });
     addQuery(
         "skeleton",
         budget -> {
-          TraceRead read = spans().skeleton(TENANT, id, true, budget, part -> {});
+          TraceRead read = spans().skeleton(TenantScope.all(TENANT), id, true, budget, part -> {});
           return new Answer(read.spanCount(), read.outcome().warnings());
         });
     addQuery(
@@ -212,7 +238,12 @@ class EvictedSpansRandomizedTest {
         budget -> {
           List<TraceId> found = new ArrayList<>();
           ReadOutcome outcome =
-              spans().trees(TENANT, List.of(id), budget, tree -> found.add(tree.traceId()));
+              spans()
+                  .trees(
+                      TenantScope.all(TENANT),
+                      List.of(id),
+                      budget,
+                      tree -> found.add(tree.traceId()));
           return new Answer(found, outcome.warnings());
         });
   }

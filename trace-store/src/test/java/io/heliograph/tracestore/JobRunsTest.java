@@ -3,6 +3,7 @@ package io.heliograph.tracestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -66,7 +67,7 @@ class JobRunsTest {
         .read(budget ->
             store
                 .store()
-                .red(TestStore.TENANT, budget)
+                .red(TenantScope.all(TestStore.TENANT), budget)
                 .serviceOverview(Optional.empty(), service, Optional.empty(), ALL_TIME))
         .services();
   }
@@ -144,8 +145,8 @@ class JobRunsTest {
     return new RedCatalogue(
             request ->
                 List.of(
-                    store.store().sums(TestStore.TENANT, request, budget),
-                    store.store().sums(TestStore.TENANT, released, budget)),
+                    store.store().sums(TenantScope.all(TestStore.TENANT), request, budget),
+                    store.store().sums(TenantScope.all(TestStore.TENANT), released, budget)),
             true,
             budget)
         .serviceOverview(Optional.empty(), Optional.of("job"), filter, ALL_TIME)

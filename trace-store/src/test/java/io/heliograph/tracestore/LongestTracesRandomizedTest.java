@@ -2,6 +2,7 @@ package io.heliograph.tracestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Field;
@@ -128,7 +129,9 @@ class LongestTracesRandomizedTest {
 
   private TraceSearchResult searchSlowest() {
     return store.read(budget ->
-        store.store().slowest(TestStore.TENANT, TimeRange.ALL, ofService(SHOP), 5, budget));
+        store
+            .store()
+            .slowest(TenantScope.all(TestStore.TENANT), TimeRange.ALL, ofService(SHOP), 5, budget));
   }
 
   @Test
@@ -157,7 +160,8 @@ class LongestTracesRandomizedTest {
     store.tick();
 
     try (SearchBudget budget = budget(Long.MAX_VALUE, 400_000)) {
-      TraceSearchResult result = store.store().search(TestStore.TENANT, longest(), budget);
+      TraceSearchResult result =
+          store.store().search(TenantScope.all(TestStore.TENANT), longest(), budget);
 
       assertThat(budget.exceeded()).contains("memory");
       assertAgrees(result, reference.search(longest()), 5);
@@ -174,7 +178,7 @@ class LongestTracesRandomizedTest {
     List<TraceSearchResult> results = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
       try (SearchBudget budget = budget(bytes * 3 / 4, Long.MAX_VALUE)) {
-        results.add(store.store().search(TestStore.TENANT, longest(), budget));
+        results.add(store.store().search(TenantScope.all(TestStore.TENANT), longest(), budget));
       }
     }
 

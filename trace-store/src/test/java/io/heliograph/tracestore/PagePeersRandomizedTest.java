@@ -2,6 +2,7 @@ package io.heliograph.tracestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -41,7 +42,10 @@ class PagePeersRandomizedTest {
       store.send(TestSpans.request("shop", spans()));
       store.checkpoint();
       SpanScan all = new SpanScan(TimeRange.ALL, Filter.ALL, SpanScan.Extent.TRACES);
-      var _ = store.store().scan(TestStore.TENANT, all, budget, rows -> compare(rows.page()));
+      var _ =
+          store
+              .store()
+              .scan(TenantScope.all(TestStore.TENANT), all, budget, rows -> compare(rows.page()));
     }
     assertThat(compared).isGreaterThan(SHAPES * SPANS_PER_SHAPE / 2);
   }

@@ -6,6 +6,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import io.heliograph.ingestlog.store.EvictedResults;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -222,14 +223,15 @@ class RollupKindRandomizedTest {
   }
 
   private int uncommittedPages() {
-    try (SearchSnapshot snapshot = store.store().consumer().store().snapshot(TestStore.TENANT)) {
+    try (SearchSnapshot snapshot =
+        store.store().consumer().store().snapshot(TenantScope.all(TestStore.TENANT))) {
       return snapshot.uncommitted().stream().mapToInt(open -> open.pages().size()).sum();
     }
   }
 
   private int livePages() {
     try (SearchBudget budget = store.budget();
-        RollupReader reader = rollups().reader(TestStore.TENANT, budget)) {
+        RollupReader reader = rollups().reader(TenantScope.all(TestStore.TENANT), budget)) {
       List<ScannedPage> pages =
           reader
               .snapshot()
@@ -258,7 +260,8 @@ class RollupKindRandomizedTest {
     }
     try (SearchBudget budget = store.budget()) {
       RollupResult<Multiset<Long>> result =
-          rollups().read(TestStore.TENANT, SpansByDuration.INSTANCE, steps, budget);
+          rollups()
+              .read(TenantScope.all(TestStore.TENANT), SpansByDuration.INSTANCE, steps, budget);
       assertThat(result.warnings()).isEmpty();
       assertThat(result.steps()).isEqualTo(expected);
       return budget.statistics().pagesDecoded();

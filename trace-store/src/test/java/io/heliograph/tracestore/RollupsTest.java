@@ -4,6 +4,7 @@ import static io.heliograph.tracestore.TestSpans.text;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -107,7 +108,10 @@ class RollupsTest {
     Listing<ServiceRequests> found =
         store
             .read(budget ->
-                store.store().red(TestStore.TENANT, budget).serviceOverview(environment, steps))
+                store
+                    .store()
+                    .red(TenantScope.all(TestStore.TENANT), budget)
+                    .serviceOverview(environment, steps))
             .services();
     Map<String, List<Long>> actual = new TreeMap<>();
     for (ServiceRequests service : found.entries()) {
@@ -278,7 +282,7 @@ class RollupsTest {
                 .read(budget ->
                     store
                         .store()
-                        .red(TestStore.TENANT, budget)
+                        .red(TenantScope.all(TestStore.TENANT), budget)
                         .operations(Optional.empty(), TimeRange.ALL))
                 .entries())
         .hasSize(2_103);
@@ -288,7 +292,10 @@ class RollupsTest {
     SpanChoice choice = SpanChoice.of(Optional.empty(), Optional.of(service));
     return store
         .read(budget ->
-            store.store().red(TestStore.TENANT, budget).operationTotals(choice, TimeRange.ALL))
+            store
+                .store()
+                .red(TenantScope.all(TestStore.TENANT), budget)
+                .operationTotals(choice, TimeRange.ALL))
         .entries()
         .stream()
         .map(OperationSeries::name)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CheckedFile;
@@ -251,7 +252,10 @@ class ServiceGraphRandomizedTest {
     assertThat(
             store
                 .read(budget ->
-                    store.store().red(TENANT, budget).operations(Optional.empty(), TimeRange.ALL))
+                    store
+                        .store()
+                        .red(TenantScope.all(TENANT), budget)
+                        .operations(Optional.empty(), TimeRange.ALL))
                 .entries())
         .isNotEmpty();
     assertThat(objects.reads()).isEqualTo(reads);
@@ -395,7 +399,7 @@ class ServiceGraphRandomizedTest {
   private void checkSeries(List<ServiceCall> edges, Steps steps) {
     Map<Long, List<Object>> found = new TreeMap<>();
     store
-        .read(budget -> store.store().red(TENANT, budget).callSeries(edges, steps))
+        .read(budget -> store.store().red(TenantScope.all(TENANT), budget).callSeries(edges, steps))
         .entries()
         .forEach(step -> found.put(step.startUnixNanos(), figures(step.red())));
     assertThat(found)
@@ -408,7 +412,7 @@ class ServiceGraphRandomizedTest {
       StatementScan scan = new StatementScan(CallSample.all(dependency.measured(), range));
       Red sum = new Red(_ -> {});
       store
-          .read(budget -> store.store().analyze(TENANT, scan, budget))
+          .read(budget -> store.store().analyze(TenantScope.all(TENANT), scan, budget))
           .statements()
           .forEach(statement -> sum.include(statement.red()));
       assertThat(figures(sum)).isEqualTo(figures(dependency.red()));
@@ -427,8 +431,8 @@ class ServiceGraphRandomizedTest {
   }
 
   private static Listing<ServiceCall> graph(TestStore store, TimeRange range) {
-    return store.read(
-        budget -> store.store().red(TENANT, budget).serviceGraph(Optional.empty(), range));
+    return store.read(budget ->
+        store.store().red(TenantScope.all(TENANT), budget).serviceGraph(Optional.empty(), range));
   }
 
   private static Map<String, List<Object>> edges(Listing<ServiceCall> graph) {

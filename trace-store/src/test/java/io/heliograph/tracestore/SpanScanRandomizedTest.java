@@ -3,6 +3,7 @@ package io.heliograph.tracestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
@@ -122,7 +123,8 @@ class SpanScanRandomizedTest {
   private static List<SpanRows> scan(TestStore store, SpanScan scan) {
     Queue<SpanRows> shown = new ConcurrentLinkedQueue<>();
     ReadOutcome outcome =
-        store.read(budget -> store.store().scan(TestStore.TENANT, scan, budget, shown::add));
+        store.read(budget ->
+            store.store().scan(TenantScope.all(TestStore.TENANT), scan, budget, shown::add));
     assertThat(outcome.warnings()).isEmpty();
     return List.copyOf(shown);
   }

@@ -2,6 +2,7 @@ package io.heliograph.tracestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
@@ -99,7 +100,8 @@ class SplitTracesTest {
             "");
 
     try (SearchBudget budget = budget(SUMMARY_BYTES)) {
-      TraceSearchResult result = store.store().search(TestStore.TENANT, search, budget);
+      TraceSearchResult result =
+          store.store().search(TenantScope.all(TestStore.TENANT), search, budget);
 
       assertThat(result.outcome().warnings())
           .singleElement()
@@ -125,7 +127,9 @@ class SplitTracesTest {
 
     try (SearchBudget budget = budget(JOIN_BYTES)) {
       ReadOutcome outcome =
-          store.store().join(TestStore.TENANT, scan, budget, JoinedTables.to(sink));
+          store
+              .store()
+              .join(TenantScope.all(TestStore.TENANT), scan, budget, JoinedTables.to(sink));
 
       assertThat(outcome.warnings()).singleElement().asString().contains(LARGE_TRACE.toString());
       assertThat(joined).doesNotHaveDuplicates().hasSize(SMALL_TRACES);
@@ -169,7 +173,7 @@ class SplitTracesTest {
       return store
           .store()
           .scan(
-              TestStore.TENANT,
+              TenantScope.all(TestStore.TENANT),
               new SpanScan(TimeRange.ALL, Filter.ALL, Extent.TRACES),
               budget,
               rows -> shown.addAll(traces(rows)));

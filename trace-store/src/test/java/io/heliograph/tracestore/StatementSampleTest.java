@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.tracestore.catalogue.Dependency;
@@ -167,15 +168,17 @@ class StatementSampleTest {
         store.read(budget ->
             store
                 .store()
-                .red(TestStore.TENANT, budget)
+                .red(TenantScope.all(TestStore.TENANT), budget)
                 .serviceGraph(Optional.empty(), TimeRange.ALL));
     return Dependency.of(graph.entries(), _ -> {}).getFirst();
   }
 
   private StatementRanking rank(Dependency database, CallSample sample) {
     StatementScan.Result result =
-        store.read(
-            budget -> store.store().analyze(TestStore.TENANT, new StatementScan(sample), budget));
+        store.read(budget ->
+            store
+                .store()
+                .analyze(TenantScope.all(TestStore.TENANT), new StatementScan(sample), budget));
     assertThat(result.outcome().warnings()).isEmpty();
     return StatementRanking.of(database, sample, List.of(result), _ -> Map.of());
   }

@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
@@ -256,7 +257,7 @@ final class TestStore implements AutoCloseable {
   List<SentSpan> trace(String tenant, ByteString traceId) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     TraceId id = TraceId.at(traceId.toByteArray(), 0);
-    TraceRead read = read(budget -> store.trace(tenant, id, budget, bytes::write));
+    TraceRead read = read(budget -> store.trace(TenantScope.all(tenant), id, budget, bytes::write));
     List<SentSpan> spans = SentSpan.parse(bytes.toByteArray());
     if (!read.outcome().isComplete() || read.spanCount() != spans.size()) {
       throw new AssertionError("trace read: " + read + " (expected: " + spans.size() + " spans)");
@@ -265,7 +266,7 @@ final class TestStore implements AutoCloseable {
   }
 
   TraceSearchResult search(TraceSearch search) {
-    return read(budget -> store.search(TENANT, search, budget));
+    return read(budget -> store.search(TenantScope.all(TENANT), search, budget));
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.ThinningPart;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.ThinnedRange;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
@@ -90,7 +91,8 @@ final class ThinnedStore implements AutoCloseable {
     long last = status().partitions().getLast().endOffset();
     TraceSet split =
         store
-            .read(budget -> spans().splitTraces(TestStore.TENANT, 0, last, range, budget))
+            .read(budget ->
+                spans().splitTraces(TenantScope.all(TestStore.TENANT), 0, last, range, budget))
             .orElseThrow();
     return new Thinning(
         0,
@@ -177,7 +179,7 @@ final class ThinnedStore implements AutoCloseable {
   /** Everything that is counted from rollups: operations, calls, services and a kind. */
   Answer<List<Object>> counts(TimeRange range) {
     return query(budget -> {
-      RedCatalogue red = spans().red(TestStore.TENANT, budget);
+      RedCatalogue red = spans().red(TenantScope.all(TestStore.TENANT), budget);
       return List.of(
           red.operations(Optional.empty(), range).entries(),
           red.serviceGraph(Optional.empty(), range).entries().stream()
@@ -189,10 +191,14 @@ final class ThinnedStore implements AutoCloseable {
                       call.red().errorCount(),
                       call.red().durationNanos()))
               .toList(),
-          spans().services(TestStore.TENANT, range, budget).entries(),
+          spans().services(TenantScope.all(TestStore.TENANT), range, budget).entries(),
           spans()
               .rollups()
-              .read(TestStore.TENANT, SpansByDuration.INSTANCE, TimeSteps.whole(range), budget));
+              .read(
+                  TenantScope.all(TestStore.TENANT),
+                  SpansByDuration.INSTANCE,
+                  TimeSteps.whole(range),
+                  budget));
     });
   }
 
@@ -204,7 +210,10 @@ final class ThinnedStore implements AutoCloseable {
       var _ =
           spans()
               .scan(
-                  TestStore.TENANT, scan, budget, page -> count.addAndGet(page.inRange().count()));
+                  TenantScope.all(TestStore.TENANT),
+                  scan,
+                  budget,
+                  page -> count.addAndGet(page.inRange().count()));
       return count.get();
     });
   }

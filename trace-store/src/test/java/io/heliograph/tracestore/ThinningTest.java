@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.ThinnedRange;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -130,7 +131,9 @@ class ThinningTest {
     assertThat(partition().rows()).isBetween(5L, 20L);
     PageCounts pages =
         store.read(budget ->
-            thinned.spans().countPages(TestStore.TENANT, TimeRange.ALL, Filter.ALL, budget));
+            thinned
+                .spans()
+                .countPages(TenantScope.all(TestStore.TENANT), TimeRange.ALL, Filter.ALL, budget));
     assertThat(pages).isEqualTo(new PageCounts(1, 1));
   }
 
@@ -148,14 +151,17 @@ class ThinningTest {
     TraceSearch search = new TraceSearch(later, Filter.ALL, TraceOrder.DURATION, 5, "");
     assertThat(
             thinned
-                .query(budget -> thinned.spans().search(TestStore.TENANT, search, budget))
+                .query(budget ->
+                    thinned.spans().search(TenantScope.all(TestStore.TENANT), search, budget))
                 .thinned())
         .isEmpty();
     TraceId kept = new TraceId(7, 1);
     assertThat(
             thinned
                 .query(budget ->
-                    thinned.spans().trees(TestStore.TENANT, List.of(kept), budget, _ -> {}))
+                    thinned
+                        .spans()
+                        .trees(TenantScope.all(TestStore.TENANT), List.of(kept), budget, _ -> {}))
                 .thinned())
         .isEmpty();
   }
@@ -167,7 +173,10 @@ class ThinningTest {
 
     var overview =
         thinned.query(budget ->
-            thinned.spans().red(TestStore.TENANT, budget).serviceOverview(Optional.empty(), steps));
+            thinned
+                .spans()
+                .red(TenantScope.all(TestStore.TENANT), budget)
+                .serviceOverview(Optional.empty(), steps));
     assertThat(overview.result().services().entries().getFirst().steps())
         .extracting(step -> step.red().spanCount())
         .containsExactly(40L, 40L);
@@ -178,7 +187,7 @@ class ThinningTest {
             thinned
                 .spans()
                 .rollups()
-                .read(TestStore.TENANT, SpansByDuration.INSTANCE, steps, budget));
+                .read(TenantScope.all(TestStore.TENANT), SpansByDuration.INSTANCE, steps, budget));
     assertThat(kind.result().steps().values())
         .singleElement()
         .matches(counts -> counts.size() == TRACES);
@@ -199,7 +208,7 @@ class ThinningTest {
                 .spans()
                 .rollups()
                 .read(
-                    TestStore.TENANT,
+                    TenantScope.all(TestStore.TENANT),
                     SpansByDuration.INSTANCE,
                     TimeSteps.whole(TimeRange.ALL),
                     budget));
@@ -245,7 +254,12 @@ class ThinningTest {
         store.read(budget ->
             thinned
                 .spans()
-                .exclusiveLabels(TestStore.TENANT, even, TimeRange.ALL, Optional.empty(), budget));
+                .exclusiveLabels(
+                    TenantScope.all(TestStore.TENANT),
+                    even,
+                    TimeRange.ALL,
+                    Optional.empty(),
+                    budget));
 
     assertThat(labels.entries())
         .containsExactly(new SpanLabel(SpanLabel.Kind.OPERATION, "shop", "even"));
@@ -284,7 +298,12 @@ class ThinningTest {
         store.read(budget ->
             thinned
                 .spans()
-                .exclusiveLabels(TestStore.TENANT, first, TimeRange.ALL, Optional.empty(), budget));
+                .exclusiveLabels(
+                    TenantScope.all(TestStore.TENANT),
+                    first,
+                    TimeRange.ALL,
+                    Optional.empty(),
+                    budget));
     assertThat(labels.entries()).isEmpty();
     assertThat(labels.outcome().warnings()).singleElement().asString().contains("retention rules");
   }

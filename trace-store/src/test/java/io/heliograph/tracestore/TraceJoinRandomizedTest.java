@@ -3,6 +3,7 @@ package io.heliograph.tracestore;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.ColumnResolver;
@@ -112,7 +113,8 @@ class TraceJoinRandomizedTest {
 
     Queue<Row> joined = new ConcurrentLinkedQueue<>();
     var tables = JoinedTables.to(spans -> joined.addAll(rows(spans, fields)));
-    try (SearchSnapshot snapshot = store.store().consumer().store().snapshot(TestStore.TENANT)) {
+    try (SearchSnapshot snapshot =
+        store.store().consumer().store().snapshot(TenantScope.all(TestStore.TENANT))) {
       ReadOutcome outcome =
           store.read(budget ->
               TraceJoin.aggregate(
@@ -177,7 +179,11 @@ class TraceJoinRandomizedTest {
         store.read(budget ->
             store
                 .store()
-                .scan(TestStore.TENANT, scan, budget, all -> rows.addAll(rows(all, fields))));
+                .scan(
+                    TenantScope.all(TestStore.TENANT),
+                    scan,
+                    budget,
+                    all -> rows.addAll(rows(all, fields))));
     return rows.stream().collect(Collectors.groupingBy(Row::trace));
   }
 

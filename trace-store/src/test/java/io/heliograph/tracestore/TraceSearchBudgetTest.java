@@ -2,6 +2,7 @@ package io.heliograph.tracestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -68,7 +69,7 @@ class TraceSearchBudgetTest {
 
   private TraceSearchResult search(TraceSearch search, SearchBudget.Limits limits) {
     try (SearchBudget budget = new SearchBudget(limits, STORE.memory(), looks::incrementAndGet)) {
-      return STORE.store().search(TestStore.TENANT, search, budget);
+      return STORE.store().search(TenantScope.all(TestStore.TENANT), search, budget);
     }
   }
 

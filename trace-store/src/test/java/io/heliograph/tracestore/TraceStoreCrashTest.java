@@ -3,6 +3,7 @@ package io.heliograph.tracestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -95,7 +96,8 @@ class TraceStoreCrashTest {
         .isEqualTo(sent.size());
     List<ServiceCount> services =
         store
-            .read(budget -> store.store().services(TestStore.TENANT, TimeRange.ALL, budget))
+            .read(budget ->
+                store.store().services(TenantScope.all(TestStore.TENANT), TimeRange.ALL, budget))
             .entries();
     assertThat(services.stream().mapToLong(ServiceCount::spanCount).sum()).isEqualTo(sent.size());
     store.close();

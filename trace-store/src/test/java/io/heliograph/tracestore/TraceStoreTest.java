@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.heliograph.ingestlog.RollBackException;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.file.StorageException;
@@ -85,7 +86,8 @@ class TraceStoreTest {
     assertThat(store.trace("nobody", traceId(1))).isEmpty();
     SkeletonBytes.Collector skeleton = new SkeletonBytes.Collector();
     TraceRead read =
-        store.read(budget -> store.store().skeleton("nobody", id(1), true, budget, skeleton));
+        store.read(budget ->
+            store.store().skeleton(TenantScope.all("nobody"), id(1), true, budget, skeleton));
     assertThat(read.spanCount()).isZero();
     assertThat(skeleton.bytes()).isEmpty();
   }
@@ -144,8 +146,10 @@ class TraceStoreTest {
   private SkeletonBytes skeleton(long trace) {
     SkeletonBytes.Collector skeleton = new SkeletonBytes.Collector();
     TraceRead read =
-        store.read(
-            budget -> store.store().skeleton(TestStore.TENANT, id(trace), true, budget, skeleton));
+        store.read(budget ->
+            store
+                .store()
+                .skeleton(TenantScope.all(TestStore.TENANT), id(trace), true, budget, skeleton));
     assertThat(read.outcome().isComplete()).isTrue();
     return new SkeletonBytes(skeleton.bytes());
   }
@@ -178,7 +182,7 @@ class TraceStoreTest {
             store
                 .store()
                 .spans(
-                    TestStore.TENANT,
+                    TenantScope.all(TestStore.TENANT),
                     id(1),
                     Set.of(new SpanId(3), new SpanId(99)),
                     budget,
@@ -292,8 +296,10 @@ class TraceStoreTest {
   /** The number of pages with spans, whether live or flushed. */
   private int pages() {
     return store
-        .read(
-            budget -> store.store().countPages(TestStore.TENANT, TimeRange.ALL, Filter.ALL, budget))
+        .read(budget ->
+            store
+                .store()
+                .countPages(TenantScope.all(TestStore.TENANT), TimeRange.ALL, Filter.ALL, budget))
         .inRange();
   }
 
@@ -317,7 +323,7 @@ class TraceStoreTest {
             store
                 .store()
                 .trace(
-                    TestStore.TENANT,
+                    TenantScope.all(TestStore.TENANT),
                     id(1),
                     budget,
                     (source, offset, length) -> parts.add(length)));
@@ -343,7 +349,10 @@ class TraceStoreTest {
     store.tick();
     try (SearchBudget budget = store.budget()) {
       long before = store.memory().usedBytes();
-      TraceRead read = store.store().skeleton(TestStore.TENANT, id(1), true, budget, part -> {});
+      TraceRead read =
+          store
+              .store()
+              .skeleton(TenantScope.all(TestStore.TENANT), id(1), true, budget, part -> {});
       assertThat(read.spanCount()).isEqualTo(spans);
       assertThat(store.memory().usedBytes() - before).isBetween(1L, 128L * spans);
     }
@@ -356,7 +365,8 @@ class TraceStoreTest {
     store.tick();
     SearchBudget.Limits limits = new SearchBudget.Limits(Duration.ofDays(1), 1, 1 << 20);
     try (SearchBudget budget = new SearchBudget(limits, store.memory(), store.clock()::nanoTime)) {
-      TraceSearchResult result = store.store().search(TestStore.TENANT, EVERYTHING, budget);
+      TraceSearchResult result =
+          store.store().search(TenantScope.all(TestStore.TENANT), EVERYTHING, budget);
       assertThat(result.traces()).isEmpty();
       assertThat(result.outcome().isComplete()).isFalse();
       assertThat(result.outcome().warnings()).isNotEmpty();
@@ -369,8 +379,10 @@ class TraceStoreTest {
     store.tick();
     SearchBudget.Limits limits = new SearchBudget.Limits(Duration.ofDays(1), 1 << 20, 10);
     try (SearchBudget budget = new SearchBudget(limits, store.memory(), store.clock()::nanoTime)) {
-      assertThatThrownBy(
-              () -> store.store().skeleton(TestStore.TENANT, id(1), true, budget, part -> {}))
+      assertThatThrownBy(() ->
+              store
+                  .store()
+                  .skeleton(TenantScope.all(TestStore.TENANT), id(1), true, budget, part -> {}))
           .isInstanceOf(CapacityExceededException.class);
     }
   }

@@ -4,6 +4,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogConsumerContractTest;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
@@ -78,7 +79,7 @@ class TracesContractTest extends LogConsumerContractTest {
     private TraceSearchResult search(String tenant, TimeRange range) {
       try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
         return store.search(
-            tenant,
+            TenantScope.all(tenant),
             new TraceSearch(range, Filter.ALL, TraceOrder.NEWEST, TraceSearch.LIMIT_MAX, ""),
             budget);
       }
@@ -87,7 +88,7 @@ class TracesContractTest extends LogConsumerContractTest {
     private Set<SentSpan> spans(String tenant, TraceId trace) {
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
-        store.trace(tenant, trace, budget, bytes::write);
+        store.trace(TenantScope.all(tenant), trace, budget, bytes::write);
       }
       return Set.copyOf(SentSpan.parse(bytes.toByteArray()));
     }

@@ -13,6 +13,7 @@ import io.heliograph.objectstore.RequestCounts;
 import io.heliograph.objectstore.cache.BlockCache;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.directory.PartitionFormat;
@@ -164,7 +165,8 @@ final class Archived implements AutoCloseable {
   /** Measures reading a trace, which must exist. */
   Cost trace(TraceStore store, TraceId id) {
     return measure(budget -> {
-      TraceRead read = store.trace(TENANT, id, budget, (bytes, offset, length) -> {});
+      TraceRead read =
+          store.trace(TenantScope.all(TENANT), id, budget, (bytes, offset, length) -> {});
       checkState(read.spanCount() > 0, "trace %s: no span (expected: some)", id);
       return read.outcome();
     });

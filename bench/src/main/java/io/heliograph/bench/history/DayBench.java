@@ -11,6 +11,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
@@ -142,13 +143,19 @@ public final class DayBench {
         "no match, without the index",
         (store, budget) ->
             store
-                .search(TENANT, new TraceSearch(day, NO_MESSAGE, TraceOrder.NEWEST, 20, ""), budget)
+                .search(
+                    TenantScope.all(TENANT),
+                    new TraceSearch(day, NO_MESSAGE, TraceOrder.NEWEST, 20, ""),
+                    budget)
                 .outcome());
     searches.put(
         "all spans with an error",
         (store, budget) ->
             store.scan(
-                TENANT, new SpanScan(day, ERRORS, SpanScan.Extent.SPANS), budget, rows -> {}));
+                TenantScope.all(TENANT),
+                new SpanScan(day, ERRORS, SpanScan.Extent.SPANS),
+                budget,
+                rows -> {}));
     List<Figure> figures = new ArrayList<>();
     for (Map.Entry<String, Search> search : searches.entrySet()) {
       Archived.Cost cost = cold(archived, search.getValue());
@@ -162,14 +169,20 @@ public final class DayBench {
     figures.addAll(
         figures(
             "newest 20 with an error",
-            cold(archived, (store, budget) -> store.search(TENANT, newest, budget).outcome())));
+            cold(
+                archived,
+                (store, budget) ->
+                    store.search(TenantScope.all(TENANT), newest, budget).outcome())));
     figures.addAll(
         figures(
             "trace by ID",
             cold(
                 archived,
                 (store, budget) ->
-                    store.trace(TENANT, trace, budget, (bytes, offset, length) -> {}).outcome())));
+                    store
+                        .trace(
+                            TenantScope.all(TENANT), trace, budget, (bytes, offset, length) -> {})
+                        .outcome())));
     String size =
         String.format(Locale.ROOT, "The day is %,d MB with its indexes.", sizeBytes / 1_000_000);
     return new Section(

@@ -12,6 +12,7 @@ import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -170,8 +171,14 @@ public final class ManyPartitionsBench {
 
   private void readAll(Archived archived, TraceStore store) {
     TraceSearch newest = new TraceSearch(TimeRange.ALL, Filter.ALL, TraceOrder.NEWEST, 20, "");
-    read(archived, "services", budget -> store.services(TENANT, TimeRange.ALL, budget).outcome());
-    read(archived, "newest 20 traces", budget -> store.search(TENANT, newest, budget).outcome());
+    read(
+        archived,
+        "services",
+        budget -> store.services(TenantScope.all(TENANT), TimeRange.ALL, budget).outcome());
+    read(
+        archived,
+        "newest 20 traces",
+        budget -> store.search(TenantScope.all(TENANT), newest, budget).outcome());
   }
 
   private void read(Archived archived, String operation, Function<SearchBudget, ReadOutcome> read) {

@@ -12,6 +12,7 @@ import io.heliograph.logindex.search.RecordPredicate;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -98,11 +99,23 @@ record GroupingScore(double accuracyPercent, double mixedPercent, int patterns) 
       index.consumer().apply(frame, new LogPosition(0, 0));
       index.consumer().tick(0, 1);
       TimeRange range =
-          index.extent(TENANT, TimeRange.ALL, Filter.ALL, budget).times().orElseThrow();
+          index
+              .extent(TenantScope.all(TENANT), TimeRange.ALL, Filter.ALL, budget)
+              .times()
+              .orElseThrow();
       TimeBuckets singleBucket = TimeBuckets.of(TimeRange.ALL, range, 1);
       return index
-          .patterns(TENANT, singleBucket, Filter.ALL, RecordPredicate.ALL, Sampling.NONE, budget)
-          .patterns(singleBucket, all -> all, keys -> index.records(TENANT, keys, range, budget));
+          .patterns(
+              TenantScope.all(TENANT),
+              singleBucket,
+              Filter.ALL,
+              RecordPredicate.ALL,
+              Sampling.NONE,
+              budget)
+          .patterns(
+              singleBucket,
+              all -> all,
+              keys -> index.records(TenantScope.all(TENANT), keys, range, budget));
     }
   }
 }

@@ -9,6 +9,7 @@ import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -96,7 +97,9 @@ final class MeasuredStore implements AutoCloseable {
     SeriesQuery query = new SeriesQuery(filter, 0, Long.MAX_VALUE, 1, false);
     try (SearchBudget budget =
         SearchBudget.unlimited(new MemoryBudget(Long.MAX_VALUE), System::nanoTime)) {
-      return store.readSeries(TENANT, query, budget, (series, points) -> false).seriesOmitted();
+      return store
+          .readSeries(TenantScope.all(TENANT), query, budget, (series, points) -> false)
+          .seriesOmitted();
     }
   }
 

@@ -24,6 +24,11 @@ public record ApiMethod(
     return definition.getOptions().getExtension(Common.permission);
   }
 
+  /** Whether a caller who is restricted to some services may call the RPC. */
+  public boolean supportsScopes() {
+    return definition.getOptions().getExtension(Common.supportsScopes);
+  }
+
   /** The declaration of the short form; empty if the RPC has none. */
   public Optional<HttpRoute> http() {
     return definition.getOptions().hasExtension(Common.http)

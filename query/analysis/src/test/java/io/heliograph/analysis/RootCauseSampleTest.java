@@ -24,6 +24,7 @@ import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.document.Notes;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -87,7 +88,7 @@ class RootCauseSampleTest {
         new SearchBudget.Limits(QueryFixture.TIMEOUT, Long.MAX_VALUE, memoryBytes);
     try (SearchBudget budget =
         new SearchBudget(limits, new MemoryBudget(memoryBytes), System::nanoTime)) {
-      return reader.apply(new Call(TENANT, budget));
+      return reader.apply(new Call(TenantScope.all(TENANT), budget));
     }
   }
 

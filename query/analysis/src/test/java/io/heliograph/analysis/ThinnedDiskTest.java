@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.ingestlog.RetentionExtension;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -107,7 +108,7 @@ class ThinnedDiskTest {
           .shards()
           .local()
           .traces()
-          .services(QueryFixture.TENANT, TimeRange.ALL, budget)
+          .services(TenantScope.all(QueryFixture.TENANT), TimeRange.ALL, budget)
           .entries();
     }
   }

@@ -18,6 +18,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.promql.ShardedSeries;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.Rounds;
@@ -100,7 +101,8 @@ class PushdownTrafficTest {
     try (SearchBudget budget =
         SearchBudget.unlimited(new MemoryBudget(1L << 30), System::nanoTime)) {
       SeriesSource source =
-          new ShardedSeries(new Metrics(shards), new Call(QueryFixture.TENANT, budget));
+          new ShardedSeries(
+              new Metrics(shards), new Call(TenantScope.all(QueryFixture.TENANT), budget));
       PromqlResult result =
           QueryEvaluation.evaluate(
               new PromqlQuery(

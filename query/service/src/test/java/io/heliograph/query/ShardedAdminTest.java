@@ -29,6 +29,7 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceServiceGrpc.TraceServiceBlockingStub;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.read.SeriesScan;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.shard.ShardMap;
@@ -136,7 +137,7 @@ class ShardedAdminTest {
             .local()
             .metrics()
             .scanSeries(
-                TENANT,
+                TenantScope.all(TENANT),
                 0,
                 Long.MAX_VALUE,
                 SearchBudget.unlimited(new MemoryBudget(1 << 24), () -> 0))) {

@@ -37,6 +37,7 @@ import io.heliograph.metricstore.span.SpanShares;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.series.SpanStepEnds;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
@@ -326,7 +327,7 @@ class ShardedMetricsTest {
       assertThat(
               new Metrics(data.shards.front().shards())
                   .scanSteps(
-                      new Call(TENANT, budget),
+                      new Call(TenantScope.all(TENANT), budget),
                       SpanShares.SERIES,
                       new io.heliograph.storage.search.TimeRange(nanos(0), nanos(1_700)),
                       true,
@@ -397,7 +398,8 @@ class ShardedMetricsTest {
       var steps = new io.heliograph.storage.search.TimeRange(nanos(0), endUnixNanos);
       assertThat(
               new Metrics(server.shards())
-                  .scanSteps(new Call(TENANT, budget), named, steps, true, reading))
+                  .scanSteps(
+                      new Call(TenantScope.all(TENANT), budget), named, steps, true, reading))
           .isEmpty();
     }
     return values;

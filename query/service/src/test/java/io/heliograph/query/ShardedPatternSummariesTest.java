@@ -11,6 +11,7 @@ import io.heliograph.logindex.search.Sampling;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.records.PatternSearch;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -103,7 +104,9 @@ class ShardedPatternSummariesTest {
 
   private static LogPatterns patterns(
       ShardedFixture cluster, TimeRange range, int buckets, Sampling sampling) {
-    Call call = new Call(TENANT, SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0));
+    Call call =
+        new Call(
+            TenantScope.all(TENANT), SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0));
     return new Logs(cluster.front().shards())
         .patterns(
             call, new PatternSearch(range, Filter.ALL, Optional.empty(), 10, buckets, sampling));

@@ -21,6 +21,7 @@ import io.heliograph.receiver.ingest.InternalRequests;
 import io.heliograph.receiver.prometheus.SeriesRequest;
 import io.heliograph.server.document.DashboardFiles;
 import io.heliograph.server.storage.Closeables;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.io.IOException;
@@ -207,7 +208,9 @@ class SharedAlertingTest {
     AtomicInteger samples = new AtomicInteger();
     try (SearchBudget budget =
         SearchBudget.unlimited(new MemoryBudget(1 << 24), System::nanoTime)) {
-      new ShardedSeries(new Metrics(server.storage.stores().shards()), new Call(TENANT, budget))
+      new ShardedSeries(
+              new Metrics(server.storage.stores().shards()),
+              new Call(TenantScope.all(TENANT), budget))
           .select(
               List.of(new LabelMatcher("__name__", LabelMatcher.Kind.EQUAL, "ALERTS")),
               0,

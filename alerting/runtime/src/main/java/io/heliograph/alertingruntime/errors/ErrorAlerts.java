@@ -9,6 +9,7 @@ import io.heliograph.api.v1.ErrorAlert;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.ServerClock;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -98,7 +99,7 @@ public final class ErrorAlerts implements AutoCloseable {
       try (SearchBudget budget =
           new SearchBudget(
               limits, memory, System::nanoTime, this::isClosing, SearchBudget.THREAD_EACH)) {
-        watch.check(new Call(tenant, budget), UnixNanos.of(clock.instant()));
+        watch.check(new Call(TenantScope.all(tenant), budget), UnixNanos.of(clock.instant()));
         failing.remove(tenant);
       } catch (RuntimeException e) {
         // Outermost loop of the thread: the next check may succeed.

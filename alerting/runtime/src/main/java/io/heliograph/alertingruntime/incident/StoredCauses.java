@@ -6,6 +6,7 @@ import io.heliograph.api.v1.RootCause;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.document.Notes;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
@@ -29,7 +30,7 @@ public final class StoredCauses implements IncidentCauses.Analysis {
     try (SearchBudget budget =
         new SearchBudget(LIMITS, new MemoryBudget(MEMORY_BYTES), System::nanoTime)) {
       return new RootCauses(stores.shards(), new Notes(stores.documents()))
-          .find(new Call(tenant, budget), request)
+          .find(new Call(TenantScope.all(tenant), budget), request)
           .getRootCause();
     }
   }

@@ -21,6 +21,7 @@ import io.heliograph.query.call.CallShards;
 import io.heliograph.query.promql.PromqlQueries;
 import io.heliograph.query.promql.ShardedSeries;
 import io.heliograph.query.shard.ShardWatermark;
+import io.heliograph.storage.TenantScope;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -68,7 +69,8 @@ final class RuleSeries implements SeriesAccess {
   private BudgetedReading read() {
     CallShards shards = watermark.requirements();
     slots.acquireUninterruptibly();
-    return new BudgetedReading(new Call(tenant, budgets.begin(() -> false), false, shards));
+    return new BudgetedReading(
+        new Call(TenantScope.all(tenant), budgets.begin(() -> false), false, shards));
   }
 
   @Override

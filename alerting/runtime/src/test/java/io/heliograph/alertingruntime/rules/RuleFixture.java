@@ -27,6 +27,7 @@ import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
@@ -165,7 +166,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
       PreviewRuleResponse response =
           new RulePreviews(queries, clocks)
               .preview(
-                  new Call(TENANT, budget),
+                  new Call(TenantScope.all(TENANT), budget),
                   rule.build(),
                   new TimeRange(nanos(from), clock.unixNanos()));
       return response.getSeriesList().stream()

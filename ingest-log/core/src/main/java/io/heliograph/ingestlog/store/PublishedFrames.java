@@ -1,6 +1,7 @@
 package io.heliograph.ingestlog.store;
 
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.paging.SearchableFrames;
 import io.heliograph.storage.search.SearchSnapshot;
 import java.time.Duration;
@@ -16,7 +17,7 @@ public final class PublishedFrames implements SearchableFrames {
 
   @Override
   public LogEnds applied(String tenant) {
-    try (SearchSnapshot snapshot = consumer.store().snapshot(tenant)) {
+    try (SearchSnapshot snapshot = consumer.store().snapshot(TenantScope.all(tenant))) {
       return snapshot.applied();
     }
   }

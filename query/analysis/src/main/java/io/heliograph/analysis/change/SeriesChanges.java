@@ -155,7 +155,7 @@ public final class SeriesChanges {
       owned
           .open(range, CopyDetail.IDENTITY, request.filter)
           .countSeriesByMetric(
-              call.tenant(),
+              call.scope(),
               request.filter,
               range.startUnixNanos(),
               range.endUnixNanos(),

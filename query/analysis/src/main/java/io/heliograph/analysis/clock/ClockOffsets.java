@@ -106,7 +106,7 @@ public final class ClockOffsets {
             : JoinScan.ofTraces(request.range(), request.traceIds(), CallScan.PROJECTION);
     List<String> warnings =
         ShardCopySources.forScans(shard, call)
-            .join(call.tenant(), scan, call.budget(), calls)
+            .join(call.scope(), scan, call.budget(), calls)
             .warnings();
     return new Found(calls.merged().calls(), warnings);
   }

@@ -69,7 +69,7 @@ final class DependencyAnalysis {
         request,
         result,
         ShardCodecs.DEFAULT.with(Red.class, Red::encode, Red::decode),
-        (shard, call, read) -> shard.traces().analyze(call.tenant(), read, call.budget()));
+        (shard, call, read) -> shard.traces().analyze(call.scope(), read, call.budget()));
   }
 
   /** All dependencies, by descending total duration. */

@@ -27,6 +27,7 @@ import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.document.DocumentRequests;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.InstantSource;
@@ -86,7 +87,8 @@ public final class ErrorApi implements BindableService {
     long now = UnixNanos.of(clock.instant());
     FoundExceptions found;
     try (SearchBudget budget = updates.begin(() -> false)) {
-      found = reads.sightings(new Call(tenant, budget), GroupCounts.historyOf(now));
+      found =
+          reads.sightings(new Call(TenantScope.all(tenant), budget), GroupCounts.historyOf(now));
     }
     MergedGroup group =
         documents

@@ -11,6 +11,7 @@ import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.document.DocumentRequests;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.InstantSource;
@@ -71,7 +72,7 @@ final class MergeRequests {
   private FoundExceptions history(String tenant) {
     try (SearchBudget budget = budgets.begin(() -> false)) {
       long now = UnixNanos.of(clock.instant());
-      return reads.sightings(new Call(tenant, budget), GroupCounts.historyOf(now));
+      return reads.sightings(new Call(TenantScope.all(tenant), budget), GroupCounts.historyOf(now));
     }
   }
 

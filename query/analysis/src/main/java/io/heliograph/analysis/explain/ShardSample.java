@@ -60,14 +60,14 @@ record ShardSample<P extends ItemPage>(ItemSets<P> sets, ItemSource<P> source)
       LocalShard shard, Call call, RequestedSets request) {
     List<String> warnings = new ArrayList<>();
     ItemSets<SpanItems> sets = request.ofSpans(shard, call, warnings);
-    SpanSamples spans = shard.traces().samples(call.tenant(), call.budget());
+    SpanSamples spans = shard.traces().samples(call.scope(), call.budget());
     return new ShardSample<>(sets, new SpanItems.Source(spans, warnings)).count(call.budget());
   }
 
   private static ShardSession.Opened<ShardSample<?>, Count> ofRecords(
       LocalShard shard, Call call, RequestedSets request) {
     ItemSets<RecordItems> sets = request.ofRecords(call.budget());
-    LogSamples records = shard.logs().samples(call.tenant(), call.budget());
+    LogSamples records = shard.logs().samples(call.scope(), call.budget());
     return new ShardSample<>(sets, new RecordItems.Source(records)).count(call.budget());
   }
 

@@ -100,7 +100,7 @@ final class Placements {
     for (Rollups rollups : List.of(shard.traces().rollups(), shard.logs().rollups())) {
       RollupResult<Set<Bytes>> result =
           rollups.read(
-              call.tenant(),
+              call.scope(),
               PlacementRollup.INSTANCE,
               TimeSteps.whole(request.range),
               call.budget());

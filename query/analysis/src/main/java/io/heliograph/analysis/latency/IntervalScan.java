@@ -66,7 +66,7 @@ final class IntervalScan implements Accumulator<JoinedSpans, IntervalScan> {
         new Aggregation<>(() -> new IntervalScan(request, query, call.budget()));
     List<String> warnings =
         ShardCopySources.forScans(shard, call, request.pinned)
-            .join(call.tenant(), query.scan(request.range), call.budget(), scans)
+            .join(call.scope(), query.scan(request.range), call.budget(), scans)
             .warnings();
     return new Result(scans.merged().result(), warnings);
   }

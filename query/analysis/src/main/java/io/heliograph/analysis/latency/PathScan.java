@@ -103,7 +103,7 @@ final class PathScan implements Accumulator<JoinedSpans, PathScan> {
         new Aggregation<>(() -> new PathScan(request, query, call.budget()));
     List<String> warnings =
         ShardCopySources.forScans(shard, call, request.pinned)
-            .join(call.tenant(), scan, call.budget(), scans)
+            .join(call.scope(), scan, call.budget(), scans)
             .warnings();
     PathScan all = scans.merged();
     return new Result(List.copyOf(all.hops.keySet()), all.paths, warnings);

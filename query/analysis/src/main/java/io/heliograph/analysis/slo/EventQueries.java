@@ -93,7 +93,7 @@ final class EventQueries {
 
   /** For a range that is unlikely to be requested again, so it must not displace cached results. */
   private Call uncached() {
-    return new Call(call.tenant(), call.budget(), false, call.shards());
+    return new Call(call.scope(), call.budget(), false, call.shards());
   }
 
   /** Whether a query has a result in a short range. */

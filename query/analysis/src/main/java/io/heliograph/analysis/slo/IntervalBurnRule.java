@@ -41,7 +41,7 @@ public final class IntervalBurnRule {
         Math.floorDiv(unixMillis - counter.intervals().delay().toMillis(), STEP_MILLIS)
             * STEP_MILLIS;
     long reach = conditions.stream().mapToLong(one -> one.reach().toMillis()).max().orElseThrow();
-    Call cached = new Call(call.tenant(), call.budget(), true, call.shards());
+    Call cached = new Call(call.scope(), call.budget(), true, call.shards());
     EventQueries queries = new EventQueries(counter, cached, objective.indicator());
     EventTimeline timeline = EventTimeline.read(queries, end - reach, end, STEP_MILLIS);
     warnings.addAll(queries.warnings());

@@ -13,6 +13,7 @@ import io.heliograph.query.Telemetry;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts.Found;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -79,7 +80,9 @@ class OperationReadsTest {
   }
 
   private static OperationReads reads(QueryFixture fixture) {
-    Call call = new Call(TENANT, SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0));
+    Call call =
+        new Call(
+            TenantScope.all(TENANT), SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0));
     GetChangesRequest request =
         GetChangesRequest.newBuilder()
             .setService("risk")

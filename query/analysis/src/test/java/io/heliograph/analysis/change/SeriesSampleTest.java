@@ -18,6 +18,7 @@ import io.heliograph.query.Telemetry;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts.Found;
 import io.heliograph.query.series.Metrics;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -162,7 +163,7 @@ class SeriesSampleTest {
         new SearchBudget(limits, new MemoryBudget(1 << 26), System::nanoTime)) {
       Found<Ranking> found =
           new SeriesChanges(new Metrics(fixture.front().shards()), sampleSeries)
-              .find(ChangeQuery.of(new Call(TENANT, budget), request));
+              .find(ChangeQuery.of(new Call(TenantScope.all(TENANT), budget), request));
       assertThat(found.warnings()).isEmpty();
       return found.value();
     }

@@ -15,6 +15,7 @@ import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.Ticks;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -133,7 +134,9 @@ class StatementRollupsRandomizedTest {
     try (SearchBudget ofScan = budget();
         SearchBudget ofShards = budget()) {
       var graph =
-          store(scanning).red(QueryFixture.TENANT, ofScan).serviceGraph(Optional.empty(), range);
+          store(scanning)
+              .red(TenantScope.all(QueryFixture.TENANT), ofScan)
+              .serviceGraph(Optional.empty(), range);
       for (Dependency dependency : Dependency.of(graph.entries(), _ -> {})) {
         CallSample all = CallSample.all(dependency.measured(), range);
         StatementRanking expected = rank(List.of(scanning), dependency, all, ofScan);
@@ -155,7 +158,9 @@ class StatementRollupsRandomizedTest {
     List<StatementScan.Result> results =
         servers.stream()
             .map(server ->
-                store(server).analyze(QueryFixture.TENANT, new StatementScan(sample), budget))
+                store(server)
+                    .analyze(
+                        TenantScope.all(QueryFixture.TENANT), new StatementScan(sample), budget))
             .toList();
     return StatementRanking.of(dependency, sample, results, _ -> Map.of());
   }

@@ -11,6 +11,7 @@ import io.heliograph.api.v1.ErrorNotifications;
 import io.heliograph.api.v1.ErrorStatus;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.call.Call;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class ErrorWatchTest {
   private int check(double seconds) throws InterruptedException {
     server.tick();
     try (SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(64 << 20), () -> 0)) {
-      watch.check(new Call(TENANT, budget), nanos(seconds));
+      watch.check(new Call(TenantScope.all(TENANT), budget), nanos(seconds));
       return budget.statistics().pagesCandidate();
     }
   }

@@ -26,6 +26,7 @@ import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.feature.QueryFeature;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.nio.file.Path;
@@ -102,7 +103,8 @@ class FormerGroupsTest {
   private void check(double seconds) throws InterruptedException {
     server.tick();
     try (SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(64 << 20), () -> 0)) {
-      new ErrorWatch(server.shards(), documents).check(new Call(TENANT, budget), nanos(seconds));
+      new ErrorWatch(server.shards(), documents)
+          .check(new Call(TenantScope.all(TENANT), budget), nanos(seconds));
     }
   }
 

@@ -25,6 +25,7 @@ import io.heliograph.api.v1.UnmergeErrorGroupsRequest;
 import io.heliograph.api.v1.UpdateErrorGroupRequest;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.call.Call;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.nio.file.Path;
@@ -251,7 +252,7 @@ class MergedGroupsTest {
   private void check(int seconds) throws InterruptedException {
     try (SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(64 << 20), () -> 0)) {
       new ErrorWatch(server.shards(), documents)
-          .check(new Call(TENANT, budget), nanos(at(seconds)));
+          .check(new Call(TenantScope.all(TENANT), budget), nanos(at(seconds)));
     }
   }
 

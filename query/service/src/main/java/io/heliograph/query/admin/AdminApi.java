@@ -19,6 +19,7 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.call.Rpcs;
@@ -28,6 +29,7 @@ import io.heliograph.query.plan.QueryPlans;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.usage.ShardUsage;
 import io.heliograph.query.usage.UsageReports;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.time.Duration;
@@ -87,18 +89,14 @@ public final class AdminApi implements BindableService {
   @Override
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, AdminServiceGrpc.getServiceDescriptor())
-        .light(
-            AdminServiceGrpc.getGetStatusMethod(),
-            (tenant, request) -> onShards(tenant, operations.statuses::of))
+        .light(AdminServiceGrpc.getGetStatusMethod(), (_, _) -> onShards(operations.statuses::of))
         .light(
             AdminServiceGrpc.getGetWatermarkMethod(),
-            (tenant, request) -> onShards(tenant, operations.progress::watermark))
+            (_, _) -> onShards(operations.progress::watermark))
         .subscription(
             AdminServiceGrpc.getWatchIngestMethod(),
-            (tenant, request, responses) -> watch(tenant, request.getRecent(), responses))
-        .awaited(
-            AdminServiceGrpc.getFlushMethod(),
-            (tenant, request) -> onShards(tenant, operations.progress::flush))
+            (scope, request, responses) -> watch(scope.tenant(), request.getRecent(), responses))
+        .awaited(AdminServiceGrpc.getFlushMethod(), (_, _) -> onShards(operations.progress::flush))
         .unary(AdminServiceGrpc.getGetQueryPlanMethod(), reports.plans()::plan)
         .light(
             AdminServiceGrpc.getListSlowQueriesMethod(),
@@ -114,9 +112,9 @@ public final class AdminApi implements BindableService {
   }
 
   /** Gives a budget to a call that has no query slot. */
-  private <T> T onShards(String tenant, Function<Call, T> body) {
+  private <T> T onShards(Function<Call, T> body) {
     try (SearchBudget budget = budgets.begin(Context.current()::isCancelled)) {
-      return body.apply(new Call(tenant, budget, false, CallShards.current()));
+      return body.apply(new Call(CallScope.current(), budget, false, CallShards.current()));
     }
   }
 
@@ -140,8 +138,9 @@ public final class AdminApi implements BindableService {
   }
 
   private void deleteSpans(
-      String tenant, DeleteSpansRequest request, ResponseStream<DeleteSpansResponse> responses)
+      TenantScope scope, DeleteSpansRequest request, ResponseStream<DeleteSpansResponse> responses)
       throws InterruptedException {
+    String tenant = scope.tenant();
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SPAN, "filter");
     responses.send(
@@ -155,18 +154,19 @@ public final class AdminApi implements BindableService {
     if (request.getLogql().isEmpty()) {
       calls.subscription(
           observer,
-          (tenant, responses) ->
-              responses.send(records.delete(tenant, request, responses::isCancelled)));
+          (scope, responses) ->
+              responses.send(records.delete(scope.tenant(), request, responses::isCancelled)));
     } else {
       calls.stream(observer, (call, responses) -> responses.send(records.delete(call, request)));
     }
   }
 
   private void deleteDataPoints(
-      String tenant,
+      TenantScope scope,
       DeleteDataPointsRequest request,
       ResponseStream<DeleteDataPointsResponse> responses)
       throws InterruptedException {
+    String tenant = scope.tenant();
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SERIES, "filter");
     DeletedSeries deleted =

@@ -14,6 +14,7 @@ import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.shard.ShardMap;
 import java.time.Duration;
@@ -100,7 +101,11 @@ public final class DeletionBackups implements ServerInterceptor {
   private List<String> backUpAllShards() {
     try (SearchBudget budget = budgets.begin(() -> false)) {
       Call call =
-          new Call(ShardMap.TENANT, budget, false, new CallShards(CallShards.Policy.STRONG));
+          new Call(
+              TenantScope.all(ShardMap.TENANT),
+              budget,
+              false,
+              new CallShards(CallShards.Policy.STRONG));
       Partials<Outcome> outcomes = shards.all(call, method, true);
       return shards.numbers().stream()
           .flatMap(shard ->

@@ -101,7 +101,7 @@ public final class DerivedSeries {
     TraceStore store = shard.traces();
     Listing<SpanLabel> labels =
         store.exclusiveLabels(
-            call.tenant(), request.spans(), request.range(), request.among(), call.budget());
+            call.scope(), request.spans(), request.range(), request.among(), call.budget());
     List<String> warnings = new ArrayList<>(labels.outcome().warnings());
     warnings.removeAll(store.gapWarnings(TimeRange.ALL));
     return new Exclusive(labels.entries(), warnings);

@@ -7,6 +7,7 @@ import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.Budgets;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -94,7 +95,8 @@ final class ErrorPatternSeries {
       SeriesQuery query =
           new SeriesQuery(
               ALL, range.startUnixNanos(), range.endUnixNanos(), Integer.MAX_VALUE, false);
-      AttributeValueList list = store.attributeValues(tenant, Level.ITEM, label, query, budget);
+      AttributeValueList list =
+          store.attributeValues(TenantScope.all(tenant), Level.ITEM, label, query, budget);
       // Data that was lost has no text.
       list.statistics().warnings().stream()
           .filter(warning -> store.gaps().stream().noneMatch(gap -> warning.contains(gap.detail())))

@@ -10,6 +10,7 @@ import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.filter.Filter;
@@ -59,7 +60,7 @@ final class LargestTargets {
     try (SearchBudget budget = budgets.begin(() -> false)) {
       SeriesUsage usage =
           metrics.usage(
-              tenant,
+              TenantScope.all(tenant),
               new Filter.Not(SpanSeriesFilter.GENERATED),
               newestUnixNanos - RANGE.toNanos(),
               Long.MAX_VALUE,

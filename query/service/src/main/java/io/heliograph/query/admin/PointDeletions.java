@@ -6,6 +6,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -36,7 +37,7 @@ final class PointDeletions {
     shards.requireReady();
     try (SearchBudget budget = budgets.begin(isCancelled)) {
       return shards
-          .all(new Call(tenant, budget), delete, new Request(filter, range))
+          .all(new Call(TenantScope.all(tenant), budget), delete, new Request(filter, range))
           .merge(all -> all.stream().reduce(new DeletedSeries(0, List.of()), DeletedSeries::plus));
     }
   }

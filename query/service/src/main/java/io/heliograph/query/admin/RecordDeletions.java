@@ -11,6 +11,7 @@ import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
@@ -63,14 +64,14 @@ final class RecordDeletions {
   DeleteLogRecordsResponse delete(
       String tenant, DeleteLogRecordsRequest request, BooleanSupplier isCancelled) {
     try (SearchBudget budget = budgets.begin(isCancelled)) {
-      return delete(new Call(tenant, budget), request);
+      return delete(new Call(TenantScope.all(tenant), budget), request);
     }
   }
 
   /** Fails before anything is deleted if a shard is known to be unavailable. */
   DeleteLogRecordsResponse delete(Call call, DeleteLogRecordsRequest request) {
     Call allShardsCall =
-        call.shards().policy().needsAll() ? call : new Call(call.tenant(), call.budget());
+        call.shards().policy().needsAll() ? call : new Call(call.scope(), call.budget());
     Selection records = selection(allShardsCall, request);
     shards.requireReady();
     DeleteLogRecordsResponse.Builder response = DeleteLogRecordsResponse.newBuilder();

@@ -8,6 +8,7 @@ import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.shard.ShardMap;
 import java.time.Duration;
@@ -66,7 +67,11 @@ public final class ShardProblems implements AutoCloseable {
     byShard.keySet().retainAll(numbers);
     try (SearchBudget budget = budgets.begin(thread::isShutdown)) {
       Call call =
-          new Call(ShardMap.TENANT, budget, false, new CallShards(CallShards.Policy.PARTIAL));
+          new Call(
+              TenantScope.all(ShardMap.TENANT),
+              budget,
+              false,
+              new CallShards(CallShards.Policy.PARTIAL));
       Partials<Problems> responses = shards.all(call, method, true);
       numbers.forEach(
           shard -> responses.of(shard).ifPresent(problems -> byShard.put(shard, problems)));

@@ -56,7 +56,7 @@ public final class ShardStatuses {
     CallShards responses = new CallShards(call.shards().policy());
     Partials<ShardStatus> partials =
         shards.on(
-            new Call(call.tenant(), call.budget(), false, responses),
+            new Call(call.scope(), call.budget(), false, responses),
             map.numbers(),
             statusCall,
             _ -> GetStatusRequest.getDefaultInstance());

@@ -13,6 +13,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CompletedCall;
 import io.heliograph.query.plan.PlannedRequests;
 import io.heliograph.query.plan.QueryPlans;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -93,7 +94,8 @@ public final class SlowQueries implements CompletedCall.Listener {
     try (SearchBudget budget = budgets.begin(() -> false)) {
       Optional<GetQueryPlanRequest> query = PlannedRequests.of(call.request());
       return query
-          .map(request -> plans.plan(new Call(call.tenant(), budget), request).getStepsList())
+          .map(request ->
+              plans.plan(new Call(TenantScope.all(call.tenant()), budget), request).getStepsList())
           .orElse(List.of());
     } catch (StatusRuntimeException
         | StorageException

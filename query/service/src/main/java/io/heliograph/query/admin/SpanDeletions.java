@@ -8,6 +8,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
@@ -58,7 +59,7 @@ final class SpanDeletions {
     shards.requireReady();
     DerivedSeries.Plan plan;
     try (SearchBudget budget = budgets.begin(isCancelled)) {
-      plan = derived.plan(new Call(tenant, budget), filter, range);
+      plan = derived.plan(new Call(TenantScope.all(tenant), budget), filter, range);
     }
     if (isCancelled.getAsBoolean()) {
       // Without the spans, a retry could not find the names that the search has not reached.
@@ -68,7 +69,10 @@ final class SpanDeletions {
     try (SearchBudget budget = budgets.begin(isCancelled)) {
       deleted =
           shards
-              .all(new Call(tenant, budget), delete, new Request(filter, range, plan.filter()))
+              .all(
+                  new Call(TenantScope.all(tenant), budget),
+                  delete,
+                  new Request(filter, range, plan.filter()))
               .values();
     }
     return DeleteSpansResponse.newBuilder()

@@ -2,6 +2,7 @@ package io.heliograph.query.call;
 
 import com.google.protobuf.Message;
 import io.grpc.Context;
+import io.heliograph.storage.TenantScope;
 
 /**
  * The properties of a call that are known before it runs.
@@ -11,7 +12,7 @@ import io.grpc.Context;
  * @param request the request message, once received
  */
 record CallContext(
-    String tenant, CallShards shards, boolean mayUseCache, String method, Received request) {
+    TenantScope scope, CallShards shards, boolean mayUseCache, String method, Received request) {
 
   static final Context.Key<CallContext> KEY = Context.key("heliograph-call");
 
@@ -29,6 +30,10 @@ record CallContext(
     Message message() {
       return message;
     }
+  }
+
+  String tenant() {
+    return scope.tenant();
   }
 
   /** Whether the metadata requests a strong read, which waits for all acknowledged data. */

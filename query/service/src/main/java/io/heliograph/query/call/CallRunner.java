@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.syntax.GoDuration;
 import java.time.Duration;
@@ -103,7 +104,7 @@ public final class CallRunner implements AutoCloseable {
   /** A call that streams responses until its client disconnects. */
   @FunctionalInterface
   public interface SubscriptionBody<T> {
-    void handle(String tenant, ResponseStream<T> responses) throws InterruptedException;
+    void handle(TenantScope scope, ResponseStream<T> responses) throws InterruptedException;
   }
 
   /** A call with negligible cost. */
@@ -195,7 +196,7 @@ public final class CallRunner implements AutoCloseable {
         (context, responses) -> {
           try (QuerySlots.Slot slot = take(subscriptions, context, responses, Duration.ZERO)) {
             precondition.await(context.tenant(), watermark, timeout.stores());
-            body.handle(context.tenant(), responses);
+            body.handle(context.scope(), responses);
           }
         });
   }
@@ -280,7 +281,7 @@ public final class CallRunner implements AutoCloseable {
       Optional<StatusRuntimeException> failure =
           failure(() ->
               body.handle(
-                  new Call(context.tenant(), budget, context.mayUseCache(), context.shards()),
+                  new Call(context.scope(), budget, context.mayUseCache(), context.shards()),
                   responses));
       listener.ended(
           new CompletedCall(

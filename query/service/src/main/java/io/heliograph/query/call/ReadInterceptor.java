@@ -10,16 +10,20 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantName;
+import io.heliograph.storage.TenantScope;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads a call's tenant, consistency, cache control and principal from its metadata. Immutable. */
+/** Reads a call's scope, consistency, cache control and principal from its metadata. Immutable. */
 public final class ReadInterceptor implements ServerInterceptor {
 
   private static final String DEFAULT_TENANT = "default";
   private static final Metadata.Key<String> TENANT =
       Metadata.Key.of("x-scope-orgid", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> SCOPE =
+      Metadata.Key.of(ServiceScope.HEADER, Metadata.ASCII_STRING_MARSHALLER);
   private static final Metadata.Key<String> PRINCIPAL =
       Metadata.Key.of(Principal.HEADER, Metadata.ASCII_STRING_MARSHALLER);
   private static final int PRINCIPAL_LENGTH_MAX = 200;
@@ -51,9 +55,15 @@ public final class ReadInterceptor implements ServerInterceptor {
           Principal.HEADER,
           "invalid name (expected: up to 200 characters, without control characters)");
     }
+    ServiceScope services;
+    try {
+      services = ServiceScope.decode(Optional.ofNullable(headers.get(SCOPE)).orElse(""));
+    } catch (IllegalArgumentException e) {
+      return reject(call, ServiceScope.HEADER, String.valueOf(e.getMessage()));
+    }
     CallContext context =
         new CallContext(
-            tenant,
+            new TenantScope(tenant, services),
             new CallShards(
                 consistency.equals("strong")
                     ? CallShards.Policy.STRONG

@@ -10,6 +10,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.heliograph.storage.TenantScope;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -110,7 +111,8 @@ public final class Rpcs {
    * Adds a subscription, which takes no query slot and lasts until its client disconnects. The body
    * must be idle most of the time.
    */
-  public <Q, A> Rpcs subscription(MethodDescriptor<Q, A> method, Streaming<String, Q, A> body) {
+  public <Q, A> Rpcs subscription(
+      MethodDescriptor<Q, A> method, Streaming<TenantScope, Q, A> body) {
     return subscription(method, request -> Precondition.NONE, body);
   }
 
@@ -118,20 +120,21 @@ public final class Rpcs {
   public <Q, A> Rpcs subscription(
       MethodDescriptor<Q, A> method,
       Function<Q, Precondition> precondition,
-      Streaming<String, Q, A> body) {
+      Streaming<TenantScope, Q, A> body) {
     return add(
         method,
         (request, observer) ->
             calls.subscription(
                 observer,
                 precondition.apply(request),
-                (tenant, responses) -> body.handle(tenant, request, responses)));
+                (scope, responses) -> body.handle(scope, request, responses)));
   }
 
   /** Adds a subscription with a single response, for updates and other calls that mostly wait. */
   public <Q, A> Rpcs awaited(MethodDescriptor<Q, A> method, Unary<String, Q, A> body) {
     return subscription(
-        method, (tenant, request, responses) -> responses.send(body.handle(tenant, request)));
+        method,
+        (scope, request, responses) -> responses.send(body.handle(scope.tenant(), request)));
   }
 
   /** Adds a call with negligible cost, which takes no query slot. */

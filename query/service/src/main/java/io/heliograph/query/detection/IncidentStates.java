@@ -6,6 +6,7 @@ import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
@@ -44,7 +45,9 @@ public final class IncidentStates {
   /** Sets the state and the services of incidents. */
   List<Incident> complete(String tenant, List<Incident> incidents, Instant now) {
     try (SearchBudget budget = budgets.begin(() -> false)) {
-      Call call = new Call(tenant, budget, true, new CallShards(CallShards.Policy.COMPLETE));
+      Call call =
+          new Call(
+              TenantScope.all(tenant), budget, true, new CallShards(CallShards.Policy.COMPLETE));
       return incidents.stream().map(one -> complete(call, one, UnixNanos.of(now))).toList();
     }
   }

@@ -29,6 +29,7 @@ import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.storage.TenantScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -190,10 +191,10 @@ public final class DocumentApi implements BindableService {
   }
 
   private void watch(
-      String tenant, WatchDocumentsRequest request, ResponseStream<DocumentInfo> responses)
+      TenantScope scope, WatchDocumentsRequest request, ResponseStream<DocumentInfo> responses)
       throws InterruptedException {
     DocumentSearch search = DocumentSearch.of(request.getKind(), request.getOwner(), "");
-    try (DocumentSubscription subscription = store.subscribe(tenant)) {
+    try (DocumentSubscription subscription = store.subscribe(scope.tenant())) {
       responses.send(DocumentInfo.getDefaultInstance());
       while (!responses.isCancelled()) {
         for (DocumentVersion changed : subscription.next(POLL_INTERVAL)) {

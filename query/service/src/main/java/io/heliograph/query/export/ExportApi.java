@@ -34,6 +34,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.SelectedSpans;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
@@ -94,13 +95,13 @@ public final class ExportApi implements BindableService {
   }
 
   private void plan(
-      String tenant, PlanExportRequest request, ResponseStream<PlanExportResponse> responses)
+      TenantScope scope, PlanExportRequest request, ResponseStream<PlanExportResponse> responses)
       throws InterruptedException {
     int sliceItems =
         ApiErrors.limit(
             "slice_items", request.getSliceItems(), DEFAULT_SLICE_ITEMS, Integer.MAX_VALUE);
     try (SearchBudget budget = scans.budget(responses::isCancelled)) {
-      Call call = call(tenant, budget);
+      Call call = call(scope, budget);
       ShardScans.Scan scan = scan(call, request.getSelection());
       ShardScans.Count count = new ShardScans.Count(scan, sliceItems);
       List<ItemCounter.Result> counts =
@@ -150,10 +151,10 @@ public final class ExportApi implements BindableService {
         Optional.ofNullable(ServiceRequestContext.currentOrNull());
     calls.subscription(
         observer,
-        (tenant, responses) -> {
+        (scope, responses) -> {
           try (SearchBudget budget = scans.budget(responses::isCancelled)) {
             read(
-                call(tenant, budget),
+                call(scope, budget),
                 request.getSelection(),
                 batch -> {
                   http.ifPresent(context ->
@@ -187,9 +188,9 @@ public final class ExportApi implements BindableService {
             .build());
   }
 
-  private static Call call(String tenant, SearchBudget budget) {
+  private static Call call(TenantScope scope, SearchBudget budget) {
     CallShards.current().readsWith(budget);
-    return new Call(tenant, budget, false, new CallShards(POLICY));
+    return new Call(scope, budget, false, new CallShards(POLICY));
   }
 
   private static List<Integer> numbers(ShardScans.Scan scan) {
@@ -246,7 +247,7 @@ public final class ExportApi implements BindableService {
         watermark.stores().stream().mapToLong(store -> store.applied().end(0)).min().orElse(0);
     CallShards strong = new CallShards(CallShards.Policy.STRONG);
     var _ =
-        shards.all(new Call(call.tenant(), call.budget(), false, strong), scans.pointTimes, true);
+        shards.all(new Call(call.scope(), call.budget(), false, strong), scans.pointTimes, true);
     return strong.required().reaching(new LogPosition(shards.local().number(), applied));
   }
 

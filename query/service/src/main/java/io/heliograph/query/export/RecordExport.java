@@ -51,7 +51,7 @@ record RecordExport(Filter filter, String logql) implements ItemScan {
             reader(matcher, endOffset, call, sink));
     return shard
         .logs()
-        .aggregate(call.tenant(), range, candidates, call.budget(), () -> pages)
+        .aggregate(call.scope(), range, candidates, call.budget(), () -> pages)
         .statistics()
         .warnings();
   }

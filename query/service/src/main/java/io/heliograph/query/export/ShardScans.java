@@ -117,7 +117,7 @@ final class ShardScans {
           .asRuntimeException();
     }
     try (SearchBudget budget = budget(call.budget()::isAbandoned)) {
-      Call own = new Call(call.tenant(), budget, false, call.shards());
+      Call own = new Call(call.scope(), budget, false, call.shards());
       FutureTask<List<String>> task =
           new FutureTask<>(() -> scan.items.run(shard, own, scan.range, scan.position, sink));
       THREADS.newThread(task).start();

@@ -46,8 +46,7 @@ record SpanExport(String query) implements ItemScan {
         };
     ItemSink.Pages<SpanRows> pages = new ItemSink.Pages<>(sink, _ -> query.isEmpty(), reader);
     return ShardCopySources.forScans(shard, call, Optional.of(position))
-        .aggregate(
-            call.tenant(), matcher.scan(range), call.budget(), new Aggregation<>(() -> pages))
+        .aggregate(call.scope(), matcher.scan(range), call.budget(), new Aggregation<>(() -> pages))
         .warnings();
   }
 

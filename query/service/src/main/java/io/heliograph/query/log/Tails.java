@@ -14,6 +14,7 @@ import io.heliograph.query.logql.LineTail;
 import io.heliograph.query.logql.LogqlQueries;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.records.RecordTail;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.time.Duration;
@@ -45,9 +46,10 @@ final class Tails {
     T next(SearchBudget budget) throws InterruptedException;
   }
 
-  void records(String tenant, TailLogsRequest request, ResponseStream<TailLogsResponse> responses)
+  void records(
+      TenantScope scope, TailLogsRequest request, ResponseStream<TailLogsResponse> responses)
       throws InterruptedException {
-    try (RecordTail tail = open(tenant, responses, call -> recordTail(call, request))) {
+    try (RecordTail tail = open(scope, responses, call -> recordTail(call, request))) {
       if (request.getHeartbeats()) {
         responses.send(TailLogsResponse.newBuilder().setCursor(tail.cursor()).build());
       }
@@ -63,10 +65,10 @@ final class Tails {
   }
 
   /** A tail opens while shards are missing, and reports them itself. */
-  private <T> T open(String tenant, ResponseStream<?> responses, Function<Call, T> opening) {
+  private <T> T open(TenantScope scope, ResponseStream<?> responses, Function<Call, T> opening) {
     try (SearchBudget budget = budgets.begin(responses::isCancelled)) {
       return opening.apply(
-          new Call(tenant, budget, false, new CallShards(CallShards.Policy.PARTIAL)));
+          new Call(scope, budget, false, new CallShards(CallShards.Policy.PARTIAL)));
     }
   }
 
@@ -86,10 +88,12 @@ final class Tails {
   }
 
   void lines(
-      String tenant, TailLogLinesRequest request, ResponseStream<TailLogLinesResponse> responses)
+      TenantScope scope,
+      TailLogLinesRequest request,
+      ResponseStream<TailLogLinesResponse> responses)
       throws InterruptedException {
     try (LineTail tail =
-        open(tenant, responses, call -> logql.tail(call, budgets, request, CAPACITY))) {
+        open(scope, responses, call -> logql.tail(call, budgets, request, CAPACITY))) {
       responses.send(TailLogLinesResponse.newBuilder().setCursor(tail.cursor()).build());
       send(
           responses,

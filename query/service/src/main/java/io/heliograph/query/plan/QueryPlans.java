@@ -53,7 +53,7 @@ public final class QueryPlans {
           Selection.class,
           PageCounts.class,
           (shard, call, spans) ->
-              shard.traces().countPages(call.tenant(), spans.range, spans.filter, call.budget()));
+              shard.traces().countPages(call.scope(), spans.range, spans.filter, call.budget()));
 
   public static final List<ShardMethod> METHODS = List.of(SPAN_PAGES);
 

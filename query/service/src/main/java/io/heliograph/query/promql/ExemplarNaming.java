@@ -88,7 +88,7 @@ record ExemplarNaming(List<List<LabelMatcher>> selectors, TimeRange range) {
     try (SeriesScan scan =
         shard
             .metrics()
-            .scanSeries(call.tenant(), range.startUnixNanos(), Long.MAX_VALUE, call.budget())) {
+            .scanSeries(call.scope(), range.startUnixNanos(), Long.MAX_VALUE, call.budget())) {
       List<Metric> metrics = scan.metrics();
       return new Filter.Or(
           selectors.stream().map(matchers -> new StoreSelector(matchers).filter(metrics)).toList());

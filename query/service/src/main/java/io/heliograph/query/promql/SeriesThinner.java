@@ -89,7 +89,7 @@ public final class SeriesThinner {
     Set<String> queryNames = new TreeSet<>();
     try (SeriesScan scan =
         removed(shard, rules)
-            .surveySeries(call.tenant(), day, day + Windows.DAY_NANOS, call.budget())) {
+            .surveySeries(call.scope(), day, day + Windows.DAY_NANOS, call.budget())) {
       Set<String> exempt = rules.keepsExemplars() ? scan.metricsWithExemplars() : Set.of();
       for (Metric metric : scan.metricsInRange()) {
         if (!exempt.contains(metric.name())) {
@@ -113,7 +113,7 @@ public final class SeriesThinner {
         shard
             .metrics()
             .matching(new RuleMatcher(rules).negate())
-            .surveySeries(call.tenant(), day, day + Windows.DAY_NANOS, call.budget())) {
+            .surveySeries(call.scope(), day, day + Windows.DAY_NANOS, call.budget())) {
       return Set.copyOf(scan.resourcesInRange());
     }
   }
@@ -145,7 +145,7 @@ public final class SeriesThinner {
     SeriesUsage usage =
         removed(shard, rules)
             .usage(
-                call.tenant(),
+                call.scope(),
                 decision.filter(),
                 start,
                 range.endUnixNanos(),

@@ -32,7 +32,7 @@ final class LogCatalogue {
           "logs.keys",
           TimeRange.class,
           LogKeys.class,
-          (shard, call, range) -> shard.logs().keys(call.tenant(), range, call.budget()));
+          (shard, call, range) -> shard.logs().keys(call.scope(), range, call.budget()));
 
   private static final ShardCall<TimeRange, Known> KNOWN_KEYS =
       ShardCall.of(
@@ -40,7 +40,7 @@ final class LogCatalogue {
           TimeRange.class,
           Known.class,
           (shard, call, range) ->
-              new Known(shard.logs().knownKeys(call.tenant(), range, call.budget())));
+              new Known(shard.logs().knownKeys(call.scope(), range, call.budget())));
 
   private static final ShardCall<Streams, LogStreams> STREAMS =
       ShardCall.of(
@@ -51,7 +51,7 @@ final class LogCatalogue {
               shard
                   .logs()
                   .streams(
-                      call.tenant(), request.range, request.pages, request.filter, call.budget()));
+                      call.scope(), request.range, request.pages, request.filter, call.budget()));
 
   private static final ShardCall<Pages, PageCounts> PAGES =
       ShardCall.of(
@@ -59,7 +59,7 @@ final class LogCatalogue {
           Pages.class,
           PageCounts.class,
           (shard, call, request) ->
-              shard.logs().countPages(call.tenant(), request.range, request.filter, call.budget()));
+              shard.logs().countPages(call.scope(), request.range, request.filter, call.budget()));
 
   private static final ShardCall<Holdings, StorageTotals> HOLDINGS =
       ShardCall.of(

@@ -47,7 +47,7 @@ final class RecordContexts {
                       shard
                           .logs()
                           .context(
-                              call.tenant(),
+                              call.scope(),
                               request.id,
                               request.before,
                               request.after,
@@ -64,8 +64,7 @@ final class RecordContexts {
           (shard, call, request) ->
               shard
                   .logs()
-                  .neighbours(
-                      call.tenant(), request.neighbourhood, request.subject, call.budget()));
+                  .neighbours(call.scope(), request.neighbourhood, request.subject, call.budget()));
 
   static final List<ShardMethod> SHARD_METHODS = List.of(CONTEXT, NEIGHBOURS);
 

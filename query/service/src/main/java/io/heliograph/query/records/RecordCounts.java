@@ -92,10 +92,7 @@ final class RecordCounts {
               shard
                   .logs()
                   .extent(
-                      call.tenant(),
-                      request.range,
-                      request.candidates(shard, call),
-                      call.budget()));
+                      call.scope(), request.range, request.candidates(shard, call), call.budget()));
 
   private static final ShardCall<Histogram, LogHistogram> HISTOGRAM =
       ShardCall.of(
@@ -103,9 +100,7 @@ final class RecordCounts {
           Histogram.class,
           LogHistogram.class,
           (shard, call, request) ->
-              shard
-                  .logs()
-                  .histogram(call.tenant(), request.buckets, request.filter, call.budget()));
+              shard.logs().histogram(call.scope(), request.buckets, request.filter, call.budget()));
 
   private static final ShardCall<Facets, PartialFacets> FACETS =
       ShardCall.of(
@@ -137,7 +132,7 @@ final class RecordCounts {
           Examples.class,
           FoundRecords.class,
           (shard, call, request) ->
-              shard.logs().records(call.tenant(), request.keys, request.range, call.budget()));
+              shard.logs().records(call.scope(), request.keys, request.range, call.budget()));
 
   static final List<ShardMethod> SHARD_METHODS =
       List.of(EXTENT, HISTOGRAM, FACETS, TEMPLATES, COMPARED_TEMPLATES, EXAMPLES);
@@ -154,7 +149,7 @@ final class RecordCounts {
     return shard
         .logs()
         .facets(
-            call.tenant(),
+            call.scope(),
             request.range,
             request.filter,
             request.fields,
@@ -167,7 +162,7 @@ final class RecordCounts {
     RecordPredicate test = request.records.test(call);
     return shard
         .logs()
-        .patterns(call.tenant(), request.buckets, filter, test, request.sampling, call.budget())
+        .patterns(call.scope(), request.buckets, filter, test, request.sampling, call.budget())
         .shift(shard.number());
   }
 
@@ -176,7 +171,7 @@ final class RecordCounts {
     return shard
         .logs()
         .comparePatterns(
-            call.tenant(),
+            call.scope(),
             request.buckets,
             request.baseline,
             request.filter,

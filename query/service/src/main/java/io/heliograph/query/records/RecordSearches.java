@@ -36,7 +36,7 @@ final class RecordSearches {
               "logs.search",
               LogSearch.class,
               LogSearchResult.class,
-              (shard, call, search) -> shard.logs().search(call.tenant(), search, call.budget()))
+              (shard, call, search) -> shard.logs().search(call.scope(), search, call.budget()))
           .after((shard, search) ->
               new StoreWaits(shard.logs().searchable()).ofCursor(search.cursor()));
 
@@ -57,7 +57,7 @@ final class RecordSearches {
       pages.list().forEach(page -> ends.put(page.shard(), page.value().pinned()));
       return merge(call, search, pages, ShardEnds.join(ends));
     }
-    Cursor cursor = Cursor.decode(search.cursor(), search.hash(call.tenant()));
+    Cursor cursor = Cursor.decode(search.cursor(), search.hash(call.scope()));
     RecordKey after = RecordKey.of(cursor.sortKey(), cursor.tie());
     Partials<LogSearchResult> pages =
         shards.on(
@@ -92,7 +92,7 @@ final class RecordSearches {
             pages.values().stream().map(LogSearchResult::statistics), call.budget().statistics());
     return new LogSearchResult(
         BatchBuilder.batch(page),
-        hasMore ? cursor(search.hash(call.tenant()), pinned, page.getLast().key()) : "",
+        hasMore ? cursor(search.hash(call.scope()), pinned, page.getLast().key()) : "",
         pinned,
         search.isOfOneTrace() && !page.isEmpty() && !statistics.complete()
             ? withGapsNear(call, page, statistics)

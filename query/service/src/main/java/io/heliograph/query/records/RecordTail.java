@@ -51,7 +51,7 @@ public final class RecordTail implements AutoCloseable {
               "logs.tail.position",
               Filter.class,
               String.class,
-              (shard, call, filter) -> shard.logs().tail(call.tenant(), filter, 1).cursor())
+              (shard, call, filter) -> shard.logs().tail(call.scope(), filter, 1).cursor())
           .light();
 
   private final TailCursor cursor;
@@ -93,7 +93,7 @@ public final class RecordTail implements AutoCloseable {
     return new RecordTail(
         cursor,
         shards.subscribe(
-            call.tenant(),
+            call.scope(),
             budgets.memory(),
             stream(budgets),
             shard -> new Follow(filter, capacity, cursor.of(shard), !starting.remove(shard))));
@@ -102,7 +102,7 @@ public final class RecordTail implements AutoCloseable {
   private static void follow(
       LocalShard shard, Call call, Budgets budgets, Follow request, ShardStream.Sink<Progress> sink)
       throws InterruptedException {
-    LogTail tail = shard.logs().tail(call.tenant(), request.filter, request.capacity);
+    LogTail tail = shard.logs().tail(call.scope(), request.filter, request.capacity);
     if (request.cursor.isEmpty()) {
       String warning =
           "the tail skipped the records that shard %d received before it became available"

@@ -34,7 +34,7 @@ final class SeenKeys {
               "logs.keys.seen",
               String.class,
               Presence.class,
-              (shard, call, key) -> new Presence(shard.logs().hasKey(call.tenant(), key)))
+              (shard, call, key) -> new Presence(shard.logs().hasKey(call.scope(), key)))
           .light();
 
   static final List<ShardMethod> SHARD_METHODS = List.of(HAS_KEY);

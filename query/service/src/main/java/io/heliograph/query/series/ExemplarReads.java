@@ -30,7 +30,7 @@ record ExemplarReads(Metrics metrics, Call call) {
     TimeRange points = new TimeRange(query.startUnixNanos(), query.pointEndUnixNanos());
     return new OwnedSeries(shard, call, request.owners)
         .open(points, CopyDetail.EXEMPLARS, query.filter(), query.series())
-        .listExemplars(call.tenant(), query, call.budget());
+        .listExemplars(call.scope(), query, call.budget());
   }
 
   ExemplarList list(ExemplarQuery query) {

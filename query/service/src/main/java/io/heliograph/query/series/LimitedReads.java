@@ -58,7 +58,7 @@ final class LimitedReads {
 
   SeriesReadResult read(SeriesQuery query, SeriesVisitor visitor) {
     Gathering all = gather(new LimitedSelection.Matching(query));
-    SeriesReadResult result = all.reader.readSeries(call.tenant(), query, call.budget(), visitor);
+    SeriesReadResult result = all.reader.readSeries(call.scope(), query, call.budget(), visitor);
     return new SeriesReadResult(
         result.seriesRead(), result.seriesOmitted() + all.notCopied[0], with(result.statistics()));
   }
@@ -77,7 +77,7 @@ final class LimitedReads {
             visitor.end(resource, seriesOmitted + all.notCopied[resource]);
           }
         };
-    return with(all.reader.readSeriesOfResources(call.tenant(), query, call.budget(), counting));
+    return with(all.reader.readSeriesOfResources(call.scope(), query, call.budget(), counting));
   }
 
   private ReadStatistics with(ReadStatistics last) {
@@ -148,7 +148,7 @@ final class LimitedReads {
     TimeRange range = selection.range();
     try (SeriesScan scan =
         reader.surveySeries(
-            call.tenant(), range.startUnixNanos(), range.endUnixNanos(), call.budget())) {
+            call.scope(), range.startUnixNanos(), range.endUnixNanos(), call.budget())) {
       return selection.select(scan).stream().mapToLong(List::size).toArray();
     }
   }

@@ -56,7 +56,7 @@ public final class Metrics {
           SeriesQuery.class,
           AttributeKeyList.class,
           (shard, call, query) ->
-              shard.metrics().attributeKeys(call.tenant(), query, call.budget()));
+              shard.metrics().attributeKeys(call.scope(), query, call.budget()));
 
   private static final ShardCall<SeriesQuery, FirstSeries> FIRST =
       ShardCall.of("metrics.first", SeriesQuery.class, FirstSeries.class, Metrics::firstOnShard);
@@ -124,7 +124,7 @@ public final class Metrics {
     return new OwnedSeries(shard, call, request.owners)
         .open(range, CopyDetail.IDENTITY, MetricList.nameContains(request.contains))
         .listMetrics(
-            call.tenant(),
+            call.scope(),
             request.contains,
             range.startUnixNanos(),
             range.endUnixNanos(),
@@ -157,7 +157,7 @@ public final class Metrics {
         shard
             .metrics()
             .surveySeries(
-                call.tenant(), query.startUnixNanos(), query.endUnixNanos(), call.budget())) {
+                call.scope(), query.startUnixNanos(), query.endUnixNanos(), call.budget())) {
       scan.warnOfLimits(query.filter());
       return new FirstSeries(
           scan.select(query.filter()).stream()
@@ -182,7 +182,7 @@ public final class Metrics {
     return new OwnedSeries(shard, call, request.owners)
         .open(range, CopyDetail.IDENTITY, Filter.ALL)
         .cardinalityCounts(
-            call.tenant(), range.startUnixNanos(), range.endUnixNanos(), call.budget());
+            call.scope(), range.startUnixNanos(), range.endUnixNanos(), call.budget());
   }
 
   /** See {@link StoredMetrics#readSeries}. */

@@ -86,13 +86,13 @@ public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
   /** Begins a scan that counts as a read of its metrics. */
   public SeriesScan scan(StoredMetrics reader, TimeRange range) {
     return reader.scanSeries(
-        call.tenant(), range.startUnixNanos(), range.endUnixNanos(), call.budget());
+        call.scope(), range.startUnixNanos(), range.endUnixNanos(), call.budget());
   }
 
   /** Begins a scan that does not count as a read of its metrics. */
   public SeriesScan survey(StoredMetrics reader, TimeRange range) {
     return reader.surveySeries(
-        call.tenant(), range.startUnixNanos(), range.endUnixNanos(), call.budget());
+        call.scope(), range.startUnixNanos(), range.endUnixNanos(), call.budget());
   }
 
   /** Narrows a range to the times at which stored or moved series can have points. */

@@ -29,7 +29,7 @@ public record SeriesCopyRequest(
             .metrics()
             .with(owners.ofStore(shard.number(), destination, call.tenant()), Optional.empty())
             .surveySeries(
-                call.tenant(), range.startUnixNanos(), range.endUnixNanos(), call.budget())) {
+                call.scope(), range.startUnixNanos(), range.endUnixNanos(), call.budget())) {
       CopiedSeries.send(scan, selection, sink::send);
     }
   }

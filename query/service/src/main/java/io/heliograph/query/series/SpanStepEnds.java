@@ -6,6 +6,7 @@ import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -81,7 +82,10 @@ public final class SpanStepEnds {
     MemoryBudget memory = new MemoryBudget(LIMITS.memoryBytes());
     try (SearchBudget budget = new SearchBudget(LIMITS, memory, System::nanoTime)) {
       ends =
-          earliestEnds(shards.all(new Call(ShardMap.TENANT, budget), ENDS, new Request()).values());
+          earliestEnds(
+              shards
+                  .all(new Call(TenantScope.all(ShardMap.TENANT), budget), ENDS, new Request())
+                  .values());
       if (isWaiting) {
         LOG.info("all shards respond again; anomaly detection continues");
       }

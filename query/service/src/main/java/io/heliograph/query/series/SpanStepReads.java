@@ -107,6 +107,6 @@ record SpanStepReads(Filter filter, TimeRange steps, boolean needsClosedSteps) {
   private static SeriesScan open(
       StoredMetrics series, Call call, long startUnixNanos, long endUnixNanos) {
     // A point's timestamp is the end of its step.
-    return series.scanSeries(call.tenant(), startUnixNanos + 1, endUnixNanos + 1, call.budget());
+    return series.scanSeries(call.scope(), startUnixNanos + 1, endUnixNanos + 1, call.budget());
   }
 }

@@ -51,7 +51,7 @@ final class ServedCall {
     this.methods = methods;
     this.stream = stream;
     this.first = first;
-    this.call = new Call(first.tenant(), budget, false, new CallShards(first.policy().nested()));
+    this.call = new Call(first.scope(), budget, false, new CallShards(first.policy().nested()));
     call.shards().require(first.required());
     budget.allow(first.share());
   }
@@ -92,7 +92,7 @@ final class ServedCall {
   }
 
   private ShardMethod method(ShardRequest request) {
-    ShardMethod method = methods.get(request.method());
+    ShardMethod method = methods.get(request.methodName());
     if (method == null) {
       throw unavailable(
           ShardUnavailableException.UNKNOWN_METHOD + request.method() + "; upgrade this server");

@@ -6,6 +6,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardUnavailableException;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
@@ -49,7 +50,7 @@ public final class ShardFeed<R> implements AutoCloseable {
 
   static <Q, R> ShardFeed<R> open(
       Shards shards,
-      String tenant,
+      TenantScope scope,
       MemoryBudget memory,
       ShardStream<Q, R> method,
       IntFunction<Q> requests) {
@@ -59,7 +60,7 @@ public final class ShardFeed<R> implements AutoCloseable {
         (pump, budget) ->
             pump.start(
                 shards,
-                new Call(tenant, budget, false, new CallShards(CallShards.Policy.SUBSCRIPTION)),
+                new Call(scope, budget, false, new CallShards(CallShards.Policy.SUBSCRIPTION)),
                 method,
                 requests.apply(pump.shard),
                 Delivery.UNTIMED,

@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
@@ -68,7 +69,9 @@ public final class ShardWatermark {
     CallShards strong = new CallShards(CallShards.Policy.STRONG);
     try (SearchBudget budget =
         new SearchBudget(LIMITS, new MemoryBudget(LIMITS.memoryBytes()), System::nanoTime)) {
-      var _ = shards.on(new Call("", budget, false, strong), others, CATCH_UP, _ -> true);
+      var _ =
+          shards.on(
+              new Call(TenantScope.all(""), budget, false, strong), others, CATCH_UP, _ -> true);
       return new Outcome(strong.required(), Optional.empty());
     } catch (StatusRuntimeException e) {
       return new Outcome(LogEnds.NONE, Optional.of(e));

@@ -12,6 +12,7 @@ import io.heliograph.query.shard.transport.ShardConnection;
 import io.heliograph.query.shard.transport.ShardDirectory;
 import io.heliograph.query.shard.transport.ShardTraffic;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.shard.ShardMap;
@@ -211,8 +212,8 @@ public final class Shards {
    * @param requests called again whenever a shard reconnects, so that it can resume
    */
   public <Q, R> ShardFeed<R> subscribe(
-      String tenant, MemoryBudget memory, ShardStream<Q, R> method, IntFunction<Q> requests) {
-    return ShardFeed.open(this, tenant, memory, method, requests);
+      TenantScope scope, MemoryBudget memory, ShardStream<Q, R> method, IntFunction<Q> requests) {
+    return ShardFeed.open(this, scope, memory, method, requests);
   }
 
   /**

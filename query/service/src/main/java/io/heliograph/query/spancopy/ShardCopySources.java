@@ -59,7 +59,7 @@ public final class ShardCopySources implements CopySources {
   private static Call onAnyReplica(Call call) {
     CallShards.Policy policy =
         call.shards().policy().needsAll() ? CallShards.Policy.COMPLETE : CallShards.Policy.PARTIAL;
-    return new Call(call.tenant(), call.budget(), false, new CallShards(policy.nested()));
+    return new Call(call.scope(), call.budget(), false, new CallShards(policy.nested()));
   }
 
   /** This server's store, for a read of traces by ID, which may be in any shard. */

@@ -50,7 +50,7 @@ public final class SpanCopyCalls {
                   shard
                       .traces()
                       .copy(
-                          call.tenant(),
+                          call.scope(),
                           shard.number(),
                           request.traceIds(),
                           ownFrames(shard, request.pinned()),
@@ -126,7 +126,7 @@ public final class SpanCopyCalls {
     return shard
         .traces()
         .copyExtents(
-            call.tenant(),
+            call.scope(),
             shard.number(),
             request.fromOffset(),
             request.rowsMax(),

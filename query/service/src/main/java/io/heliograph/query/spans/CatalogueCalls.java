@@ -38,7 +38,7 @@ final class CatalogueCalls {
           TimeRange.class,
           Services.class,
           (shard, call, range) ->
-              new Services(shard.traces().services(call.tenant(), range, call.budget())));
+              new Services(shard.traces().services(call.scope(), range, call.budget())));
 
   static final ShardCall<KeyRequest, Keys> KEYS =
       ShardCall.of(
@@ -50,7 +50,7 @@ final class CatalogueCalls {
                   shard
                       .traces()
                       .attributeKeys(
-                          call.tenant(), request.range(), request.filter(), call.budget())));
+                          call.scope(), request.range(), request.filter(), call.budget())));
 
   static final ShardCall<AttributeValueRequest, Values> VALUES =
       ShardCall.of(
@@ -58,7 +58,7 @@ final class CatalogueCalls {
           AttributeValueRequest.class,
           Values.class,
           (shard, call, request) ->
-              new Values(shard.traces().attributeValues(call.tenant(), request, call.budget())));
+              new Values(shard.traces().attributeValues(call.scope(), request, call.budget())));
 
   static final ShardCall<Sum, RedSums> SUMS =
       ShardCall.of(
@@ -66,7 +66,7 @@ final class CatalogueCalls {
           Sum.class,
           RedSums.class,
           CODECS,
-          (shard, call, sum) -> shard.traces().sums(call.tenant(), sum.request(), call.budget()));
+          (shard, call, sum) -> shard.traces().sums(call.scope(), sum.request(), call.budget()));
 
   static final ShardCall<Holdings, StorageTotals> HOLDINGS =
       ShardCall.of(

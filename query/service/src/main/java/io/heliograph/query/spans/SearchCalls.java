@@ -72,7 +72,7 @@ final class SearchCalls {
           (shard, call, search) ->
               ShardCopySources.forScans(shard, call)
                   .slowest(
-                      call.tenant(),
+                      call.scope(),
                       search.range(),
                       search.filter(),
                       search.limit(),
@@ -99,7 +99,7 @@ final class SearchCalls {
     Optional<Cursor> cursor = SearchMerge.cursor(search);
     TraceSearch own = search.withCursor(cursor.map(all -> ofShard(all, shard.number())).orElse(""));
     TraceStore store = ShardCopySources.forScans(shard, call, cursor.map(Cursor::pinned));
-    return new Found(store.search(call.tenant(), own, call.budget()), spansets(search));
+    return new Found(store.search(call.scope(), own, call.budget()), spansets(search));
   }
 
   private static String ofShard(Cursor cursor, int shard) {

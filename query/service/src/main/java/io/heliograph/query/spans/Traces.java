@@ -66,20 +66,20 @@ public final class Traces {
   }
 
   public TraceRead trace(Call call, TraceId traceId, TraceParts parts) {
-    return byId(call).trace(call.tenant(), traceId, call.budget(), parts);
+    return byId(call).trace(call.scope(), traceId, call.budget(), parts);
   }
 
   public TraceRead spans(Call call, TraceId traceId, Set<SpanId> spanIds, TraceParts parts) {
-    return byId(call).spans(call.tenant(), traceId, spanIds, call.budget(), parts);
+    return byId(call).spans(call.scope(), traceId, spanIds, call.budget(), parts);
   }
 
   public TraceRead skeleton(
       Call call, TraceId traceId, boolean withSpanIds, Consumer<ByteBuffer> parts) {
-    return byId(call).skeleton(call.tenant(), traceId, withSpanIds, call.budget(), parts);
+    return byId(call).skeleton(call.scope(), traceId, withSpanIds, call.budget(), parts);
   }
 
   public ReadOutcome trees(Call call, List<TraceId> traceIds, Consumer<StoredTree> visitor) {
-    return byId(call).trees(call.tenant(), traceIds, call.budget(), visitor);
+    return byId(call).trees(call.scope(), traceIds, call.budget(), visitor);
   }
 
   private TraceStore byId(Call call) {

@@ -56,7 +56,7 @@ public record SelectedSpans(
     SpanScan scan = new SpanScan(range, query.candidates(), SpanScan.Extent.TRACES);
     List<String> warnings =
         ShardCopySources.forScans(shard, call)
-            .aggregate(call.tenant(), scan, budget, found)
+            .aggregate(call.scope(), scan, budget, found)
             .warnings();
     long[] sorted = found.merged().hashes.build().sorted().toArray();
     return new SelectedSpans(

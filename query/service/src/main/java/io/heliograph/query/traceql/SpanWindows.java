@@ -190,7 +190,7 @@ public final class SpanWindows {
     if (join != null) {
       EndedSpanScan.Outcome outcome =
           store.joinEnded(
-              call.tenant(),
+              call.scope(),
               scan,
               join.needed(),
               join.projection(),
@@ -200,7 +200,7 @@ public final class SpanWindows {
     }
     Aggregation<SpanRows, SpanAccumulator> aggregation = SpanAccumulator.aggregation(partials);
     EndedSpanScan.Outcome outcome =
-        store.aggregateEnded(call.tenant(), scan, call.budget(), aggregation);
+        store.aggregateEnded(call.scope(), scan, call.budget(), aggregation);
     return new Scanned(aggregation.merged().result(), outcome);
   }
 }

@@ -68,9 +68,7 @@ public final class TraceExtents {
     RangeSet<Long> extents = TreeRangeSet.create();
     for (TimeRange starts : request.ranges()) {
       SpanScan scan = new SpanScan(starts, request.filter(), SpanScan.Extent.TRACES);
-      if (!store
-          .scan(call.tenant(), scan, call.budget(), rows -> add(rows, extents))
-          .isComplete()) {
+      if (!store.scan(call.scope(), scan, call.budget(), rows -> add(rows, extents)).isComplete()) {
         return new Scanned(List.of(), false);
       }
     }

@@ -222,13 +222,13 @@ public final class TraceMetrics {
     if (join != null) {
       var scan =
           new JoinScan(request.range(), query.candidates(), join.needed(), join.projection());
-      ReadOutcome outcome = store.join(call.tenant(), scan, call.budget(), join.aggregation());
+      ReadOutcome outcome = store.join(call.scope(), scan, call.budget(), join.aggregation());
       return new Scanned(join.result(), outcome.warnings());
     }
     SpanParts parts = query.storedFields().map(SpanParts::of).orElse(SpanParts.ALL);
     SpanScan scan = new SpanScan(request.range(), query.candidates(), extent(query), parts);
     Aggregation<SpanRows, SpanAccumulator> aggregation = SpanAccumulator.aggregation(partials);
-    ReadOutcome outcome = store.aggregate(call.tenant(), scan, call.budget(), aggregation);
+    ReadOutcome outcome = store.aggregate(call.scope(), scan, call.budget(), aggregation);
     return new Scanned(aggregation.merged().result(), outcome.warnings());
   }
 

@@ -12,6 +12,7 @@ import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.usage.QuotaUse.SizeLimits;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.TenantValues;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.budget.SearchBudget;
@@ -59,7 +60,10 @@ public final class QuotaReads {
    */
   public Map<Integer, QuotaUse> ofAll(SizeLimits limits) {
     try (SearchBudget budget = budgets.begin(() -> false)) {
-      return shards.all(new Call(ShardMap.TENANT, budget), readCall, limits).list().stream()
+      return shards
+          .all(new Call(TenantScope.all(ShardMap.TENANT), budget), readCall, limits)
+          .list()
+          .stream()
           .collect(Collectors.toMap(Partial::shard, Partial::value));
     }
   }

@@ -9,6 +9,7 @@ import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.shard.transport.Replica;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;
 import io.heliograph.storage.view.StorageTotals;
@@ -87,12 +88,12 @@ public final class ShardUsage {
   private static InRange inRange(LocalShard shard, Call call, TimeRange range) {
     String tenant = call.tenant();
     return new InRange(
-        shard.traces().usage(tenant, range, call.budget()),
-        shard.logs().usage(tenant, range, call.budget()),
+        shard.traces().usage(TenantScope.all(tenant), range, call.budget()),
+        shard.logs().usage(TenantScope.all(tenant), range, call.budget()),
         shard
             .metrics()
             .usage(
-                tenant,
+                TenantScope.all(tenant),
                 range.startUnixNanos(),
                 range.endUnixNanos(),
                 StoredUsage::service,
@@ -116,7 +117,7 @@ public final class ShardUsage {
         }
       }
       shards
-          .all(new Call(call.tenant(), call.budget(), false, choice), READ, names)
+          .all(new Call(call.scope(), call.budget(), false, choice), READ, names)
           .values()
           .forEach(found -> read.addAll(found.metrics));
     }

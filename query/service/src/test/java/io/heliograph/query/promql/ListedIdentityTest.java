@@ -12,6 +12,7 @@ import io.heliograph.api.v1.QueryExemplarsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
@@ -32,7 +33,9 @@ class ListedIdentityTest {
   private final MetricQueries queries = new MetricQueries();
   private final SeriesLists lists = new SeriesLists(OneStore.metrics(queries.store));
   private final Call call =
-      new Call(MetricQueries.TENANT, SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0));
+      new Call(
+          TenantScope.all(MetricQueries.TENANT),
+          SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0));
 
   @BeforeEach
   void send() {

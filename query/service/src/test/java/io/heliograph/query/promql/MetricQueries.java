@@ -15,6 +15,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.remote.RemoteObjects;
@@ -147,7 +148,9 @@ final class MetricQueries implements AutoCloseable {
     ShardedSeries source =
         new ShardedSeries(
             OneStore.metrics(store),
-            new Call(TENANT, SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0)));
+            new Call(
+                TenantScope.all(TENANT),
+                SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0)));
     return ((PromqlResult.Value.Vector)
             QueryEvaluation.evaluate(
                     new PromqlQuery(

@@ -16,6 +16,7 @@ import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.series.OneStore;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -295,6 +296,7 @@ class SeriesThinnerTest {
   }
 
   private static Call call() {
-    return new Call(TENANT, SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0));
+    return new Call(
+        TenantScope.all(TENANT), SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0));
   }
 }

@@ -18,6 +18,7 @@ import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.VirtualClock;
@@ -190,7 +191,7 @@ class SummarizedRangesTest {
   }
 
   private static ShardedSeries source(SearchBudget budget) {
-    return new ShardedSeries(OneStore.metrics(STORE), new Call("t", budget));
+    return new ShardedSeries(OneStore.metrics(STORE), new Call(TenantScope.all("t"), budget));
   }
 
   private static SearchBudget budget() {

@@ -29,6 +29,7 @@ import io.heliograph.query.logql.LogqlQueries;
 import io.heliograph.query.logql.RandomRecords;
 import io.heliograph.query.records.line.StoredLines;
 import io.heliograph.query.shard.codec.ShardCodec;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.encoding.CorruptBytesException;
@@ -64,12 +65,13 @@ class LogCodecsFuzzTest {
           TimeRange.closed(Telemetry.START_UNIX_NANOS, Telemetry.START_UNIX_NANOS + 9_000_000_000L);
       mutate(
           PartialFacets.class,
-          index.facets(TENANT, range, Filter.ALL, List.of(), Sampling.NONE, budget()),
+          index.facets(
+              TenantScope.all(TENANT), range, Filter.ALL, List.of(), Sampling.NONE, budget()),
           facets -> FacetCounts.sum(List.of(facets), budget()));
       mutate(
           PartialPatterns.class,
           index.patterns(
-              TENANT,
+              TenantScope.all(TENANT),
               TimeBuckets.of(range, range, 5),
               Filter.ALL,
               RecordPredicate.ALL,
@@ -77,7 +79,8 @@ class LogCodecsFuzzTest {
               budget()),
           patterns -> PartialPatterns.sum(List.of(patterns), budget()));
 
-      StoredLines lines = new StoredLines(fixture.shards().local(), new Call(TENANT, budget()));
+      StoredLines lines =
+          new StoredLines(fixture.shards().local(), new Call(TenantScope.all(TENANT), budget()));
       List<LogqlEntry> entries =
           new LineSearch(Parser.parseLogQuery("{} | logfmt"), 0, Long.MAX_VALUE, true, 5)
               .run(lines, execution());

@@ -11,6 +11,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.CallShards.Policy;
 import io.heliograph.query.shard.transport.Replica;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -116,7 +117,7 @@ class ShardsTest {
             System::nanoTime,
             isAbandoned::get,
             Runnable::run);
-    return new Call("desk", budget, false, new CallShards(policy));
+    return new Call(TenantScope.all("desk"), budget, false, new CallShards(policy));
   }
 
   private LocalShard replica(int shard, int index) {
@@ -364,7 +365,8 @@ class ShardsTest {
     cluster.stop(2);
     int[] next = new int[3];
     try (ShardFeed<Integer> feed =
-        shards.subscribe("desk", new MemoryBudget(1 << 20), count, shard -> next[shard])) {
+        shards.subscribe(
+            TenantScope.all("desk"), new MemoryBudget(1 << 20), count, shard -> next[shard])) {
       while (next[0] < 1_000 || next[1] < 1_000 || feed.warnings().isEmpty()) {
         feed.poll(Duration.ofMillis(10))
             .ifPresent(partial -> {

@@ -20,6 +20,7 @@ import io.heliograph.query.QueryFixture;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.traceql.SpanWindows;
 import io.heliograph.query.traceql.TraceMetrics;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.Rounds;
@@ -173,7 +174,7 @@ class ExactPercentilesRandomizedTest {
     try (SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0)) {
       return new SpanWindows(server.shards())
           .evaluate(
-              new Call(QueryFixture.TENANT, budget),
+              new Call(TenantScope.all(QueryFixture.TENANT), budget),
               "{ } | quantile_over_time(duration, .9)" + HINT,
               windows,
               _ -> EndedSpanScan.Late.NONE);
@@ -300,7 +301,7 @@ class ExactPercentilesRandomizedTest {
       // Rows count against their limit when a filter reads them.
       var request = request("{ name = \"tick\" || name = \"order\" }" + FUNCTION + HINT, 0);
       return new TraceMetrics(both.single.shards())
-          .execute(new Call(QueryFixture.TENANT, budget), request);
+          .execute(new Call(TenantScope.all(QueryFixture.TENANT), budget), request);
     }
   }
 

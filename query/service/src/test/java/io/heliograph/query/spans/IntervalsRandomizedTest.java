@@ -13,6 +13,7 @@ import io.heliograph.api.v1.TraceServiceGrpc.TraceServiceBlockingStub;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.traceql.SpanWindows;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.Rounds;
@@ -241,7 +242,7 @@ class IntervalsRandomizedTest {
       SpanWindows.Result found =
           new SpanWindows(server.shards())
               .evaluate(
-                  new Call(QueryFixture.TENANT, budget),
+                  new Call(TenantScope.all(QueryFixture.TENANT), budget),
                   STAGE + " | sum_over_time(interval)",
                   MetricSteps.windows(end, STEP, 1, end - start),
                   _ -> EndedSpanScan.Late.NONE);

@@ -38,6 +38,7 @@ import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.traceql.SpanWindows;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.Rounds;
@@ -501,7 +502,7 @@ class ShardedTracesRandomizedTest {
     try (SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0)) {
       return new SpanWindows(server.shards())
               .evaluate(
-                  new Call(QueryFixture.TENANT, budget),
+                  new Call(TenantScope.all(QueryFixture.TENANT), budget),
                   query,
                   MetricSteps.windows(BASE_UNIX_NANOS + 40, 20, 3, 30),
                   _ -> EndedSpanScan.Late.NONE)

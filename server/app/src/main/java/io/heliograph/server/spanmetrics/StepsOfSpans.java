@@ -2,6 +2,7 @@ package io.heliograph.server.spanmetrics;
 
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.metricstore.span.StoredSpans;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -61,7 +62,7 @@ final class StepsOfSpans {
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
       List<String> named =
           traces
-              .red(tenant, budget)
+              .red(TenantScope.all(tenant), budget)
               .serviceOverview(Optional.empty(), new Steps(range, 0))
               .environments();
       return Stream.concat(Stream.of(""), named.stream()).toList();
@@ -75,7 +76,7 @@ final class StepsOfSpans {
             steps,
             OperationSeriesRequest.LIMIT_MAX);
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
-      return traces.red(tenant, budget).operationSeries(request).entries();
+      return traces.red(TenantScope.all(tenant), budget).operationSeries(request).entries();
     }
   }
 

@@ -8,6 +8,7 @@ import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.LogTime;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.TenantName;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.change.WrittenTimes;
@@ -625,13 +626,13 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
    * Returns a snapshot of the tenant's searchable rows, which is empty for an unknown tenant. The
    * caller must close it. May be called from any thread.
    */
-  public SearchSnapshot snapshot(String tenant) {
-    return snapshot(tenant, lane -> true);
+  public SearchSnapshot snapshot(TenantScope scope) {
+    return snapshot(scope, lane -> true);
   }
 
   /** Returns a snapshot of selected lanes, for a read that knows which lanes hold its rows. */
-  public SearchSnapshot snapshot(String tenant, Predicate<Lane> isRead) {
-    return views.snapshot(tenant, isRead);
+  public SearchSnapshot snapshot(TenantScope scope, Predicate<Lane> isRead) {
+    return views.snapshot(scope, isRead);
   }
 
   /**
@@ -665,14 +666,14 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
 
   /** The sizes of a tenant's partitions. May be called from any thread. */
   public List<UnitSize> partitionSizes(String tenant) {
-    try (SearchSnapshot snapshot = snapshot(tenant)) {
+    try (SearchSnapshot snapshot = snapshot(TenantScope.all(tenant))) {
       return snapshot.partitionSizes();
     }
   }
 
   /** The amount of data stored for a tenant. May be called from any thread. */
   public StorageTotals storageTotals(String tenant) {
-    try (SearchSnapshot snapshot = snapshot(tenant)) {
+    try (SearchSnapshot snapshot = snapshot(TenantScope.all(tenant))) {
       return snapshot.storageTotals();
     }
   }

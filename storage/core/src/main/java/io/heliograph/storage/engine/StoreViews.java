@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.engine.directory.QuarantinedPartition;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.Stripe;
@@ -112,7 +113,8 @@ final class StoreViews<R extends StripeRows> {
   }
 
   /** Returns a snapshot of the tenant's rows in the selected lanes. The caller must close it. */
-  SearchSnapshot snapshot(String tenant, Predicate<Lane> isRead) {
+  SearchSnapshot snapshot(TenantScope scope, Predicate<Lane> isRead) {
+    String tenant = scope.tenant();
     // Read before the views, which may lack data that becomes visible in between.
     List<String> missing = missing(tenant);
     LogEnds ends = visible;
@@ -128,7 +130,13 @@ final class StoreViews<R extends StripeRows> {
       }
     }
     return new SearchSnapshot(
-        ends, missing, notes::missing, List.copyOf(views.values()), pagesAtOnce, columnCache);
+        scope.services(),
+        ends,
+        missing,
+        notes::missing,
+        List.copyOf(views.values()),
+        pagesAtOnce,
+        columnCache);
   }
 
   private Map<Stripe<R>, StripeView> views(String tenant, Predicate<Lane> isRead) {

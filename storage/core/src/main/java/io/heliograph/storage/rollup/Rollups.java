@@ -1,5 +1,6 @@
 package io.heliograph.storage.rollup;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.stripe.NewPage;
@@ -106,21 +107,21 @@ public final class Rollups {
 
   /** See {@link RollupReader#read}. */
   public <S> RollupResult<S> read(
-      String tenant, RollupKind<S> kind, TimeSteps steps, SearchBudget budget) {
-    try (RollupReader reader = reader(tenant, budget)) {
+      TenantScope scope, RollupKind<S> kind, TimeSteps steps, SearchBudget budget) {
+    try (RollupReader reader = reader(scope, budget)) {
       return reader.read(kind, steps);
     }
   }
 
   /** Opens a snapshot of a tenant's rollups and rows. The caller must close it. */
-  public RollupReader reader(String tenant, SearchBudget budget) {
+  public RollupReader reader(TenantScope scope, SearchBudget budget) {
     // Taken before the snapshot, so that no rollup in memory has pages that the snapshot lacks.
     Map<KindRollups<?>, KindRollups.View<?>> views = new HashMap<>();
     kinds.values().forEach(kind -> views.put(kind, kind.view()));
     return new RollupReader(
         kind -> views.computeIfAbsent(of(kind), KindRollups::view),
         frozen,
-        store.snapshot(tenant),
+        store.snapshot(scope),
         times,
         budget);
   }
@@ -216,7 +217,7 @@ public final class Rollups {
   }
 
   private TenantPages pages(String tenant) {
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+    try (SearchSnapshot snapshot = store.snapshot(TenantScope.all(tenant))) {
       return TenantPages.retain(tenant, snapshot);
     }
   }

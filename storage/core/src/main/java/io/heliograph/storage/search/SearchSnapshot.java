@@ -1,6 +1,7 @@
 package io.heliograph.storage.search;
 
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CorruptFileException;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
  */
 public final class SearchSnapshot implements AutoCloseable {
 
+  private final ServiceScope scope;
   private final LogEnds applied;
   private final MissingParts missing;
   private final Function<TimeRange, List<String>> missingFrames;
@@ -55,18 +57,25 @@ public final class SearchSnapshot implements AutoCloseable {
    * @param pagesAtOnce the maximum number of pages that a search evaluates concurrently
    */
   public SearchSnapshot(
+      ServiceScope scope,
       LogEnds applied,
       List<String> missing,
       Function<TimeRange, List<String>> missingFrames,
       List<StripeView> views,
       int pagesAtOnce,
       ColumnCache cache) {
+    this.scope = scope;
     this.applied = applied;
     this.missing = new MissingParts(missing);
     this.missingFrames = missingFrames;
     this.views = List.copyOf(views);
     this.pagesAtOnce = pagesAtOnce;
     this.cache = cache;
+  }
+
+  /** The services whose rows the reader may see. */
+  public ServiceScope scope() {
+    return scope;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.heliograph.storage.engine;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.index.Candidates;
@@ -100,7 +101,7 @@ final class EvictedStore implements AutoCloseable {
   /** The rows of the candidate pages. */
   Answer search(Candidates candidates) {
     List<TextStore.Row> rows = new ArrayList<>();
-    try (SearchSnapshot snapshot = texts.store.snapshot(TENANT);
+    try (SearchSnapshot snapshot = texts.store.snapshot(TenantScope.all(TENANT));
         SearchBudget budget = SearchBudget.unlimited(texts.memory, () -> 0)) {
       PageScan scan = snapshot.scan(candidates, TimeRange.ALL, ScanOrder.NEWEST_FIRST, budget);
       for (ScannedPage page : scan.rest()) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.directory.PartitionFormat;
 import io.heliograph.storage.engine.directory.StoreVerifier;
@@ -61,7 +62,7 @@ class EvictionTest {
       store.evictAll();
     }
     try (EvictedStore store = open();
-        SearchSnapshot snapshot = store.texts.store.snapshot(TENANT);
+        SearchSnapshot snapshot = store.texts.store.snapshot(TenantScope.all(TENANT));
         SearchBudget budget = SearchBudget.unlimited(store.texts.memory, () -> 0)) {
       assertThat(store.texts.store.storageTotals(TENANT)).isEqualTo(holdings);
       assertThat(store.texts.countByText(TENANT, TimeRange.ALL)).isEqualTo(counts);
@@ -89,7 +90,7 @@ class EvictionTest {
   void scanAroundARange_skipsALargeHistory_andReportsIt() throws IOException {
     TimeRange last = new TimeRange(30_000, 40_000);
     try (EvictedStore store = open().fill().evictAll();
-        SearchSnapshot snapshot = store.texts.store.snapshot(TENANT);
+        SearchSnapshot snapshot = store.texts.store.snapshot(TenantScope.all(TENANT));
         SearchBudget budget = SearchBudget.unlimited(store.texts.memory, () -> 0)) {
       assertThat(snapshot.scanAround(last, Long.MAX_VALUE, "without the rows", budget).rest())
           .anyMatch(page -> page.summary().minLogOffset() == 0);
@@ -105,7 +106,7 @@ class EvictionTest {
   @Test
   void searchThatBeganBefore_continuesWithTheLocalFiles() throws IOException {
     try (EvictedStore store = open().fill();
-        SearchSnapshot before = store.texts.store.snapshot(TENANT)) {
+        SearchSnapshot before = store.texts.store.snapshot(TenantScope.all(TENANT))) {
       store.evictAll();
       assertThat(store.texts.read(before, Candidates.ALL, TimeRange.ALL))
           .containsExactlyInAnyOrderElementsOf(sent());

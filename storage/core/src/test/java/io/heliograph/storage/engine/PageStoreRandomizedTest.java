@@ -3,6 +3,7 @@ package io.heliograph.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.index.Candidates;
@@ -137,7 +138,7 @@ class PageStoreRandomizedTest {
       }
       expected.removeIf(row -> deleted.stream().anyMatch(rows -> rows.covers(tenant, row)));
       assertThat(sorted(store.all(tenant))).isEqualTo(sorted(expected));
-      try (SearchSnapshot snapshot = store.store.snapshot(tenant)) {
+      try (SearchSnapshot snapshot = store.store.snapshot(TenantScope.all(tenant))) {
         assertThat(snapshot.storageTotals().rows()).isEqualTo(expected.size());
         assertThat(snapshot.missing()).isEmpty();
       }

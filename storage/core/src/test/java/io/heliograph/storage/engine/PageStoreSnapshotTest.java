@@ -3,6 +3,7 @@ package io.heliograph.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.search.SearchSnapshot;
@@ -67,7 +68,7 @@ class PageStoreSnapshotTest {
 
   private static void readUntil(AtomicBoolean done, TextStore store) {
     while (!done.get()) {
-      try (SearchSnapshot snapshot = store.store.snapshot("a")) {
+      try (SearchSnapshot snapshot = store.store.snapshot(TenantScope.all("a"))) {
         List<TextStore.Row> rows = store.read(snapshot, Candidates.ALL, TimeRange.ALL);
         assertThat(new HashSet<>(rows)).hasSameSizeAs(rows);
         long applied = snapshot.applied().end(0);
@@ -113,6 +114,7 @@ class PageStoreSnapshotTest {
     store.apply("a", 0, 0);
     store.publish();
     store.close();
-    assertThatThrownBy(() -> store.store.snapshot("a")).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> store.store.snapshot(TenantScope.all("a")))
+        .isInstanceOf(IllegalStateException.class);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
@@ -84,7 +85,7 @@ class PageStoreTest {
   void snapshot_doesnt_change() {
     try (TextStore store = open()) {
       apply(store, "a", 0, 10);
-      try (SearchSnapshot before = store.store.snapshot("a")) {
+      try (SearchSnapshot before = store.store.snapshot(TenantScope.all("a"))) {
         apply(store, "a", 10, 40);
         store.store.checkpoint();
         apply(store, "a", 40, 50);
@@ -123,7 +124,7 @@ class PageStoreTest {
     try (TextStore store = open()) {
       assertThat(store.store.visible().positions()).isEmpty();
       assertThat(store.all("late")).hasSize(rows(0, 8));
-      try (SearchSnapshot late = store.store.snapshot("late")) {
+      try (SearchSnapshot late = store.store.snapshot(TenantScope.all("late"))) {
         assertThat(late.applied().positions()).containsExactly(new LogPosition(0, 10));
       }
       apply(store, "late", 10, 11);
@@ -207,7 +208,7 @@ class PageStoreTest {
     try (TextStore store = new TextStore(directory, config, clock)) {
       apply(store, "a", 0, 20);
       seal(store);
-      try (SearchSnapshot reading = store.store.snapshot("a")) {
+      try (SearchSnapshot reading = store.store.snapshot(TenantScope.all("a"))) {
         advance(store, Duration.ofDays(2));
         store.store.work();
         store.runMaintenance();
@@ -308,7 +309,7 @@ class PageStoreTest {
       assertThat(store.store.corrupt())
           .extracting(QuarantinedPartition::tenant)
           .containsExactly("a");
-      try (SearchSnapshot snapshot = store.store.snapshot("a")) {
+      try (SearchSnapshot snapshot = store.store.snapshot(TenantScope.all("a"))) {
         assertThat(snapshot.missing())
             .containsExactly("corrupt partition quarantined: " + corrupt + ".damaged");
       }
@@ -334,7 +335,7 @@ class PageStoreTest {
     }
     files.flipBit(terms, Files.size(terms) * 4);
     try (TextStore store = open();
-        SearchSnapshot snapshot = store.store.snapshot("a");
+        SearchSnapshot snapshot = store.store.snapshot(TenantScope.all("a"));
         SearchBudget budget = SearchBudget.unlimited(store.memory, System::nanoTime)) {
       PageScan scan = snapshot.scan(Candidates.ALL, TimeRange.ALL, ScanOrder.NEWEST_FIRST, budget);
       int found = 0;
@@ -360,7 +361,7 @@ class PageStoreTest {
       apply(store, "a", 50, 100);
       store.store.checkpoint();
       apply(store, "a", 100, 150);
-      try (SearchSnapshot snapshot = store.store.snapshot("a");
+      try (SearchSnapshot snapshot = store.store.snapshot(TenantScope.all("a"));
           SearchBudget budget = SearchBudget.unlimited(store.memory, System::nanoTime)) {
         PageScan scan =
             snapshot.scan(Candidates.ALL, TimeRange.ALL, ScanOrder.NEWEST_FIRST, budget);
@@ -428,7 +429,7 @@ class PageStoreTest {
       try (TextStore store = open()) {
         assertThat(store.all("a")).hasSize(rows(0, 3));
         assertThat(store.store.checkpointed().positions()).isEmpty();
-        try (SearchSnapshot snapshot = store.store.snapshot("a")) {
+        try (SearchSnapshot snapshot = store.store.snapshot(TenantScope.all("a"))) {
           assertThat(snapshot.missing()).singleElement().asString().contains(".manifest.damaged");
         }
       }
@@ -444,7 +445,7 @@ class PageStoreTest {
       store.store.checkpoint();
       apply(store, "a", 40, 70);
       apply(store, "b", 70, 75);
-      try (SearchSnapshot before = store.store.snapshot("a")) {
+      try (SearchSnapshot before = store.store.snapshot(TenantScope.all("a"))) {
         store.store.rollBack();
         assertThat(before.storageTotals().rows()).isEqualTo(rows(0, 70));
       }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.engine.lane.LaneFailedException;
 import io.heliograph.storage.engine.lane.LaneThreads;
@@ -122,7 +123,7 @@ class StoreLanesTest {
         clock.advance(Duration.ofSeconds(random.nextInt(200)));
         store.store.publish(ends -> {});
         store.store.work();
-        try (SearchSnapshot snapshot = store.store.snapshot(TENANT)) {
+        try (SearchSnapshot snapshot = store.store.snapshot(TenantScope.all(TENANT))) {
           long end = snapshot.applied().end(0);
           List<TextStore.Row> found = store.read(snapshot, Candidates.ALL, TimeRange.ALL);
           found.removeIf(row -> row.offset() >= end);
@@ -148,7 +149,7 @@ class StoreLanesTest {
         store.store.work();
         Uninterruptibles.awaitUninterruptibly(fastOne);
 
-        try (SearchSnapshot snapshot = store.store.snapshot(TENANT)) {
+        try (SearchSnapshot snapshot = store.store.snapshot(TenantScope.all(TENANT))) {
           assertThat(snapshot.applied().end(0)).isEqualTo(1);
         }
         assertThat(store.store.checkpointed().end(0)).isEqualTo(1);

@@ -3,6 +3,7 @@ package io.heliograph.storage.engine;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
@@ -189,7 +190,7 @@ final class TextStore implements AutoCloseable {
 
   /** The rows of candidate pages within a range. */
   List<Row> find(String tenant, Candidates candidates, TimeRange range) {
-    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+    try (SearchSnapshot snapshot = store.snapshot(TenantScope.all(tenant))) {
       return read(snapshot, candidates, range);
     }
   }
@@ -209,7 +210,7 @@ final class TextStore implements AutoCloseable {
   Map<String, Long> countByText(String tenant, TimeRange range) {
     Map<String, Long> counts = new HashMap<>();
     List<Row> others = new ArrayList<>();
-    try (SearchSnapshot snapshot = store.snapshot(tenant);
+    try (SearchSnapshot snapshot = store.snapshot(TenantScope.all(tenant));
         SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
       PageScan scan =
           snapshot.scanUntallied(

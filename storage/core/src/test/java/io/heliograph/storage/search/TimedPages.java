@@ -1,6 +1,7 @@
 package io.heliograph.storage.search;
 
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.page.PageReader;
@@ -33,6 +34,12 @@ public final class TimedPages {
     StripeView view =
         new StripeView(0, 0, new SealedReaders(List.of()), List.of(), Optional.empty(), rows);
     return new SearchSnapshot(
-        LogEnds.NONE, List.of(), range -> List.of(), List.of(view), pagesAtOnce, ColumnCache.NONE);
+        ServiceScope.ALL,
+        LogEnds.NONE,
+        List.of(),
+        range -> List.of(),
+        List.of(view),
+        pagesAtOnce,
+        ColumnCache.NONE);
   }
 }

@@ -8,6 +8,7 @@ import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.SeriesReadResult;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.server.NumberedRequests;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -58,11 +59,12 @@ record Answers(List<Map<Long, String>> items, List<String> warnings) {
       throws InvalidProtocolBufferException {
     TraceSearch everything =
         new TraceSearch(TimeRange.ALL, Filter.ALL, TraceOrder.NEWEST, TraceSearch.LIMIT_MAX, "");
-    TraceSearchResult found = storage.traces().search(tenant, everything, budget);
+    TraceSearchResult found = storage.traces().search(TenantScope.all(tenant), everything, budget);
     warnings.addAll(found.outcome().warnings());
     for (TraceSummary trace : found.traces()) {
       ByteArrayOutputStream parts = new ByteArrayOutputStream();
-      TraceRead read = storage.traces().trace(tenant, trace.traceId(), budget, parts::write);
+      TraceRead read =
+          storage.traces().trace(TenantScope.all(tenant), trace.traceId(), budget, parts::write);
       warnings.addAll(read.outcome().warnings());
       TracesData.parseFrom(parts.toByteArray()).getResourceSpansList().stream()
           .flatMap(resource -> resource.getScopeSpansList().stream())
@@ -77,7 +79,9 @@ record Answers(List<Map<Long, String>> items, List<String> warnings) {
         storage
             .logs()
             .search(
-                tenant, LogSearch.oldest(TimeRange.ALL, Filter.ALL, LogSearch.LIMIT_MAX), budget);
+                TenantScope.all(tenant),
+                LogSearch.oldest(TimeRange.ALL, Filter.ALL, LogSearch.LIMIT_MAX),
+                budget);
     warnings.addAll(found.statistics().warnings());
     for (LogResultEntry entry : found.batch().entries()) {
       LogRecord log = LogRecord.parseFrom(entry.message().toArray());
@@ -92,7 +96,7 @@ record Answers(List<Map<Long, String>> items, List<String> warnings) {
         storage
             .metrics()
             .readSeries(
-                tenant,
+                TenantScope.all(tenant),
                 new SeriesQuery(Filter.ALL, 0, Long.MAX_VALUE, Integer.MAX_VALUE, false),
                 budget,
                 (one, points) -> series.add(OtlpSeriesWriter.metricsData(one, points)));

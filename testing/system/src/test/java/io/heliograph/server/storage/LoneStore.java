@@ -6,6 +6,7 @@ import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
@@ -66,9 +67,10 @@ sealed interface LoneStore {
       TraceSearch everything =
           new TraceSearch(TimeRange.ALL, Filter.ALL, TraceOrder.NEWEST, TraceSearch.LIMIT_MAX, "");
       try (SearchBudget budget = budget()) {
-        for (TraceSummary trace : store.search(tenant, everything, budget).traces()) {
+        for (TraceSummary trace :
+            store.search(TenantScope.all(tenant), everything, budget).traces()) {
           ByteArrayOutputStream parts = new ByteArrayOutputStream();
-          store.trace(tenant, trace.traceId(), budget, parts::write);
+          store.trace(TenantScope.all(tenant), trace.traceId(), budget, parts::write);
           parse(parts).getResourceSpansList().stream()
               .flatMap(resource -> resource.getScopeSpansList().stream())
               .flatMap(scope -> scope.getSpansList().stream())
@@ -108,7 +110,7 @@ sealed interface LoneStore {
       LogSearch everything = LogSearch.oldest(TimeRange.ALL, Filter.ALL, LogSearch.LIMIT_MAX);
       List<String> rows = new ArrayList<>(List.of(index.storageTotals(tenant).rows() + " rows"));
       try (SearchBudget budget = budget()) {
-        index.search(tenant, everything, budget).batch().entries().stream()
+        index.search(TenantScope.all(tenant), everything, budget).batch().entries().stream()
             .map(entry -> entry.id() + " " + entry.message())
             .sorted()
             .forEach(rows::add);

@@ -11,6 +11,7 @@ import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.SeriesReadResult;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.server.NumberedRequests;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -69,11 +70,12 @@ final class StoredItems {
         new TraceSearch(TimeRange.ALL, Filter.ALL, TraceOrder.NEWEST, TraceSearch.LIMIT_MAX, "");
     try (SearchBudget budget = budget()) {
       TraceStore traces = storage.traces();
-      TraceSearchResult answer = traces.search(tenant, everything, budget);
+      TraceSearchResult answer = traces.search(TenantScope.all(tenant), everything, budget);
       assertThat(answer.outcome().warnings()).isEmpty();
       for (TraceSummary trace : answer.traces()) {
         ByteArrayOutputStream parts = new ByteArrayOutputStream();
-        TraceRead read = traces.trace(tenant, trace.traceId(), budget, parts::write);
+        TraceRead read =
+            traces.trace(TenantScope.all(tenant), trace.traceId(), budget, parts::write);
         assertThat(read.outcome().warnings()).isEmpty();
         parse(parts).getResourceSpansList().stream()
             .flatMap(resource -> resource.getScopeSpansList().stream())
@@ -96,7 +98,7 @@ final class StoredItems {
     LogSearch everything = LogSearch.oldest(TimeRange.ALL, Filter.ALL, LogSearch.LIMIT_MAX);
     for (String tenant : tenants) {
       try (SearchBudget budget = budget()) {
-        LogSearchResult answer = storage.logs().search(tenant, everything, budget);
+        LogSearchResult answer = storage.logs().search(TenantScope.all(tenant), everything, budget);
         assertThat(answer.statistics().warnings()).isEmpty();
         for (LogResultEntry entry : answer.batch().entries()) {
           found.merge(NumberedRequests.item(record(entry).getBody()), 1, Integer::sum);
@@ -136,7 +138,7 @@ final class StoredItems {
           storage
               .metrics()
               .readSeries(
-                  tenant,
+                  TenantScope.all(tenant),
                   everything,
                   budget,
                   (series, points) -> {

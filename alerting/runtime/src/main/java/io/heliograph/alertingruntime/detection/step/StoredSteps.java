@@ -7,6 +7,7 @@ import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -66,7 +67,7 @@ public final class StoredSteps {
       Filter seriesFilter,
       Filter resources,
       SearchBudget budget) {
-    Call call = new Call(tenant, budget);
+    Call call = new Call(TenantScope.all(tenant), budget);
     Map<Long, SeenStep> steps =
         read(call, startUnixSeconds, endUnixSeconds, Filter.and(ALL, seriesFilter), true);
     points +=

@@ -84,7 +84,7 @@ final class RecordReads {
   /** Reads a snapshot of the shard's records, and adds the read's warnings to the call. */
   private static void read(
       LocalShard shard, Call call, SliceScan slices, Filter filter, Consumer<MatchedPage> visitor) {
-    try (LogSamples logs = shard.logs().samples(call.tenant(), call.budget())) {
+    try (LogSamples logs = shard.logs().samples(call.scope(), call.budget())) {
       logs.readSlices(slices, filter, visitor);
       logs.statistics().warnings().forEach(call.shards()::warn);
     }

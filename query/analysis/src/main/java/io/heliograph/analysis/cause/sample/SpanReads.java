@@ -58,7 +58,7 @@ final class SpanReads {
 
   /** Reads a snapshot of the shard's spans, and adds the read's warnings to the call. */
   static void read(LocalShard shard, Call call, Consumer<SpanSamples> reader) {
-    try (SpanSamples spans = shard.traces().samples(call.tenant(), call.budget())) {
+    try (SpanSamples spans = shard.traces().samples(call.scope(), call.budget())) {
       reader.accept(spans);
       spans.outcome().warnings().forEach(call.shards()::warn);
     }

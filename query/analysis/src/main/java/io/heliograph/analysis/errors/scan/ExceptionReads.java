@@ -158,7 +158,7 @@ public final class ExceptionReads {
       LocalShard shard, Call call, BiConsumer<ExceptionStore, RollupReader> read) {
     List<String> warnings = new ArrayList<>();
     for (ExceptionStore store : List.of(SpanExceptions.INSTANCE, LogExceptions.INSTANCE)) {
-      try (RollupReader reader = store.rollups(shard).reader(call.tenant(), call.budget())) {
+      try (RollupReader reader = store.rollups(shard).reader(call.scope(), call.budget())) {
         try {
           read.accept(store, reader);
         } catch (SearchBudgetExceededException e) {

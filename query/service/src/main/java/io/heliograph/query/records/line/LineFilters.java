@@ -72,7 +72,7 @@ public final class LineFilters {
 
   /** Returns filters that are valid only for one index. */
   public static LineFilters of(LogIndex index, Call call, TimeRange range) {
-    return new LineFilters(() -> index.knownKeys(call.tenant(), range, call.budget()));
+    return new LineFilters(() -> index.knownKeys(call.scope(), range, call.budget()));
   }
 
   public Filter of(LogQuery query) {

@@ -92,7 +92,7 @@ public final class StoredLines implements LogSource {
             return emitLine(page, row, own, sink);
           }
         };
-    var _ = index.scan(call.tenant(), scan, selection, call.budget(), visitor);
+    var _ = index.scan(call.scope(), scan, selection, call.budget(), visitor);
   }
 
   /** The index uses a scan's filter only to skip pages, so searches are also applied to rows. */
@@ -122,7 +122,7 @@ public final class StoredLines implements LogSource {
     Optional<PageMatcher> search = search(request);
     Aggregated<RecordAccumulator<A>> result =
         index.aggregate(
-            call.tenant(),
+            call.scope(),
             range,
             filters.pages(request),
             call.budget(),

@@ -133,7 +133,7 @@ public final class ShardConnection implements AutoCloseable {
     Duration time = Duration.ofNanos(Math.max(1, (long) (TIME_SHARE * timeLeft().toNanos())));
     ShardMap map = client.directory.map();
     return new ShardRequest(
-        method,
+        ShardRequest.method(method, call.scope()),
         shard,
         call.tenant(),
         call.shards().policy(),
@@ -142,7 +142,8 @@ public final class ShardConnection implements AutoCloseable {
         call.budget().allowed(),
         map.version(),
         replica.mapVersion() < map.version() ? ShardMapJson.write(map) : "",
-        body);
+        body,
+        call.scope().services().encode());
   }
 
   /** Cancels the other streams. Replicas that were queried earlier were too slow. */

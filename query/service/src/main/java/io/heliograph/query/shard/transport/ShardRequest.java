@@ -2,6 +2,8 @@ package io.heliograph.query.shard.transport;
 
 import io.heliograph.query.call.CallShards;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 
 /**
@@ -13,6 +15,7 @@ import io.heliograph.storage.budget.SearchBudget;
  * @param limits the caller's limits, with the time that the shard has
  * @param share the fraction of the limits that the request may use
  * @param map the shard map as JSON; empty if the replica is known to have {@code mapVersion}
+ * @param services the caller's {@linkplain ServiceScope#encode encoded} scope
  */
 @SuppressWarnings("ArrayRecordComponent") // The body is never compared or changed.
 public record ShardRequest(
@@ -25,4 +28,22 @@ public record ShardRequest(
     double share,
     long mapVersion,
     String map,
-    byte[] body) {}
+    byte[] body,
+    String services) {
+  /** A server that predates scopes would ignore {@code services}, but rejects an unknown method. */
+  private static final String SCOPED = "scoped:";
+
+  /** The name under which a call with a scope requests a method. */
+  static String method(String name, TenantScope scope) {
+    return scope.isAll() ? name : SCOPED + name;
+  }
+
+  /** The name under which the method is registered. */
+  public String methodName() {
+    return method.startsWith(SCOPED) ? method.substring(SCOPED.length()) : method;
+  }
+
+  public TenantScope scope() {
+    return new TenantScope(tenant, ServiceScope.decode(services));
+  }
+}
