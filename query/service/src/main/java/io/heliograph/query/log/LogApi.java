@@ -47,7 +47,7 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Implements {@code LogService}. Thread-safe. */
+/** Implements {@code LogService}, within the scope of each call. Thread-safe. */
 public final class LogApi implements BindableService {
 
   private static final int DEFAULT_RECORDS = 100;
