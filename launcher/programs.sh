@@ -12,7 +12,7 @@ program_of() {
     load) program=demo:io.heliograph.demo.Demo ;;
     analyze | apply | backtest | calendar | changes | clocks | compare | complete | completion | correlate | dependencies | detection | \
       documents | errors | explain | export | hosts | import | incidents | latency | logs | mcp | metrics | patterns | plan | retention | \
-      rules | secrets | servers | services | shards | slos | slow-queries | tokens | trace | traces | usage | whoami)
+      rules | secrets | servers | services | shards | slos | slow-queries | teams | tokens | trace | traces | usage | whoami)
       program=cli:io.heliograph.cli.HeliographCli
       subcommand=$1
       ;;

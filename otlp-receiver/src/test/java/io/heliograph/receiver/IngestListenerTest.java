@@ -11,6 +11,7 @@ import io.heliograph.receiver.ingest.IngestRequest;
 import io.heliograph.receiver.ingest.Ingestion;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RequestLimits;
+import io.heliograph.storage.ServiceScope;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -54,7 +55,12 @@ class IngestListenerTest {
             InstantSource.system());
     ingestion.ingest(
         new IngestRequest(
-            Signal.LOGS, "shop", new RequestBuffer(inFlight, MAX_BYTES), "peer", "http"),
+            Signal.LOGS,
+            "shop",
+            ServiceScope.ALL,
+            new RequestBuffer(inFlight, MAX_BYTES),
+            "peer",
+            "http"),
         _ -> notified.add("client"));
   }
 }

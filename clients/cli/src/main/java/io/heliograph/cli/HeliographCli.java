@@ -9,6 +9,7 @@ import io.heliograph.cli.completion.CompleteCommand;
 import io.heliograph.cli.completion.CompletionCommand;
 import io.heliograph.cli.document.DocumentsCommand;
 import io.heliograph.cli.document.SecretsCommand;
+import io.heliograph.cli.document.TeamsCommand;
 import io.heliograph.cli.log.LogsCommand;
 import io.heliograph.cli.mcp.McpCommand;
 import io.heliograph.cli.option.Environment;
@@ -87,6 +88,7 @@ public final class HeliographCli {
           .put("apply", ApplyCommand::new)
           .put("retention", RetentionCommand::of)
           .put("secrets", SecretsCommand::new)
+          .put("teams", TeamsCommand::of)
           .put("tokens", TokensCommand::of)
           .put("whoami", WhoamiCommand::new)
           .put("rules", _ -> new RulesCommand())

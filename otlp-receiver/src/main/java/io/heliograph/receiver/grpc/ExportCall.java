@@ -13,6 +13,7 @@ import io.heliograph.receiver.ingest.IngestRequest;
 import io.heliograph.receiver.ingest.Ingestion;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RpcStatuses;
+import io.heliograph.storage.ServiceScope;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,6 +40,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
   private final ServerCall<RawRequest, byte[]> call;
   private final Signal signal;
   private final String tenant;
+  private final ServiceScope services;
   private final Ingestion ingestion;
   private final RequestTimeouts timeouts;
   private final Executor workers;
@@ -51,12 +53,14 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
       ServerCall<RawRequest, byte[]> call,
       Signal signal,
       String tenant,
+      ServiceScope services,
       Ingestion ingestion,
       RequestTimeouts timeouts,
       Executor workers) {
     this.call = call;
     this.signal = signal;
     this.tenant = tenant;
+    this.services = services;
     this.ingestion = ingestion;
     this.timeouts = timeouts;
     this.workers = workers;
@@ -94,7 +98,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
   /** An empty request, for reporting a rejection before the message was read. */
   private IngestRequest emptyRequest() {
     RequestBuffer empty = new RequestBuffer(ingestion.inFlight(), ingestion.limits().maxBytes());
-    return new IngestRequest(signal, tenant, empty, PeerNames.of(call), "grpc");
+    return new IngestRequest(signal, tenant, services, empty, PeerNames.of(call), "grpc");
   }
 
   @Override
@@ -129,7 +133,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
 
   private void handle(RawRequest message) {
     IngestRequest ingest =
-        new IngestRequest(signal, tenant, message.buffer(), PeerNames.of(call), "grpc");
+        new IngestRequest(signal, tenant, services, message.buffer(), PeerNames.of(call), "grpc");
     switch (message.reading()) {
       case COMPLETE -> ingestion.ingest(ingest, this::respond);
       case TOO_LARGE -> ingestion.rejectTooLarge(ingest, this::respond);

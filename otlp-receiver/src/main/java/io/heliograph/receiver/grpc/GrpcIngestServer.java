@@ -20,7 +20,9 @@ import io.heliograph.receiver.connection.ConnectionLimits;
 import io.heliograph.receiver.connection.EventLoops;
 import io.heliograph.receiver.connection.PortGuard;
 import io.heliograph.receiver.ingest.Ingestion;
+import io.heliograph.receiver.ingest.SenderScopes;
 import io.heliograph.receiver.ingest.Tenants;
+import io.heliograph.storage.ServiceScope;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.opentelemetry.proto.collector.logs.v1.LogsServiceGrpc;
@@ -44,6 +46,8 @@ public final class GrpcIngestServer implements AutoCloseable {
 
   private static final Metadata.Key<String> TENANT =
       Metadata.Key.of(Tenants.HEADER, Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> SCOPE =
+      Metadata.Key.of(ServiceScope.HEADER, Metadata.ASCII_STRING_MARSHALLER);
 
   /** Exporters multiplex a handful of calls; more on one connection is a flood. */
   private static final int MAX_CALLS_PER_CONNECTION = 256;
@@ -119,8 +123,9 @@ public final class GrpcIngestServer implements AutoCloseable {
           exportService(
               signal,
               ingestion,
-              (call, tenant) ->
-                  new ExportCall(call, signal, tenant, ingestion, timeouts, workers).start()));
+              (call, tenant, services) ->
+                  new ExportCall(call, signal, tenant, services, ingestion, timeouts, workers)
+                      .start()));
     }
     Server server = builder.build().start();
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
@@ -173,7 +178,8 @@ public final class GrpcIngestServer implements AutoCloseable {
   }
 
   private interface CallFactory {
-    ServerCall.Listener<RawRequest> start(ServerCall<RawRequest, byte[]> call, String tenant);
+    ServerCall.Listener<RawRequest> start(
+        ServerCall<RawRequest, byte[]> call, String tenant, ServiceScope services);
   }
 
   private static ServerCall.Listener<RawRequest> start(
@@ -191,7 +197,7 @@ public final class GrpcIngestServer implements AutoCloseable {
         }
       };
     }
-    return calls.start(call, tenant.get());
+    return calls.start(call, tenant.get(), SenderScopes.ofHeader(headers.get(SCOPE)));
   }
 
   /** The port that is listened on. */

@@ -10,6 +10,8 @@ import io.heliograph.receiver.ingest.IngestRequest;
 import io.heliograph.receiver.ingest.Ingestion;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RetryLaterException;
+import io.heliograph.receiver.ingest.SenderScopes;
+import io.heliograph.storage.ServiceScope;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -162,6 +164,7 @@ public final class IngestExchange {
     return new IngestRequest(
         export.signal(),
         tenant,
+        SenderScopes.ofHeader(request.headers().get(ServiceScope.HEADER)),
         buffer,
         peer.getAddress().getHostAddress() + ":" + peer.getPort(),
         export.protocol());

@@ -21,4 +21,13 @@ public record DroppedItems(long items, String message, String withoutQuotes) {
   DroppedItems redacted() {
     return new DroppedItems(items, withoutQuotes, withoutQuotes);
   }
+
+  DroppedItems plus(DroppedItems more) {
+    return more.items == 0
+        ? this
+        : new DroppedItems(
+            items + more.items,
+            RequestCheck.join(message, more.message),
+            RequestCheck.join(withoutQuotes, more.withoutQuotes));
+  }
 }

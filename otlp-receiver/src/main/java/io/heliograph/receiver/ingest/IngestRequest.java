@@ -2,17 +2,24 @@ package io.heliograph.receiver.ingest;
 
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.ServiceScope;
 
 /**
  * A request that has been received.
  *
+ * @param services the services that the sender may write
  * @param buffer the OTLP protobuf; {@link Ingestion} closes it when it responds
  * @param peer the client's address
  * @param protocol {@code grpc}, {@code http/protobuf}, {@code http/json}, or the name of a
  *     translated protocol, such as {@code remote-write/2.0} or {@code zipkin/json}
  */
 public record IngestRequest(
-    Signal signal, String tenant, RequestBuffer buffer, String peer, String protocol) {
+    Signal signal,
+    String tenant,
+    ServiceScope services,
+    RequestBuffer buffer,
+    String peer,
+    String protocol) {
 
   /**
    * Creates the frame to append to the log.

@@ -79,8 +79,10 @@ public final class Ingestion {
     }
     Completion completion = new Completion(request, callback);
     boolean isRedacted = redacts(request.tenant(), request.signal());
+    DroppedItems dropped;
     RequestCheck check;
     try {
+      dropped = omitted.plus(SenderScopes.enforce(request));
       if (isRedacted) {
         completion.redact();
       }
@@ -100,7 +102,7 @@ public final class Ingestion {
           isTooLarge ? new IngestOutcome.TooLarge(limits.maxBytes()) : overloaded());
       return;
     }
-    append(completion.request, check, isRedacted ? omitted.redacted() : omitted, completion);
+    append(completion.request, check, isRedacted ? dropped.redacted() : dropped, completion);
   }
 
   /** Whether such requests are redacted. If so, responses must not quote from them. */
@@ -263,6 +265,7 @@ public final class Ingestion {
           new IngestRequest(
               request.signal(),
               request.tenant(),
+              request.services(),
               redacted.buffer(),
               request.peer(),
               request.protocol());

@@ -36,12 +36,7 @@ record RequestCheck(long accepted, long rejected, String message, DroppedItems u
    */
   static RequestCheck of(Signal signal, byte[] bytes, int length, PointTimes pointTimes) {
     ItemValidator validator = VALIDATOR.get();
-    Validation validation =
-        switch (signal) {
-          case TRACES -> validator.traces(bytes, 0, length);
-          case LOGS -> validator.logs(bytes, 0, length);
-          case METRICS -> validator.metrics(bytes, 0, length);
-        };
+    Validation validation = validate(signal, bytes, 0, length);
     return new RequestCheck(
         validation.accepted(),
         validation.rejected(),
@@ -49,6 +44,21 @@ record RequestCheck(long accepted, long rejected, String message, DroppedItems u
         validation.hasPointOutside(pointTimes.startUnixNanos(), pointTimes.endUnixNanos())
             ? UntimelyPoints.in(validator, bytes, length, pointTimes)
             : DroppedItems.NOTHING);
+  }
+
+  /** The number of valid and invalid items in a request. */
+  static long countItems(Signal signal, byte[] bytes, int offset, int length) {
+    Validation validation = validate(signal, bytes, offset, length);
+    return validation.accepted() + validation.rejected();
+  }
+
+  private static Validation validate(Signal signal, byte[] bytes, int offset, int length) {
+    ItemValidator validator = VALIDATOR.get();
+    return switch (signal) {
+      case TRACES -> validator.traces(bytes, offset, length);
+      case LOGS -> validator.logs(bytes, offset, length);
+      case METRICS -> validator.metrics(bytes, offset, length);
+    };
   }
 
   /** Returns this result with some valid items counted as rejected. */

@@ -13,6 +13,7 @@ import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.translation.MalformedMessageException;
 import io.heliograph.receiver.translation.SnappyBlock;
 import io.heliograph.receiver.translation.TextResponses;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.wire.MalformedOtlpException;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class RemoteWriteExport {
   private static final int HELD_SHARE_DIVISOR = 8;
 
   private final RemoteWriteVersion version;
-  private final String tenant;
+  private final TenantScope scope;
   private final MetricFamilies families;
   private final WriteTally tally;
   private final ReplicaHandling replicas;
@@ -44,7 +45,7 @@ final class RemoteWriteExport {
    */
   RemoteWriteExport(
       RemoteWriteVersion version,
-      String tenant,
+      TenantScope scope,
       MetricFamilies families,
       PointTimes pointTimes,
       ReplicaHandling replicas,
@@ -53,7 +54,7 @@ final class RemoteWriteExport {
     this.maxBytes = maxBytes;
     this.tally = new WriteTally(pointTimes);
     this.version = version;
-    this.tenant = tenant;
+    this.scope = scope;
     this.families = families;
   }
 
@@ -95,11 +96,13 @@ final class RemoteWriteExport {
       throws IOException {
     SeriesLabelReader labelReader =
         switch (format) {
-          case V1 -> new V1LabelReader(families, tenant);
+          // A team neither reads nor changes the metadata of others.
+          case V1 -> new V1LabelReader(families, scope.key());
           case V2 -> new V2LabelReader(body.array());
         };
     try {
-      new RemoteWriteTranslation(format, body, labelReader, target, counts, filter).translate();
+      new RemoteWriteTranslation(format, body, labelReader, target, counts, filter)
+          .translate(scope.services());
     } catch (MalformedOtlpException e) {
       throw new MalformedMessageException(format.messageName(), body.length(), e);
     }

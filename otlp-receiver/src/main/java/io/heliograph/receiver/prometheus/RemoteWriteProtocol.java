@@ -6,8 +6,11 @@ import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ha.PairNotice;
 import io.heliograph.receiver.http.HttpExport;
 import io.heliograph.receiver.ingest.Ingestion;
+import io.heliograph.receiver.ingest.SenderScopes;
 import io.heliograph.receiver.translation.PushProtocol;
 import io.heliograph.receiver.translation.UnsupportedContentException;
+import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TenantScope;
 import java.util.Optional;
 
 /**
@@ -52,14 +55,17 @@ public final class RemoteWriteProtocol implements PushProtocol {
     if (!encoding.equalsIgnoreCase(SNAPPY)) {
       throw new UnsupportedContentException("Content-Encoding", encoding, SNAPPY);
     }
+    TenantScope scope =
+        new TenantScope(tenant, SenderScopes.ofHeader(headers.get(ServiceScope.HEADER)));
     long nowMillis = ingestion.nowUnixNanos() / SampleTime.NANOS_PER_MILLI;
     ReplicaHandling replicas =
         haTracker.isPresent()
-            ? new ElectedReplicas(haTracker.get(), tenant, "", nowMillis)
+            ? new ElectedReplicas(
+                haTracker.get(), tenant, String.join(",", scope.services().teams()), nowMillis)
             : new AllReplicas(pairs, tenant, nowMillis);
     return new RemoteWriteExport(
             version,
-            tenant,
+            scope,
             families,
             ingestion.pointTimes(tenant),
             replicas,

@@ -9,6 +9,7 @@ import io.heliograph.receiver.prometheus.RemoteWriteTag.TimeSeries;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.RequestPieces;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
 
@@ -62,10 +63,12 @@ final class RemoteWriteTranslation {
   /**
    * Translates the message.
    *
+   * @param services the series of other services are dropped here, so that they do not count as
+   *     written
    * @throws FullException if the target is full
    * @throws io.heliograph.wire.MalformedOtlpException if the message is malformed
    */
-  void translate() throws FullException, RetryLaterException {
+  void translate(ServiceScope services) throws FullException, RetryLaterException {
     WireCursor request = new WireCursor().reset(body);
     while (request.nextField()) {
       if (request.tag() != version.seriesTag()) {
@@ -75,13 +78,14 @@ final class RemoteWriteTranslation {
     request.reset(body);
     while (request.nextField()) {
       if (request.tag() == version.seriesTag()) {
-        translateSeries(series.wrap(request));
+        translateSeries(series.wrap(request), services);
       }
     }
     drain();
   }
 
-  private void translateSeries(Slice message) throws FullException, RetryLaterException {
+  private void translateSeries(Slice message, ServiceScope services)
+      throws FullException, RetryLaterException {
     boolean isFastPath = !filter.needsLabels() && labelReader.readFastPath(message, fastPath);
     labels.clear();
     try {
@@ -96,6 +100,10 @@ final class RemoteWriteTranslation {
       }
     } catch (DefectException e) {
       tally.drop(countItems(message), e.defect(), labels);
+      return;
+    }
+    if (!services.isAll() && !services.contains(writer.service())) {
+      tally.drop(countItems(message), SeriesDefect.OUTSIDE_SCOPE, labelsToReport(message));
       return;
     }
     itemCursor.reset(isFastPath ? fastPath.samples() : message);

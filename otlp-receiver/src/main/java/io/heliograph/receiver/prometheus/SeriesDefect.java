@@ -7,6 +7,7 @@ enum SeriesDefect implements Defect {
   ODD_LABEL_REFERENCES("label references do not come in pairs"),
   NO_SUCH_SYMBOL("a reference is outside the symbol table"),
   NO_METRIC_NAME("there is no metric name"),
+  OUTSIDE_SCOPE("the job is outside the services of the token's teams"),
   TIME_OUT_OF_RANGE("the time is not between 1970 and 2262"),
   FRACTIONAL_COUNT("a histogram has fractional counts, which OTLP cannot represent"),
   UNKNOWN_SCHEMA("a histogram's schema is neither -53 nor from -4 to 20"),

@@ -43,6 +43,12 @@ public final class SeriesRequest {
     return this;
   }
 
+  /** Gives the samples that follow to a team; empty for none. */
+  public SeriesRequest team(String team) {
+    writer.team(team);
+    return this;
+  }
+
   /** The bytes of an ExportMetricsServiceRequest with the samples added so far. */
   public byte[] build() {
     writer.finish();

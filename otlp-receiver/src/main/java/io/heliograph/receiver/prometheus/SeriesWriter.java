@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.Longs;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
@@ -57,6 +58,7 @@ final class SeriesWriter {
   private final Slice instance = new Slice();
   private final Slice name = new Slice();
   private MetricMetadata metadata = MetricMetadata.UNKNOWN;
+  private String team = "";
   private LabelSet labels = new LabelSet();
 
   /** The indexes of the labels that are neither in the resource nor the metric's name. */
@@ -228,6 +230,9 @@ final class SeriesWriter {
 
   private void beginResource() {
     out.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.RESOURCE);
+    if (!team.isEmpty()) {
+      writeText(OtlpTag.Resource.ATTRIBUTES, ServiceScope.TEAM_ATTRIBUTE, utf8(team));
+    }
     if (!instance.isEmpty()) {
       writeText(OtlpTag.Resource.ATTRIBUTES, "service.instance.id", instance);
     }
@@ -238,15 +243,35 @@ final class SeriesWriter {
     isResourceOpen = true;
   }
 
-  /** Prometheus joins a service's namespace and name by a slash. */
   private void writeJob() {
     String text = job.utf8();
-    int slash = text.indexOf('/');
-    if (slash > 0 && slash < text.length() - 1 && slash == text.lastIndexOf('/')) {
-      writeText(OtlpTag.Resource.ATTRIBUTES, "service.name", utf8(text.substring(slash + 1)));
+    int slash = namespaceEnd(text);
+    writeText(
+        OtlpTag.Resource.ATTRIBUTES,
+        "service.name",
+        slash < 0 ? job : utf8(text.substring(slash + 1)));
+    if (slash > 0) {
       writeText(OtlpTag.Resource.ATTRIBUTES, "service.namespace", utf8(text.substring(0, slash)));
-    } else {
-      writeText(OtlpTag.Resource.ATTRIBUTES, "service.name", job);
+    }
+  }
+
+  /** The service of the current series. */
+  String service() {
+    String text = job.utf8();
+    return text.substring(namespaceEnd(text) + 1);
+  }
+
+  /** Prometheus joins a service's namespace and name by a slash. Returns -1 without a namespace. */
+  private static int namespaceEnd(String job) {
+    int slash = job.indexOf('/');
+    return slash > 0 && slash < job.length() - 1 && slash == job.lastIndexOf('/') ? slash : -1;
+  }
+
+  /** Sets the team whose rules recorded the series that follow; empty for none. */
+  void team(String newTeam) {
+    if (!team.equals(newTeam)) {
+      finish();
+      team = newTeam;
     }
   }
 

@@ -11,6 +11,7 @@ import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.PointTimes;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RetryLaterException;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
 import io.heliograph.testkit.prometheus.RemoteWrite;
 import io.heliograph.wire.Slice;
@@ -84,7 +85,7 @@ class ElectedReplicasTest implements Elections {
       var _ =
           new RemoteWriteExport(
                   RemoteWriteVersion.V2,
-                  "shop",
+                  TenantScope.all("shop"),
                   new MetricFamilies(),
                   PointTimes.ALL,
                   replicas,

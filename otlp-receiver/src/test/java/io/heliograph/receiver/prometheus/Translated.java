@@ -9,6 +9,7 @@ import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RequestBuffer.Fill;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.receiver.translation.LabelSet;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
 import io.heliograph.testkit.prometheus.RemoteWrite;
 import io.heliograph.wire.Slice;
@@ -50,7 +51,7 @@ record Translated(Fill fill, ExportMetricsServiceRequest request, WriteTally tal
       try {
         new RemoteWriteTranslation(
                 version, new Slice().wrap(body, 0, body.length), texts, target, tally, filter)
-            .translate();
+            .translate(ServiceScope.ALL);
       } catch (FullException e) {
         fill = e.fill();
       } catch (RetryLaterException e) {

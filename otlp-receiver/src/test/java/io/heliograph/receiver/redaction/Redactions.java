@@ -10,6 +10,7 @@ import io.heliograph.receiver.ingest.InFlightBytes;
 import io.heliograph.receiver.ingest.IngestRequest;
 import io.heliograph.receiver.ingest.Redaction;
 import io.heliograph.receiver.ingest.RequestBuffer;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.testkit.prometheus.ProtobufMessage;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ final class Redactions {
 
   static IngestRequest request(Signal signal, String tenant, RequestBuffer buffer, byte[] bytes) {
     assertThat(buffer.append(bytes, 0, bytes.length)).isEqualTo(RequestBuffer.Fill.COMPLETE);
-    return new IngestRequest(signal, tenant, buffer, "", "grpc");
+    return new IngestRequest(signal, tenant, ServiceScope.ALL, buffer, "", "grpc");
   }
 
   static byte[] apply(Redaction redaction, Signal signal, String tenant, byte[] bytes) {

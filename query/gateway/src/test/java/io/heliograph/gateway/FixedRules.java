@@ -11,7 +11,7 @@ import java.util.function.Function;
 public record FixedRules(List<GroupStatus> groups) implements RuleEngine {
 
   @Override
-  public List<GroupStatus> groups(String tenant) {
+  public List<GroupStatus> groups(String tenant, String scope) {
     return tenant.equals("default") ? groups : List.of();
   }
 

@@ -16,6 +16,7 @@ import io.heliograph.api.v1.TenantCalendar;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.ExpectationQuery;
+import io.heliograph.storage.TenantScope;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class TestDetection implements Detection {
   }
 
   @Override
-  public List<GetIncidentResponse> incidents(String tenant) {
+  public List<GetIncidentResponse> incidents(TenantScope scope) {
     return incidents.values().stream().map(TestDetection::whole).toList();
   }
 
@@ -55,7 +56,7 @@ public final class TestDetection implements Detection {
   }
 
   @Override
-  public Optional<GetIncidentResponse> incident(String tenant, String id) {
+  public Optional<GetIncidentResponse> incident(TenantScope scope, String id) {
     return Optional.ofNullable(incidents.get(id)).map(TestDetection::whole);
   }
 

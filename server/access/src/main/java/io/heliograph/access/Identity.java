@@ -1,21 +1,32 @@
 package io.heliograph.access;
 
 import io.grpc.Context;
+import io.heliograph.api.team.OwnerPermissions;
+import io.heliograph.storage.ServiceScope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An authenticated caller and its permissions.
  *
  * @param principal the name used in documents and the audit log; empty without authentication
  * @param credentialId the ID of the token or session; not secret
+ * @param grants the permissions for whole tenants
+ * @param memberships the permissions that are restricted to teams. The methods named {@code may...}
+ *     ignore them
  * @param end when the credential expires; empty if it never does
  */
 public record Identity(
-    String principal, String credentialId, List<Grant> grants, Optional<Instant> end) {
+    String principal,
+    String credentialId,
+    List<Grant> grants,
+    List<Membership> memberships,
+    Optional<Instant> end) {
 
   /** The tenant of the audit log, which covers all tenants. Read-only for every caller. */
   public static final String AUDIT_TENANT = "_audit";
@@ -32,6 +43,69 @@ public record Identity(
 
   public Identity {
     grants = List.copyOf(grants);
+    memberships = List.copyOf(memberships);
+  }
+
+  /** An identity without teams. */
+  public Identity(
+      String principal, String credentialId, List<Grant> grants, Optional<Instant> end) {
+    this(principal, credentialId, grants, List.of(), end);
+  }
+
+  /** This identity with its memberships as their teams define them now. */
+  public Identity current(TeamDirectory teams) {
+    return memberships.isEmpty()
+        ? this
+        : new Identity(
+            principal,
+            credentialId,
+            grants,
+            memberships.stream().flatMap(one -> one.current(teams).stream()).toList(),
+            end);
+  }
+
+  /**
+   * The services for which the caller has a permission; empty if neither a grant nor a team gives
+   * it.
+   */
+  public Optional<ServiceScope> scope(Permission permission, String tenant) {
+    if (may(permission, tenant)) {
+      return Optional.of(ServiceScope.ALL);
+    }
+    List<Membership> allowing = membershipsWith(permission, tenant).toList();
+    return allowing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ServiceScope.of(
+                allowing.stream().map(Membership::team).toList(),
+                allowing.stream().flatMap(one -> one.services().stream()).toList()));
+  }
+
+  /**
+   * A team's documents are for its members and the tenant's administrators, not for all editors.
+   */
+  public OwnerPermissions ownerPermissions(String tenant) {
+    return new OwnerPermissions(
+        owners(Permission.WRITE, tenant), owners(Permission.ADMINISTER, tenant));
+  }
+
+  private Predicate<String> owners(Permission permission, String tenant) {
+    return team ->
+        may(team.isEmpty() ? permission : Permission.ADMINISTER, tenant)
+            || membershipsWith(permission, tenant).anyMatch(one -> one.team().equals(team));
+  }
+
+  private Stream<Membership> membershipsWith(Permission permission, String tenant) {
+    return memberships.stream()
+        .filter(one -> one.tenant().equals(tenant) && one.allows(permission));
+  }
+
+  /** The grants, and the memberships without their restriction to teams. */
+  public List<Grant> unrestrictedGrants() {
+    return memberships.isEmpty()
+        ? grants
+        : Stream.concat(grants.stream(), memberships.stream().map(Membership::unrestricted))
+            .toList();
   }
 
   public boolean may(Permission permission, String tenant) {
@@ -71,7 +145,7 @@ public record Identity(
   /** The only tenant in which the caller has the permission, if any; the default for requests. */
   public Optional<String> onlyTenant(Permission permission) {
     String only = null;
-    for (Grant grant : grants) {
+    for (Grant grant : unrestrictedGrants()) {
       if (grant.allows(permission)) {
         if (grant.tenants().size() != 1 || (only != null && !grant.tenants().contains(only))) {
           return Optional.empty();

@@ -1,6 +1,8 @@
 package io.heliograph.access;
 
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /** A permission in a tenant. */
 public enum Permission {
@@ -12,6 +14,12 @@ public enum Permission {
   WRITE,
   /** All permissions, because a user who can create tokens can create one with any permission. */
   ADMINISTER;
+
+  /** The permission of the role viewer, editor or administrator. */
+  public static Optional<Permission> ofRole(String role) {
+    return Optional.ofNullable(
+        Map.of("viewer", READ, "editor", WRITE, "administrator", ADMINISTER).get(role));
+  }
 
   /** Whether this permission implies the other. */
   public boolean includes(Permission other) {

@@ -13,12 +13,16 @@ public interface Sessions {
    * login in the audit log.
    *
    * @param principal 1 to 200 characters, none of them a control character
-   * @param grants the session's permissions; must not be empty
+   * @param grants the session's permissions for whole tenants
    * @param request the request whose response will set the cookie
    * @return the cookie to set
    * @throws StatusRuntimeException UNAVAILABLE if the session can't be stored now
    */
-  Cookie begin(String principal, List<Grant> grants, ServiceRequestContext request)
+  Cookie begin(
+      String principal,
+      List<Grant> grants,
+      List<Membership> memberships,
+      ServiceRequestContext request)
       throws InterruptedException;
 
   /**

@@ -140,7 +140,7 @@ record Alerting(
             dependencies.areDocumentsReady(),
             receivers,
             deployment,
-            tenant -> new TenantCauses(causes, tenant),
+            scope -> new TenantCauses(causes, scope),
             clock);
     ServerRules rules = open.add(openRules(config, ruleDependencies));
     rules.register(meter);

@@ -221,6 +221,10 @@ final class DocumentConsumer implements LogConsumer {
     return files.corruption();
   }
 
+  boolean precedesCorruption(DocumentVersion version) {
+    return files.precedesCorruption(version);
+  }
+
   /** Commits, and cancels the callers that are waiting for an outcome. */
   void close() {
     try {

@@ -14,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +46,10 @@ final class DocumentFiles {
   private final List<DocumentFile> files = new ArrayList<>();
 
   private final List<String> corruption = new ArrayList<>();
+
+  /** The versions in the files before the last corrupt or missing one. Fixed after opening. */
+  private final Set<DocumentVersion> beforeCorruption = new HashSet<>();
+
   private long nextCommit = 1;
 
   /** The file written last, if it is unknown whether it exists. */
@@ -178,6 +184,12 @@ final class DocumentFiles {
   private void corrupt(String detail) {
     log.error("documents may be missing: {}", detail);
     corruption.add(detail);
+    files.forEach(
+        file -> file.versions().forEach(stored -> beforeCorruption.add(stored.version())));
+  }
+
+  boolean precedesCorruption(DocumentVersion version) {
+    return beforeCorruption.contains(version);
   }
 
   /** Human-readable warnings about data that could not be read when the directory was opened. */

@@ -31,6 +31,15 @@ public record DocumentKey(String kind, String name, String owner)
   /** Notes also have their own API, and their own limit. */
   private static final String NOTE = "time-note";
 
+  /** The kind of a team's definition. */
+  public static final String TEAM = "team";
+
+  /**
+   * No principal has this name, so releases without teams also let only administrators change a
+   * team.
+   */
+  private static final String TEAM_OWNER = "role:administrator";
+
   private static final Pattern KIND = Pattern.compile("[a-z][a-z0-9-]{0,39}");
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,127}");
   private static final int OWNER_LENGTH_MAX = 200;
@@ -78,6 +87,20 @@ public record DocumentKey(String kind, String name, String owner)
     return kind.equals(NOTE);
   }
 
+  /** The key of a team's definition. Clients see it as a shared document. */
+  public static DocumentKey ofTeam(String name) {
+    return new DocumentKey(TEAM, name, TEAM_OWNER);
+  }
+
+  public boolean isTeam() {
+    return kind.equals(TEAM) && owner.equals(TEAM_OWNER);
+  }
+
+  /** Whether the document belongs to one user. */
+  public boolean isPrivate() {
+    return !owner.isEmpty() && !isTeam();
+  }
+
   /** Whether the kind, name and owner are valid. */
   boolean isValid() {
     return isKind(kind) && isName(name) && isOwner(owner);
@@ -94,6 +117,6 @@ public record DocumentKey(String kind, String name, String owner)
 
   @Override
   public String toString() {
-    return kind + "/" + name + (owner.isEmpty() ? "" : " of " + owner);
+    return kind + "/" + name + (isPrivate() ? " of " + owner : "");
   }
 }

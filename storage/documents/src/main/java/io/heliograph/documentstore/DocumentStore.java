@@ -116,7 +116,7 @@ public final class DocumentStore implements AutoCloseable {
   public Stream<DocumentKey> sharedKeys(String tenant, String kind) {
     return consumer.documents().of(tenant).stream()
         .flatMap(documents -> documents.keys(kind))
-        .filter(key -> key.owner().isEmpty());
+        .filter(key -> !key.isPrivate());
   }
 
   /** The newest version of each existing note, in no particular order. */
@@ -148,6 +148,11 @@ public final class DocumentStore implements AutoCloseable {
   /** Subscribes to a tenant's future changes. */
   public DocumentSubscription subscribe(String tenant) {
     return feed.subscribe(tenant);
+  }
+
+  /** Whether a later version may have been in a file that is corrupt or missing. */
+  public boolean mayBeOutdated(DocumentVersion version) {
+    return consumer.precedesCorruption(version);
   }
 
   /** Warnings about data that may be missing from results, one sentence each. */

@@ -33,6 +33,28 @@ public record JsonObject(String title, String folder) {
     }
   }
 
+  /**
+   * The member {@code team} of a JSON object. A value other than a string reads as {@code ?}, which
+   * no team is called.
+   */
+  public static Optional<String> team(String json) {
+    Optional<String> team = Optional.empty();
+    try (JsonParser in = JSON.createParser(json)) {
+      in.nextToken();
+      while (in.nextToken() == JsonToken.FIELD_NAME) {
+        boolean isTeam = in.currentName().equals("team");
+        boolean isString = in.nextToken() == JsonToken.VALUE_STRING;
+        if (isTeam) {
+          team = Optional.of(isString ? shortened(in.getText()) : "?");
+        }
+        in.skipChildren();
+      }
+      return team;
+    } catch (IOException e) {
+      return Optional.of("?");
+    }
+  }
+
   private static String location(JsonProcessingException error) {
     var at = error.getLocation();
     return at == null ? "" : ", line " + at.getLineNr() + ", column " + at.getColumnNr();

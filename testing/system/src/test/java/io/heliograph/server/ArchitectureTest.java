@@ -87,6 +87,8 @@ class ArchitectureTest {
           "document.MessageDocuments",
           "document.Notes",
           "alert.AlertDocuments",
+          "team.Teams",
+          "team.DocumentOwners",
           "admin.ShardStatuses",
           "detection.Detection",
           "detection.IncidentStates",

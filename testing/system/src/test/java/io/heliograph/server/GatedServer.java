@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** A server that requires authentication, with request helpers. Thread-safe. */
@@ -111,6 +112,35 @@ public final class GatedServer implements AutoCloseable {
   String token(String name, List<String> rights, String... tenants) throws Exception {
     return json(call(
             "AccessService/CreateToken", tokenRequest(name, rights, tenants), bearer(admin)))
+        .required("secret")
+        .asText();
+  }
+
+  /** Creates or replaces a document, such as {@code dashboard/orders}. Empty JSON deletes it. */
+  HttpResponse<String> put(String document, String json, String token) throws Exception {
+    String path = API + "documents/" + document;
+    Optional<String> version = send("GET", path, "", bearer(admin)).headers().firstValue("etag");
+    return send(
+        json.isEmpty() ? "DELETE" : "PUT",
+        path,
+        json,
+        with(bearer(token), version.isEmpty() ? "if-none-match" : "if-match", version.orElse("*")));
+  }
+
+  /** Creates or replaces a team of the default tenant. */
+  void team(String name, String... services) throws Exception {
+    HttpResponse<String> response =
+        put("team/" + name, JSON.writeValueAsString(Map.of("services", services)), admin);
+    assertThat(response.statusCode()).as(response.body()).isLessThan(300);
+  }
+
+  /** Makes a token for teams of the default tenant, and returns its secret. */
+  String teamToken(String right, String... teams) throws Exception {
+    Map<String, ?> grant =
+        Map.of("rights", List.of("RIGHT_" + right), "teamTenant", "default", "teams", teams);
+    String request =
+        JSON.writeValueAsString(Map.of("name", String.join("+", teams), "grant", grant));
+    return json(call("AccessService/CreateToken", request, bearer(admin)))
         .required("secret")
         .asText();
   }

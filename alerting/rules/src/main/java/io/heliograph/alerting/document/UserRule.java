@@ -85,6 +85,13 @@ public record UserRule(RuleGroup group, boolean isPaused, String problem) {
     return new UserRule(placement.group(draft.unread()), false, problem);
   }
 
+  /**
+   * @param team empty for none
+   */
+  public UserRule ownedBy(String team) {
+    return team.isEmpty() ? this : new UserRule(group.ownedBy(team), isPaused, problem);
+  }
+
   public boolean isEvaluated() {
     return !isPaused && problem.isEmpty();
   }

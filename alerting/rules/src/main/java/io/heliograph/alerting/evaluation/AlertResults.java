@@ -4,6 +4,7 @@ import io.heliograph.alerting.query.InstantQueries;
 import io.heliograph.alerting.query.RuleExpression;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.alerting.rulefile.Rule;
+import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.alerting.template.AlertTemplate;
 import io.heliograph.alerting.template.TemplateContext;
 import io.heliograph.promql.series.Labels;
@@ -52,7 +53,7 @@ final class AlertResults {
   }
 
   private Alert alert(VectorSample sample) {
-    Map<String, String> labels = sample.labels().toMap();
+    Map<String, String> labels = TeamLabel.inherited(sample.labels(), rule);
     labels.remove(Labels.METRIC_NAME);
     labels.putAll(expanded(rule.labels(), sample));
     labels.put(Alert.NAME_LABEL, rule.name());

@@ -40,7 +40,7 @@ public final class GroupEvaluation {
   public GroupEvaluation(
       RuleGroup group, RulePorts ports, RuleSettings settings, boolean isRestored) {
     this.group = group;
-    this.ports = ports;
+    this.ports = ports.of(group);
     this.rules =
         group.rules().stream()
             .map(rule -> new RunningRule(group, rule, settings, isRestored))

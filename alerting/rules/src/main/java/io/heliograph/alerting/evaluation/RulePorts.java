@@ -1,6 +1,7 @@
 package io.heliograph.alerting.evaluation;
 
 import io.heliograph.alerting.query.SeriesAccess;
+import io.heliograph.alerting.rulefile.RuleGroup;
 import java.time.InstantSource;
 
 /** The dependencies of an evaluation. */
@@ -9,4 +10,12 @@ public record RulePorts(
     ResultWriter results,
     DataWatermark watermark,
     AlertListener alerts,
-    InstantSource clock) {}
+    InstantSource clock) {
+
+  /** The ports for a group, which reads only the data of its team. */
+  RulePorts of(RuleGroup group) {
+    return group.team().isEmpty()
+        ? this
+        : new RulePorts(series.ofTeam(group.team()), results, watermark, alerts, clock);
+  }
+}

@@ -4,6 +4,7 @@ import io.heliograph.alerting.query.InstantQueries;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.alerting.rulefile.RuleGroup;
+import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.promql.series.Labels;
 import java.time.Duration;
 import java.time.Instant;
@@ -214,7 +215,7 @@ final class RunningRule {
   }
 
   private static Labels labelled(Rule.Recording recording, Labels labels) {
-    Map<String, String> all = labels.toMap();
+    Map<String, String> all = TeamLabel.inherited(labels, recording);
     all.put(Labels.METRIC_NAME, recording.name());
     all.putAll(recording.writtenLabels());
     return Labels.of(all);

@@ -55,6 +55,11 @@ public record IncidentNotice(
     return closedAt > 0;
   }
 
+  IncidentNotice closed(long unixMillis) {
+    return new IncidentNotice(
+        id, service, severity, title, description, symptoms, openedAt, unixMillis);
+  }
+
   Labels labels() {
     return Labels.of(Map.of(Alert.NAME_LABEL, ALERT_NAME, "service", service, SEVERITY, severity));
   }

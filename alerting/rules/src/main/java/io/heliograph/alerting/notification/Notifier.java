@@ -22,6 +22,11 @@ public final class Notifier implements AutoCloseable {
     return new Notifier(config, config.destinations().stream().map(config::outbox).toList());
   }
 
+  /** The same settings without their receivers. */
+  Notifier withoutReceivers() {
+    return new Notifier(config, List.of());
+  }
+
   NotifierConfig config() {
     return config;
   }

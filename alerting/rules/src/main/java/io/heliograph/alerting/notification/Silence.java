@@ -1,5 +1,6 @@
 package io.heliograph.alerting.notification;
 
+import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.promql.syntax.LabelMatcher;
@@ -11,9 +12,10 @@ import java.util.List;
  * @param name the name of the silence's document
  * @param startUnixMillis when it begins
  * @param endUnixMillis when it is over
+ * @param team if not empty, it covers only the alerts of that team's rules
  */
 public record Silence(
-    String name, SeriesMatcher matcher, long startUnixMillis, long endUnixMillis) {
+    String name, SeriesMatcher matcher, long startUnixMillis, long endUnixMillis, String team) {
 
   /**
    * Creates a silence for alerts that satisfy all matchers.
@@ -29,10 +31,17 @@ public record Silence(
     if (endUnixMillis <= startUnixMillis) {
       throw new IllegalArgumentException("end_unix_nano: must be after the start");
     }
-    return new Silence(name, new SeriesMatcher(matchers), startUnixMillis, endUnixMillis);
+    return new Silence(name, new SeriesMatcher(matchers), startUnixMillis, endUnixMillis, "");
+  }
+
+  public Silence restrictedTo(String owner) {
+    return new Silence(name, matcher, startUnixMillis, endUnixMillis, owner);
   }
 
   boolean covers(Labels labels, long unixMillis) {
-    return startUnixMillis <= unixMillis && unixMillis < endUnixMillis && matcher.matches(labels);
+    return startUnixMillis <= unixMillis
+        && unixMillis < endUnixMillis
+        && (team.isEmpty() || team.equals(labels.get(TeamLabel.NAME)))
+        && matcher.matches(labels);
   }
 }

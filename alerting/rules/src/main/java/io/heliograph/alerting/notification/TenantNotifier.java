@@ -12,6 +12,7 @@ import io.heliograph.alerting.message.UiLinks;
 import io.heliograph.alerting.notification.CauseLookup.Cause;
 import io.heliograph.alerting.query.RuleExpression;
 import io.heliograph.alerting.query.StoreExpression;
+import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.promql.series.Labels;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   private final Notifier common;
   private final UiLinks pages;
+  private final Receipts receipts;
   private final BiFunction<RuleAlerts, Alert, Alert> links;
   private final NotificationDispatcher dispatcher;
 
@@ -44,6 +47,8 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   /** By ID: open incidents that no caller passes to {@link #sendNotification} until they change. */
   private final Map<String, IncidentNotice> followed = new ConcurrentHashMap<>();
+
+  private final Map<String, TenantNotifier> teams = new ConcurrentHashMap<>();
 
   private volatile List<Silence> silences = List.of();
 
@@ -63,6 +68,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
       BiFunction<RuleAlerts, Alert, Alert> links) {
     this.common = common;
     this.pages = pages;
+    this.receipts = receipts;
     this.links = links;
     BiPredicate<Labels, Long> isSilenced =
         (labels, unixMillis) -> covering(labels, unixMillis).isPresent();
@@ -96,6 +102,15 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
         .map(outbox ->
             new NotificationDispatcher.Receiver("", outbox, _ -> Optional.of(Route.EVERYTHING)))
         .toList();
+  }
+
+  /**
+   * The notifier for a team's receivers. It gets the alerts of the team's rules from this one, and
+   * is repeated and closed with it.
+   */
+  public TenantNotifier team(String name) {
+    return teams.computeIfAbsent(
+        name, _ -> new TenantNotifier(common.withoutReceivers(), pages, receipts, links));
   }
 
   /** Sets the source of root causes. */
@@ -148,6 +163,10 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
             alerts,
             alert -> NotifiedAlert.of(links.apply(alerts, alert), expression, pages),
             alert -> cause(alerts, alert)));
+    TenantNotifier team = teams.get(TeamLabel.of(alerts.rule()));
+    if (team != null) {
+      team.onAlerts(alerts);
+    }
   }
 
   private Cause cause(RuleAlerts alerts, Alert alert) {
@@ -182,6 +201,12 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     followed.compute(incident.id(), (_, _) -> stillOpen(incident, unixMillis));
   }
 
+  /** Resolves a followed incident for these receivers, because it no longer concerns them. */
+  public void unfollow(String id, long unixMillis) {
+    followed.computeIfPresent(
+        id, (_, incident) -> stillOpen(incident.closed(unixMillis), unixMillis));
+  }
+
   private @Nullable IncidentNotice stillOpen(IncidentNotice incident, long unixMillis) {
     sendNotification(incident, unixMillis);
     return incident.isClosed() ? null : incident;
@@ -194,6 +219,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     }
     dispatcher.repeat(unixMillis);
     local.repeat(unixMillis);
+    teams.values().forEach(team -> team.repeat(unixMillis));
   }
 
   /** Returns the name of a silence that matches the labels; empty if they are not silenced. */
@@ -210,12 +236,16 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   /** Delivery statistics for the user-created receivers. */
   public List<DeliveryStatistics> statistics() {
-    return outboxes.values().stream().map(Outbox::statistics).toList();
+    return Stream.concat(
+            outboxes.values().stream().map(Outbox::statistics),
+            teams.values().stream().flatMap(team -> team.statistics().stream()))
+        .toList();
   }
 
   /** Sends the queued messages of the user-created receivers and closes them. Idempotent. */
   @Override
   public void close() {
     outboxes.values().forEach(Outbox::close);
+    teams.values().forEach(TenantNotifier::close);
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
  * @param interval the time between evaluations; must be positive
  * @param queryOffset the duration that is subtracted from the evaluation time to get the query time
  * @param limit the maximum number of series or alerts per rule; 0 for no limit
+ * @param team the team whose services the rules read; empty for all services
  */
 public record RuleGroup(
     String file,
@@ -19,10 +20,34 @@ public record RuleGroup(
     Duration interval,
     Duration queryOffset,
     int limit,
-    List<Rule> rules) {
+    List<Rule> rules,
+    String team) {
 
   public RuleGroup {
     rules = List.copyOf(rules);
+  }
+
+  /** A group of no team. */
+  public RuleGroup(
+      String file,
+      String name,
+      Duration interval,
+      Duration queryOffset,
+      int limit,
+      List<Rule> rules) {
+    this(file, name, interval, queryOffset, limit, rules, "");
+  }
+
+  /** This group as a team's, whose results all have its {@link TeamLabel}. */
+  public RuleGroup ownedBy(String owner) {
+    return new RuleGroup(
+        file,
+        name,
+        interval,
+        queryOffset,
+        limit,
+        rules.stream().map(rule -> TeamLabel.set(rule, owner)).toList(),
+        owner);
   }
 
   /** The distinct languages of the rules. */

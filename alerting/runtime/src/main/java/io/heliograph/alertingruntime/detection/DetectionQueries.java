@@ -5,6 +5,7 @@ import io.heliograph.alerting.notification.IncidentNotice;
 import io.heliograph.alertingruntime.detection.incident.IncidentMessages;
 import io.heliograph.alertingruntime.detection.incident.IncidentNotifier;
 import io.heliograph.alertingruntime.detection.incident.IncidentTitle;
+import io.heliograph.alertingruntime.detection.incident.ScopedIncidents;
 import io.heliograph.alertingruntime.detection.learning.LabelEffects;
 import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
 import io.heliograph.alertingruntime.incident.Acknowledgements;
@@ -29,6 +30,7 @@ import io.heliograph.detection.detector.Detector;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.ExpectationQuery;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -64,8 +66,11 @@ public final class DetectionQueries implements Detection {
   }
 
   @Override
-  public List<GetIncidentResponse> incidents(String tenant) {
-    return incidents.all(tenant).stream().map(stored -> withState(tenant, stored)).toList();
+  public List<GetIncidentResponse> incidents(TenantScope scope) {
+    return incidents.all(scope.tenant()).stream()
+        .flatMap(stored -> ScopedIncidents.restrict(stored, scope.services()).stream())
+        .map(stored -> withState(scope, stored))
+        .toList();
   }
 
   @Override
@@ -83,8 +88,11 @@ public final class DetectionQueries implements Detection {
   }
 
   @Override
-  public Optional<GetIncidentResponse> incident(String tenant, String id) {
-    return incidents.find(tenant, id).map(stored -> completed(tenant, stored));
+  public Optional<GetIncidentResponse> incident(TenantScope scope, String id) {
+    return incidents
+        .find(scope.tenant(), id)
+        .flatMap(stored -> ScopedIncidents.restrict(stored, scope.services()))
+        .map(stored -> completed(scope, stored));
   }
 
   @Override
@@ -97,13 +105,13 @@ public final class DetectionQueries implements Detection {
   }
 
   /** Adds all fields that are not stored, so that incidents of older versions have them too. */
-  private GetIncidentResponse completed(String tenant, GetIncidentResponse stored) {
-    GetIncidentResponse response = withState(tenant, stored);
+  private GetIncidentResponse completed(TenantScope scope, GetIncidentResponse stored) {
+    GetIncidentResponse response = withState(scope, stored);
     return response.toBuilder().setIncident(described(response.getIncident())).build();
   }
 
   /** Adds the silence, and the end if it is only implied. */
-  private GetIncidentResponse withState(String tenant, GetIncidentResponse stored) {
+  private GetIncidentResponse withState(TenantScope scope, GetIncidentResponse stored) {
     Incident incident = stored.getIncident();
     if (incident.getClosedUnixNano() != 0) {
       return incident.getEndUnixNano() != 0
@@ -112,7 +120,7 @@ public final class DetectionQueries implements Detection {
               .setIncident(incident.toBuilder().setEndUnixNano(impliedEnd(incident)))
               .build();
     }
-    String silence = notifier.silence(tenant, labels(incident));
+    String silence = notifier.silence(scope, labels(incident));
     return silence.isEmpty()
         ? stored
         : stored.toBuilder().setIncident(incident.toBuilder().setSilence(silence)).build();
@@ -155,7 +163,7 @@ public final class DetectionQueries implements Detection {
             tenant, id, label.getPrincipal(), incident -> labelled(incident, label, now));
     return Optional.of(
         LabelIncidentResponse.newBuilder()
-            .setIncident(completed(tenant, labelled).getIncident())
+            .setIncident(completed(TenantScope.all(tenant), labelled).getIncident())
             .setEffect(effect)
             .build());
   }
@@ -189,7 +197,8 @@ public final class DetectionQueries implements Detection {
       return Optional.empty();
     }
     return Optional.of(
-        completed(tenant, incidents.change(tenant, id, principal, change)).getIncident());
+        completed(TenantScope.all(tenant), incidents.change(tenant, id, principal, change))
+            .getIncident());
   }
 
   private String effect(String tenant, Incident incident, IncidentLabel label)

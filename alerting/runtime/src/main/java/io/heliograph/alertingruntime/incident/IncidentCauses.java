@@ -9,6 +9,7 @@ import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.RootCause;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.CpuPriority;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,8 +82,8 @@ public final class IncidentCauses implements AutoCloseable {
   /** The analyses that have run, each with the ID of its incident. */
   private final Cache<Map.Entry<Job, String>, Boolean> attempted;
 
-  /** The summaries of open incidents that have been analysed, by the same keys. */
-  private volatile Map<Object, String> summaries = Map.of();
+  /** The open incidents that have been analysed, by the same keys. */
+  private volatile Map<Object, Incident> analysed = Map.of();
 
   private volatile long busyUntilNanos;
   private volatile boolean isClosed;
@@ -128,21 +129,23 @@ public final class IncidentCauses implements AutoCloseable {
   }
 
   /** The cause of an open incident from anomaly detection. */
-  public Cause ofIncident(String tenant, String id) {
-    IncidentKey key = new IncidentKey(tenant, id);
-    return cause(key, key);
+  public Cause ofIncident(TenantScope scope, String id) {
+    IncidentKey key = new IncidentKey(scope.tenant(), id);
+    return cause(key, key, scope);
   }
 
   /** The cause of an alert that has been firing since some time. */
-  public Cause ofAlert(String tenant, FiredRule rule, long sinceUnixMillis) {
-    AlertKey key = AlertKey.of(tenant, rule);
-    return cause(key, List.of(key, sinceUnixMillis));
+  public Cause ofAlert(TenantScope scope, FiredRule rule, long sinceUnixMillis) {
+    AlertKey key = AlertKey.of(scope.tenant(), rule);
+    return cause(key, List.of(key, sinceUnixMillis), scope);
   }
 
-  private Cause cause(Object subject, Object episode) {
-    String summary = summaries.get(subject);
-    if (summary != null) {
-      return new Cause(false, summary);
+  private Cause cause(Object subject, Object episode, TenantScope scope) {
+    Incident incident = analysed.get(subject);
+    if (incident != null) {
+      return new Cause(
+          false,
+          summary(scope.isAll() ? incident : ScopedIncidentCauses.of(incident, scope.services())));
     }
     long deadline = deadlines.asMap().computeIfAbsent(episode, _ -> beginWait());
     return new Cause(
@@ -233,13 +236,13 @@ public final class IncidentCauses implements AutoCloseable {
   }
 
   private void publish() {
-    Map<Object, String> open = new HashMap<>();
+    Map<Object, Incident> open = new HashMap<>();
     for (String tenant : incidents.tenants()) {
       incidents.stream(tenant)
           .filter(incident -> incident.getClosedUnixNano() == 0 && incident.hasRootCause())
-          .forEach(incident -> open.put(key(tenant, incident), summary(incident)));
+          .forEach(incident -> open.put(key(tenant, incident), incident));
     }
-    summaries = open;
+    analysed = open;
   }
 
   private static Object key(String tenant, Incident incident) {

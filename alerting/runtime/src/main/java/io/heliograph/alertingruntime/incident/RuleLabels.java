@@ -1,5 +1,6 @@
 package io.heliograph.alertingruntime.incident;
 
+import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
@@ -33,6 +34,8 @@ final class RuleLabels {
         incidents.stream(tenant).filter(incident -> incident.getClosedUnixNano() == 0).toList();
     Set<String> services =
         open.stream()
+            // A team's rule can name any service.
+            .filter(incident -> !incident.getRule().containsLabels(TeamLabel.NAME))
             .map(incident -> incident.getRule().getLabelsOrDefault(SERVICE_LABEL, ""))
             .filter(service -> !service.isEmpty())
             .collect(Collectors.toSet());

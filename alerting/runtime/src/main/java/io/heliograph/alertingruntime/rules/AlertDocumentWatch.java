@@ -2,6 +2,11 @@ package io.heliograph.alertingruntime.rules;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Table;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.alerting.document.UserRule;
 import io.heliograph.alerting.notification.ReceiverDraft;
@@ -10,7 +15,10 @@ import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.JsonObject;
 import io.heliograph.query.alert.AlertDocuments;
+import io.heliograph.query.team.Teams;
+import io.heliograph.storage.ServiceScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that polls all tenants' documents for rules, SLOs, receivers and silences, and applies
- * changes. Personal documents are ignored. Thread-safe.
+ * The thread that polls all tenants' documents for teams, rules, SLOs, receivers and silences, and
+ * applies changes. Personal documents are ignored. Thread-safe.
  */
 final class AlertDocumentWatch implements AutoCloseable {
 
@@ -39,10 +47,12 @@ final class AlertDocumentWatch implements AutoCloseable {
           AlertDocuments.RULE_FILE,
           AlertDocuments.RECEIVER,
           AlertDocuments.SILENCE,
-          AlertDocuments.SLO);
+          AlertDocuments.SLO,
+          DocumentKey.TEAM);
 
   private final DocumentStore documents;
   private final Function<String, TenantRules> tenants;
+  private final Teams teams;
   private final Runnable repeat;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
@@ -60,6 +70,7 @@ final class AlertDocumentWatch implements AutoCloseable {
       Runnable repeat) {
     this.documents = documents;
     this.tenants = tenants;
+    this.teams = new Teams(documents);
     this.repeat = repeat;
     this.thread = Thread.ofVirtual().name("alert-documents").unstarted(() -> run(isReady));
   }
@@ -103,8 +114,7 @@ final class AlertDocumentWatch implements AutoCloseable {
       Map<DocumentKey, Long> found = new HashMap<>();
       documents
           .all(tenant)
-          .filter(
-              document -> KINDS.contains(document.key().kind()) && document.key().owner().isEmpty())
+          .filter(document -> KINDS.contains(document.key().kind()) && !document.key().isPrivate())
           .forEach(document -> found.put(document.key(), document.version()));
       if (!found.equals(versions.getOrDefault(tenant, Map.of()))) {
         use(tenant, found);
@@ -119,43 +129,57 @@ final class AlertDocumentWatch implements AutoCloseable {
   private void use(String tenant, Map<DocumentKey, Long> found) {
     TenantRules rules = tenants.apply(tenant);
     List<UserRule> userRules = new ArrayList<>();
-    Map<String, ReceiverDraft> receivers = new HashMap<>();
-    List<Silence> silences = new ArrayList<>();
-    found.forEach((key, version) -> {
-      String json = documents.read(tenant, key, version).map(Document::json).orElse("");
-      try {
-        switch (key.kind()) {
-          case AlertDocuments.RULE ->
-              userRules.add(AlertMessages.rule(key.toString(), AlertDocuments.rule(json)));
-          case AlertDocuments.RULE_FILE ->
-              userRules.addAll(
-                  UserRule.ofFile(
-                      key.toString(),
-                      AlertDocuments.ruleFile(json).getText(),
-                      rules.service().interval()));
-          case AlertDocuments.SLO -> userRules.addAll(SloRules.of(key, json, tenant));
-          case AlertDocuments.RECEIVER -> {
-            AlertReceiver receiver = AlertDocuments.receiver(json);
-            if (!receiver.getPaused()) {
-              receivers.put(key.name(), rules.receivers().draft(tenant, receiver));
+    Table<String, String, ReceiverDraft> receivers = HashBasedTable.create();
+    ListMultimap<String, Silence> silences = ArrayListMultimap.create();
+    Map<String, ServiceScope> scopes =
+        Maps.toMap(teams.all(tenant).keySet(), team -> teams.scope(tenant, team).services());
+    Maps.filterKeys(found, key -> !key.kind().equals(DocumentKey.TEAM))
+        .forEach((key, version) -> {
+          String json = documents.read(tenant, key, version).map(Document::json).orElse("");
+          String team = JsonObject.team(json).orElse("");
+          try {
+            // The documents of an absent team have no effect.
+            var _ = teams.scope(tenant, team);
+            switch (key.kind()) {
+              case AlertDocuments.RECEIVER -> {
+                AlertReceiver receiver = AlertDocuments.receiver(json);
+                if (!receiver.getPaused()) {
+                  receivers.put(team, key.name(), rules.receivers().draft(tenant, receiver));
+                }
+              }
+              case AlertDocuments.SILENCE ->
+                  silences.put(
+                      team, AlertMessages.silence(key.name(), AlertDocuments.silence(json)));
+              default ->
+                  rules(tenant, key, json, rules.service().interval())
+                      .forEach(rule -> userRules.add(rule.ownedBy(team)));
+            }
+          } catch (RuntimeException e) {
+            // Another version may have validated this document. It must not block the others.
+            String problem = String.valueOf(e.getMessage());
+            if (Set.of(AlertDocuments.RULE, AlertDocuments.RULE_FILE, AlertDocuments.SLO)
+                .contains(key.kind())) {
+              userRules.add(
+                  AlertMessages.unreadable(key.toString(), problem)
+                      .ownedBy(scopes.containsKey(team) ? team : ""));
+            } else if (!version.equals(versions.getOrDefault(tenant, Map.of()).get(key))) {
+              log.warn("ignoring invalid document {} of tenant {}: {}", key, tenant, problem);
             }
           }
-          default -> silences.add(AlertMessages.silence(key.name(), AlertDocuments.silence(json)));
-        }
-      } catch (RuntimeException e) {
-        // Another version may have validated this document. It must not block the others.
-        String problem = String.valueOf(e.getMessage());
-        if (Set.of(AlertDocuments.RULE, AlertDocuments.RULE_FILE, AlertDocuments.SLO)
-            .contains(key.kind())) {
-          userRules.add(AlertMessages.unreadable(key.toString(), problem));
-        } else if (!version.equals(versions.getOrDefault(tenant, Map.of()).get(key))) {
-          log.warn("ignoring invalid document {} of tenant {}: {}", key, tenant, problem);
-        }
-      }
-    });
-    rules.notifier().silence(silences);
-    rules.notifier().use(receivers);
+        });
+    rules.teams().use(scopes, receivers, silences);
     rules.service().use(userRules, !isFirst);
+  }
+
+  private static List<UserRule> rules(
+      String tenant, DocumentKey key, String json, Duration interval) {
+    return switch (key.kind()) {
+      case AlertDocuments.RULE ->
+          List.of(AlertMessages.rule(key.toString(), AlertDocuments.rule(json)));
+      case AlertDocuments.RULE_FILE ->
+          UserRule.ofFile(key.toString(), AlertDocuments.ruleFile(json).getText(), interval);
+      default -> SloRules.of(key, json, tenant);
+    };
   }
 
   /** Stops the thread after the current poll. Idempotent. */

@@ -36,7 +36,7 @@ public final class RuleFileFilter implements DocumentFilter {
     if (objects.kindsWithoutRules().isEmpty()) {
       return json;
     }
-    String rules = AlertDocuments.ruleFileJson(objects.rulesText());
+    String rules = AlertDocuments.withText(json, objects.rulesText());
     // Reformatted rules may exceed the size limit.
     var _ = AlertDocuments.ruleFile(rules);
     return rules;
@@ -58,7 +58,7 @@ public final class RuleFileFilter implements DocumentFilter {
       if (objects.kindsWithoutRules().isEmpty()) {
         return document.json();
       }
-      String rules = AlertDocuments.ruleFileJson(objects.rulesText());
+      String rules = AlertDocuments.withText(document.json(), objects.rulesText());
       log.warn(
           "removed objects of the kinds {} from version {} of {} in tenant {}; every viewer could read them, so rotate the secrets that they contain",
           new TreeSet<>(objects.kindsWithoutRules()),

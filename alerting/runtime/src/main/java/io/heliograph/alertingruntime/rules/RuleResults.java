@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.rules;
 import io.heliograph.alerting.evaluation.ResultWriter;
 import io.heliograph.alerting.evaluation.RuleSample;
 import io.heliograph.alerting.query.VectorSample;
+import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.InternalRequests;
@@ -39,7 +40,9 @@ final class RuleResults implements ResultWriter {
     SeriesRequest request = new SeriesRequest();
     for (RuleSample sample : samples) {
       if (sample.value() instanceof VectorSample.Value.FloatValue(double number)) {
-        request.add(new TreeMap<>(sample.labels().toMap()), sample.unixMillis(), number);
+        request
+            .team(sample.labels().get(TeamLabel.NAME))
+            .add(new TreeMap<>(sample.labels().toMap()), sample.unixMillis(), number);
       }
     }
     byte[] payload = request.build();

@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 
 /**
  * Gives a tenant's rules access to its data. Rules of all groups share a concurrency limit, so that
@@ -38,25 +39,26 @@ final class RuleSeries implements SeriesAccess {
   private final AlertQueries queries;
   private final ClockOffsets clocks;
   private final ShardWatermark watermark;
-  private final String tenant;
+  private final Function<String, TenantScope> scopes;
   private final Budgets budgets;
   private final Semaphore slots;
 
   /**
    * @param queries reads the data of all shards
+   * @param scopes returns the current scope of a team, and for the empty name that of these series
    * @param slots the query slots shared by the rules of all tenants
    */
   RuleSeries(
       AlertQueries queries,
       ClockOffsets clocks,
       ShardWatermark watermark,
-      String tenant,
+      Function<String, TenantScope> scopes,
       Budgets budgets,
       Semaphore slots) {
     this.watermark = watermark;
     this.queries = queries;
     this.clocks = clocks;
-    this.tenant = tenant;
+    this.scopes = scopes;
     this.budgets = budgets;
     this.slots = slots;
   }
@@ -66,11 +68,16 @@ final class RuleSeries implements SeriesAccess {
     return read();
   }
 
+  @Override
+  public SeriesAccess ofTeam(String team) {
+    return new RuleSeries(queries, clocks, watermark, _ -> scopes.apply(team), budgets, slots);
+  }
+
   private BudgetedReading read() {
+    TenantScope scope = scopes.apply("");
     CallShards shards = watermark.requirements();
     slots.acquireUninterruptibly();
-    return new BudgetedReading(
-        new Call(TenantScope.all(tenant), budgets.begin(() -> false), false, shards));
+    return new BudgetedReading(new Call(scope, budgets.begin(() -> false), false, shards));
   }
 
   @Override

@@ -28,8 +28,12 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.AlertTester;
+import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
+import io.heliograph.query.team.Teams;
 import io.heliograph.receiver.ingest.Tenants;
+import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.opentelemetry.api.metrics.Meter;
@@ -62,6 +66,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   private final NotifierConfig config;
   private final Notifier notifier;
   private final AlertQueries queries;
+  private final Teams teams;
   private final Budgets budgets;
   private final Semaphore slots = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
   private final SortedMap<String, TenantRules> tenants = new ConcurrentSkipListMap<>();
@@ -77,6 +82,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     this.config = settings.notifier();
     this.budgets = budgets(settings.limits());
     this.queries = dependencies.queries();
+    this.teams = new Teams(dependencies.stores.documents());
     this.notifier = Notifier.open(config);
   }
 
@@ -86,7 +92,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
    * @param watermark the data watermark of the stores
    * @param areDocumentsReady whether the document store has applied all changes from before startup
    * @param servers records the firing alerts
-   * @param causes returns a tenant's root cause lookup
+   * @param causes returns the root cause lookup for a scope
    */
   public record Dependencies(
       IngestLog log,
@@ -95,7 +101,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       BooleanSupplier areDocumentsReady,
       TenantReceivers receivers,
       Deployment servers,
-      Function<String, CauseLookup> causes,
+      Function<TenantScope, CauseLookup> causes,
       InstantSource clock) {
 
     private AlertQueries queries() {
@@ -160,7 +166,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             queries,
             dependencies.clocks(),
             dependencies.stores.shards().watermark(),
-            tenant,
+            team -> teams.scope(tenant, team),
             budgets,
             slots);
     RuleResults results = new RuleResults(dependencies.log, tenant, dependencies.clock);
@@ -196,10 +202,14 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       RuleSettings common,
       RulePorts ports,
       TenantNotifier tenantNotifier) {
-    tenantNotifier.explainWith(dependencies.causes.apply(tenant));
+    TeamNotifications ofTeams =
+        new TeamNotifications(
+            tenantNotifier,
+            services -> dependencies.causes.apply(new TenantScope(tenant, services)));
     RuleConfig rules = new RuleConfig(files, settings.interval(), common);
     TenantRules opened =
-        new TenantRules(RuleService.open(rules, ports), tenantNotifier, dependencies.receivers);
+        new TenantRules(
+            RuleService.open(rules, ports), tenantNotifier, ofTeams, dependencies.receivers);
     tenants.put(tenant, opened);
     return opened;
   }
@@ -209,8 +219,15 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     return new Budgets(limits, memory, System::nanoTime, SearchBudget.THREAD_EACH);
   }
 
-  /** Notifies of an incident that anomaly detection has opened, changed or closed. */
-  public void sendNotification(String tenant, IncidentNotice incident, long unixMillis) {
+  /**
+   * Notifies of an incident that anomaly detection has opened, changed or closed.
+   *
+   * @param notice returns the incident as a scope sees it, if it does
+   */
+  public void sendNotification(
+      String tenant, Function<ServiceScope, Optional<IncidentNotice>> notice, long unixMillis) {
+    IncidentNotice incident = notice.apply(ServiceScope.ALL).orElseThrow();
+    tenant(tenant).teams().notifyIncident(incident.id(), notice, unixMillis);
     TenantNotifier tenantNotifier = tenant(tenant).notifier();
     switch (dependencies.servers) {
       case Deployment.Single _ -> tenantNotifier.follow(incident, unixMillis);
@@ -221,6 +238,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   /** Notifies of an error group's alert. Must be called every few seconds while it fires. */
   public void notifyError(String tenant, ErrorNotice error) {
     tenant(tenant).notifier().notifyError(error, dependencies.clock.millis());
+    tenant(tenant).teams().notifyError(error, dependencies.clock.millis());
   }
 
   private void repeat() {
@@ -281,15 +299,17 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   /** Returns the name of a silence that matches the labels; empty if they are not silenced. */
-  public Optional<String> silence(String tenant, Map<String, String> labels, long unixMillis) {
-    TenantRules rules = tenants.get(tenant);
-    return rules == null ? Optional.empty() : rules.notifier().silence(labels, unixMillis);
+  public Optional<String> silence(TenantScope scope, Map<String, String> labels, long unixMillis) {
+    TenantRules rules = tenants.get(scope.tenant());
+    return rules == null
+        ? Optional.empty()
+        : rules.teams().silence(scope.services(), labels, unixMillis);
   }
 
   @Override
   public Function<Labels, Optional<String>> silences(String tenant) {
     long now = dependencies.clock.millis();
-    return labels -> silence(tenant, labels.toMap(), now);
+    return labels -> silence(TenantScope.all(tenant), labels.toMap(), now);
   }
 
   /** Registers the metrics of rules and notifications. */
@@ -308,9 +328,15 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   @Override
-  public List<GroupStatus> groups(String tenant) {
+  public List<GroupStatus> groups(String tenant, String encodedScope) {
+    ServiceScope scope =
+        ApiErrors.checked(ServiceScope.HEADER, () -> ServiceScope.decode(encodedScope));
     TenantRules rules = tenants.get(tenant);
-    return rules == null ? List.of() : rules.service().groups();
+    return rules == null
+        ? List.of()
+        : rules.service().groups().stream()
+            .filter(status -> scope.isAll() || scope.teams().contains(status.group().team()))
+            .toList();
   }
 
   @Override

@@ -4,17 +4,18 @@ import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.RuleAlerts;
 import io.heliograph.alerting.notification.CauseLookup;
 import io.heliograph.alertingruntime.incident.IncidentCauses;
+import io.heliograph.storage.TenantScope;
 
-/** The root causes of one tenant's incidents. Thread-safe. */
-public record TenantCauses(IncidentCauses causes, String tenant) implements CauseLookup {
+/** The root causes of one tenant's incidents, as a scope sees them. Thread-safe. */
+public record TenantCauses(IncidentCauses causes, TenantScope scope) implements CauseLookup {
 
   @Override
   public Cause ofIncident(String id) {
-    return causes.ofIncident(tenant, id);
+    return causes.ofIncident(scope, id);
   }
 
   @Override
   public Cause ofAlert(RuleAlerts alerts, Alert alert) {
-    return causes.ofAlert(tenant, IncidentAlerts.rule(alerts, alert), alert.phase().since());
+    return causes.ofAlert(scope, IncidentAlerts.rule(alerts, alert), alert.phase().since());
   }
 }

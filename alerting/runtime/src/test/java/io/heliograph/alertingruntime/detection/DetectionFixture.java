@@ -17,6 +17,7 @@ import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -199,7 +200,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
   }
 
   @Override
-  public String silence(String tenant, Map<String, String> labels) {
+  public String silence(TenantScope scope, Map<String, String> labels) {
     return labels.getOrDefault("service", "").equals("quiet") ? "night" : "";
   }
 

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
+import io.heliograph.storage.TenantScope;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,13 +69,18 @@ class IncidentHistoryTest {
   }
 
   private GetIncidentResponse stored() {
-    assertThat(server.queries.incidents(TENANT)).hasSize(1);
-    return server.queries.incidents(TENANT).getFirst();
+    assertThat(server.queries.incidents(TenantScope.all(TENANT))).hasSize(1);
+    return server.queries.incidents(TenantScope.all(TENANT)).getFirst();
   }
 
   private String title() {
     String id = stored().getIncident().getId();
-    return server.queries.incident(TENANT, id).orElseThrow().getIncident().getTitle();
+    return server
+        .queries
+        .incident(TenantScope.all(TENANT), id)
+        .orElseThrow()
+        .getIncident()
+        .getTitle();
   }
 
   /** Each event with its seconds since the deploy, without sample and baseline. */

@@ -16,6 +16,7 @@ import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.testkit.VirtualClock;
 import java.nio.file.Path;
@@ -138,7 +139,7 @@ class IncidentCausesTest {
 
     assertThat(lookAfter(Duration.ofMinutes(3))).isTrue();
 
-    assertThat(causes.ofIncident(TENANT, "a").summary()).startsWith(RISK);
+    assertThat(causes.ofIncident(TenantScope.all(TENANT), "a").summary()).startsWith(RISK);
     assertThat(causes.analyseNext()).as("repeated").isFalse();
   }
 
@@ -148,14 +149,14 @@ class IncidentCausesTest {
         FiredRule.newBuilder().setName("Slow").putLabels("service_name", "shop");
     open("a", Incident.newBuilder().setRule(rule.putLabels("pod", "a")));
     open("b", Incident.newBuilder().setRule(rule.putLabels("pod", "b")));
-    assertThat(causes.ofAlert(TENANT, rule.build(), 1).isPending()).isTrue();
+    assertThat(causes.ofAlert(TenantScope.all(TENANT), rule.build(), 1).isPending()).isTrue();
 
     causes.analyseNext();
 
     assertThat(causes.analyseNext()).isFalse();
     assertThat(requests).extracting(FindRootCauseRequest::getService).containsExactly("shop");
-    assertThat(causes.ofAlert(TENANT, rule.build(), 1).isPending()).isFalse();
-    assertThat(causes.ofAlert(TENANT, rule.build(), 1).summary()).startsWith(RISK);
+    assertThat(causes.ofAlert(TenantScope.all(TENANT), rule.build(), 1).isPending()).isFalse();
+    assertThat(causes.ofAlert(TenantScope.all(TENANT), rule.build(), 1).summary()).startsWith(RISK);
   }
 
   @Test
@@ -166,16 +167,16 @@ class IncidentCausesTest {
         () -> {
           throw Status.UNAVAILABLE.asRuntimeException();
         };
-    assertThat(causes.ofIncident(TENANT, "a").isPending()).isTrue();
+    assertThat(causes.ofIncident(TenantScope.all(TENANT), "a").isPending()).isTrue();
 
     causes.analyseNext();
     lookAfter(TIMEOUT);
 
-    assertThat(causes.ofIncident(TENANT, "a")).isEqualTo(Cause.UNKNOWN);
+    assertThat(causes.ofIncident(TenantScope.all(TENANT), "a")).isEqualTo(Cause.UNKNOWN);
     assertThat(requests).hasSize(1);
     result = () -> cause("risk", false);
     lookAfter(Duration.ofMinutes(3));
-    assertThat(causes.ofIncident(TENANT, "a").summary()).startsWith(RISK);
+    assertThat(causes.ofIncident(TenantScope.all(TENANT), "a").summary()).startsWith(RISK);
   }
 
   @Test
@@ -183,7 +184,7 @@ class IncidentCausesTest {
     detect("a");
     isLeader = false;
     assertThat(causes.analyseNext()).isFalse();
-    assertThat(causes.ofIncident(TENANT, "a")).isEqualTo(Cause.UNKNOWN);
+    assertThat(causes.ofIncident(TenantScope.all(TENANT), "a")).isEqualTo(Cause.UNKNOWN);
 
     isLeader = true;
     open("a", Incident.newBuilder().setClosedUnixNano(UnixNanos.of(START.plusSeconds(60))));
@@ -199,7 +200,7 @@ class IncidentCausesTest {
         .extracting(known -> known.getIncident().getRootCauseLabel().getRank())
         .containsExactly(1, 2, 0);
     assertThat(lookAfter(Duration.ofMinutes(3))).isFalse();
-    assertThat(causes.ofIncident(TENANT, "a").summary())
+    assertThat(causes.ofIncident(TenantScope.all(TENANT), "a").summary())
         .isEqualTo("A user identified the root cause as dns.");
 
     assertThat(label("").getEventsList())

@@ -151,7 +151,13 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
 
   Live start(UserRule rule, AlertListener listener) {
     RuleSeries series =
-        new RuleSeries(queries, clocks, shards.watermark(), TENANT, budgets, new Semaphore(1));
+        new RuleSeries(
+            queries,
+            clocks,
+            shards.watermark(),
+            _ -> TenantScope.all(TENANT),
+            budgets,
+            new Semaphore(1));
     return new Live(
         new GroupEvaluation(
             rule.group(),

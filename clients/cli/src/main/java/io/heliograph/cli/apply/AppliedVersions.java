@@ -1,7 +1,9 @@
 package io.heliograph.cli.apply;
 
+import io.heliograph.api.v1.CheckDocumentRequest;
 import io.heliograph.api.v1.DocumentInfo;
 import io.heliograph.api.v1.DocumentKey;
+import io.heliograph.api.v1.DocumentServiceGrpc;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.client.HeliographClient;
 import java.util.HashSet;
@@ -70,6 +72,18 @@ final class AppliedVersions {
 
   void remove(String id) {
     versions.remove(id);
+  }
+
+  /** Fails if {@link #save} would be denied, as when another team has a source of this name. */
+  void checkWritable(HeliographClient client) {
+    var _ =
+        client
+            .stub(DocumentServiceGrpc::newBlockingStub)
+            .checkDocument(
+                CheckDocumentRequest.newBuilder()
+                    .setKey(DocumentKey.newBuilder().setKind(KIND).setName(source))
+                    .setJson("{}")
+                    .build());
   }
 
   /** Stores the changes, if any. Fails if another run of this source has stored its own. */

@@ -2,6 +2,7 @@ package io.heliograph.cli.apply;
 
 import io.heliograph.syntax.file.FilePosition;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A document as a file defines it.
@@ -22,6 +23,14 @@ record Definition(DocumentId id, JsonNode json, String file, String path, String
             file,
             path,
             writtenJson);
+  }
+
+  /** A file that names no team keeps the owner of its document, as the server does. */
+  Definition withDefaultTeam(String team) {
+    return team.isEmpty() || json.has("team")
+        ? this
+        : new Definition(
+            id, ((ObjectNode) json.deepCopy()).put("team", team), file, path, writtenJson);
   }
 
   /** Prefixes a validation error with the file and the position of its subject. */

@@ -126,7 +126,7 @@ final class DefinitionFiles {
         json.has("apiVersion") && !json.path("kind").asString("Dashboard").startsWith("Dashboard");
     boolean isGrafana = !isOtherObject && Dashboards.isGrafana(json);
     if (!isGrafana
-        && (json.has("groups")
+        && ((json.has("groups") && !json.path("groups").isObject())
             || json.has("kind")
             || json.has("apiVersion")
             || json.path(0).has("kind"))) {
@@ -191,7 +191,7 @@ final class DefinitionFiles {
             : List.of();
     // Rule files in different directories often have the same name.
     String path = root.relativize(file).toString().replaceFirst("^rule-file/", "");
-    JsonNode json = JsonText.object().put("text", objects.rulesText());
+    JsonNode json = RuleFileText.toJson(text);
     Definition rules =
         new Definition(
             id(DocumentKind.RULE_FILE, path),

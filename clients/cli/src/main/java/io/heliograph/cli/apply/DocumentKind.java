@@ -6,11 +6,11 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import io.heliograph.alerting.rulefile.FileObjects;
 import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertRule;
 import io.heliograph.api.v1.RetentionRule;
 import io.heliograph.api.v1.Slo;
+import io.heliograph.api.v1.Team;
 import io.heliograph.cli.text.Json;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The kinds of documents that files can define, in the order in which they are written. */
 enum DocumentKind {
+  TEAM("team", Team.getDefaultInstance(), "services"),
   RECEIVER("alert-receiver", AlertReceiver.getDefaultInstance(), "type"),
   RULE("alert-rule", AlertRule.getDefaultInstance(), "expression"),
   RULE_FILE("rule-file", null),
@@ -48,6 +49,7 @@ enum DocumentKind {
   /** Recognizes Heliograph's JSON by a member that only one kind has. */
   static Optional<DocumentKind> of(JsonNode json) {
     return Arrays.stream(values())
+        .filter(kind -> kind != TEAM || !json.has("panels"))
         .filter(kind -> kind.identifyingMembers.stream().anyMatch(json::has))
         .findFirst();
   }
@@ -63,7 +65,7 @@ enum DocumentKind {
     }
     if (this == RULE_FILE) {
       // A server of an earlier release may still have the other objects of a manifest.
-      return JsonText.object().put("text", new FileObjects(comparable(json)).rulesText());
+      return RuleFileText.toJson(comparable(json));
     }
     return prototype == null
         ? json
@@ -119,7 +121,7 @@ enum DocumentKind {
 
   /** The text that is compared, and shown in a difference. */
   String comparable(JsonNode json) {
-    return this == RULE_FILE ? json.path("text").asString("") : JsonText.sorted(json);
+    return this == RULE_FILE ? RuleFileText.of(json) : JsonText.sorted(json);
   }
 
   /** The kind's name in the API. */

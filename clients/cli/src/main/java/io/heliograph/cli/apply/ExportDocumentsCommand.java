@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "export",
     description =
-        "Writes dashboards, rules, receivers, SLOs and retention rules as files for apply. Overwrites no file.")
+        "Writes dashboards, rules, receivers, SLOs, teams and retention rules as files for apply. Overwrites no file.")
 public final class ExportDocumentsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -3,6 +3,7 @@ package io.heliograph.cli.apply;
 import io.heliograph.api.v1.DeleteDocumentRequest;
 import io.heliograph.api.v1.DocumentInfo;
 import io.heliograph.api.v1.PutDocumentRequest;
+import io.heliograph.api.v1.PutDocumentResponse;
 import io.heliograph.api.v1.PutSecretRequest;
 import io.heliograph.cli.option.Notices;
 import io.heliograph.cli.text.Formats;
@@ -38,9 +39,10 @@ final class Plan {
     this.notices = notices;
   }
 
-  void add(Definition definition) {
-    DocumentId id = definition.id();
+  void add(Definition written) {
+    DocumentId id = written.id();
     Optional<DocumentInfo> stored = server.find(id.toString());
+    Definition definition = written.withDefaultTeam(stored.map(DocumentInfo::getTeam).orElse(""));
     String storedText = stored.map(info -> id.kind().comparable(server.read(info))).orElse("");
     if (stored.isPresent() && isEqual(id, storedText, id.kind().comparable(definition.json()))) {
       applied.put(stored.get());
@@ -165,8 +167,11 @@ final class Plan {
    * @param progress receives a line for each change that was made
    */
   void execute(HeliographClient client, Consumer<String> progress) {
+    if (!changes.isEmpty()) {
+      applied.checkWritable(client);
+    }
     // A new value is bound to the receivers that refer to it when it is stored.
-    int receivers = (int) changes.stream().takeWhile(Plan::savesReceiver).count();
+    int receivers = (int) changes.stream().takeWhile(Plan::precedesSecrets).count();
     try {
       changes.subList(0, receivers).forEach(change -> execute(change, client, progress));
       secrets.forEach((name, value) -> storeSecret(name, value, client, progress));
@@ -176,8 +181,9 @@ final class Plan {
     }
   }
 
-  private static boolean savesReceiver(Change change) {
-    return change.id().kind() == DocumentKind.RECEIVER && change.definition().isPresent();
+  private static boolean precedesSecrets(Change change) {
+    return change.id().kind().compareTo(DocumentKind.RECEIVER) <= 0
+        && change.definition().isPresent();
   }
 
   private void execute(Change change, HeliographClient client, Consumer<String> progress) {
@@ -187,7 +193,9 @@ final class Plan {
               .setKey(change.id().key())
               .setBaseVersion(change.baseVersion())
               .setJson(change.definition().get().json().toString());
-      applied.put(client.putDocument(request.build()).getInfo());
+      PutDocumentResponse response = client.putDocument(request.build());
+      response.getWarningsList().forEach(warning -> notices.print(change.id() + ": " + warning));
+      applied.put(response.getInfo());
     } else {
       DeleteDocumentRequest.Builder request =
           DeleteDocumentRequest.newBuilder()

@@ -24,6 +24,13 @@ final class DocumentChoice {
   @Option(names = "--owner", paramLabel = "NAME", description = "owner of a personal document")
   private String owner = "";
 
+  DocumentChoice() {}
+
+  /** Selects a shared document without the command line. */
+  DocumentChoice(String document) {
+    this.document = document;
+  }
+
   DocumentKey key() {
     int slash = document.indexOf('/');
     return DocumentKey.newBuilder()

@@ -3,6 +3,7 @@ package io.heliograph.cli.document;
 import io.heliograph.api.v1.DocumentInfo;
 import io.heliograph.api.v1.GetDocumentResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
+import io.heliograph.api.v1.PutDocumentResponse;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.ServerCommand;
@@ -62,7 +63,9 @@ final class PutCommand extends ServerCommand {
               .setBaseVersion(version == null ? base : version)
               .setJson(json)
               .build();
-      return printSaved(client.putDocument(request).getInfo());
+      PutDocumentResponse response = client.putDocument(request);
+      response.getWarningsList().forEach(output.notices()::print);
+      return printSaved(response.getInfo());
     }
   }
 

@@ -61,6 +61,13 @@ final class CreateCommand extends ServerCommand {
   private boolean isForAllTenants;
 
   @Option(
+      names = "--teams",
+      paramLabel = "NAME",
+      split = ",",
+      description = "restrict the token to these teams of its tenant")
+  private List<String> teams = new ArrayList<>();
+
+  @Option(
       names = "--for",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
@@ -82,6 +89,7 @@ final class CreateCommand extends ServerCommand {
             .build();
     try (HeliographClient client = server.connect()) {
       CreateTokenResponse created = client.createToken(request);
+
       output.print(List.of(created), _ -> output.line(Formats.printable(created.getSecret())));
       Token token = created.getToken();
       output
@@ -105,6 +113,12 @@ final class CreateCommand extends ServerCommand {
     }
     if (!isForAllTenants && tenants.isEmpty()) {
       grant.addTenants(server.tenant().orElse("default"));
+    }
+    if (!teams.isEmpty()) {
+      if (grant.getTenantsCount() != 1) {
+        throw new ParameterException(spec.commandLine(), "--teams needs exactly one tenant");
+      }
+      grant.addAllTeams(teams).setTeamTenant(grant.getTenants(0)).clearTenants();
     }
     return grant.setAllTenants(isForAllTenants).build();
   }

@@ -36,9 +36,13 @@ final class Grants {
   }
 
   static String tenants(Grant grant) {
+    String teams =
+        grant.getTeamsCount() == 0
+            ? ""
+            : grant.getTeamTenant() + " (team " + String.join(",", grant.getTeamsList()) + ")";
     return grant.getAllTenants()
         ? "all tenants"
-        : Formats.printable(String.join(",", grant.getTenantsList()));
+        : Formats.printable(String.join(",", grant.getTenantsList()) + teams);
   }
 
   static String end(long unixNanos) {

@@ -235,6 +235,6 @@ final class Investigation {
         new TimeRange(Math.max(0, range.startUnixNanos() - NOTE_LEAD_NANOS), range.endUnixNanos());
     ListNotesRequest request =
         ListNotesRequest.newBuilder().setRange(ComparedRanges.message(around)).build();
-    return Clues.ofNotes(sources.notes().list(call.tenant(), request).getNotesList());
+    return Clues.ofNotes(sources.notes().list(call.scope(), request).getNotesList());
   }
 }

@@ -101,7 +101,7 @@ public final class CorrelationApi implements BindableService {
             ? changes
             : causes.addTo(call, request, changes))
         .toBuilder()
-            .addAllNotes(notes.list(call.tenant(), notesRequest.build()).getNotesList())
+            .addAllNotes(notes.list(call.scope(), notesRequest.build()).getNotesList())
             .build();
   }
 

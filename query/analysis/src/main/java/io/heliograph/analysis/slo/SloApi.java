@@ -32,6 +32,9 @@ import io.heliograph.query.document.DocumentRequests;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
+import io.heliograph.query.team.DocumentOwners;
+import io.heliograph.query.team.Teams;
+import io.heliograph.storage.TenantScope;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,6 +43,8 @@ import java.util.TreeMap;
 public final class SloApi implements BindableService {
 
   private final MessageDocuments<Slo> documents;
+  private final Teams teams;
+  private final DocumentOwners owners;
   private final CachedPromql promql;
   private final CachedTraceql traceql;
   private final CallRunner calls;
@@ -54,6 +59,8 @@ public final class SloApi implements BindableService {
             Slo.getDefaultInstance(),
             context.documents(),
             context.documentChanges());
+    this.teams = new Teams(context.documents());
+    this.owners = new DocumentOwners(context.documents());
     this.promql = context.promql();
     this.traceql = context.traceql();
     this.calls = context.calls();
@@ -82,7 +89,7 @@ public final class SloApi implements BindableService {
     ListSlosResponse.Builder response = ListSlosResponse.newBuilder();
     new TreeMap<>(documents.all(call.tenant()))
         .forEach((name, slo) -> {
-          if (isSelected(slo, request)) {
+          if (isSelected(slo, request) && ScopedSlos.isVisible(slo, call.scope().services())) {
             response.addSlos(reports.status(name, slo, range));
           }
         });
@@ -102,7 +109,10 @@ public final class SloApi implements BindableService {
       throw ApiErrors.invalid("name", "invalid (expected: " + DocumentKey.NAME_RULE + ")");
     }
     Slo slo =
-        documents.find(call.tenant(), name).orElseThrow(() -> ApiErrors.notFound("no SLO " + name));
+        documents
+            .find(call.tenant(), name)
+            .filter(found -> ScopedSlos.isVisible(found, call.scope().services()))
+            .orElseThrow(() -> ApiErrors.notFound("no SLO " + name));
     SloReports reports = reports(call);
     return GetSloResponse.newBuilder()
         .setReport(reports.report(name, slo, request.getRange()))
@@ -124,8 +134,12 @@ public final class SloApi implements BindableService {
         promql,
         traceql,
         call,
+        teams,
         TenantSettings.of(detection.timeZone(tenant), status.of(call)),
-        detection.incidents(tenant).stream().map(GetIncidentResponse::getIncident).toList(),
+        // They only tell whether a visible SLO is firing.
+        detection.incidents(TenantScope.all(tenant)).stream()
+            .map(GetIncidentResponse::getIncident)
+            .toList(),
         clock.millis());
   }
 
@@ -135,14 +149,32 @@ public final class SloApi implements BindableService {
     ImportSlosResponse.Builder response =
         ApiErrors.checked("files", () -> OpenSloImport.read(request.getFilesList())).toBuilder();
     for (ImportedSlo.Builder imported : response.getSlosBuilderList()) {
-      imported.setChange(change(documents.find(tenant, imported.getName()), imported.getSlo()));
+      Slo saved = documents.find(tenant, imported.getName()).orElse(null);
+      Slo owned = owned(imported, saved == null ? request.getTeam() : "");
+      imported.setChange(change(Optional.ofNullable(saved), owned));
+    }
+    for (ImportedSlo.Builder imported : response.getSlosBuilderList()) {
       if (!request.getValidateOnly()) {
         var _ =
             documents.change(
-                tenant, imported.getName(), Principal.current(), _ -> imported.getSlo());
+                tenant,
+                imported.getName(),
+                Principal.current(),
+                saved ->
+                    owned(
+                        imported, saved.equals(Slo.getDefaultInstance()) ? request.getTeam() : ""));
       }
     }
     return response.build();
+  }
+
+  /** Authorizes the import of an SLO, and returns it with its owner. */
+  private Slo owned(ImportedSlo.Builder imported, String team) {
+    String owner =
+        owners.authorize(new DocumentKey(AlertDocuments.SLO, imported.getName(), ""), team);
+    return owner.isEmpty()
+        ? imported.getSlo()
+        : imported.getSlo().toBuilder().setTeam(owner).build();
   }
 
   private static ImportedSlo.Change change(Optional<Slo> saved, Slo imported) {

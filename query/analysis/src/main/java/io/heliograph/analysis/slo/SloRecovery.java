@@ -11,6 +11,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.RecoveryCheck;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.feature.QueryContext;
+import io.heliograph.query.team.Teams;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.file.CapacityExceededException;
 
@@ -18,10 +19,12 @@ import io.heliograph.storage.file.CapacityExceededException;
 public final class SloRecovery implements RecoveryCheck {
 
   private final QueryContext context;
+  private final Teams teams;
   private final MessageDocuments<Slo> documents;
 
   public SloRecovery(QueryContext context) {
     this.context = context;
+    this.teams = new Teams(context.documents());
     this.documents =
         new MessageDocuments<>(
             AlertDocuments.SLO,
@@ -35,7 +38,12 @@ public final class SloRecovery implements RecoveryCheck {
     try {
       return BurnRules.sloOf(rule)
           .map(name -> documents.all(call.tenant()).get(name))
-          .filter(slo -> isCalm(call, Objective.of(slo), unixNanos / EventQueries.NANOS_PER_MILLI))
+          .filter(slo -> ScopedSlos.isVisible(slo, call.scope().services()))
+          .filter(slo ->
+              isCalm(
+                  teams.restrict(call, slo.getTeam()),
+                  Objective.of(slo),
+                  unixNanos / EventQueries.NANOS_PER_MILLI))
           .isPresent();
     } catch (SearchBudgetExceededException
         | IllegalArgumentException

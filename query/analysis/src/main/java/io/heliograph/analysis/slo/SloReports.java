@@ -18,6 +18,7 @@ import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.query.team.Teams;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.file.CapacityExceededException;
 import java.time.Duration;
@@ -35,6 +36,7 @@ final class SloReports {
   private final CachedPromql promql;
   private final CachedTraceql traceql;
   private final Call call;
+  private final Teams teams;
   private final TenantSettings settings;
   private final List<Incident> incidents;
   private final long nowUnixMillis;
@@ -47,12 +49,14 @@ final class SloReports {
       CachedPromql promql,
       CachedTraceql traceql,
       Call call,
+      Teams teams,
       TenantSettings settings,
       List<Incident> incidents,
       long nowUnixMillis) {
     this.promql = promql;
     this.traceql = traceql;
     this.call = call;
+    this.teams = teams;
     this.settings = settings;
     this.incidents = incidents;
     this.nowUnixMillis = nowUnixMillis;
@@ -65,7 +69,8 @@ final class SloReports {
     if (exceededLimit.isEmpty()) {
       try {
         Objective objective = Objective.of(slo);
-        EventQueries queries = EventQueries.of(objective, promql, traceql, call);
+        EventQueries queries =
+            EventQueries.of(objective, promql, traceql, teams.restrict(call, slo.getTeam()));
         SloStatus status = evaluation(objective, queries, end).status(name, isFiring(name, end));
         warnings.addAll(queries.warnings());
         return status;
@@ -92,7 +97,12 @@ final class SloReports {
     long end = end(range);
     OptionalLong start = start(range, end);
     Objective objective = ApiErrors.checked("slo", () -> Objective.of(slo));
-    EventQueries queries = EventQueries.of(objective, promql, traceql, call);
+    EventQueries queries =
+        EventQueries.of(
+            objective,
+            promql,
+            traceql,
+            ApiErrors.checked("slo", () -> teams.restrict(call, slo.getTeam())));
     SloReport report = evaluation(objective, queries, end).report(name, isFiring(name, end), start);
     warnings.addAll(queries.warnings());
     return report;

@@ -141,7 +141,7 @@ public final class StateApi implements BindableService {
             time,
             incident -> detection.described(incident).getTitle(),
             rule -> slos.isRecovering(call, rule, time));
-    detection.incidents(call.tenant()).stream()
+    detection.incidents(call.scope()).stream()
         .map(GetIncidentResponse::getIncident)
         .filter(one ->
             environment.isEmpty()

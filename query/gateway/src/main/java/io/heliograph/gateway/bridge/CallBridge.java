@@ -56,6 +56,11 @@ public final class CallBridge {
     return context.request().headers().get(TENANT_HEADER, "default");
   }
 
+  /** The caller's encoded scope, for a route that calls no RPC. */
+  public static String scope(ServiceRequestContext context) {
+    return context.request().headers().get("x-heliograph-scope", "");
+  }
+
   /** Converts the result of a unary call to an HTTP response. */
   public interface UnaryFormat<RespT extends Message> {
 

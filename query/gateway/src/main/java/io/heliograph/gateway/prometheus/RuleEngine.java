@@ -12,8 +12,12 @@ import java.util.function.Function;
  */
 public interface RuleEngine {
 
-  /** The groups of a tenant, ordered by file and name; none if it has no rules. */
-  List<GroupStatus> groups(String tenant);
+  /**
+   * The groups of a tenant, ordered by file and name; none if it has no rules.
+   *
+   * @param scope the caller's scope, as the gate encodes it. A team sees only its own groups
+   */
+  List<GroupStatus> groups(String tenant, String scope);
 
   /** Returns a lookup from an alert's labels to the tenant's active silence that matches them. */
   Function<Labels, Optional<String>> silences(String tenant);

@@ -30,7 +30,8 @@ final class RulePaths {
   HttpResponse groups(ServiceRequestContext context, PrometheusParameters parameters) {
     String tenant = CallBridge.tenant(context);
     Selection selection =
-        RuleFilter.of(parameters).select(rules.groups(tenant), RuleFilter.page(parameters));
+        RuleFilter.of(parameters)
+            .select(rules.groups(tenant, CallBridge.scope(context)), RuleFilter.page(parameters));
     boolean hasAlerts = !excludesAlerts(parameters);
     RuleJson json = new RuleJson(rules.silences(tenant));
     return PrometheusCalls.object(out -> {
@@ -60,7 +61,7 @@ final class RulePaths {
   HttpResponse alerts(ServiceRequestContext context, PrometheusParameters parameters) {
     String tenant = CallBridge.tenant(context);
     List<Alert> alerts =
-        rules.groups(tenant).stream()
+        rules.groups(tenant, CallBridge.scope(context)).stream()
             .flatMap(group -> group.rules().stream())
             .flatMap(rule -> rule.activeAlerts().stream())
             .toList();

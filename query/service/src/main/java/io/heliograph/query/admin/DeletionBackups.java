@@ -6,6 +6,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.heliograph.api.v1.AdminServiceGrpc;
+import io.heliograph.api.v1.PutDocumentResponse;
+import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallFailure;
@@ -23,11 +25,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Holds back the response of a deletion or revocation until the object store has it, and adds a
- * warning if that fails. A recovery would otherwise undo it silently. Thread-safe.
+ * Holds back the response of a deletion, a revocation or a change of a team until the object store
+ * has it, and adds a warning if that fails. A recovery would otherwise undo it silently.
+ * Thread-safe.
  */
 public final class DeletionBackups implements ServerInterceptor {
-  private static final Pattern METHODS = Pattern.compile(".*/(Delete|Revoke)\\w*");
+  private static final Pattern METHODS = Pattern.compile(".*/(Delete|Revoke|PutDocument)\\w*");
 
   /** Covers a strong read and an upload. */
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -86,6 +89,11 @@ public final class DeletionBackups implements ServerInterceptor {
         new SimpleForwardingServerCall<>(call) {
           @Override
           public void sendMessage(RespT message) {
+            if (message instanceof PutDocumentResponse put
+                && !put.getInfo().getKey().getKind().equals(DocumentKey.TEAM)) {
+              super.sendMessage(message);
+              return;
+            }
             List<String> failures =
                 isTelemetry && !shards.isSingle()
                     ? backUpAllShards()

@@ -2,6 +2,7 @@ package io.heliograph.query.alert;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.heliograph.api.team.OwnerPermissions;
 import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertServiceGrpc;
 import io.heliograph.api.v1.PreviewRuleRequest;
@@ -14,6 +15,9 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.team.DocumentOwners;
+import io.heliograph.query.team.TeamSecrets;
+import io.heliograph.query.team.Teams;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 
@@ -24,11 +28,15 @@ public final class AlertApi implements BindableService {
 
   private final AlertTester tester;
   private final DocumentStore documents;
+  private final DocumentOwners owners;
+  private final Teams teams;
   private final CallRunner calls;
 
   public AlertApi(AlertTester tester, DocumentStore documents, CallRunner calls) {
     this.tester = tester;
     this.documents = documents;
+    this.owners = new DocumentOwners(documents);
+    this.teams = new Teams(documents);
     this.calls = calls;
   }
 
@@ -47,12 +55,18 @@ public final class AlertApi implements BindableService {
     if (range.endUnixNanos() - range.startUnixNanos() > RANGE_MAX.toNanos()) {
       throw ApiErrors.invalid("range", "too long (expected: at most 31 days)");
     }
-    return tester.preview(call, request.getRule(), range);
+    return tester.preview(
+        ApiErrors.checked("rule", () -> teams.restrict(call, request.getRule().getTeam())),
+        request.getRule(),
+        range);
   }
 
   private AlertReceiver receiver(String tenant, TestReceiverRequest request) {
     return switch (request.getReceiverCase()) {
-      case UNSAVED -> request.getUnsaved();
+      case UNSAVED -> {
+        TeamSecrets.check(request.getUnsaved());
+        yield request.getUnsaved();
+      }
       case SAVED -> saved(tenant, request.getSaved());
       case RECEIVER_NOT_SET ->
           throw ApiErrors.invalid(
@@ -70,6 +84,8 @@ public final class AlertApi implements BindableService {
         documents
             .newest(tenant, key)
             .filter(newest -> !newest.isDeleted())
+            .filter(newest ->
+                OwnerPermissions.OF_CALL.get().mayAdminister().test(owners.of(tenant, newest)))
             .flatMap(newest -> documents.read(tenant, key, newest.version()))
             .orElseThrow(() -> ApiErrors.notFound("no document " + key))
             .json();

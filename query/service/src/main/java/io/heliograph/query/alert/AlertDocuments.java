@@ -9,6 +9,7 @@ import io.heliograph.api.v1.AlertRule;
 import io.heliograph.api.v1.AlertRuleFile;
 import io.heliograph.api.v1.AlertSilence;
 import io.heliograph.api.v1.Slo;
+import io.heliograph.documentstore.JsonObject;
 
 /**
  * Defines the kinds of alerting documents and parses their JSON. An invalid document causes an
@@ -38,7 +39,18 @@ public final class AlertDocuments {
   }
 
   public static String ruleFileJson(String text) {
-    return "{\"text\":\"" + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + "\"}";
+    return withText("{}", text);
+  }
+
+  /** Replaces the text of a rule file, and keeps its owner. */
+  public static String withText(String ruleFileJson, String text) {
+    String team =
+        JsonObject.team(ruleFileJson).map(name -> "\"team\":" + quoted(name) + ",").orElse("");
+    return "{" + team + "\"text\":" + quoted(text) + "}";
+  }
+
+  private static String quoted(String text) {
+    return "\"" + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + "\"";
   }
 
   public static AlertReceiver receiver(String json) {

@@ -16,6 +16,11 @@ public final class ApiErrors {
 
   private ApiErrors() {}
 
+  /** PERMISSION_DENIED, for a request about something outside the caller's teams. */
+  public static StatusRuntimeException denied(String reason) {
+    return io.grpc.Status.PERMISSION_DENIED.withDescription(reason).asRuntimeException();
+  }
+
   /**
    * @param field the request field, or the position in a query string
    * @param description the actual and the expected value

@@ -13,6 +13,7 @@ import io.heliograph.api.v1.SetCalendarRequest;
 import io.heliograph.api.v1.SetCalendarResponse;
 import io.heliograph.api.v1.TenantCalendar;
 import io.heliograph.query.call.Call;
+import io.heliograph.storage.TenantScope;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -22,16 +23,16 @@ import java.util.Optional;
 public interface Detection {
 
   /**
-   * Returns all retained incidents of a tenant with their history, unordered. There may be
-   * thousands, so they lack the title and the cause, which {@link #described} adds.
+   * Returns all retained incidents as a scope sees them, with their history, unordered. There may
+   * be thousands, so they lack the title and the cause, which {@link #described} adds.
    */
-  List<GetIncidentResponse> incidents(String tenant);
+  List<GetIncidentResponse> incidents(TenantScope scope);
 
   /** Adds the title and the cause to one of the {@link #incidents}. */
   Incident described(Incident incident);
 
-  /** Empty if the incident does not exist or has expired. */
-  Optional<GetIncidentResponse> incident(String tenant, String id);
+  /** Empty if the incident does not exist, has expired or is outside the scope. */
+  Optional<GetIncidentResponse> incident(TenantScope scope, String id);
 
   /**
    * Stores a user's feedback on an incident and adjusts detection to it.

@@ -13,6 +13,7 @@ import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.LabelIncidentRequest;
+import io.heliograph.api.v1.LabelIncidentResponse;
 import io.heliograph.api.v1.LabelRootCauseRequest;
 import io.heliograph.api.v1.LabelRootCauseResponse;
 import io.heliograph.api.v1.ListIncidentsRequest;
@@ -21,9 +22,12 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.baseline.SeriesExpectations;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TenantScope;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -62,14 +66,9 @@ public final class DetectionApi implements BindableService {
   @Override
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, DetectionServiceGrpc.getServiceDescriptor())
-        .light(DetectionServiceGrpc.getListIncidentsMethod(), this::list)
-        .light(DetectionServiceGrpc.getGetIncidentMethod(), this::get)
-        .awaited(
-            DetectionServiceGrpc.getLabelIncidentMethod(),
-            (tenant, request) ->
-                detection
-                    .label(tenant, request.getId(), label(request, Principal.current()))
-                    .orElseThrow(() -> incidentNotFound(request.getId())))
+        .light(DetectionServiceGrpc.getListIncidentsMethod(), (_, request) -> list(request))
+        .light(DetectionServiceGrpc.getGetIncidentMethod(), (_, request) -> get(request))
+        .awaited(DetectionServiceGrpc.getLabelIncidentMethod(), this::labelIncident)
         .awaited(DetectionServiceGrpc.getAcknowledgeIncidentMethod(), this::acknowledge)
         .awaited(DetectionServiceGrpc.getLabelRootCauseMethod(), this::labelRootCause)
         .unary(
@@ -94,40 +93,86 @@ public final class DetectionApi implements BindableService {
         .build();
   }
 
-  private ListIncidentsResponse list(String tenant, ListIncidentsRequest request) {
+  private ListIncidentsResponse list(ListIncidentsRequest request) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_INCIDENTS, MAX_INCIDENTS);
     IncidentFilter incidentFilter = IncidentFilter.of(request);
     List<Incident> found =
-        detection.incidents(tenant).stream()
+        detection.incidents(CallScope.current()).stream()
             .map(GetIncidentResponse::getIncident)
             .filter(incidentFilter::has)
             .sorted(IncidentFilter.ORDER)
             .toList();
     List<Incident> listed = found.stream().limit(limit).map(detection::described).toList();
     return ListIncidentsResponse.newBuilder()
-        .addAllIncidents(states.complete(tenant, listed, detection.now()))
+        .addAllIncidents(states.complete(CallScope.current(), listed, detection.now()))
         .setTotal(found.size())
         .addAllWarnings(lagWarnings())
         .build();
   }
 
-  private GetIncidentResponse get(String tenant, GetIncidentRequest request) {
-    GetIncidentResponse found =
-        detection
-            .incident(tenant, request.getId())
-            .orElseThrow(() -> incidentNotFound(request.getId()));
+  private GetIncidentResponse get(GetIncidentRequest request) {
+    GetIncidentResponse found = visible(request.getId());
     List<Incident> completed =
-        states.complete(tenant, List.of(found.getIncident()), detection.now());
+        states.complete(CallScope.current(), List.of(found.getIncident()), detection.now());
     return found.toBuilder().setIncident(completed.getFirst()).build();
   }
 
   private AcknowledgeIncidentResponse acknowledge(String tenant, AcknowledgeIncidentRequest request)
       throws InterruptedException {
+    var _ = visible(request.getId());
     Incident incident =
         detection
             .acknowledge(tenant, request.getId(), request.getWithdraw(), Principal.current())
             .orElseThrow(() -> incidentNotFound(request.getId()));
-    return AcknowledgeIncidentResponse.newBuilder().setIncident(incident).build();
+    return AcknowledgeIncidentResponse.newBuilder().setIncident(restricted(incident)).build();
+  }
+
+  private GetIncidentResponse visible(String id) {
+    return detection.incident(CallScope.current(), id).orElseThrow(() -> incidentNotFound(id));
+  }
+
+  /** A changed incident as the caller may see it. */
+  private Incident restricted(Incident changed) {
+    return CallScope.current().isAll() ? changed : visible(changed.getId()).getIncident();
+  }
+
+  private static GetDetectionHealthResponse restricted(GetDetectionHealthResponse health) {
+    ServiceScope scope = CallScope.current().services();
+    return scope.isAll()
+        ? health
+        : GetDetectionHealthResponse.newBuilder()
+            .addAllServices(
+                health.getServicesList().stream()
+                    .filter(one -> scope.contains(one.getService()))
+                    .toList())
+            .setScoredUnixNano(health.getScoredUnixNano())
+            .setStopped(health.getStopped())
+            .setModel(health.getModel())
+            .build();
+  }
+
+  /** Feedback changes the detection of all affected services, so the caller needs all of them. */
+  private Incident checkMayLabel(String tenant, String id) {
+    Incident visible = visible(id).getIncident();
+    if (!CallScope.current().isAll()
+        && detection.incident(TenantScope.all(tenant), id).stream()
+            .anyMatch(
+                whole -> whole.getIncident().getFindingsCount() > visible.getFindingsCount())) {
+      throw ApiErrors.denied(
+          "the incident also affects services outside the caller's teams; ask an editor of the whole tenant to label it");
+    }
+    return visible;
+  }
+
+  private LabelIncidentResponse labelIncident(String tenant, LabelIncidentRequest request)
+      throws InterruptedException {
+    IncidentLabel label = label(request, Principal.current());
+    var _ = checkMayLabel(tenant, request.getId());
+    LabelIncidentResponse response =
+        detection
+            .label(tenant, request.getId(), label)
+            .orElseThrow(() -> incidentNotFound(request.getId()));
+    return response.toBuilder().setIncident(restricted(response.getIncident())).build();
   }
 
   private LabelRootCauseResponse labelRootCause(String tenant, LabelRootCauseRequest request)
@@ -138,21 +183,29 @@ public final class DetectionApi implements BindableService {
           "service",
           service.length() + " characters (expected: at most " + SERVICE_LENGTH_MAX + ")");
     }
+    boolean isSuspect =
+        checkMayLabel(tenant, request.getId()).getRootCause().getSuspectsList().stream()
+            .anyMatch(
+                suspect -> !suspect.getOutsideScope() && suspect.getService().equals(service));
+    // The rank of any other label would reveal a hidden suspect.
+    if (!service.isEmpty() && !isSuspect && !CallScope.current().services().contains(service)) {
+      throw ApiErrors.denied("service: outside the caller's teams");
+    }
     Incident incident =
         detection
             .labelRootCause(tenant, request.getId(), service, Principal.current())
             .orElseThrow(() -> incidentNotFound(request.getId()));
-    return LabelRootCauseResponse.newBuilder().setIncident(incident).build();
+    return LabelRootCauseResponse.newBuilder().setIncident(restricted(incident)).build();
   }
 
   private GetDetectionHealthResponse health(String tenant) {
     List<Integer> ranks =
-        detection.incidents(tenant).stream()
+        detection.incidents(CallScope.current()).stream()
             .map(GetIncidentResponse::getIncident)
             .filter(incident -> incident.hasRootCauseLabel() && incident.hasRootCause())
             .map(incident -> incident.getRootCauseLabel().getRank())
             .toList();
-    GetDetectionHealthResponse.Builder health = detection.health(tenant).toBuilder();
+    GetDetectionHealthResponse.Builder health = restricted(detection.health(tenant)).toBuilder();
     if (!ranks.isEmpty()) {
       health
           .getRootCauseAccuracyBuilder()

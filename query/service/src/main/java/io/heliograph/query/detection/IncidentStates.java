@@ -43,11 +43,9 @@ public final class IncidentStates {
   }
 
   /** Sets the state and the services of incidents. */
-  List<Incident> complete(String tenant, List<Incident> incidents, Instant now) {
+  List<Incident> complete(TenantScope scope, List<Incident> incidents, Instant now) {
     try (SearchBudget budget = budgets.begin(() -> false)) {
-      Call call =
-          new Call(
-              TenantScope.all(tenant), budget, true, new CallShards(CallShards.Policy.COMPLETE));
+      Call call = new Call(scope, budget, true, new CallShards(CallShards.Policy.COMPLETE));
       return incidents.stream().map(one -> complete(call, one, UnixNanos.of(now))).toList();
     }
   }

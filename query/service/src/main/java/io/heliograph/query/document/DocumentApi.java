@@ -25,10 +25,12 @@ import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.team.DocumentOwners;
 import io.heliograph.storage.TenantScope;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +47,7 @@ public final class DocumentApi implements BindableService {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final DocumentStore store;
+  private final DocumentOwners owners;
   private final DocumentWriter changes;
   private final CallRunner calls;
   private final ReadWatermark watermark;
@@ -65,6 +68,7 @@ public final class DocumentApi implements BindableService {
     this.checks = List.copyOf(checks);
     this.alerts = alerts;
     this.store = store;
+    this.owners = new DocumentOwners(store);
     this.changes = new DocumentWriter(changes);
     this.calls = calls;
     this.watermark = watermark;
@@ -89,19 +93,27 @@ public final class DocumentApi implements BindableService {
     DocumentKey key = DocumentRequests.key(request.getKey());
     Document document = find(tenant, key, request.getVersion()).orElseThrow(() -> missing(key));
     return GetDocumentResponse.newBuilder()
-        .setInfo(DocumentMessages.info(document.version()))
+        .setInfo(info(tenant, document.version()))
         .setJson(document.json())
         .build();
   }
 
   private Optional<Document> find(String tenant, DocumentKey key, long version) {
-    if (version != 0) {
-      return store.read(tenant, key, version);
-    }
-    return store
-        .newest(tenant, key)
-        .filter(newest -> !newest.isDeleted())
-        .flatMap(newest -> store.read(tenant, key, newest.version()));
+    Optional<DocumentVersion> found =
+        version == 0
+            ? store.newest(tenant, key).filter(newest -> !newest.isDeleted())
+            : store.versions(tenant, key).stream()
+                .filter(kept -> kept.version() == version)
+                .findFirst();
+    return found.filter(this::isVisible).flatMap(one -> store.read(tenant, key, one.version()));
+  }
+
+  private boolean isVisible(DocumentVersion version) {
+    return owners.isVisible(CallScope.current(), version);
+  }
+
+  private DocumentInfo info(String tenant, DocumentVersion version) {
+    return DocumentMessages.info(version).toBuilder().setTeam(owners.of(tenant, version)).build();
   }
 
   /** While the store is catching up, a document that was not found may still exist. */
@@ -116,9 +128,14 @@ public final class DocumentApi implements BindableService {
     DocumentSearch search =
         DocumentSearch.of(request.getKind(), request.getOwner(), request.getSearch());
     List<DocumentVersion> found =
-        store.all(tenant).filter(search::finds).sorted(DocumentSearch.ORDER).toList();
+        store
+            .all(tenant)
+            .filter(search::finds)
+            .filter(this::isVisible)
+            .sorted(DocumentSearch.ORDER)
+            .toList();
     return ListDocumentsResponse.newBuilder()
-        .addAllDocuments(found.stream().limit(limit).map(DocumentMessages::info).toList())
+        .addAllDocuments(found.stream().limit(limit).map(version -> info(tenant, version)).toList())
         .setTotal(found.size())
         .addAllWarnings(store.warnings())
         .build();
@@ -126,7 +143,11 @@ public final class DocumentApi implements BindableService {
 
   private ListDocumentVersionsResponse versions(String tenant, DocumentKey key) {
     return ListDocumentVersionsResponse.newBuilder()
-        .addAllVersions(store.versions(tenant, key).stream().map(DocumentMessages::info).toList())
+        .addAllVersions(
+            store.versions(tenant, key).stream()
+                .filter(this::isVisible)
+                .map(version -> info(tenant, version))
+                .toList())
         .addAllWarnings(store.warnings())
         .build();
   }
@@ -134,7 +155,8 @@ public final class DocumentApi implements BindableService {
   private PutDocumentResponse put(String tenant, PutDocumentRequest request)
       throws InterruptedException {
     DocumentKey key = DocumentRequests.key(request.getKey());
-    String json = check(tenant, key, Optional.of(request.getJson())).orElseThrow();
+    String json =
+        check(tenant, key, request.getBaseVersion(), Optional.of(request.getJson())).orElseThrow();
     DocumentChange change =
         new DocumentChange(key, request.getBaseVersion(), Principal.current(), json);
     DocumentInfo saved = change(tenant, change, request.getRequestId());
@@ -145,7 +167,8 @@ public final class DocumentApi implements BindableService {
     DocumentKey key = DocumentRequests.key(request.getKey());
     DocumentRequests.checkWritable(tenant);
     Optional<String> json = Optional.of(request.getJson()).filter(text -> !text.isEmpty());
-    var _ = check(tenant, key, json);
+
+    var _ = check(tenant, key, owners.currentVersion(tenant, key), json);
     return ApiErrors.checked(
         "json",
         () -> {
@@ -157,7 +180,7 @@ public final class DocumentApi implements BindableService {
   private DeleteDocumentResponse delete(String tenant, DeleteDocumentRequest request)
       throws InterruptedException {
     DocumentKey key = DocumentRequests.key(request.getKey());
-    var _ = check(tenant, key, Optional.empty());
+    var _ = check(tenant, key, request.getBaseVersion(), Optional.empty());
     DocumentChange change =
         new DocumentChange(key, request.getBaseVersion(), Principal.current(), null);
     DocumentInfo saved = change(tenant, change, request.getRequestId());
@@ -168,9 +191,11 @@ public final class DocumentApi implements BindableService {
    * @param json empty for a deletion
    * @return the JSON to store
    */
-  private Optional<String> check(String tenant, DocumentKey key, Optional<String> json) {
+  private Optional<String> check(
+      String tenant, DocumentKey key, long baseVersion, Optional<String> json) {
     json.ifPresent(DocumentRequests::checkJson);
-    Optional<String> accepted = json.map(text -> checkAlert(key, text));
+    Optional<String> accepted =
+        owners.authorize(key, baseVersion, json).map(text -> checkAlert(key, text));
     checks.forEach(check -> check.check(tenant, key, accepted));
     return accepted;
   }
@@ -187,7 +212,7 @@ public final class DocumentApi implements BindableService {
       throws InterruptedException {
     DocumentRequests.checkWritable(tenant);
     UUID id = DocumentRequests.requestId(requestId);
-    return DocumentMessages.info(changes.make(tenant, change, id));
+    return info(tenant, changes.make(tenant, change, id));
   }
 
   private void watch(
@@ -198,8 +223,8 @@ public final class DocumentApi implements BindableService {
       responses.send(DocumentInfo.getDefaultInstance());
       while (!responses.isCancelled()) {
         for (DocumentVersion changed : subscription.next(POLL_INTERVAL)) {
-          if (search.finds(changed)) {
-            responses.send(DocumentMessages.info(changed));
+          if (search.finds(changed) && isVisible(changed)) {
+            responses.send(info(scope.tenant(), changed));
           }
         }
       }

@@ -26,7 +26,7 @@ final class DocumentMessages {
     return io.heliograph.api.v1.DocumentKey.newBuilder()
         .setKind(key.kind())
         .setName(key.name())
-        .setOwner(key.owner())
+        .setOwner(key.isPrivate() ? key.owner() : "")
         .build();
   }
 }

@@ -6,6 +6,7 @@ import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.JsonObject;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.team.TeamSecrets;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -36,11 +37,15 @@ public final class DocumentRequests {
     if (key.isNote()) {
       throw ApiErrors.invalid("key.kind", "'" + key.kind() + "' is reserved; use NoteService");
     }
-    return key;
+    return key.kind().equals(DocumentKey.TEAM) && !key.isPrivate()
+        ? DocumentKey.ofTeam(key.name())
+        : key;
   }
 
+  /** The key of a secret that the caller may change. */
   static DocumentKey secretKey(String name) {
     require(DocumentKey.isName(name), "name", name, DocumentKey.NAME_RULE);
+    TeamSecrets.check(name);
     return DocumentKey.ofSecret(name);
   }
 

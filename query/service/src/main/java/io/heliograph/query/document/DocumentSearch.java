@@ -1,5 +1,6 @@
 package io.heliograph.query.document;
 
+import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentVersion;
 import java.util.Comparator;
 import java.util.List;
@@ -31,8 +32,10 @@ record DocumentSearch(String kind, String owner, List<String> words) {
     return !document.key().isSecret()
         && !document.key().isSecretBinding()
         && !document.key().isNote()
+        // A release without teams may have saved a document of their kind, which has no effect.
+        && !document.key().equals(new DocumentKey(DocumentKey.TEAM, document.key().name(), ""))
         && (kind.isEmpty() || document.key().kind().equals(kind))
-        && (document.key().owner().isEmpty() || document.key().owner().equals(owner))
+        && (!document.key().isPrivate() || document.key().owner().equals(owner))
         && hasWords(document);
   }
 

@@ -18,6 +18,7 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.storage.UnixNanos;
@@ -53,7 +54,9 @@ public final class NoteApi implements BindableService {
         .awaited(NoteServiceGrpc.getCreateNoteMethod(), this::create)
         .awaited(NoteServiceGrpc.getUpdateNoteMethod(), this::update)
         .awaited(NoteServiceGrpc.getDeleteNoteMethod(), this::delete)
-        .light(NoteServiceGrpc.getListNotesMethod(), notes::list)
+        .light(
+            NoteServiceGrpc.getListNotesMethod(),
+            (_, request) -> notes.list(CallScope.current(), request))
         .buildReading(DocumentStore.NAME);
   }
 
@@ -61,7 +64,7 @@ public final class NoteApi implements BindableService {
       throws InterruptedException {
     DocumentRequests.checkWritable(tenant);
     long now = UnixNanos.of(clock.instant());
-    String json = StoredNote.json(NoteRequests.created(request, now));
+    String json = json(NoteRequests.created(request, now));
     UUID id = DocumentRequests.requestId(request.getRequestId());
     DocumentKey key = DocumentKey.ofNote(id.toString().replace("-", ""));
     DocumentVersion saved =
@@ -77,7 +80,7 @@ public final class NoteApi implements BindableService {
             request.getId(),
             request.getBaseVersion(),
             Principal.current(),
-            newest -> StoredNote.json(NoteRequests.updated(read(tenant, newest), request)));
+            newest -> json(NoteRequests.updated(read(tenant, newest), request)));
     return UpdateNoteResponse.newBuilder().setNote(read(tenant, saved)).build();
   }
 
@@ -104,7 +107,10 @@ public final class NoteApi implements BindableService {
     DocumentKey key = DocumentRequests.noteKey(id);
     for (int attempt = 1; ; attempt++) {
       DocumentVersion newest =
-          store.newest(tenant, key).filter(it -> !it.isDeleted()).orElseThrow(() -> missing(key));
+          store
+              .newest(tenant, key)
+              .filter(it -> !it.isDeleted() && isVisible(it))
+              .orElseThrow(() -> missing(key));
       long base = baseVersion == 0 ? newest.version() : baseVersion;
       try {
         DocumentChange change = new DocumentChange(key, base, principal, json.apply(newest));
@@ -118,8 +124,21 @@ public final class NoteApi implements BindableService {
     }
   }
 
+  private static boolean isVisible(DocumentVersion note) {
+    return Notes.isInScope(
+        StoredNote.of(note).map(StoredNote::service).orElse(""), CallScope.current());
+  }
+
+  private static String json(Note note) {
+    if (!Notes.isInScope(note.getService(), CallScope.current())) {
+      throw ApiErrors.denied("service: a note must name a service of the caller's teams");
+    }
+    return StoredNote.json(note);
+  }
+
   private Note read(String tenant, DocumentVersion version) {
     return StoredNote.of(version)
+        .filter(_ -> isVisible(version))
         .flatMap(note -> notes.read(tenant, note))
         .orElseThrow(() -> missing(version.key()));
   }

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.Note;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.file.StorageException;
 import java.util.Comparator;
 import java.util.List;
@@ -30,9 +31,10 @@ public final class Notes {
   }
 
   /** Handles {@code ListNotes}. A corrupt note is skipped and named in a warning. */
-  public ListNotesResponse list(String tenant, ListNotesRequest request) {
+  public ListNotesResponse list(TenantScope scope, ListNotesRequest request) {
+    String tenant = scope.tenant();
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_NOTES, MAX_NOTES);
-    List<StoredNote> found = find(tenant, request);
+    List<StoredNote> found = find(scope, request);
     TimeRange range = request.getRange();
     long end = range.getEndUnixNano() == 0 ? Long.MAX_VALUE : range.getEndUnixNano();
     ListNotesResponse.Builder result =
@@ -49,14 +51,20 @@ public final class Notes {
     return result.build();
   }
 
-  private List<StoredNote> find(String tenant, ListNotesRequest request) {
+  private List<StoredNote> find(TenantScope scope, ListNotesRequest request) {
     Set<String> services = Set.copyOf(request.getServicesList());
     return store
-        .notes(tenant)
+        .notes(scope.tenant())
         .flatMap(version -> StoredNote.of(version).stream())
         .filter(note -> note.overlaps(request.getRange()) && note.appliesTo(services))
+        .filter(note -> isInScope(note.service(), scope))
         .sorted(LATEST_FIRST)
         .toList();
+  }
+
+  /** A note for all services can be about any of them, so no team has it. */
+  static boolean isInScope(String service, TenantScope scope) {
+    return scope.isAll() || (!service.isEmpty() && scope.services().contains(service));
   }
 
   /** Empty if the version has just been replaced by newer ones. */

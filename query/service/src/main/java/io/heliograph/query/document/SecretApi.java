@@ -16,8 +16,10 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.query.team.TeamSecrets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -116,6 +118,7 @@ public final class SecretApi implements BindableService {
             store
                 .all(tenant)
                 .filter(document -> document.key().isSecret())
+                .filter(secret -> TeamSecrets.isVisible(CallScope.current(), secret.key().name()))
                 .map(DocumentMessages::info)
                 .toList())
         .addAllWarnings(store.warnings())

@@ -50,7 +50,7 @@ record StoredNote(DocumentVersion version, long startUnixNanos, long endUnixNano
     }
   }
 
-  private String service() {
+  String service() {
     return version.title();
   }
 

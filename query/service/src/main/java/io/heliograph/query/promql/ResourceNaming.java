@@ -3,6 +3,7 @@ package io.heliograph.query.promql;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.call.StoredOtlp;
+import io.heliograph.storage.ServiceScope;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,8 @@ record ResourceNaming(AttributeNaming attributes, Labels target) {
   Labels info() {
     Map<String, String> describing = new TreeMap<>(attributes.values());
     describing.keySet().removeAll(IDENTIFYING);
+    // A team's rule must not add a second target_info to the job that it records.
+    describing.remove(ServiceScope.TEAM_ATTRIBUTE);
     Labels info = Labels.of(AttributeNaming.labels(describing));
     boolean isDescribed = !info.equals(Labels.EMPTY) && !target.equals(Labels.EMPTY);
     return isDescribed ? info.with(target) : Labels.EMPTY;

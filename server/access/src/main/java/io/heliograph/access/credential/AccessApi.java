@@ -4,6 +4,9 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
+import io.heliograph.access.TeamDirectory;
+import io.heliograph.api.definition.ApiMethod;
+import io.heliograph.api.definition.ApiServices;
 import io.heliograph.api.v1.AccessServiceGrpc;
 import io.heliograph.api.v1.CreateTokenRequest;
 import io.heliograph.api.v1.CreateTokenResponse;
@@ -18,6 +21,7 @@ import io.heliograph.storage.UnixNanos;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,6 +29,7 @@ import java.util.stream.Stream;
 public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
 
   private final CredentialRegistry credentials;
+  private final TeamDirectory teams;
   private final GetIdentityResponse server;
   private final InstantSource clock;
 
@@ -32,8 +37,12 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
    * @param server the server information that every authenticated caller receives
    */
   public AccessApi(
-      CredentialRegistry credentials, GetIdentityResponse server, InstantSource clock) {
+      CredentialRegistry credentials,
+      TeamDirectory teams,
+      GetIdentityResponse server,
+      InstantSource clock) {
     this.credentials = credentials;
+    this.teams = teams;
     this.server = server;
     this.clock = clock;
   }
@@ -59,8 +68,18 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
     return server.toBuilder()
         .setPrincipal(caller.principal())
         .addAllGrants(caller.grants().stream().map(TokenMessages::of).toList())
+        .addAllGrants(caller.memberships().stream().map(TokenMessages::of).distinct().toList())
+        .addAllRpcsDeniedToTeams(caller.memberships().isEmpty() ? List.of() : rpcsWithoutScopes())
         .setEndUnixNano(caller.end().map(UnixNanos::of).orElse(0L))
         .build();
+  }
+
+  private static List<String> rpcsWithoutScopes() {
+    return ApiServices.methods().stream()
+        .filter(method -> !method.supportsScopes())
+        .map(ApiMethod::definition)
+        .map(rpc -> rpc.getService().getName() + "/" + rpc.getName())
+        .toList();
   }
 
   private GetIdentityResponse describeToAnonymous() {
@@ -89,7 +108,9 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
                   + " administers)")
           .asRuntimeException();
     }
-    CredentialRegistry.Issued issued = credentials.makeToken(name, grant, end, caller.principal());
+    CredentialRegistry.Issued issued =
+        credentials.makeToken(
+            name, grant, TokenMessages.teams(request.getGrant(), teams), end, caller.principal());
     return CreateTokenResponse.newBuilder()
         .setToken(TokenMessages.of(issued.credential()))
         .setSecret(issued.secret())
@@ -112,7 +133,8 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
   private Stream<Credential> tokensOf(Identity caller) {
     return credentials
         .tokens()
-        .filter(token -> token.identity().grants().stream().allMatch(caller::administers));
+        .filter(
+            token -> token.identity().unrestrictedGrants().stream().allMatch(caller::administers));
   }
 
   @Override

@@ -14,6 +14,7 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
+import io.heliograph.access.Membership;
 import io.heliograph.access.Sessions;
 import io.heliograph.access.TrustedProxies;
 import io.heliograph.access.audit.Audit;
@@ -106,7 +107,7 @@ public final class CookieSessions implements Sessions {
     Identity token = found.get();
     Instant latest = clock.instant().plus(duration);
     Instant end = token.end().filter(latest::isAfter).orElse(latest);
-    return withCookie(begin(token.principal(), token.grants(), end, token.credentialId(), context));
+    return withCookie(begin(token, end, context));
   }
 
   private ResponseHeaders logOut(ServiceRequestContext context) throws InterruptedException {
@@ -138,19 +139,20 @@ public final class CookieSessions implements Sessions {
   }
 
   @Override
-  public Cookie begin(String principal, List<Grant> grants, ServiceRequestContext request)
-      throws InterruptedException {
-    return begin(principal, grants, clock.instant().plus(duration), "", request);
-  }
-
-  private Cookie begin(
+  public Cookie begin(
       String principal,
       List<Grant> grants,
-      Instant end,
-      String tokenId,
+      List<Membership> memberships,
       ServiceRequestContext request)
       throws InterruptedException {
-    CredentialRegistry.Issued session = credentials.beginSession(principal, grants, end, tokenId);
+    Identity user = new Identity(principal, "", grants, memberships, Optional.empty());
+    return begin(user, clock.instant().plus(duration), request);
+  }
+
+  private Cookie begin(Identity origin, Instant end, ServiceRequestContext request)
+      throws InterruptedException {
+    CredentialRegistry.Issued session = credentials.beginSession(origin, end);
+    String tokenId = origin.credentialId();
     String loginMethod = tokenId.isEmpty() ? "provider" : "token " + tokenId;
     note("login", session.credential().identity(), loginMethod, request);
     long seconds = Duration.between(clock.instant(), end).toSeconds() + 1;

@@ -7,10 +7,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
+import io.heliograph.access.Membership;
 import io.heliograph.access.Permission;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,12 +23,16 @@ public final class CredentialJson {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int VERSION = 1;
 
+  /** Releases without teams ignore this version, so they reject the credential. */
+  private static final int VERSION_WITH_TEAMS = 2;
+
   private CredentialJson() {}
 
   public static String write(Credential credential) {
+    List<Membership> memberships = credential.identity().memberships();
     ObjectNode json =
         JSON.createObjectNode()
-            .put("version", VERSION)
+            .put("version", memberships.isEmpty() ? VERSION : VERSION_WITH_TEAMS)
             .put("kind", credential.kind().name())
             .put("principal", credential.identity().principal())
             .put("sha256", credential.hash())
@@ -35,13 +42,22 @@ public final class CredentialJson {
     ArrayNode grants = json.putArray("grants");
     for (Grant grant : credential.identity().grants()) {
       ObjectNode written = grants.addObject();
-      grant.rights().stream()
-          .sorted()
-          .map(Permission::name)
-          .forEach(written.putArray("rights")::add);
+      putRights(written, grant.rights());
       grant.tenants().stream().sorted().forEach(written.putArray("tenants")::add);
     }
+    for (Membership membership : memberships) {
+      ObjectNode written = json.withArrayProperty("teams").addObject();
+      written
+          .put("tenant", membership.tenant())
+          .put("team", membership.team())
+          .put("group", membership.group());
+      putRights(written, membership.rights());
+    }
     return json.toString();
+  }
+
+  private static void putRights(ObjectNode json, Set<Permission> rights) {
+    rights.stream().sorted().map(Permission::name).forEach(json.putArray("rights")::add);
   }
 
   /**
@@ -52,9 +68,10 @@ public final class CredentialJson {
   public static Credential read(String id, String text) {
     try {
       JsonNode json = JSON.readTree(text);
-      if (json.required("version").asInt() != VERSION) {
+      int version = json.required("version").asInt();
+      if (version != VERSION && version != VERSION_WITH_TEAMS) {
         throw new IllegalArgumentException(
-            "version: " + json.get("version") + " (expected: " + VERSION + ")");
+            "version: " + json.get("version") + " (expected: 1 or 2)");
       }
       return new Credential(
           Credential.Kind.valueOf(json.required("kind").asText()),
@@ -62,6 +79,9 @@ public final class CredentialJson {
               json.required("principal").asText(),
               id,
               list(json, "grants").map(CredentialJson::grant).toList(),
+              version == VERSION
+                  ? List.of()
+                  : list(json, "teams").map(CredentialJson::membership).toList(),
               Optional.ofNullable(json.get("end")).map(end -> Instant.parse(end.asText()))),
           json.required("sha256").asText(),
           Instant.parse(json.required("created").asText()),
@@ -73,10 +93,22 @@ public final class CredentialJson {
 
   private static Grant grant(JsonNode json) {
     return new Grant(
-        list(json, "rights")
-            .map(permission -> Permission.valueOf(permission.asText()))
-            .collect(Collectors.toSet()),
-        list(json, "tenants").map(JsonNode::asText).collect(Collectors.toSet()));
+        rights(json), list(json, "tenants").map(JsonNode::asText).collect(Collectors.toSet()));
+  }
+
+  private static Membership membership(JsonNode json) {
+    return new Membership(
+        json.required("tenant").asText(),
+        json.required("team").asText(),
+        json.required("group").asText(),
+        rights(json),
+        List.of());
+  }
+
+  private static Set<Permission> rights(JsonNode json) {
+    return list(json, "rights")
+        .map(permission -> Permission.valueOf(permission.asText()))
+        .collect(Collectors.toSet());
   }
 
   /** Rejects other types instead of reading them as an empty list, which means all tenants. */

@@ -1,8 +1,10 @@
 package io.heliograph.access.credential;
 
+import com.google.common.collect.Iterables;
 import io.grpc.Status;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
+import io.heliograph.access.Membership;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -95,7 +97,11 @@ public final class CredentialRegistry {
     return store.all().filter(credential -> credential.kind() == Credential.Kind.TOKEN);
   }
 
-  Issued makeToken(String name, Grant grant, Optional<Instant> end, String creator)
+  /**
+   * @param teams if there are any, the grant applies only to these teams of its tenant
+   */
+  Issued makeToken(
+      String name, Grant grant, Set<String> teams, Optional<Instant> end, String creator)
       throws InterruptedException {
     if (tokens().count() >= TOKENS_MAX) {
       throw Status.RESOURCE_EXHAUSTED
@@ -103,23 +109,40 @@ public final class CredentialRegistry {
               "the limit of " + TOKENS_MAX + " tokens is reached; revoke expired or unused tokens")
           .asRuntimeException();
     }
+    List<Membership> memberships =
+        teams.stream()
+            .sorted()
+            .map(team ->
+                new Membership(
+                    Iterables.getOnlyElement(grant.tenants()), team, "", grant.rights(), List.of()))
+            .toList();
     Identity identity =
         new Identity(
-            Credential.TOKEN_PRINCIPAL + name, TokenFormat.newId(random), List.of(grant), end);
+            Credential.TOKEN_PRINCIPAL + name,
+            TokenFormat.newId(random),
+            teams.isEmpty() ? List.of(grant) : List.of(),
+            memberships,
+            end);
     return issue(Credential.Kind.TOKEN, identity, creator, creator);
   }
 
   /**
-   * @param tokenId the token that starts the session and bounds its life; empty after a login
+   * @param origin the token that starts the session and bounds its life, or a user without a
+   *     credential ID
    */
-  Issued beginSession(String principal, List<Grant> grants, Instant end, String tokenId)
-      throws InterruptedException {
+  Issued beginSession(Identity origin, Instant end) throws InterruptedException {
+    String principal = origin.principal();
     for (Credential old : sessionsToRemove(principal)) {
       store.remove(old.id(), "");
     }
     Identity identity =
-        new Identity(principal, TokenFormat.newId(random), grants, Optional.of(end));
-    return issue(Credential.Kind.SESSION, identity, tokenId, principal);
+        new Identity(
+            principal,
+            TokenFormat.newId(random),
+            origin.grants(),
+            origin.memberships(),
+            Optional.of(end));
+    return issue(Credential.Kind.SESSION, identity, origin.credentialId(), principal);
   }
 
   /** A few expired sessions, plus the oldest ones that would exceed a limit. */

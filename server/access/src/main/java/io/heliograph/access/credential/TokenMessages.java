@@ -4,7 +4,10 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
+import io.heliograph.access.Membership;
 import io.heliograph.access.Permission;
+import io.heliograph.access.TeamDirectory;
+import io.heliograph.api.team.TeamName;
 import io.heliograph.api.v1.Token;
 import io.heliograph.storage.TenantName;
 import io.heliograph.storage.UnixNanos;
@@ -26,7 +29,13 @@ final class TokenMessages {
     return Token.newBuilder()
         .setId(token.id())
         .setName(identity.principal().substring(Credential.TOKEN_PRINCIPAL.length()))
-        .setGrant(of(identity.grants().getFirst()))
+        .setGrant(
+            identity.memberships().isEmpty()
+                ? of(identity.grants().getFirst())
+                : of(identity.memberships().getFirst()).toBuilder()
+                    .clearTeams()
+                    .addAllTeams(identity.memberships().stream().map(Membership::team).toList())
+                    .build())
         .setCreatedUnixNano(UnixNanos.of(token.created()))
         .setCreator(token.origin())
         .setEndUnixNano(identity.end().map(UnixNanos::of).orElse(0L))
@@ -45,6 +54,30 @@ final class TokenMessages {
         .build();
   }
 
+  static io.heliograph.api.v1.Grant of(Membership membership) {
+    return of(membership.unrestricted()).toBuilder()
+        .clearTenants()
+        .setTeamTenant(membership.tenant())
+        .addTeams(membership.team())
+        .addAllServices(membership.services())
+        .build();
+  }
+
+  static Set<String> teams(io.heliograph.api.v1.Grant given, TeamDirectory directory) {
+    for (String team : given.getTeamsList()) {
+
+      if (!TeamName.isValid(team)) {
+        throw invalid("grant.teams: invalid team name (expected: " + TeamName.RULE + ")");
+      }
+      if (directory.find(given.getTeamTenant(), team).isEmpty()) {
+        throw invalid(
+            "grant.teams: the tenant %s has no team %s; create it first"
+                .formatted(given.getTeamTenant(), team));
+      }
+    }
+    return Set.copyOf(given.getTeamsList());
+  }
+
   static String name(String given) {
     if (given.isBlank()
         || given.length() > NAME_LENGTH_MAX
@@ -56,7 +89,22 @@ final class TokenMessages {
     return given.strip();
   }
 
+  /** The grant without its restriction to teams. */
   static Grant grant(io.heliograph.api.v1.Grant given) {
+    if (given.getTeamsCount() == 0 && given.getTeamTenant().isEmpty()) {
+      return ofTenants(given);
+    }
+    if (given.getTeamsCount() == 0
+        || given.getTeamTenant().isEmpty()
+        || given.getTenantsCount() > 0
+        || given.getAllTenants()) {
+      throw invalid(
+          "grant.teams: invalid combination (expected: teams and team_tenant, without tenants or all_tenants)");
+    }
+    return ofTenants(given.toBuilder().addTenants(given.getTeamTenant()).build());
+  }
+
+  private static Grant ofTenants(io.heliograph.api.v1.Grant given) {
     if (given.getRightsCount() == 0) {
       throw invalid(
           "grant.rights: none (expected: one or more of ingest, read, write and administer)");

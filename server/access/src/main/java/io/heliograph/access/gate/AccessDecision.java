@@ -2,6 +2,7 @@ package io.heliograph.access.gate;
 
 import io.grpc.Status;
 import io.heliograph.access.Identity;
+import io.heliograph.storage.ServiceScope;
 import java.util.Optional;
 
 /** The gate's decision on a request. */
@@ -12,8 +13,14 @@ sealed interface AccessDecision {
 
   /**
    * @param tenant empty if the request concerns no tenant
+   * @param services the services of the tenant for which the caller has the required permission
    */
-  record Admitted(Identity identity, String tenant) implements AccessDecision {}
+  record Admitted(Identity identity, String tenant, ServiceScope services)
+      implements AccessDecision {
+    Admitted(Identity identity, String tenant) {
+      this(identity, tenant, ServiceScope.ALL);
+    }
+  }
 
   /**
    * @param identity empty if the caller is not authenticated

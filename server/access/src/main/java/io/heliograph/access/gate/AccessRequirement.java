@@ -1,10 +1,16 @@
 package io.heliograph.access.gate;
 
 import io.heliograph.access.Permission;
+import io.heliograph.api.definition.ApiMethod;
 import io.heliograph.api.v1.RpcPermission;
 
-/** The requirement for admitting a request: a permission and its scope. */
-record AccessRequirement(Scope scope, Permission permission) {
+/**
+ * The requirement for admitting a request: a permission, and where it is needed.
+ *
+ * @param admitsTeams whether the permission in a team is enough, because the handler applies the
+ *     caller's scope
+ */
+record AccessRequirement(Scope scope, Permission permission, boolean admitsTeams) {
 
   /** Credentials are ignored. */
   static final AccessRequirement NOTHING = new AccessRequirement(Scope.OPEN, Permission.READ);
@@ -15,7 +21,8 @@ record AccessRequirement(Scope scope, Permission permission) {
   /** Any valid credential. */
   static final AccessRequirement KNOWN = new AccessRequirement(Scope.KNOWN, Permission.READ);
 
-  static final AccessRequirement INGEST = new AccessRequirement(Scope.TENANT, Permission.INGEST);
+  static final AccessRequirement INGEST =
+      new AccessRequirement(Scope.TENANT, Permission.INGEST, true);
   static final AccessRequirement READ = new AccessRequirement(Scope.TENANT, Permission.READ);
   static final AccessRequirement WRITE = new AccessRequirement(Scope.TENANT, Permission.WRITE);
   static final AccessRequirement ADMINISTER =
@@ -30,6 +37,20 @@ record AccessRequirement(Scope scope, Permission permission) {
   /** Denied to every caller. */
   static final AccessRequirement UNDECLARED =
       new AccessRequirement(Scope.UNDECLARED, Permission.ADMINISTER);
+
+  AccessRequirement(Scope scope, Permission permission) {
+    this(scope, permission, false);
+  }
+
+  /** This requirement, for a handler that applies the caller's scope. */
+  AccessRequirement orInTeam() {
+    return new AccessRequirement(scope, permission, true);
+  }
+
+  static AccessRequirement of(ApiMethod method) {
+    AccessRequirement declared = of(method.permission());
+    return method.supportsScopes() ? declared.orInTeam() : declared;
+  }
 
   /** The requirement for the option {@code permission} of an RPC. */
   static AccessRequirement of(RpcPermission declared) {

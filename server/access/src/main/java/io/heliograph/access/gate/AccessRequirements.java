@@ -21,12 +21,14 @@ import java.util.stream.Stream;
  */
 public final class AccessRequirements {
 
+  /** For the compatible APIs. Each RPC that they call decides whether it admits teams. */
+  private static final AccessRequirement THROUGH_API = AccessRequirement.READ.orInTeam();
+
   private static final Map<String, AccessRequirement> METHODS =
       ApiServices.methods().stream()
           .collect(
               toUnmodifiableMap(
-                  method -> method.call().getFullMethodName(),
-                  method -> AccessRequirement.of(method.permission())));
+                  method -> method.call().getFullMethodName(), AccessRequirement::of));
 
   /**
    * The requirements by name prefix. The query services call the native API, which authorizes them
@@ -36,8 +38,8 @@ public final class AccessRequirements {
       Map.of(
           "opentelemetry.proto.collector.", AccessRequirement.INGEST,
           "heliograph.internal.", AccessRequirement.CLUSTER,
-          "jaeger.", AccessRequirement.READ,
-          "tempopb.", AccessRequirement.READ,
+          "jaeger.", THROUGH_API,
+          "tempopb.", THROUGH_API,
           "grpc.health.", AccessRequirement.NOTHING,
           "grpc.reflection.", AccessRequirement.KNOWN);
 
@@ -55,12 +57,13 @@ public final class AccessRequirements {
           .put("/auth/login", AccessRequirement.NOTHING)
           .put("/auth/callback", AccessRequirement.NOTHING)
           .put("/auth/logout", AccessRequirement.OPTIONAL)
-          .put("/auth/token", new AccessRequirement(Scope.SOME_TENANT, Permission.READ))
+          .put("/auth/token", new AccessRequirement(Scope.SOME_TENANT, Permission.READ).orInTeam())
           .put("/api/heliograph/v1/identity", AccessRequirement.OPTIONAL)
           .put("/v1/traces", AccessRequirement.INGEST)
           .put("/v1/logs", AccessRequirement.INGEST)
           .put("/v1/metrics", AccessRequirement.INGEST)
           .put("/metrics", new AccessRequirement(Scope.SELF, Permission.READ))
+          .put("/prometheus/api/v1/alertmanagers", AccessRequirement.READ)
           .put("/prometheus/-/reload", AccessRequirement.ADMINISTER_ALL)
           .buildOrThrow();
 
@@ -84,11 +87,11 @@ public final class AccessRequirements {
   private static final Map<String, AccessRequirement> OTHER_ROUTES =
       Map.of(
           "/api/heliograph/v1/", AccessRequirement.KNOWN,
-          "/prometheus/", AccessRequirement.READ,
-          "/loki/", AccessRequirement.READ,
-          "/tempo/", AccessRequirement.READ,
-          "/jaeger/", AccessRequirement.READ,
-          "/zipkin/", AccessRequirement.READ,
+          "/prometheus/", THROUGH_API,
+          "/loki/", THROUGH_API,
+          "/tempo/", THROUGH_API,
+          "/jaeger/", THROUGH_API,
+          "/zipkin/", THROUGH_API,
           "/cluster/", AccessRequirement.ADMINISTER_ALL);
 
   /** Caches the requirements of called methods. Bounded by the number of registered methods. */

@@ -10,12 +10,14 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Permission;
+import io.heliograph.access.TeamDirectory;
 import io.heliograph.access.TrustedProxies;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.audit.AuditEvent;
 import io.heliograph.access.credential.Credential;
 import io.heliograph.access.credential.CredentialRegistry;
 import io.heliograph.access.credential.PresentedCredential;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantName;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -56,6 +58,7 @@ public final class Gate {
           "the server is starting and has not loaded its tokens yet; try again");
 
   private final CredentialRegistry credentials;
+  private final TeamDirectory teams;
   private final Audit audit;
   private final TrustedProxies proxies;
   private final Optional<ClusterToken> cluster;
@@ -65,12 +68,14 @@ public final class Gate {
    */
   public Gate(
       CredentialRegistry credentials,
+      TeamDirectory teams,
       Audit audit,
       TrustedProxies proxies,
       Optional<ClusterToken> cluster) {
     this.cluster = cluster;
     this.proxies = proxies;
     this.credentials = credentials;
+    this.teams = teams;
     this.audit = audit;
   }
 
@@ -103,12 +108,16 @@ public final class Gate {
     for (PresentedCredential credential : presented) {
       Optional<Identity> identity = credentials.verify(credential.kind(), credential.secret());
       // During startup, accept known ingest tokens: an exporter that waits too long drops data.
-      boolean isKnownSender = identity.isPresent() && requirement.permission() == Permission.INGEST;
+      // The services of a team may still be outdated.
+      boolean isKnownSender =
+          identity.isPresent()
+              && identity.get().memberships().isEmpty()
+              && requirement.permission() == Permission.INGEST;
       if (!isKnownSender && !credentials.isAuthoritative(identity)) {
         return new AccessDecision.Rejected(STARTING, Optional.empty(), "");
       }
       if (identity.isPresent()) {
-        return authorize(requirement, identity.get(), chosenTenant);
+        return authorize(requirement, identity.get().current(teams), chosenTenant);
       }
     }
     Status status = presented.isEmpty() ? MISSING : notValid(presented.getFirst());
@@ -128,16 +137,18 @@ public final class Gate {
       case OPEN, OPTIONAL, KNOWN -> new AccessDecision.Admitted(identity, "");
       case TENANT ->
           inTenant(
-              permission,
+              requirement,
               identity,
               chosenTenant != null
                   ? chosenTenant
                   : identity.onlyTenant(permission).orElse(DEFAULT_TENANT));
       case CLUSTER -> new AccessDecision.Rejected(ClusterToken.REJECTED, Optional.of(identity), "");
       case UNDECLARED -> new AccessDecision.Rejected(UNDECLARED, Optional.of(identity), "");
-      case SELF -> inTenant(permission, identity, SELF_TENANT);
+      case SELF -> inTenant(requirement, identity, SELF_TENANT);
       case SOME_TENANT ->
           identity.mayInAnyTenant(permission)
+                  || (requirement.admitsTeams()
+                      && identity.memberships().stream().anyMatch(one -> one.allows(permission)))
               ? new AccessDecision.Admitted(identity, "")
               : denyMissingPermission(identity, permission, "any tenant", "");
       case ALL_TENANTS ->
@@ -147,7 +158,8 @@ public final class Gate {
     };
   }
 
-  private static AccessDecision inTenant(Permission permission, Identity identity, String tenant) {
+  private static AccessDecision inTenant(
+      AccessRequirement requirement, Identity identity, String tenant) {
     if (!TenantName.isValid(tenant)) {
       return new AccessDecision.Rejected(
           Status.INVALID_ARGUMENT.withDescription(
@@ -155,20 +167,34 @@ public final class Gate {
           Optional.of(identity),
           "");
     }
-    return identity.may(permission, tenant)
-        ? new AccessDecision.Admitted(identity, tenant)
-        : denyMissingPermission(identity, permission, "the tenant " + tenant, tenant);
+    Permission permission = requirement.permission();
+    Optional<ServiceScope> scope = identity.scope(permission, tenant);
+    if (scope.isEmpty()) {
+      return denyMissingPermission(identity, permission, "the tenant " + tenant, tenant);
+    }
+    if (scope.get().isAll() || requirement.admitsTeams()) {
+      return new AccessDecision.Admitted(identity, tenant, scope.get());
+    }
+    String description =
+        "this request concerns all services, but %s is restricted to those of the team %s (expected: the %s permission for the whole tenant %s)"
+            .formatted(
+                identity.principal(), String.join(", ", scope.get().teams()), permission, tenant);
+    return new AccessDecision.Rejected(
+        Status.PERMISSION_DENIED.withDescription(description), Optional.of(identity), tenant);
   }
 
   private static AccessDecision denyMissingPermission(
       Identity identity, Permission permission, String where, String tenant) {
     String description =
-        "%s may not %s in %s (expected: a credential with that permission%s)"
-            .formatted(
-                identity.principal(),
-                permission,
-                where,
-                tenant.isEmpty() ? "" : ", or another " + TENANT_HEADER);
+        identity.unrestrictedGrants().isEmpty()
+            ? identity.principal()
+                + " no longer belongs to a team, or the team was deleted or is unreadable; ask an administrator"
+            : "%s may not %s in %s (expected: a credential with that permission%s)"
+                .formatted(
+                    identity.principal(),
+                    permission,
+                    where,
+                    tenant.isEmpty() ? "" : ", or another " + TENANT_HEADER);
     return new AccessDecision.Rejected(
         Status.PERMISSION_DENIED.withDescription(description), Optional.of(identity), tenant);
   }
@@ -176,13 +202,19 @@ public final class Gate {
   /**
    * Checks a credential again, for streaming responses.
    *
-   * @throws StatusRuntimeException if the credential has since expired or been revoked
+   * @throws StatusRuntimeException if the credential has since expired or been revoked, or its
+   *     teams have changed
    */
   void checkStillValid(Identity identity) {
     if (!credentials.isStillValid(identity)) {
       throw Status.UNAUTHENTICATED
           .withDescription(
               "the credential expired or was revoked during the call; authenticate again")
+          .asRuntimeException();
+    }
+    if (!identity.current(teams).equals(identity)) {
+      throw Status.UNAVAILABLE
+          .withDescription("the caller's teams changed during the call; try again")
           .asRuntimeException();
     }
   }

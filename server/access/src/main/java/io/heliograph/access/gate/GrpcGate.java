@@ -10,11 +10,13 @@ import io.grpc.ServerInterceptor;
 import io.heliograph.access.Identity;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.credential.PresentedCredential;
+import io.heliograph.api.team.OwnerPermissions;
+import io.heliograph.storage.ServiceScope;
 import java.util.List;
 
 /**
- * Applies the gate before every gRPC method, and passes on the verified tenant and principal.
- * Thread-safe.
+ * Applies the gate before every gRPC method, and passes on the verified tenant, scope and
+ * principal. Thread-safe.
  */
 final class GrpcGate implements ServerInterceptor {
 
@@ -22,6 +24,7 @@ final class GrpcGate implements ServerInterceptor {
   static final Metadata.Key<String> COOKIE = key("cookie");
   private static final Metadata.Key<String> TENANT = key(Gate.TENANT_HEADER);
   private static final Metadata.Key<String> PRINCIPAL = key("x-heliograph-principal");
+  private static final Metadata.Key<String> SCOPE = key(ServiceScope.HEADER);
   private static final PercentEscaper ASCII = new PercentEscaper("-_.:@", false);
 
   private final Gate gate;
@@ -54,13 +57,23 @@ final class GrpcGate implements ServerInterceptor {
         if (!admitted.tenant().isEmpty()) {
           replace(headers, TENANT, admitted.tenant());
         }
+        headers.discardAll(SCOPE);
+        if (!admitted.services().isAll()) {
+          headers.put(SCOPE, admitted.services().encode());
+        }
         if (requirement.equals(AccessRequirement.INGEST)) {
           yield next.startCall(call, headers);
         }
         replace(headers, PRINCIPAL, ASCII.escape(admitted.identity().principal()));
         AdmittedCall<ReqT, RespT> admittedCall =
             new AdmittedCall<>(call, requirement, admitted, gate.peer(call, headers), gate, audit);
-        Context authenticated = Context.current().withValue(Identity.OF_CALL, admitted.identity());
+        Context authenticated =
+            Context.current()
+                .withValues(
+                    Identity.OF_CALL,
+                    admitted.identity(),
+                    OwnerPermissions.OF_CALL,
+                    admitted.identity().ownerPermissions(admitted.tenant()));
         yield admittedCall.listener(
             Contexts.interceptCall(authenticated, admittedCall, headers, next));
       }

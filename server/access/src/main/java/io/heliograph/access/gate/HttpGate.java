@@ -13,8 +13,12 @@ import io.heliograph.access.Identity;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.audit.AuditEvent;
 import io.heliograph.access.credential.PresentedCredential;
+import io.heliograph.storage.ServiceScope;
 
-/** Applies the gate before every HTTP route, and passes on the verified tenant. Thread-safe. */
+/**
+ * Applies the gate before every HTTP route, and passes on the verified tenant and scope.
+ * Thread-safe.
+ */
 final class HttpGate implements DecoratingHttpServiceFunction {
 
   private final Gate gate;
@@ -64,6 +68,7 @@ final class HttpGate implements DecoratingHttpServiceFunction {
     if (!admitted.tenant().isEmpty()) {
       headers.set(Gate.TENANT_HEADER, admitted.tenant());
     }
+    headers.set(ServiceScope.HEADER, admitted.services().encode());
     if (!requirement.equals(AccessRequirement.INGEST)) {
       headers.set(Gate.PEER_HEADER, gate.peer(context));
       context.setAdditionalResponseHeader(HttpHeaderNames.CACHE_CONTROL, "no-store");

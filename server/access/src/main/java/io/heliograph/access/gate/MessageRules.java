@@ -24,6 +24,7 @@ import io.heliograph.api.v1.StoreStatus;
 import io.heliograph.api.v1.TestReceiverRequest;
 import io.heliograph.api.v1.WatchDocumentsRequest;
 import java.util.List;
+import java.util.Set;
 
 /** The rules that depend on the content of a message, and not on its method alone. */
 final class MessageRules {
@@ -31,8 +32,8 @@ final class MessageRules {
   /** A receiver document determines where secrets are sent and where the server connects. */
   private static final String RECEIVER_KIND = "alert-receiver";
 
-  /** A retention rule removes data. */
-  private static final String RETENTION_RULE_KIND = "retention-rule";
+  /** A retention rule removes data, and a team grants access. The audit log has their content. */
+  private static final Set<String> ADMINISTERED_KINDS = Set.of("retention-rule", "team");
 
   private static final String HIDDEN = "details require read permission for all tenants";
 
@@ -44,44 +45,53 @@ final class MessageRules {
 
   private MessageRules() {}
 
-  /** Only administrators may change receivers and retention rules, or access others' documents. */
+  /**
+   * Only administrators may change receivers, retention rules and teams, or access others' private
+   * documents.
+   */
   static AccessDecision decide(Object request, AccessDecision.Admitted admitted) {
-    String principal = admitted.identity().principal();
-    boolean isForAdministrators =
-        switch (request) {
-          case GetDocumentRequest get -> isOwnedByOther(get.getKey().getOwner(), principal);
-          case ListDocumentVersionsRequest list ->
-              isOwnedByOther(list.getKey().getOwner(), principal);
-          case ListDocumentsRequest list -> isOwnedByOther(list.getOwner(), principal);
-          case WatchDocumentsRequest watch -> isOwnedByOther(watch.getOwner(), principal);
-          case PutDocumentRequest put -> isGuarded(put.getKey(), principal);
-          case CheckDocumentRequest check -> isGuarded(check.getKey(), principal);
-          case DeleteDocumentRequest delete -> isGuarded(delete.getKey(), principal);
-          default -> false;
-        };
-    return isForAdministrators
-        ? Gate.authorize(AccessRequirement.ADMINISTER, admitted.identity(), admitted.tenant())
-        : admitted;
+    return switch (request) {
+      case GetDocumentRequest get -> access(get.getKey().getOwner(), admitted);
+      case ListDocumentVersionsRequest list -> access(list.getKey().getOwner(), admitted);
+      case ListDocumentsRequest list -> access(list.getOwner(), admitted);
+      case WatchDocumentsRequest watch -> access(watch.getOwner(), admitted);
+      case PutDocumentRequest put -> change(put.getKey(), admitted);
+      case CheckDocumentRequest check -> change(check.getKey(), admitted);
+      case DeleteDocumentRequest delete -> change(delete.getKey(), admitted);
+      default -> admitted;
+    };
   }
 
-  private static boolean isGuarded(DocumentKey key, String principal) {
-    return key.getKind().equals(RECEIVER_KIND)
-        || key.getKind().equals(RETENTION_RULE_KIND)
-        || isOwnedByOther(key.getOwner(), principal);
+  private static AccessDecision change(DocumentKey key, AccessDecision.Admitted admitted) {
+    boolean isReceiver = key.getKind().equals(RECEIVER_KIND);
+    if (isReceiver && key.getOwner().isEmpty()) {
+      return require(AccessRequirement.ADMINISTER.orInTeam(), admitted);
+    }
+    return isReceiver || ADMINISTERED_KINDS.contains(key.getKind())
+        ? require(AccessRequirement.ADMINISTER, admitted)
+        : access(key.getOwner(), admitted);
   }
 
-  private static boolean isOwnedByOther(String owner, String principal) {
-    return !owner.isEmpty() && !owner.equals(principal);
+  private static AccessDecision access(String owner, AccessDecision.Admitted admitted) {
+    return owner.isEmpty() || owner.equals(admitted.identity().principal())
+        ? admitted
+        : require(AccessRequirement.ADMINISTER, admitted);
+  }
+
+  private static AccessDecision require(
+      AccessRequirement requirement, AccessDecision.Admitted admitted) {
+    return Gate.authorize(requirement, admitted.identity(), admitted.tenant());
   }
 
   /**
-   * Formats a request for the audit log. Omits the content of documents other than retention rules.
+   * Formats a request for the audit log. Omits the content of documents other than retention rules
+   * and teams.
    */
   static String withoutSecrets(Object request) {
     Object shown =
         switch (request) {
           case PutSecretRequest put -> put.toBuilder().clearValue().build();
-          case PutDocumentRequest put when put.getKey().getKind().equals(RETENTION_RULE_KIND) ->
+          case PutDocumentRequest put when ADMINISTERED_KINDS.contains(put.getKey().getKind()) ->
               put;
           case PutDocumentRequest put -> put.toBuilder().clearJson().build();
           case CheckDocumentRequest check -> check.toBuilder().clearJson().build();
@@ -96,13 +106,13 @@ final class MessageRules {
 
   /**
    * Removes paths and errors that may name other tenants from a response, and masks receivers'
-   * credentials unless the caller administers the tenant.
+   * credentials unless the caller administers their owner.
    */
   @SuppressWarnings("unchecked") // the result has the same type as the argument
   static <T> T shownTo(Identity identity, String tenant, T result) {
     if (result instanceof GetDocumentResponse document
         && document.getInfo().getKey().getKind().equals(RECEIVER_KIND)
-        && !identity.may(Permission.ADMINISTER, tenant)) {
+        && !identity.ownerPermissions(tenant).mayAdminister().test(document.getInfo().getTeam())) {
       return (T) document.toBuilder().setJson(ReceiverMask.masked(document.getJson())).build();
     }
     if (!(result instanceof GetStatusResponse status)

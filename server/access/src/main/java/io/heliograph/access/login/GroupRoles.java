@@ -20,14 +20,6 @@ public final class GroupRoles {
   private static final String ALL_TENANTS = "";
   private static final String EXPECTED =
       "GROUP=ROLE or GROUP=ROLE:TENANT, with the role viewer, editor or administrator";
-  private static final Map<String, Permission> ROLES =
-      Map.of(
-          "viewer",
-          Permission.READ,
-          "editor",
-          Permission.WRITE,
-          "administrator",
-          Permission.ADMINISTER);
 
   private record Entry(String group, Permission permission, String tenant) {}
 
@@ -52,7 +44,8 @@ public final class GroupRoles {
     int equals = text.lastIndexOf('=');
     String group = text.substring(0, Math.max(equals, 0)).strip();
     String[] role = text.substring(equals + 1).split(":", 2);
-    Permission permission = ROLES.get(role[0].strip().toLowerCase(Locale.ROOT));
+    Permission permission =
+        Permission.ofRole(role[0].strip().toLowerCase(Locale.ROOT)).orElse(null);
     if (group.isEmpty() || permission == null) {
       throw new IllegalArgumentException("'" + text + "' (expected: " + EXPECTED + ")");
     }

@@ -13,7 +13,9 @@ import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.access.Grant;
+import io.heliograph.access.Membership;
 import io.heliograph.access.Sessions;
+import io.heliograph.access.TeamDirectory;
 import io.heliograph.access.login.LoginException.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,6 +56,7 @@ public final class LoginPaths {
 
   private final LoginConfig config;
   private final Sessions sessions;
+  private final TeamDirectory teams;
   private final InstantSource clock;
   private final Provider provider;
   private final AttemptCookies attempts;
@@ -61,11 +64,17 @@ public final class LoginPaths {
   private final AtomicReference<Instant> nextWarning = new AtomicReference<>(Instant.MIN);
 
   /** Does not contact the provider yet. */
-  public LoginPaths(LoginConfig config, SSLContext tls, Sessions sessions, InstantSource clock) {
+  public LoginPaths(
+      LoginConfig config,
+      SSLContext tls,
+      Sessions sessions,
+      TeamDirectory teams,
+      InstantSource clock) {
     this.config = config;
     this.sessions = sessions;
+    this.teams = teams;
     this.clock = clock;
-    this.provider = new Provider(config, tls, clock);
+    this.provider = new Provider(config, tls, teams, clock);
     this.attempts = new AttemptCookies(config.externalUrl().getScheme().equals("https"));
   }
 
@@ -175,12 +184,13 @@ public final class LoginPaths {
     String principal = claims.principal(config.nameClaim());
     Set<String> groups = claims.strings(config.groupsClaim());
     List<Grant> grants = config.roles().grantsOf(groups);
-    if (grants.isEmpty()) {
+    List<Membership> memberships = teams.ofGroups(groups::contains);
+    if (grants.isEmpty() && memberships.isEmpty()) {
       String reason =
           "claim " + config.groupsClaim() + ": " + groups.size() + " groups, none with a role";
       throw new LoginException(Kind.NO_ROLE, reason, principal);
     }
-    return sessions.begin(principal, grants, request);
+    return sessions.begin(principal, grants, memberships, request);
   }
 
   private HttpResponse reject(

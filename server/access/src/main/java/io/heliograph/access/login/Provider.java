@@ -21,6 +21,7 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import io.heliograph.access.TeamDirectory;
 import io.heliograph.access.login.Discovery.Endpoints;
 import io.heliograph.access.login.LoginException.Kind;
 import java.net.URI;
@@ -34,13 +35,15 @@ import org.jspecify.annotations.Nullable;
 final class Provider {
 
   private final LoginConfig config;
+  private final TeamDirectory teams;
   private final ClientID client;
   private final BackChannel channel;
   private final Discovery discovery;
   private final IdTokens idTokens;
 
-  Provider(LoginConfig config, SSLContext tls, InstantSource clock) {
+  Provider(LoginConfig config, SSLContext tls, TeamDirectory teams, InstantSource clock) {
     this.config = config;
+    this.teams = teams;
     this.client = new ClientID(config.client().id());
     this.channel = new BackChannel(tls, config.timeout());
     this.discovery = new Discovery(config.issuer(), channel, clock);
@@ -121,9 +124,9 @@ final class Provider {
         idTokens.validate(
             tokens.getIDToken(), keys(endpoints), endpoints.issuer(), attempt.nonce());
     Claims claims = new Claims(token.getClaims());
+    boolean needsGroups = config.roles().namesGroups() || !teams.ofGroups(_ -> true).isEmpty();
     boolean hasRequiredClaims =
-        claims.has(config.nameClaim())
-            && (claims.has(config.groupsClaim()) || !config.roles().namesGroups());
+        claims.has(config.nameClaim()) && (claims.has(config.groupsClaim()) || !needsGroups);
     URI userInfo = endpoints.userInfo();
     if (hasRequiredClaims || userInfo == null) {
       return claims;

@@ -37,13 +37,17 @@ class CredentialRegistryTest {
 
   private String session(String principal, Duration duration) throws InterruptedException {
     now = now.plusMillis(1);
-    return credentials.beginSession(principal, List.of(GRANT), now.plus(duration), "").secret();
+    return credentials
+        .beginSession(
+            new Identity(principal, "", List.of(GRANT), Optional.empty()), now.plus(duration))
+        .secret();
   }
 
   @Test
   void token_is_valid_until_it_expires() throws Exception {
     Instant end = now.plusSeconds(60);
-    String secret = credentials.makeToken("ci", GRANT, Optional.of(end), "somebody").secret();
+    String secret =
+        credentials.makeToken("ci", GRANT, Set.of(), Optional.of(end), "somebody").secret();
 
     now = end.minusNanos(1);
     Identity identity = credentials.verify(TOKEN, secret).orElseThrow();

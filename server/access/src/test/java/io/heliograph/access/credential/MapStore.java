@@ -1,8 +1,11 @@
 package io.heliograph.access.credential;
 
 import io.heliograph.access.Grant;
+import io.heliograph.access.Identity;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -15,7 +18,7 @@ public final class MapStore implements CredentialStore {
   /** The secret of a new token that never expires. */
   public static String token(CredentialRegistry credentials, Grant grant)
       throws InterruptedException {
-    return credentials.makeToken("test", grant, Optional.empty(), "").secret();
+    return credentials.makeToken("test", grant, Set.of(), Optional.empty(), "").secret();
   }
 
   @Override
@@ -41,5 +44,11 @@ public final class MapStore implements CredentialStore {
   @Override
   public void remove(String id, String principal) {
     stored.remove(id);
+  }
+
+  /** The secret of a new session with the permissions of a user. */
+  public static String session(CredentialRegistry credentials, Identity user)
+      throws InterruptedException {
+    return credentials.beginSession(user, Instant.MAX).secret();
   }
 }

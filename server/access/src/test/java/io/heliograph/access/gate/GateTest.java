@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class GateTest {
     CredentialRegistry credentials =
         new CredentialRegistry(
             store, Optional.of(admin), InstantSource.system(), new SecureRandom());
-    Gate gate = new Gate(credentials, Audit.NONE, TrustedProxies.NONE, Optional.empty());
+    Gate gate = new Gate(credentials, Map::of, Audit.NONE, TrustedProxies.NONE, Optional.empty());
     List<PresentedCredential> known =
         PresentedCredential.of(
             "Bearer " + MapStore.token(credentials, Grant.everywhere(Permission.ADMINISTER)), null);

@@ -6,12 +6,14 @@ import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.Status;
 import io.heliograph.access.Grant;
+import io.heliograph.access.Membership;
 import io.heliograph.access.Sessions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 
@@ -30,7 +32,7 @@ final class LoginServer implements Sessions, AutoCloseable {
   LoginServer(LoginConfig config, SSLContext tls, InstantSource clock) {
     ServerBuilder builder =
         Server.builder().http(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    new LoginPaths(config, tls, this, clock).install(builder);
+    new LoginPaths(config, tls, this, Map::of, clock).install(builder);
     server = builder.build();
     server.start().join();
   }
@@ -40,7 +42,11 @@ final class LoginServer implements Sessions, AutoCloseable {
   }
 
   @Override
-  public Cookie begin(String principal, List<Grant> grants, ServiceRequestContext request) {
+  public Cookie begin(
+      String principal,
+      List<Grant> grants,
+      List<Membership> memberships,
+      ServiceRequestContext request) {
     if (!canStore || request.eventLoop().inEventLoop()) {
       throw Status.UNAVAILABLE.asRuntimeException();
     }

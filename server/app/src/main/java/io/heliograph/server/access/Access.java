@@ -108,8 +108,10 @@ public final class Access implements AutoCloseable {
     GetIdentityResponse server = describe(settings, tls, provider.isPresent(), warnings);
     InstantSource clock = dependencies.clock();
     TrustedProxies proxies = SiteSettings.proxies(settings);
+    StoredTeams teams = new StoredTeams(dependencies.documents());
     if (!settings.enabled(ConfigKey.AUTH_ENABLED)) {
-      AccessApi api = new AccessApi(credentials(dependencies, Optional.empty()), server, clock);
+      AccessApi api =
+          new AccessApi(credentials(dependencies, Optional.empty()), teams, server, clock);
       return new Access(settings, tls, api, Optional.empty(), builder -> {}, Audit.NONE);
     }
     CredentialRegistry credentials =
@@ -127,12 +129,12 @@ public final class Access implements AutoCloseable {
             clock);
     Optional<LoginPaths> login =
         provider.map(
-            config -> new LoginPaths(config, ServerTls.outgoing(settings), sessions, clock));
+            config -> new LoginPaths(config, ServerTls.outgoing(settings), sessions, teams, clock));
     return new Access(
         settings,
         tls,
-        new AccessApi(credentials, server, clock),
-        Optional.of(new Gate(credentials, audit, proxies, clusterToken(settings))),
+        new AccessApi(credentials, teams, server, clock),
+        Optional.of(new Gate(credentials, teams, audit, proxies, clusterToken(settings))),
         builder -> {
           sessions.install(builder);
           login.ifPresent(paths -> paths.install(builder));

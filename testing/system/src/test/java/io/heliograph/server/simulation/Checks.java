@@ -129,6 +129,9 @@ final class Checks {
 
   /** Whether a client can query or send. */
   static boolean isAccepted(Client client) {
+    if (TeamOperations.hasNoServices(client)) {
+      return false;
+    }
     return isAuthenticated(() -> client.call("DocumentService/ListDocuments", ""))
         || isAuthenticated(() -> client.send(ExportLogsServiceRequest.getDefaultInstance()));
   }

@@ -32,6 +32,8 @@ import io.heliograph.server.simulation.ServerOperations.RestoreToEarlierTime;
 import io.heliograph.server.simulation.ServerOperations.StartCopy;
 import io.heliograph.server.simulation.ServerOperations.StartReplica;
 import io.heliograph.server.simulation.ServerOperations.StopReplica;
+import io.heliograph.server.simulation.TeamOperations.AddMember;
+import io.heliograph.server.simulation.TeamOperations.RemoveMember;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -126,6 +128,10 @@ final class Generator {
     if (percent(35)) {
       add(3, SwitchTenant::new);
       add(1, () -> new DeleteElsewhere(batch()));
+    }
+    if (percent(30)) {
+      add(2, () -> new AddMember(++tokens));
+      add(3, () -> new RemoveMember(tokens, percent(50)));
     }
   }
 

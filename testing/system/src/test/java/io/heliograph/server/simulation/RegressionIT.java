@@ -24,7 +24,10 @@ import io.heliograph.server.simulation.RetentionOperations.PassTime;
 import io.heliograph.server.simulation.RetentionOperations.SaveRule;
 import io.heliograph.server.simulation.RetentionOperations.SetRetention;
 import io.heliograph.server.simulation.ServerOperations.Disaster;
+import io.heliograph.server.simulation.ServerOperations.Kill;
 import io.heliograph.server.simulation.ServerOperations.StartCopy;
+import io.heliograph.server.simulation.TeamOperations.AddMember;
+import io.heliograph.server.simulation.TeamOperations.RemoveMember;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +60,19 @@ class RegressionIT {
   @Test
   void revocation_survives_a_disaster() {
     SINGLE_SERVER.run(new CreateToken(1), new PassTime("7h"), new RevokeToken(1), new Disaster());
+  }
+
+  @Test
+  void removed_members_of_teams_stay_removed() {
+    SINGLE_SERVER.run(
+        new AddMember(1),
+        new AddMember(2),
+        new AddMember(3),
+        new PassTime("7h"),
+        new RemoveMember(1, true),
+        new Kill(),
+        new RemoveMember(2, false),
+        new Disaster());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.detection.incident;
 import io.heliograph.alerting.notification.IncidentNotice;
 import io.heliograph.alertingruntime.rules.ServerRules;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.storage.TenantScope;
 import java.time.InstantSource;
 import java.util.Map;
 
@@ -21,7 +22,10 @@ public final class AlertIncidentNotifier implements IncidentNotifier {
 
   @Override
   public void sendNotification(String tenant, Incident incident) {
-    rules.sendNotification(tenant, notice(incident), clock.millis());
+    rules.sendNotification(
+        tenant,
+        scope -> ScopedIncidents.restrict(incident, scope).map(AlertIncidentNotifier::notice),
+        clock.millis());
   }
 
   @Override
@@ -31,8 +35,8 @@ public final class AlertIncidentNotifier implements IncidentNotifier {
   }
 
   @Override
-  public String silence(String tenant, Map<String, String> labels) {
-    return rules.silence(tenant, labels, clock.millis()).orElse("");
+  public String silence(TenantScope scope, Map<String, String> labels) {
+    return rules.silence(scope, labels, clock.millis()).orElse("");
   }
 
   static IncidentNotice notice(Incident incident) {

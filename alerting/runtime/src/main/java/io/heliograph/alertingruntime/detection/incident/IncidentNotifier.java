@@ -1,6 +1,7 @@
 package io.heliograph.alertingruntime.detection.incident;
 
 import io.heliograph.api.v1.Incident;
+import io.heliograph.storage.TenantScope;
 import java.util.Map;
 
 /** Sends notifications for incidents. Thread-safe. */
@@ -13,5 +14,5 @@ public interface IncidentNotifier {
   void resume(String tenant, Incident incident);
 
   /** Returns the name of a silence that matches these labels; empty if there is none. */
-  String silence(String tenant, Map<String, String> labels);
+  String silence(TenantScope scope, Map<String, String> labels);
 }

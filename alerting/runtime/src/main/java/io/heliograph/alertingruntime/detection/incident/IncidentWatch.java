@@ -4,6 +4,7 @@ import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.storage.TenantScope;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -93,7 +94,7 @@ public final class IncidentWatch implements IncidentNotifier {
   public void resume(String tenant, Incident incident) {}
 
   @Override
-  public String silence(String tenant, Map<String, String> labels) {
-    return notifier.silence(tenant, labels);
+  public String silence(TenantScope scope, Map<String, String> labels) {
+    return notifier.silence(scope, labels);
   }
 }

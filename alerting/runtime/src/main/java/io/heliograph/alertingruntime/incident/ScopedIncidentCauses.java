@@ -1,0 +1,29 @@
+package io.heliograph.alertingruntime.incident;
+
+import io.heliograph.analysis.cause.ScopedCauses;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.storage.ServiceScope;
+
+/** Restricts the root cause of an incident, and a user's label of it, to a scope. */
+public final class ScopedIncidentCauses {
+  private ScopedIncidentCauses() {}
+
+  /** An incident that has only these two fields. */
+  public static Incident of(Incident incident, ServiceScope scope) {
+    Incident.Builder visible = Incident.newBuilder();
+    if (incident.hasRootCause()) {
+      visible.setRootCause(ScopedCauses.restrict(incident.getRootCause(), scope));
+    }
+    if (incident.hasRootCauseLabel()) {
+      String cause = incident.getRootCauseLabel().getService();
+      boolean isVisible =
+          scope.contains(cause)
+              || visible.getRootCause().getSuspectsList().stream()
+                  .anyMatch(suspect -> suspect.getService().equals(cause));
+      visible.setRootCauseLabel(
+          incident.getRootCauseLabel().toBuilder()
+              .setService(isVisible ? cause : ScopedCauses.OUTSIDE));
+    }
+    return visible.build();
+  }
+}

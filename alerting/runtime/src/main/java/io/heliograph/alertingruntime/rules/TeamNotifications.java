@@ -1,0 +1,96 @@
+package io.heliograph.alertingruntime.rules;
+
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import com.google.common.collect.Table;
+import io.heliograph.alerting.notification.CauseLookup;
+import io.heliograph.alerting.notification.ErrorNotice;
+import io.heliograph.alerting.notification.IncidentNotice;
+import io.heliograph.alerting.notification.ReceiverDraft;
+import io.heliograph.alerting.notification.Silence;
+import io.heliograph.alerting.notification.TenantNotifier;
+import io.heliograph.alerting.rulefile.TeamLabel;
+import io.heliograph.storage.ServiceScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Gives the receivers of each team of a tenant only what the team may see, and applies its
+ * silences. Receivers of no team get all alerts. Thread-safe.
+ */
+final class TeamNotifications {
+  private final TenantNotifier tenant;
+  private final Function<ServiceScope, CauseLookup> causes;
+
+  private volatile Map<String, ServiceScope> scopes = Map.of();
+
+  TeamNotifications(TenantNotifier tenant, Function<ServiceScope, CauseLookup> causes) {
+    this.tenant = tenant;
+    this.causes = causes;
+    tenant.explainWith(causes.apply(ServiceScope.ALL));
+  }
+
+  /**
+   * Replaces the teams, receivers and silences. The empty owner is the tenant.
+   *
+   * @param receivers by owner and name
+   * @param silences by owner
+   */
+  void use(
+      Map<String, ServiceScope> teams,
+      Table<String, String, ReceiverDraft> receivers,
+      ListMultimap<String, Silence> silences) {
+    // An incident can affect several teams, so a team silences it only for its own receivers.
+    tenant.silence(
+        silences.entries().stream().map(one -> one.getValue().restrictedTo(one.getKey())).toList());
+    tenant.use(receivers.row(""));
+    for (String name : Sets.union(teams.keySet(), scopes.keySet())) {
+      TenantNotifier team = tenant.team(name);
+      ServiceScope scope = teams.get(name);
+      team.explainWith(scope == null ? CauseLookup.NONE : causes.apply(scope));
+      team.silence(Stream.concat(silences.get(name).stream(), silences.get("").stream()).toList());
+      team.use(receivers.row(name));
+    }
+    // A deleted team has no services, so its incidents end with their next change.
+    scopes =
+        Maps.toMap(
+            Sets.union(teams.keySet(), scopes.keySet()),
+            name -> teams.getOrDefault(name, ServiceScope.of(List.of(), List.of())));
+  }
+
+  /**
+   * @param notice returns the incident as a scope sees it, if it does
+   */
+  void notifyIncident(
+      String id, Function<ServiceScope, Optional<IncidentNotice>> notice, long unixMillis) {
+    scopes.forEach((name, scope) ->
+        notice
+            .apply(scope)
+            .ifPresentOrElse(
+                visible -> tenant.team(name).follow(visible, unixMillis),
+                () -> tenant.team(name).unfollow(id, unixMillis)));
+  }
+
+  void notifyError(ErrorNotice error, long unixMillis) {
+    scopes.forEach((name, scope) -> {
+      if (scope.contains(error.labels().getOrDefault("service", ""))) {
+        tenant.team(name).notifyError(error, unixMillis);
+      }
+    });
+  }
+
+  /** The name of a silence that suppresses an alert for the receivers of a scope. */
+  Optional<String> silence(ServiceScope scope, Map<String, String> labels, long unixMillis) {
+    String owner = labels.getOrDefault(TeamLabel.NAME, "");
+    return scope.isAll() || !owner.isEmpty()
+        ? tenant.silence(labels, unixMillis)
+        : scope.teams().stream()
+            .filter(scopes::containsKey)
+            .flatMap(name -> tenant.team(name).silence(labels, unixMillis).stream())
+            .findFirst();
+  }
+}

@@ -1,0 +1,135 @@
+package io.heliograph.alertingruntime.rules;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableTable;
+import com.sun.net.httpserver.HttpServer;
+import io.heliograph.alerting.delivery.DeliveryPolicy;
+import io.heliograph.alerting.delivery.Destination;
+import io.heliograph.alerting.delivery.ReceiverAddress;
+import io.heliograph.alerting.message.UiLinks;
+import io.heliograph.alerting.notification.CauseLookup;
+import io.heliograph.alerting.notification.ErrorNotice;
+import io.heliograph.alerting.notification.IncidentNotice;
+import io.heliograph.alerting.notification.Notifier;
+import io.heliograph.alerting.notification.NotifierConfig;
+import io.heliograph.alerting.notification.Receipts;
+import io.heliograph.alerting.notification.ReceiverDraft;
+import io.heliograph.alerting.notification.Silence;
+import io.heliograph.alerting.notification.TenantNotifier;
+import io.heliograph.promql.syntax.LabelMatcher;
+import io.heliograph.storage.ServiceScope;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A team's receiver gets the incidents and errors of its services, as the team sees them. */
+@Timeout(60)
+class TeamNotificationsTest {
+  private static final ServiceScope SHOP = ServiceScope.of(List.of("shop"), List.of("cart"));
+  private static final NotifierConfig CONFIG =
+      new NotifierConfig(
+          List.of(),
+          new TreeMap<>(),
+          URI.create("http://localhost"),
+          new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, 1, 100),
+          Optional.empty());
+
+  private record Leader() implements Receipts {
+    @Override
+    public long epoch() {
+      return 1;
+    }
+
+    @Override
+    public Optional<String> find(String name) {
+      return Optional.empty();
+    }
+
+    @Override
+    public void put(String name, String json, long epoch) {}
+  }
+
+  private final TenantNotifier tenant =
+      new TenantNotifier(
+          Notifier.open(CONFIG),
+          new UiLinks(CONFIG.externalUrl(), ""),
+          new Leader(),
+          (_, alert) -> alert);
+  private final TeamNotifications teams = new TeamNotifications(tenant, _ -> CauseLookup.NONE);
+
+  private static IncidentNotice incident(String service) {
+    return new IncidentNotice("1", service, "warning", service + " fails", "", "", 1, 0);
+  }
+
+  private static ErrorNotice error(String service) {
+    return new ErrorNotice(service, false, Map.of("service", service), "", 1, 0);
+  }
+
+  @Test
+  void receiver_gets_the_restricted_incident_until_it_leaves_the_scope() throws Exception {
+    BlockingQueue<String> received = new LinkedBlockingQueue<>();
+    HttpServer webhook =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    webhook.createContext(
+        "/",
+        exchange -> {
+          received.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    webhook.start();
+    try (tenant) {
+      ReceiverAddress address =
+          ReceiverAddress.of(
+              "http://127.0.0.1:" + webhook.getAddress().getPort(), UnaryOperator.identity());
+      teams.use(
+          Map.of("shop", SHOP),
+          ImmutableTable.of("shop", "hook", new ReceiverDraft(new Destination.Webhook(address))),
+          ImmutableListMultimap.of());
+
+      tenant.follow(incident("zebra"), 1);
+      teams.notifyError(error("zebra"), 1);
+      teams.notifyIncident("1", scope -> Optional.of(incident(scope.patterns().getFirst())), 1);
+      assertThat(received.take()).contains("cart fails", "firing").doesNotContain("zebra");
+
+      teams.notifyError(error("cart"), 2);
+      assertThat(received.take()).contains("NewError", "cart");
+
+      teams.notifyIncident("1", _ -> Optional.empty(), 3);
+      assertThat(received.take()).contains("cart fails", "resolved");
+    } finally {
+      webhook.stop(0);
+    }
+  }
+
+  @Test
+  void team_silences_an_incident_only_for_itself() {
+    ServiceScope risk = ServiceScope.of(List.of("risk"), List.of("cart"));
+    Silence silence =
+        Silence.of(
+            "quiet", List.of(new LabelMatcher("service", LabelMatcher.Kind.EQUAL, "cart")), 0, 10);
+    teams.use(
+        Map.of("shop", SHOP, "risk", risk),
+        ImmutableTable.of(),
+        ImmutableListMultimap.of("shop", silence));
+
+    assertThat(
+            Stream.of(SHOP, risk, ServiceScope.ALL)
+                .map(scope -> teams.silence(scope, Map.of("service", "cart"), 1).orElse("")))
+        .containsExactly("quiet", "", "");
+  }
+}

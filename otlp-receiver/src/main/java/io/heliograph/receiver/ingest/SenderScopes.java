@@ -1,0 +1,117 @@
+package io.heliograph.receiver.ingest;
+
+import com.google.common.base.Ascii;
+import io.heliograph.storage.ServiceScope;
+import io.heliograph.wire.AnyValueType;
+import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.KeyValueView;
+import io.heliograph.wire.OtlpTag;
+import io.heliograph.wire.ResourceView;
+import io.heliograph.wire.Slice;
+import io.heliograph.wire.WireCursor;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Restricts the requests of a team's token to that team's services. */
+public final class SenderScopes {
+  private static final int NAME_LENGTH_MAX = 80;
+
+  private SenderScopes() {}
+
+  /**
+   * The scope that the gate passed on in {@link ServiceScope#HEADER}. A malformed one has no
+   * services.
+   */
+  public static ServiceScope ofHeader(@Nullable String value) {
+    try {
+      return value == null ? ServiceScope.ALL : ServiceScope.decode(value);
+    } catch (IllegalArgumentException e) {
+      return ServiceScope.of(List.of(), List.of());
+    }
+  }
+
+  /**
+   * Removes the resources outside the sender's scope from the request's buffer, so that they never
+   * reach the log.
+   *
+   * @throws MalformedOtlpException if the bytes are not protobuf
+   */
+  static DroppedItems enforce(IngestRequest request) {
+    if (request.services().isAll()) {
+      return DroppedItems.NOTHING;
+    }
+    RequestBuffer buffer = request.buffer();
+    byte[] bytes = buffer.bytes();
+    int kept = 0;
+    long rejected = 0;
+    Optional<String> first = Optional.empty();
+    ResourceView resource = new ResourceView();
+    WireCursor fields = new WireCursor().reset(bytes, 0, buffer.length());
+    for (int start = 0; fields.nextField(); start = fields.end()) {
+      int length = fields.end() - start;
+      Optional<String> foreign =
+          fields.tag() == OtlpTag.Request.RESOURCE
+              ? foreignName(attributes(fields, resource), request.services())
+              : Optional.empty();
+      if (foreign.isEmpty()) {
+        System.arraycopy(bytes, start, bytes, kept, length);
+        kept += length;
+      } else {
+        rejected += RequestCheck.countItems(request.signal(), bytes, start, length);
+        first = first.or(() -> foreign);
+      }
+    }
+    var _ = buffer.replace(kept, buffer.length() - kept, bytes, 0);
+    return rejected == 0
+        ? DroppedItems.NOTHING
+        : report(rejected, first.orElseThrow(), request.services());
+  }
+
+  private static AttributesView attributes(WireCursor resourceItems, ResourceView resource) {
+    Slice message = new Slice();
+    WireCursor fields =
+        new WireCursor()
+            .reset(resourceItems.array(), resourceItems.offset(), resourceItems.length());
+    while (fields.nextField()) {
+      if (fields.tag() == OtlpTag.ResourceItems.RESOURCE) {
+        message.merge(fields);
+      }
+    }
+    return resource.wrap(message, new Slice()).attributes();
+  }
+
+  /**
+   * The name that puts a resource outside the scope. Of a repeated key, every value must be inside.
+   */
+  private static Optional<String> foreignName(AttributesView attributes, ServiceScope scope) {
+    boolean hasService = false;
+    for (int i = 0; i < attributes.size(); i++) {
+      KeyValueView attribute = attributes.at(i);
+      String key = attribute.key().utf8();
+      boolean isService = key.equals("service.name");
+      if (isService || key.equals(ServiceScope.TEAM_ATTRIBUTE)) {
+        String name =
+            attribute.value().type() == AnyValueType.STRING
+                ? attribute.value().content().utf8()
+                : "";
+        if (!(isService ? scope.contains(name) : scope.teams().contains(name))) {
+          return Optional.of(key + "=" + name);
+        }
+        hasService |= isService;
+      }
+    }
+    return hasService || scope.contains("")
+        ? Optional.empty()
+        : Optional.of("a resource without service.name");
+  }
+
+  private static DroppedItems report(long items, String first, ServiceScope scope) {
+    String message =
+        "rejected %d outside the services of the team %s"
+            .formatted(items, String.join(", ", scope.teams()));
+    String quoted = Ascii.truncate(first.replaceAll("[^ -~]", "?"), NAME_LENGTH_MAX, "...");
+    String remedy = " (add the service to the team, or use another token)";
+    return new DroppedItems(items, message + ", first " + quoted + remedy, message + remedy);
+  }
+}

@@ -1,0 +1,90 @@
+package io.heliograph.receiver.ingest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.ServiceScope;
+import io.heliograph.testkit.Seeds;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.logs.v1.ResourceLogs;
+import java.util.Arrays;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Compares the filter on bytes with one on messages, also for missing, repeated and numeric names.
+ */
+class SenderScopesRandomizedTest {
+  private static final ServiceScope SCOPE = ServiceScope.of(List.of("shop"), List.of("shop*"));
+  private static final List<String> KEYS =
+      List.of("service.name", "service.name", "host.name", ServiceScope.TEAM_ATTRIBUTE);
+
+  @Test
+  void only_resources_in_the_scope_remain() {
+    RandomGenerator random = Seeds.random("sender scopes");
+    for (int round = 0; round < 300; round++) {
+      List<ResourceLogs> sent =
+          Stream.generate(() -> resource(random)).limit(random.nextInt(6)).toList();
+      byte[] bytes = request(sent.stream());
+      try (RequestBuffer buffer = new RequestBuffer(new InFlightBytes(Long.MAX_VALUE), 1 << 20)) {
+        var _ = buffer.append(bytes, 0, bytes.length);
+
+        DroppedItems dropped =
+            SenderScopes.enforce(
+                new IngestRequest(Signal.LOGS, "default", SCOPE, buffer, "", "grpc"));
+
+        assertThat(Arrays.copyOf(buffer.bytes(), buffer.length()))
+            .isEqualTo(request(sent.stream().filter(SenderScopesRandomizedTest::isAllowed)));
+        assertThat(dropped.items())
+            .isEqualTo(
+                sent.stream()
+                    .filter(one -> !isAllowed(one))
+                    .mapToLong(one -> one.getScopeLogs(0).getLogRecordsCount())
+                    .sum());
+        assertThat(dropped.withoutQuotes()).doesNotContain("zebra");
+      }
+    }
+  }
+
+  private static byte[] request(Stream<ResourceLogs> resources) {
+    return ExportLogsServiceRequest.newBuilder()
+        .addAllResourceLogs(resources.toList())
+        .build()
+        .toByteArray();
+  }
+
+  private static boolean isAllowed(ResourceLogs logs) {
+    List<KeyValue> attributes = logs.getResource().getAttributesList();
+    return attributes.stream().anyMatch(one -> one.getKey().equals("service.name"))
+        && attributes.stream()
+            .allMatch(one ->
+                one.getKey().equals("host.name") || one.getValue().getStringValue().equals("shop"));
+  }
+
+  private static ResourceLogs resource(RandomGenerator random) {
+    ResourceLogs.Builder logs = ResourceLogs.newBuilder();
+    for (int i = random.nextInt(4); i > 0; i--) {
+      var value =
+          logs.getResourceBuilder()
+              .addAttributesBuilder()
+              .setKey(KEYS.get(random.nextInt(KEYS.size())))
+              .getValueBuilder();
+      switch (random.nextInt(6)) {
+        case 0 -> value.setIntValue(1);
+        case 1 -> value.setStringValue("zebra");
+        default -> value.setStringValue("shop");
+      }
+    }
+    var records = logs.addScopeLogsBuilder();
+    for (int i = random.nextInt(4); i > 0; i--) {
+      records
+          .addLogRecordsBuilder()
+          .getBodyBuilder()
+          .setStringValue("x".repeat(random.nextInt(200)));
+    }
+    return logs.build();
+  }
+}

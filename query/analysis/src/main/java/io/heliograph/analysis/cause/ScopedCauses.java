@@ -1,0 +1,70 @@
+package io.heliograph.analysis.cause;
+
+import io.heliograph.api.text.CauseSentence;
+import io.heliograph.api.v1.Evidence;
+import io.heliograph.api.v1.GraphNode;
+import io.heliograph.api.v1.RootCause;
+import io.heliograph.api.v1.Suspect;
+import io.heliograph.storage.ServiceScope;
+
+/**
+ * Restricts the result of an analysis of all services to a scope. Only the ranking remains: a
+ * sentence of evidence can quote both ends of a call, so a team gets its evidence from an analysis
+ * in its own scope.
+ */
+public final class ScopedCauses {
+  /** Replaces the name of a cause outside the scope. */
+  public static final String OUTSIDE = "a service outside your scope";
+
+  private ScopedCauses() {}
+
+  public static RootCause restrict(RootCause cause, ServiceScope scope) {
+    if (scope.isAll()) {
+      return cause;
+    }
+    RootCause.Builder visible =
+        RootCause.newBuilder()
+            .setWeak(cause.getWeak())
+            .setRange(cause.getRange())
+            .setBaseline(cause.getBaseline())
+            .setRankingVersion(cause.getRankingVersion())
+            .setTraceCount(cause.getTraceCount())
+            .setBaselineTraceCount(cause.getBaselineTraceCount())
+            .setService(scope.contains(cause.getService()) ? cause.getService() : "");
+    for (Suspect suspect : cause.getSuspectsList()) {
+      Suspect restricted = restrict(suspect, scope);
+      if (!restricted.getOutsideScope()
+          || visible.getSuspectsList().stream().noneMatch(Suspect::getOutsideScope)) {
+        visible.addSuspects(restricted);
+      }
+    }
+    return visible.setSummary(CauseSentence.of(visible.build()).inUtc()).build();
+  }
+
+  /**
+   * A dependency, such as a database, is in the scope if a service in the scope gave evidence of
+   * it.
+   */
+  private static Suspect restrict(Suspect suspect, ServiceScope scope) {
+
+    Suspect.Builder visible =
+        Suspect.newBuilder().setWeak(suspect.getWeak()).setConfidence(suspect.getConfidence());
+    boolean isService =
+        suspect.getType() == GraphNode.Type.TYPE_SERVICE
+            || suspect.getType() == GraphNode.Type.TYPE_UNSPECIFIED;
+    if (isService
+        ? !scope.contains(suspect.getService())
+        : suspect.getDetailsList().stream().noneMatch(one -> isVisible(one, scope))) {
+      return visible.setService(OUTSIDE).setOutsideScope(true).build();
+    }
+    return visible
+        .setService(suspect.getService())
+        .setType(suspect.getType())
+        .setScore(suspect.getScore())
+        .build();
+  }
+
+  private static boolean isVisible(Evidence evidence, ServiceScope scope) {
+    return !evidence.getService().isEmpty() && scope.contains(evidence.getService());
+  }
+}

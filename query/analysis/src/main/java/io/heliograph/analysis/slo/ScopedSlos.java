@@ -1,0 +1,20 @@
+package io.heliograph.analysis.slo;
+
+import io.heliograph.api.v1.Slo;
+import io.heliograph.storage.ServiceScope;
+
+/** Decides which SLOs a team sees. */
+final class ScopedSlos {
+  private ScopedSlos() {}
+
+  /**
+   * Of the SLOs without a team, only those on requests are known to read a single service. The
+   * others would show wrong figures in a scope.
+   */
+  static boolean isVisible(Slo slo, ServiceScope scope) {
+    return scope.isAll()
+        || (slo.getTeam().isEmpty()
+            ? slo.hasRequests() && scope.contains(slo.getService())
+            : scope.teams().contains(slo.getTeam()));
+  }
+}

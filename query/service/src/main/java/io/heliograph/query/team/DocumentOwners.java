@@ -1,0 +1,212 @@
+package io.heliograph.query.team;
+
+import com.google.common.collect.MapMaker;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.heliograph.api.team.OwnerPermissions;
+import io.heliograph.api.team.TeamName;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.documentstore.JsonObject;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.CallScope;
+import io.heliograph.storage.TenantScope;
+import io.heliograph.storage.file.CorruptFileException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Decides which team owns a document, and so who may see and change it. The owner is the member
+ * {@code team} of the JSON; an empty name stands for no team. Thread-safe.
+ */
+public final class DocumentOwners {
+  private static final String DASHBOARD = "dashboard";
+  private static final String RECEIVER = "alert-receiver";
+
+  /** The kinds that a team can own. Its members can neither read nor write others. */
+  private static final Set<String> KINDS =
+      Set.of(
+          DASHBOARD,
+          "saved-search",
+          "alert-rule",
+          "rule-file",
+          "slo",
+          RECEIVER,
+          "alert-silence",
+          "apply-source");
+
+  /** The owner of a corrupt document. No team has this name. */
+  private static final String UNKNOWN = "(unknown)";
+
+  private final DocumentStore store;
+  private final Teams teams;
+
+  /** An entry lasts as long as the store retains its version. */
+  private final Map<DocumentVersion, String> owners = new MapMaker().weakKeys().makeMap();
+
+  public DocumentOwners(DocumentStore store) {
+    this.store = store;
+    this.teams = new Teams(store);
+  }
+
+  /** The owner of a version. A deletion has the owner of the version before it. */
+  public String of(String tenant, DocumentVersion version) {
+    return canBeOwned(tenant, version.key())
+        ? owners.computeIfAbsent(version, _ -> read(tenant, version))
+        : "";
+  }
+
+  private boolean canBeOwned(String tenant, DocumentKey key) {
+    return KINDS.contains(key.kind()) && !key.isPrivate() && teams.areUsedBy(tenant);
+  }
+
+  private String read(String tenant, DocumentVersion version) {
+    return content(tenant, version).map(json -> JsonObject.team(json).orElse("")).orElse(UNKNOWN);
+  }
+
+  private Optional<String> content(String tenant, DocumentVersion version) {
+    try {
+      return store
+          .read(tenant, version.key(), version.version() - (version.isDeleted() ? 1 : 0))
+          .map(document -> document.json());
+    } catch (CorruptFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Whether a caller may see a version. A new owner also hides the versions before it. The gate has
+   * already restricted private documents to their user.
+   */
+  public boolean isVisible(TenantScope scope, DocumentVersion version) {
+    return scope.isAll()
+        || version.key().isPrivate()
+        || (isReadable(scope, version)
+            && store.versions(scope.tenant(), version.key()).stream()
+                .takeWhile(later -> later.version() > version.version())
+                .allMatch(later -> isReadable(scope, later)));
+  }
+
+  /** A dashboard has queries but no results, so those of no team are for everybody. */
+  private boolean isReadable(TenantScope scope, DocumentVersion version) {
+    String owner = of(scope.tenant(), version);
+    return owner.isEmpty()
+        ? version.key().kind().equals(DASHBOARD)
+        : scope.services().teams().contains(owner);
+  }
+
+  /**
+   * Authorizes a change by the caller of the current RPC.
+   *
+   * @param baseVersion the version that the change will be conditional on
+   * @param json the new content, a JSON object; empty for a deletion
+   * @return the content to store, which names its owner
+   * @throws StatusRuntimeException if the change is denied or its team is invalid
+   */
+  public Optional<String> authorize(DocumentKey key, long baseVersion, Optional<String> json) {
+    TenantScope scope = CallScope.current();
+    String tenant = scope.tenant();
+    if (!scope.isAll() && !KINDS.contains(key.kind())) {
+      throw ApiErrors.denied("a team cannot own documents of the kind " + key.kind());
+    }
+    if (key.isTeam() && json.isPresent()) {
+      var _ = ApiErrors.checked("json", () -> Teams.parse(key.name(), json.get()));
+    }
+    if (!canBeOwned(tenant, key)) {
+      return json;
+    }
+    OwnerPermissions caller = OwnerPermissions.OF_CALL.get();
+    boolean isReceiver = key.kind().equals(RECEIVER);
+    Predicate<String> mayChange = isReceiver ? caller.mayAdminister() : caller.mayWrite();
+    Optional<DocumentVersion> replaced = replaced(scope, key, baseVersion, mayChange);
+    return json.map(text -> {
+      Optional<String> named = JsonObject.team(text);
+      String owner =
+          named
+              .or(() -> replaced.map(version -> of(tenant, version)))
+              .orElseGet(() -> defaultOwner(tenant, mayChange));
+      if (!mayChange.test(checkName(owner))) {
+        throw ApiErrors.denied(
+            key + " can be given only to a team in which the caller may change it");
+      }
+      if (isReceiver) {
+        TeamSecrets.checkReceiver(text, replaced.flatMap(version -> content(tenant, version)));
+      }
+      return named.isPresent() || owner.isEmpty() ? text : withOwner(text, owner);
+    });
+  }
+
+  /**
+   * Authorizes replacing the current version with content that names no owner.
+   *
+   * @param team the new owner; empty for the default
+   * @return the owner of the new version
+   */
+  public String authorize(DocumentKey key, String team) {
+    String json = team.isEmpty() ? "{}" : withOwner("{}", checkName(team));
+    return authorize(key, currentVersion(CallScope.current().tenant(), key), Optional.of(json))
+        .flatMap(JsonObject::team)
+        .orElse("");
+  }
+
+  /** The base version for a change of the document as it is now. */
+  public long currentVersion(String tenant, DocumentKey key) {
+    return store
+        .newest(tenant, key)
+        .filter(newest -> !newest.isDeleted())
+        .map(DocumentVersion::version)
+        .orElse(0L);
+  }
+
+  /** The version that a change replaces; empty for a new document. */
+  private Optional<DocumentVersion> replaced(
+      TenantScope scope, DocumentKey key, long baseVersion, Predicate<String> mayChange) {
+    Optional<DocumentVersion> newest = store.newest(scope.tenant(), key);
+    Optional<DocumentVersion> replaced =
+        newest.filter(version -> !version.isDeleted() || baseVersion != 0);
+    if (replaced.isPresent() && !mayChange.test(of(scope.tenant(), replaced.get()))) {
+      throw baseVersion == 0
+          ? aborted(key + " already exists; choose another name")
+          : ApiErrors.denied(key + " can be changed only by its owner and by administrators");
+    }
+    // The owner of a version that this server has not applied yet is unknown.
+    if (Long.compareUnsigned(baseVersion, newest.map(DocumentVersion::version).orElse(0L)) > 0) {
+      throw aborted(key + " has no such version on this server; read it again");
+    }
+    return replaced;
+  }
+
+  private String defaultOwner(String tenant, Predicate<String> mayChange) {
+    if (mayChange.test("")) {
+      return "";
+    }
+    List<String> own = teams.all(tenant).keySet().stream().filter(mayChange).toList();
+    if (own.size() != 1) {
+      throw ApiErrors.invalid(
+          "json", "team: missing (expected: one of " + String.join(", ", own) + ")");
+    }
+    return own.getFirst();
+  }
+
+  private static String checkName(String owner) {
+    if (!owner.isEmpty() && !TeamName.isValid(owner)) {
+      throw ApiErrors.invalid(
+          "json",
+          "team: invalid or unknown (expected: " + TeamName.RULE + "; or \"\" for no team)");
+    }
+    return owner;
+  }
+
+  private static String withOwner(String json, String owner) {
+    String members = json.substring(json.indexOf('{') + 1);
+    return "{\"team\":\"" + owner + (members.strip().startsWith("}") ? "\"" : "\",") + members;
+  }
+
+  private static StatusRuntimeException aborted(String reason) {
+    return Status.ABORTED.withDescription(reason).asRuntimeException();
+  }
+}

@@ -1,0 +1,164 @@
+package io.heliograph.query.team;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.MapMaker;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
+import io.heliograph.api.team.TeamName;
+import io.heliograph.api.v1.Team;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TenantScope;
+import io.heliograph.storage.file.CorruptFileException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The definitions of teams. A team that cannot be read with certainty is absent, so it grants
+ * nothing. Thread-safe.
+ */
+public final class Teams {
+  private static final Logger log = LoggerFactory.getLogger(Teams.class);
+
+  private static final int ENTRIES_MAX = 500;
+  private static final int NAME_LENGTH_MAX = 300;
+  private static final Set<String> ROLES = Set.of("viewer", "editor", "administrator");
+
+  private final DocumentStore documents;
+
+  /** An entry lasts as long as the store retains its version. */
+  private final Map<DocumentVersion, Optional<Team>> parsed = new MapMaker().weakKeys().makeMap();
+
+  public Teams(DocumentStore documents) {
+    this.documents = documents;
+  }
+
+  /** Whether the tenant has teams, or had some. */
+  boolean areUsedBy(String tenant) {
+    return keys(tenant).findAny().isPresent();
+  }
+
+  private Stream<DocumentKey> keys(String tenant) {
+    return documents.sharedKeys(tenant, DocumentKey.TEAM).filter(DocumentKey::isTeam);
+  }
+
+  /** The teams of a tenant, by name. */
+  public Map<String, Team> all(String tenant) {
+    Map<String, Team> all = new TreeMap<>();
+    keys(tenant)
+        .forEach(key -> find(tenant, key.name()).ifPresent(team -> all.put(key.name(), team)));
+    return all;
+  }
+
+  /**
+   * @throws io.heliograph.storage.file.StorageException if the disk cannot be read now
+   */
+  public Optional<Team> find(String tenant, String name) {
+    return documents
+        .newest(tenant, DocumentKey.ofTeam(name))
+        .filter(newest -> !newest.isDeleted())
+        .flatMap(newest -> parsed.computeIfAbsent(newest, _ -> read(tenant, newest)));
+  }
+
+  /**
+   * The data that the rules and SLOs of an owner read.
+   *
+   * @param team empty for no team
+   * @throws IllegalArgumentException if the team is absent
+   */
+  public TenantScope scope(String tenant, String team) {
+    if (team.isEmpty()) {
+      return TenantScope.all(tenant);
+    }
+    Team found =
+        find(tenant, team)
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "team: %s does not exist or is unreadable; create it, or choose another team"
+                        .formatted(team)));
+    return new TenantScope(tenant, ServiceScope.of(List.of(team), found.getServicesList()));
+  }
+
+  /**
+   * Restricts a call to the data of a rule's or SLO's owner, so that all callers get the same
+   * result.
+   *
+   * @param team empty to keep the caller's scope
+   * @throws IllegalArgumentException if the team is absent
+   */
+  public Call restrict(Call call, String team) {
+    if (team.isEmpty()) {
+      return call;
+    }
+    if (!call.scope().isAll() && !call.scope().services().teams().contains(team)) {
+      throw ApiErrors.denied("team: not one of the caller's teams");
+    }
+    return new Call(scope(call.tenant(), team), call.budget(), call.mayUseCache(), call.shards());
+  }
+
+  private Optional<Team> read(String tenant, DocumentVersion version) {
+    try {
+      checkArgument(!documents.mayBeOutdated(version), "a later version may have been lost");
+      return documents
+          .read(tenant, version.key(), version.version())
+          .map(document -> parse(version.key().name(), document.json()));
+    } catch (IllegalArgumentException | CorruptFileException e) {
+      log.error(
+          "{} of tenant {} is unreadable, and grants no access until it is saved again: {}",
+          version.key(),
+          tenant,
+          e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Unknown fields are errors, because a later release may add one that restricts access.
+   *
+   * @throws IllegalArgumentException that names the invalid field
+   */
+  static Team parse(String name, String json) {
+    checkArgument(TeamName.isValid(name), "invalid team name (expected: %s)", TeamName.RULE);
+    Team.Builder team = Team.newBuilder();
+    try {
+      JsonFormat.parser().merge(json, team);
+    } catch (InvalidProtocolBufferException | RuntimeException e) {
+      throw new IllegalArgumentException(e.getMessage() + " (expected: the fields of Team)", e);
+    }
+    checkNames("services", team.getServicesList());
+    checkNames("groups", team.getGroupsMap().keySet());
+    team.getGroupsMap()
+        .forEach((group, role) ->
+            checkArgument(
+                ROLES.contains(role),
+                "groups: unknown role of %s (expected: viewer, editor or administrator)",
+                group));
+    return team.build();
+  }
+
+  private static void checkNames(String field, Collection<String> names) {
+    checkArgument(
+        names.size() <= ENTRIES_MAX,
+        "%s: %s entries (expected: at most %s)",
+        field,
+        names.size(),
+        ENTRIES_MAX);
+    checkArgument(
+        names.stream().allMatch(name -> !name.isBlank() && name.length() <= NAME_LENGTH_MAX),
+        "%s: invalid name (expected: 1 to %s characters)",
+        field,
+        NAME_LENGTH_MAX);
+  }
+}

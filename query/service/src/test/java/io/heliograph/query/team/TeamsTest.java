@@ -1,0 +1,96 @@
+package io.heliograph.query.team;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.heliograph.documentstore.DocumentChange;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.storage.LogPosition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A team that is not known with certainty grants nothing. */
+class TeamsTest {
+  private static final String TENANT = "default";
+  private static final DocumentKey SHOP = DocumentKey.ofTeam("shop");
+  private static final String ALL = "{\"services\": [\"*\"]}";
+
+  @TempDir Path directory;
+
+  private DocumentStore open() {
+    return DocumentStore.open(directory, () -> 0);
+  }
+
+  private static void put(DocumentStore store, DocumentKey key, String json) {
+    long base = store.newest(TENANT, key).map(DocumentVersion::version).orElse(0L);
+    long offset = store.consumer().passedOffset(0);
+    store
+        .consumer()
+        .apply(
+            new DocumentChange(key, base, "", json)
+                .toFrame(TENANT, 1 + offset, new UUID(1, offset)),
+            new LogPosition(0, offset));
+  }
+
+  @Test
+  void team_with_a_field_of_a_later_release_is_absent() {
+    try (DocumentStore store = open()) {
+      Teams teams = new Teams(store);
+      put(store, SHOP, ALL);
+      assertThat(teams.scope(TENANT, "shop").services().contains("ledger")).isTrue();
+
+      put(store, SHOP, "{\"services\": [\"*\"], \"except\": [\"ledger\"]}");
+
+      assertThatThrownBy(() -> teams.scope(TENANT, "shop")).hasMessageContaining("unreadable");
+    }
+  }
+
+  @Test
+  void shared_document_that_an_editor_saved_on_an_older_server_is_no_team() {
+    try (DocumentStore store = open()) {
+      put(store, new DocumentKey("team", "shop", ""), ALL);
+      assertThat(new Teams(store).all(TENANT)).isEmpty();
+    }
+  }
+
+  @Test
+  void lost_file_does_not_bring_back_an_earlier_version() throws IOException {
+    try (DocumentStore store = open()) {
+      put(store, SHOP, ALL);
+      // A large file is not merged with the next one.
+      put(
+          store,
+          new DocumentKey("dashboard", "large", ""),
+          "{\"a\":" + new SplittableRandom(1).longs(12_000).boxed().toList() + "}");
+    }
+    try (DocumentStore store = open()) {
+      put(store, SHOP, "{}");
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      Files.write(
+          files
+              .filter(file -> Character.isDigit(file.toFile().getName().charAt(0)))
+              .max(Comparator.naturalOrder())
+              .orElseThrow(),
+          new byte[200]);
+    }
+
+    try (DocumentStore store = open()) {
+      assertThat(store.newest(TENANT, SHOP).orElseThrow().version()).isOne();
+      assertThat(new Teams(store).all(TENANT)).isEmpty();
+      put(store, SHOP, "{}");
+    }
+    try (DocumentStore store = open()) {
+      assertThat(new Teams(store).all(TENANT)).containsKey("shop");
+    }
+  }
+}

@@ -1,0 +1,425 @@
+package io.heliograph.server;
+
+import static io.heliograph.server.GatedServer.bearer;
+import static io.heliograph.server.GatedServer.json;
+import static io.heliograph.server.GatedServer.with;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import io.heliograph.cli.Invocation;
+import io.heliograph.client.HeliographClient;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests teams on a real server: members, the owners of documents, alerts and the command line. */
+@Timeout(300)
+class TeamsIT {
+  @TempDir static Path directory;
+  private static GatedServer gated;
+  private static HttpServer webhook;
+
+  /** The notifications, each after the path of its receiver. */
+  private static final List<String> NOTIFICATIONS = new CopyOnWriteArrayList<>();
+
+  @BeforeAll
+  static void start() throws Exception {
+    gated =
+        GatedServer.start(directory.resolve("data"), Map.of("alerts.root-cause-timeout", "1ms"));
+    gated.team("shop", "cart", "shop-*");
+    gated.team("risk", "zebra");
+    webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    webhook.createContext(
+        "/",
+        exchange -> {
+          NOTIFICATIONS.add(
+              exchange.getRequestURI().getPath()
+                  + " "
+                  + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    webhook.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    gated.close();
+    webhook.stop(0);
+  }
+
+  /** Takes JSON with single quotes, and returns the status. */
+  private static int put(String document, String json, String token) throws Exception {
+    int status = gated.put(document, json.replace('\'', '"'), token).statusCode();
+    return status < 300 ? 200 : status;
+  }
+
+  private static void save(String document, String json, String token) throws Exception {
+    assertThat(put(document, json, token)).as(document).isEqualTo(200);
+  }
+
+  private static HttpResponse<String> call(String rpc, String json, String token) throws Exception {
+    return gated.call(rpc, json.replace('\'', '"'), bearer(token));
+  }
+
+  private static String get(String path, String token) throws Exception {
+    return json(gated.get(path, bearer(token))).toString();
+  }
+
+  private static String prometheus(String path, String token) throws Exception {
+    return json(gated.send("GET", "/prometheus/api/v1/" + path, "", bearer(token))).toString();
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await()
+        .atMost(Duration.ofSeconds(45))
+        .pollInterval(Duration.ofMillis(300))
+        .untilAsserted(assertion);
+  }
+
+  private static String receiver(String path) {
+    return "{'type':'TYPE_WEBHOOK','url':'http://127.0.0.1:%d/%s'}"
+        .formatted(webhook.getAddress().getPort(), path);
+  }
+
+  private static String received(String path) {
+    return NOTIFICATIONS.stream()
+        .filter(one -> one.startsWith("/" + path + " "))
+        .collect(Collectors.joining());
+  }
+
+  private static String rule(String title, String expression) {
+    return "{'title':'%s','expression':'%s','intervalNanos':'1000000000'}"
+        .formatted(title, expression);
+  }
+
+  @Test
+  void rpcs_without_support_for_scopes_are_denied_even_to_a_teams_administrator() throws Exception {
+    String token = gated.teamToken("ADMINISTER", "shop");
+    JsonNode denied = json(gated.get("identity", bearer(token))).required("rpcsDeniedToTeams");
+    assertThat(denied.toString()).contains("CreateToken", "DeleteSpans", "GetUsage");
+    for (JsonNode rpc : denied) {
+      assertThat(call(rpc.asText(), "{}", token).statusCode()).as(rpc.asText()).isEqualTo(403);
+    }
+    assertThat(call("AdminService/GetUsage", "{}", token).body())
+        .contains("restricted to those of the team shop");
+    for (String path : List.of("/metrics", "/prometheus/api/v1/alertmanagers")) {
+      assertThat(gated.send("GET", path, "", bearer(token)).statusCode()).isEqualTo(403);
+    }
+    for (String document :
+        List.of("team/shop", "retention-rule/a", "incident/a", "detection-limit/a")) {
+      assertThat(put(document, "{}", token)).as(document).isEqualTo(403);
+    }
+    assertThat(put("team/shop", "{}", gated.token("editor", "WRITE"))).isEqualTo(403);
+    assertThat(get("tokens", gated.token("other", "ADMINISTER", "other"))).doesNotContain("shop");
+  }
+
+  @Test
+  void deleted_team_ends_access_and_rules_and_is_audited() throws Exception {
+    gated.team("gone", "audited-service");
+    String token = gated.teamToken("WRITE", "gone");
+    Map<String, String> session = gated.session(token);
+    save("alert-rule/gone", rule("Gone", "vector(1) > 2"), token);
+    assertThat(json(gated.get("documents?kind=alert-rule", session)).path("total").asInt()).isOne();
+
+    save("team/gone", "", gated.admin);
+
+    assertThat(gated.get("documents", session).statusCode()).isEqualTo(403);
+    assertThat(gated.get("documents", bearer(token)).body())
+        .contains("no longer belongs to a team");
+    eventually(
+        () -> assertThat(prometheus("rules", gated.admin)).contains("team: gone does not exist"));
+    eventually(() ->
+        assertThat(
+                gated
+                    .get("logs?query=audit.kind:change&limit=1000", bearer(gated.admin, "_audit"))
+                    .body())
+            .contains("audited-service"));
+  }
+
+  @Test
+  void invalid_teams_and_grants_are_rejected() throws Exception {
+    for (String team :
+        List.of(
+            "{'services':['']}",
+            "{'except':['a']}",
+            "{'services':'a'}",
+            "{'groups':{'a':'owner'}}")) {
+      assertThat(put("team/bad", team, gated.admin)).as(team).isEqualTo(400);
+    }
+    assertThat(put("team/a.b", "{}", gated.admin)).isEqualTo(400);
+    for (String grant :
+        List.of(
+            "'teamTenant':'default'",
+            "'teamTenant':'default','teams':['none']",
+            "'tenants':['default'],'teams':['shop']",
+            "'allTenants':true,'teamTenant':'default','teams':['shop']")) {
+      assertThat(
+              call(
+                      "AccessService/CreateToken",
+                      "{'name':'a','grant':{'rights':['RIGHT_READ']," + grant + "}}",
+                      gated.admin)
+                  .statusCode())
+          .as(grant)
+          .isEqualTo(400);
+    }
+  }
+
+  @Test
+  void only_the_team_and_administrators_change_its_documents() throws Exception {
+    String shop = gated.teamToken("WRITE", "shop");
+    save("dashboard/own", " { } ", shop);
+    save("dashboard/common", "{}", gated.admin);
+    for (String other :
+        List.of(
+            gated.teamToken("ADMINISTER", "risk"),
+            gated.teamToken("READ", "shop"),
+            gated.token("editor", "WRITE"))) {
+      assertThat(put("dashboard/own", "{}", other)).isEqualTo(403);
+      assertThat(put("dashboard/own", "", other)).isEqualTo(403);
+    }
+    for (String json : List.of("{'team':''}", "{'team':'risk'}", "{'team':'shop','team':'risk'}")) {
+      assertThat(put("dashboard/own", json, shop)).as(json).isEqualTo(403);
+    }
+    assertThat(put("dashboard/own", "{'team':null}", shop)).isEqualTo(400);
+    assertThat(put("dashboard/common", "{'team':'shop'}", shop)).isEqualTo(403);
+    assertThat(put("dashboard/either", "{}", gated.teamToken("WRITE", "shop", "risk")))
+        .isEqualTo(400);
+
+    save("dashboard/own", "{'title':'Edited'}", gated.admin);
+
+    assertThat(get("documents/dashboard/own", shop))
+        .isEqualTo("{\"team\":\"shop\",\"title\":\"Edited\"}");
+  }
+
+  @Test
+  void lists_history_and_the_change_feed_omit_the_documents_of_others() throws Exception {
+    String shop = gated.teamToken("WRITE", "shop");
+    save("dashboard/moved", "{'title':'zebra'}", gated.admin);
+    assertThat(get("documents/dashboard/moved", shop)).contains("zebra");
+    HttpRequest watch =
+        GatedServer.request(
+            gated.server.queryPort(),
+            "GET",
+            GatedServer.API + "document-changes",
+            "",
+            bearer(shop));
+    try (Stream<String> lines =
+        gated.http.send(watch, HttpResponse.BodyHandlers.ofLines()).body()) {
+      save("dashboard/moved", "{'title':'zebra','team':'risk'}", gated.admin);
+      save("saved-search/zebra", "{}", gated.admin);
+      assertThat(gated.get("documents", with(bearer(shop), "x-heliograph-scope", "risk;*")).body())
+          .doesNotContain("zebra", "risk");
+      assertThat(gated.get("documents/dashboard/moved?version=1", bearer(shop)).statusCode())
+          .isEqualTo(404);
+
+      save("dashboard/moved", "{'title':'Handed over','team':'shop'}", gated.admin);
+
+      assertThat(lines.filter(line -> line.contains("\"key\"")).findFirst().orElseThrow())
+          .contains("Handed over");
+      assertThat(get("documents/dashboard/moved/versions", shop))
+          .contains("Handed over")
+          .doesNotContain("zebra");
+    }
+  }
+
+  @Test
+  void receivers_of_a_team_use_only_its_secrets() throws Exception {
+    String shop = gated.teamToken("ADMINISTER", "shop");
+    json(call("SecretService/PutSecret", "{'name':'team.risk.key','value':'a'}", gated.admin));
+    json(call("SecretService/PutSecret", "{'name':'team.shop.key','value':'b'}", shop));
+
+    assertThat(call("SecretService/DeleteSecret", "{'name':'team.risk.key'}", shop).statusCode())
+        .isEqualTo(403);
+    assertThat(get("secrets", shop)).contains("team.shop.key").doesNotContain("risk");
+    String foreign = receiver("${secret:team.risk.key}");
+    assertThat(put("alert-receiver/keyed", foreign, shop)).isEqualTo(403);
+    assertThat(call("AlertService/TestReceiver", "{'unsaved':" + foreign + "}", shop).statusCode())
+        .isEqualTo(403);
+    assertThat(put("alert-receiver/keyed", receiver("a"), gated.teamToken("WRITE", "shop")))
+        .isEqualTo(403);
+    save("alert-receiver/keyed", receiver("${secret:team.shop.key}"), shop);
+    assertThat(get("documents/alert-receiver/keyed", shop)).contains("team.shop.key");
+  }
+
+  @Test
+  void receivers_and_silences_of_a_team_get_only_its_alerts() throws Exception {
+    String shop = gated.teamToken("ADMINISTER", "shop");
+    String risk = gated.teamToken("ADMINISTER", "risk");
+    save("alert-receiver/shop", receiver("shop"), shop);
+    save("alert-receiver/risk", receiver("risk"), risk);
+    save("alert-receiver/all", receiver("all"), gated.admin);
+    save(
+        "alert-silence/loud",
+        "{'matchers':[{'name':'alertname','comparison':'COMPARISON_MATCHES','value':'Loud.*'}],'endUnixNano':'9000000000000000000'}",
+        shop);
+    save("alert-rule/loud-shop", rule("LoudShop", "vector(1)"), shop);
+    save(
+        "alert-rule/loud-risk",
+        rule("LoudRisk", "vector(1)").replace("{", "{'labels':{'heliograph_team':'shop'},"),
+        risk);
+    // This alert follows the silenced one, and inherits its team label.
+    save("alert-rule/loud-all", rule("LoudAll", "ALERTS{alertname=`LoudShop`}"), gated.admin);
+    save("alert-rule/calm-shop", rule("CalmShop", "vector(1)"), shop);
+
+    eventually(() -> {
+      assertThat(received("all"))
+          .contains("LoudRisk", "LoudAll", "CalmShop")
+          .doesNotContain("\"LoudShop");
+      assertThat(received("shop")).contains("CalmShop").doesNotContain("Loud");
+      assertThat(received("risk")).contains("LoudRisk").doesNotContain("Shop", "LoudAll");
+      assertThat(get("incidents", gated.admin)).contains("LoudRisk", "LoudAll", "LoudShop");
+    });
+    for (String seen :
+        List.of(prometheus("rules", shop), prometheus("alerts", shop), get("incidents", shop))) {
+      assertThat(seen).contains("LoudShop").doesNotContain("LoudRisk", "LoudAll");
+    }
+  }
+
+  @Test
+  void rules_read_the_services_of_their_team_and_record_series_for_it() throws Exception {
+    String shop = gated.teamToken("WRITE", "shop");
+    json(
+        gated.send(
+            "POST",
+            "/v1/metrics",
+            TeamSendersIT.request("metrics", "cart", "zebra", "shop-eu"),
+            bearer(gated.admin)));
+    String file =
+        "groups: [{name: g, interval: 1s, rules: [{record: senders, expr: count(sent), labels: {job: zebra}}]}]\\n---\\napiVersion: v1\\nkind: Secret\\n";
+    save("rule-file/senders", "{'text':'" + file + "'}", shop);
+    save(
+        "alert-rule/template",
+        rule("Template", "senders")
+            .replace(
+                "{",
+                "{'annotations':{'jobs':'{{ range query `sent` | sortByLabel `job` }}{{ .Labels.job }};{{ end }}'},"),
+        shop);
+
+    eventually(() -> {
+      assertThat(prometheus("query?query=senders", shop))
+          .contains("\"heliograph_team\":\"shop\"", ",\"2\"]");
+      assertThat(prometheus("alerts", shop)).contains("\"cart;shop-eu;\"");
+    });
+    assertThat(prometheus("query?query=senders", gated.teamToken("READ", "risk")))
+        .contains("\"result\":[]");
+    assertThat(prometheus("query?query=target_info", gated.admin))
+        .doesNotContain("heliograph_team");
+  }
+
+  @Test
+  void slos_and_notes_are_restricted_to_the_team() throws Exception {
+    String shop = gated.teamToken("WRITE", "shop");
+    for (String service : List.of("cart", "zebra")) {
+      save(
+          "slo/" + service,
+          "{'title':'Up','service':'%s','requests':{},'targetPercent':99}".formatted(service),
+          gated.admin);
+      json(
+          call(
+              "NoteService/CreateNote",
+              "{'text':'deployed','service':'%s'}".formatted(service),
+              gated.admin));
+    }
+    save("slo/own", "{'title':'Own','service':'cart','requests':{},'targetPercent':99}", shop);
+
+    assertThat(get("slos", shop)).contains("Up", "Own").doesNotContain("zebra", "STATE_FAILED");
+    assertThat(gated.get("slos/zebra", bearer(shop)).statusCode()).isEqualTo(404);
+    assertThat(get("notes", shop)).contains("cart").doesNotContain("zebra");
+    assertThat(call("NoteService/CreateNote", "{'text':'a','service':'zebra'}", shop).statusCode())
+        .isEqualTo(403);
+  }
+
+  @Test
+  void shared_incident_can_be_acknowledged_but_not_labelled() throws Exception {
+    String shop = gated.teamToken("WRITE", "shop");
+    String finding = "{'service':'%s','signal':'DETECTED_SIGNAL_ERRORS','seen':0.5}";
+    String incident =
+        "{'incident':{'id':'%s','openedUnixNano':'1','closedUnixNano':'"
+            + (ServerIT.nowUnixNanos() - Duration.ofHours(1).toNanos())
+            + "','findings':[%s]}}";
+    save(
+        "incident/both",
+        incident.formatted("both", finding.formatted("zebra") + "," + finding.formatted("cart")),
+        gated.admin);
+    save("incident/hidden", incident.formatted("hidden", finding.formatted("zebra")), gated.admin);
+
+    assertThat(json(call("DetectionService/AcknowledgeIncident", "{'id':'both'}", shop)).toString())
+        .contains("token:shop")
+        .doesNotContain("zebra");
+    for (String rpc : List.of("LabelIncident", "LabelRootCause")) {
+      assertThat(call("DetectionService/" + rpc, "{'id':'both'}", shop).statusCode())
+          .isEqualTo(403);
+    }
+    assertThat(call("DetectionService/AcknowledgeIncident", "{'id':'hidden'}", shop).statusCode())
+        .isEqualTo(404);
+    assertThat(get("incidents/hidden", gated.admin)).doesNotContain("token:shop");
+  }
+
+  private static Invocation run(String token, String tenant, Object... arguments) {
+    return Invocation.run(
+        name -> Optional.of(token).filter(_ -> name.equals("HELIOGRAPH_TOKEN")),
+        HeliographClient::connect,
+        Stream.concat(
+                Stream.of(arguments).map(String::valueOf),
+                Stream.of("--server=127.0.0.1:" + gated.server.queryPort(), "--tenant=" + tenant))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void apply_by_a_team_is_repeatable_and_an_export_keeps_teams_and_owners() throws Exception {
+    Path files = Files.createDirectory(directory.resolve("files"));
+    Files.writeString(
+        files.resolve("rules.yaml"),
+        "groups: [{name: g, rules: [{record: one, expr: vector(1)}]}]\n");
+    Files.writeString(files.resolve("board.json"), "{\"title\": \"Board\", \"panels\": []}");
+    run(
+            gated.admin,
+            "first",
+            "teams",
+            "set",
+            "desk",
+            "--services=a,b-*",
+            "--group=cn=desk,o=firm=editor")
+        .succeeds();
+    String desk =
+        run(gated.admin, "first", "tokens", "create", "ci", "--permissions=write", "--teams=desk")
+            .succeeds()
+            .out()
+            .strip();
+    assertThat(run(desk, "first", "whoami").out()).contains("first (team desk)");
+    run(desk, "first", "apply", files).succeeds();
+    run(desk, "first", "apply", files, "--dry-run").succeeds();
+
+    Path copy = directory.resolve("copy");
+    run(gated.admin, "first", "documents", "export", copy).succeeds();
+    run(gated.admin, "second", "apply", copy).succeeds();
+    run(gated.admin, "second", "apply", copy, "--dry-run").succeeds();
+
+    assertThat(run(gated.admin, "second", "teams").out())
+        .contains("desk", "a,b-*", "cn=desk,o=firm=editor");
+    assertThat(run(gated.admin, "second", "documents", "get", "rule-file/rules").out())
+        .contains("\"desk\"");
+    run(gated.admin, "first", "teams", "assign", "", "board").succeeds();
+    run(desk, "first", "documents", "delete", "board").failsWith("only by its owner");
+  }
+}
