@@ -1,5 +1,7 @@
 package io.heliograph.logindex.search;
 
+import java.util.Map;
+import java.util.HashMap;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.aggregate.Accumulator;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Aggregates a sample of the pages of a query, and extrapolates to all.
  *
- * <p>Pages are read in an order whose every prefix is spread evenly over the time range, until
+ * <p>Pages are read in the order of {@link PageSampler}, until
  * enough of them have matches. A selective filter therefore reads more pages, and is exact if few
  * pages match. Warnings, errors and fatal records are separately sampled strata, so a rare severity
  * is counted exactly among any number of other records.
@@ -45,16 +47,7 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
 
   private static final int ROUND_PAGES_MIN = 16;
 
-  /** The fractional part of the golden ratio, times 2^64. */
-  private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
-
-  private static final Comparator<ScannedPage> BY_TIME =
-      Comparator.comparing(
-          ScannedPage::summary,
-          Comparator.comparingLong(PageSummary::minTimeUnixNanos)
-              .thenComparingLong(PageSummary::maxTimeUnixNanos)
-              .thenComparingLong(PageSummary::minLogOffset)
-              .thenComparingLong(PageSummary::maxLogOffset));
+  
 
   private final RecordSource source;
   private final RecordQuery query;
@@ -85,7 +78,7 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
   }
 
   private void read() {
-    PageScan scan = source.pages(query, query.order());
+    PageScan scan = source.pages(query, ScanOrder.SCATTERED);
     List<ScannedPage> pages = scan.rest();
     if (sampling.isExactFor(pages.stream().mapToLong(page -> page.summary().rowCount()).sum())) {
       source.feed(exact, query, scan.again(pages));
@@ -98,7 +91,7 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
       List<ScannedPage> candidates = source.pages(severe, ScanOrder.OLDEST_FIRST).rest();
       strata.add(new Stratum(candidates, Math.ceilDiv(sampling.records(), 2)));
     }
-    Queue<ScannedPage> remaining = spread(pages);
+    Queue<ScannedPage> remaining = new ArrayDeque<>(pages);
     for (int read = 0; !remaining.isEmpty(); ) {
       List<ScannedPage> round = take(remaining, Math.max(ROUND_PAGES_MIN, read / 4));
       source.feed(sampled, query, scan.again(round));
@@ -107,20 +100,7 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
     }
   }
 
-  /* The n-th page is near n times the golden ratio, modulo 1, of the way through the range. */
-  private static Queue<ScannedPage> spread(List<ScannedPage> pages) {
-    List<ScannedPage> byTime = pages.stream().sorted(BY_TIME).toList();
-    List<Integer> visitOrder =
-        IntStream.range(0, byTime.size())
-            .boxed()
-            .sorted(Comparator.comparingLong(index -> index * GOLDEN_RATIO))
-            .toList();
-    ScannedPage[] inVisitOrder = new ScannedPage[byTime.size()];
-    for (int position = 0; position < inVisitOrder.length; position++) {
-      inVisitOrder[visitOrder.get(position)] = byTime.get(position);
-    }
-    return new ArrayDeque<>(List.of(inVisitOrder));
-  }
+  
 
   /** The next pages that an open stratum needs. */
   private List<ScannedPage> take(Queue<ScannedPage> remaining, int count) {
@@ -140,21 +120,21 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
 
   private Sampled<A> result() {
     A all = exact.merged();
-    List<A> parts = strata.isEmpty() ? List.of() : sampled.merged().parts;
     boolean isEstimate = false;
-    for (int i = 0; i < parts.size(); i++) {
-      Optional<SampleWeight> weight = strata.get(i).weight();
-      weight.ifPresent(parts.get(i)::scale);
-      isEstimate |= weight.isPresent();
-      all.merge(parts.get(i));
-    }
+Map<Stratum.Cluster, A> parts = sampled.merged().parts;
+for (Stratum stratum : strata) { for (Stratum.Cluster cluster : stratum.clusters()) {
+Optional<SampleWeight> weight = cluster.weight();
+isEstimate |= weight.isPresent();
+A part = parts.get(cluster);
+if (part != null) { weight.ifPresent(part::scale); all.merge(part); }
+} }
     return new Sampled<>(all, isEstimate ? strata.stream().mapToLong(Stratum::records).sum() : 0);
   }
 
-  /** The counts of one worker, by stratum. */
+  /** The counts of one worker, by stratum and cluster. */
   private final class ByStratum implements Accumulator<MatchedPage, ByStratum> {
 
-    final List<A> parts = strata.stream().map(_ -> factory.get()).toList();
+    final Map<Stratum.Cluster, A> parts = new HashMap<>();
 
     @Override
     public void add(MatchedPage matched) {
@@ -163,9 +143,9 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
       for (int row : matched.rows().toArray()) {
         rows.get(STRATA[SeverityRange.numberOf(severities[row])]).add(row);
       }
-      for (int i = 0; i < parts.size(); i++) {
-        if (strata.get(i).isOpen() && !rows.get(i).isEmpty()) {
-          parts.get(i).add(matched.only(rows.get(i)));
+      for (int i = 0; i < strata.size(); i++) {
+Optional<Stratum.Cluster> cluster = strata.get(i).openCluster(matched.summary());
+if (cluster.isPresent() && !rows.get(i).isEmpty()) { part(cluster.get()).add(matched.only(rows.get(i)));
           strata.get(i).count(rows.get(i).count(), severities.length);
         }
       }
@@ -173,9 +153,8 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
 
     @Override
     public void merge(ByStratum other) {
-      for (int i = 0; i < parts.size(); i++) {
-        parts.get(i).merge(other.parts.get(i));
-      }
-    }
+      other.parts.forEach((cluster, counts) -> part(cluster).merge(counts)); }
+
+private A part(Stratum.Cluster cluster) { return parts.computeIfAbsent(cluster, _ -> factory.get()); }
   }
 }

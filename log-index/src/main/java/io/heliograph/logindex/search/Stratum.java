@@ -1,5 +1,8 @@
 package io.heliograph.logindex.search;
 
+import java.util.Collection;
+import io.heliograph.storage.search.PageSampler;
+import java.util.TreeMap;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.search.PageKey;
 import io.heliograph.storage.search.ScannedPage;
@@ -12,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The records of some severities, which are sampled independently of the others. Workers may call
- * {@link #isOpen} and {@link #count}. Only the searching thread calls the other methods, between
+ * {@link #openCluster} and {@link #count}. Only the searching thread calls the other methods, between
  * rounds.
  */
 final class Stratum {
@@ -20,30 +23,41 @@ final class Stratum {
   /** Counting a row costs about this many times as much as decoding it. */
   private static final int DECODED_PER_COUNTED = 4;
 
-  private final Map<PageKey, PageSummary> candidates = new HashMap<>();
+  /** A page covers only seconds, so fewer would miss how the services of a cluster change. */
+private static final int CLUSTER_PAGES_MIN = 6;
+
+/** The pages of one {@linkplain PageSampler#clusterOf cluster}, which have their own weight. */
+static final class Cluster {
+private final Map<PageKey, PageSummary> candidates = new HashMap<>();
   private final List<PageSummary> sample = new ArrayList<>();
+private volatile boolean isOpen=true;
+
+/** Empty if all pages were read, or if the query ended before the sample was large enough. */
+Optional<SampleWeight> weight() { return isOpen || sample.size() == candidates.size() ? Optional.empty() : Optional.of(new SampleWeight(List.copyOf(candidates.values()), sample)); }
+}
+
+private final Map<Integer, Cluster> clusters = new TreeMap<>();
   private final long workMax;
   private final AtomicLong work = new AtomicLong();
   private final AtomicLong records = new AtomicLong();
-  private volatile boolean isOpen = true;
 
   /**
    * @param pages the pages that may contain records of the stratum
    * @param workMax the work, in counted records, after which the sample is large enough
    */
   Stratum(List<ScannedPage> pages, long workMax) {
-    pages.forEach(page -> candidates.put(page.key(), page.summary()));
+    for (ScannedPage page : pages) { clusters.computeIfAbsent(PageSampler.clusterOf(page.summary()), _ -> new Cluster()).candidates.put(page.key(), page.summary()); }
     this.workMax = workMax;
   }
 
-  /** Whether its records are still counted. */
-  boolean isOpen() {
-    return isOpen;
-  }
+  Collection<Cluster> clusters() { return clusters.values(); }
+
+/** The cluster of a page, if its records are still counted. */
+Optional<Cluster> openCluster(PageSummary page) { return Optional.ofNullable(clusters.get(PageSampler.clusterOf(page))).filter(cluster -> cluster.isOpen); }
 
   /** Makes a page part of the sample if the stratum needs it, and returns whether it does. */
   boolean take(ScannedPage page) {
-    return isOpen && candidates.containsKey(page.key()) && sample.add(page.summary());
+    Optional<Cluster> cluster = openCluster(page.summary()).filter(open -> open.candidates.containsKey(page.key())); cluster.ifPresent(open -> open.sample.add(page.summary())); return cluster.isPresent();
   }
 
   /** Records the work done on a page. Pages without matches are not counted. */
@@ -52,19 +66,11 @@ final class Stratum {
     work.addAndGet(matches + pageRows / DECODED_PER_COUNTED);
   }
 
-  /** Closes the stratum if its sample is large enough. */
+  /** Closes the clusters whose samples are large enough. */
   void endRound() {
-    isOpen = work.get() < workMax;
+    for (Cluster cluster : clusters()) { cluster.isOpen = work.get() < workMax || cluster.sample.size() < CLUSTER_PAGES_MIN; }
   }
 
   long records() {
-    return records.get();
-  }
-
-  /** Empty if all pages were read, or if the query ended before the sample was large enough. */
-  Optional<SampleWeight> weight() {
-    return isOpen || sample.size() == candidates.size()
-        ? Optional.empty()
-        : Optional.of(new SampleWeight(List.copyOf(candidates.values()), sample));
-  }
+    return records.get(); }
 }

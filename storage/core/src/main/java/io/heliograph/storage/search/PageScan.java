@@ -91,6 +91,9 @@ public final class PageScan {
   private final ReadAhead readAhead;
   private long rows;
 
+/** The scan whose pages this one reorders when it starts. */
+private @Nullable PageScan unordered;
+
   /**
    * @param corruption the snapshot's warnings, to which the scan adds
    */
@@ -107,13 +110,9 @@ public final class PageScan {
     this.budget = budget;
     this.cache = cache;
     this.corruption = corruption;
-    Comparator<PageSummary> pageOrder = pageOrder(order);
-    this.first =
-        switch (order) {
-          case NEWEST_FIRST -> Comparator.comparingLong(Step::maxTime).reversed();
-          case OLDEST_FIRST -> Comparator.comparingLong(Step::minTime);
-          case SCATTERED -> Comparator.comparingLong(PageScan::scattered);
-        };
+    boolean isNewestFirst = order == ScanOrder.NEWEST_FIRST;
+Comparator<PageSummary> pageOrder = isNewestFirst ? Comparator.comparingLong(PageSummary::maxTimeUnixNanos).reversed() : Comparator.comparingLong(PageSummary::minTimeUnixNanos);
+this.first = isNewestFirst ? Comparator.comparingLong(Step::maxTime).reversed() : Comparator.comparingLong(Step::minTime);
     this.steps = new PriorityQueue<>(first);
     this.evicted = new EvictedPartitions(choice, order, budget, corruption);
     this.readAhead =
@@ -121,13 +120,7 @@ public final class PageScan {
             new PriorityQueue<>(Comparator.comparing(ReadAhead.Page::summary, pageOrder)));
   }
 
-  private static Comparator<PageSummary> pageOrder(ScanOrder order) {
-    return switch (order) {
-      case NEWEST_FIRST -> Comparator.comparingLong(PageSummary::maxTimeUnixNanos).reversed();
-      case OLDEST_FIRST -> Comparator.comparingLong(PageSummary::minTimeUnixNanos);
-      case SCATTERED -> Comparator.comparingLong(PageScan::scattered);
-    };
-  }
+  
 
   private PageScan(PageScan all) {
     this.choice = all.choice;
@@ -149,24 +142,12 @@ public final class PageScan {
    */
   public PageScan again(List<ScannedPage> pages) {
     PageScan listed = new PageScan(this);
-    for (ScannedPage page : pages) {
-      if (page instanceof EvictedPage remote) {
-        remote.lineUp(listed.readAhead);
-      }
-      listed.add((PageStep) page);
-    }
-    return listed;
-  }
+    listed.addAll(pages); return listed; }
 
-  /** Partitions come first, so that all pages are known before one is read. */
-  private static long scattered(Step step) {
-    return step instanceof PageStep page ? scattered(page.summary()) : Long.MIN_VALUE;
-  }
+/** Creates a scan that returns this one's pages in the order of {@link PageSampler}. */
+PageScan scattered() { PageScan sample = new PageScan(this); sample.unordered = this; return sample; }
 
-  private static long scattered(PageSummary page) {
-    long offsetHash = ByteHash.hash(page.minLogOffset(), page.maxLogOffset());
-    return ByteHash.hash(page.minTimeUnixNanos(), offsetHash ^ page.maxTimeUnixNanos());
-  }
+private void addAll(List<ScannedPage> pages) { for (ScannedPage page : pages) { if (page instanceof EvictedPage remote) { remote.lineUp(readAhead); } add((PageStep) page); } }
 
   void add(PartitionReader partition) {
     PartitionState state = partition.state();
@@ -243,7 +224,8 @@ public final class PageScan {
    */
   public Optional<ScannedPage> next(long boundUnixNanos) {
     budget.checkTime();
-    for (Step step = peek(); step != null && isWithin(step, boundUnixNanos); step = peek()) {
+    if (unordered != null) { addAll(PageSampler.order(unordered.rest())); unordered = null; }
+for (Step step = peek(); step != null && isWithin(step, boundUnixNanos); step = peek()) {
       switch (step) {
         case NextEvicted _ -> {
           budget.checkTime();

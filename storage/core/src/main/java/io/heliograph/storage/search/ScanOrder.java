@@ -6,6 +6,6 @@ public enum ScanOrder {
   NEWEST_FIRST,
   /** By the pages' earliest event time, ascending. */
   OLDEST_FIRST,
-  /** In a deterministic pseudo-random order, so that the first pages are a fair sample. */
+  /** In the order of {@link PageSampler}, so that the first pages are a fair sample. */
   SCATTERED
 }

@@ -238,8 +238,7 @@ public final class SearchSnapshot implements AutoCloseable {
           .ifPresent(pages -> pages.pages().forEach(page -> scan.add(pages.partition(), page)));
       view.live().forEach(rows -> scan.add(view.logPartition(), rows));
     }
-    return scan;
-  }
+    return order == ScanOrder.SCATTERED ? scan.scattered() : scan; }
 
   /**
    * Evaluates the pages of a scan in parallel.
