@@ -8,9 +8,9 @@ import io.heliograph.logindex.facet.PartialFacets;
 import io.heliograph.logindex.pattern.PartialPatterns;
 import io.heliograph.logindex.pattern.PatternReadScan;
 import io.heliograph.logindex.pattern.PatternRows;
+import io.heliograph.logindex.record.OpenPages;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.RecordPage;
-import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.result.Aggregated;
 import io.heliograph.logindex.result.KnownLogKeys;
 import io.heliograph.logindex.result.LogContext;
@@ -75,8 +75,8 @@ import java.util.function.Supplier;
  */
 public final class LogIndex implements AutoCloseable {
 
-  private final PageStoreConsumer<RecordRows> consumer;
-  private final PageStore<RecordRows> store;
+  private final PageStoreConsumer<OpenPages> consumer;
+  private final PageStore<OpenPages> store;
   private final LogIndexConfig config;
   private final PageStoreEnvironment environment;
 
@@ -85,7 +85,7 @@ public final class LogIndex implements AutoCloseable {
   private final PageStreams pageStreams = new PageStreams();
 
   private LogIndex(
-      PageStoreConsumer<RecordRows> consumer,
+      PageStoreConsumer<OpenPages> consumer,
       LogIndexConfig config,
       Path directory,
       PageStoreEnvironment environment) {
@@ -114,7 +114,7 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /** The log consumer for records and deletions; it is closed with the index. */
-  public PageStoreConsumer<RecordRows> consumer() {
+  public PageStoreConsumer<OpenPages> consumer() {
     return consumer;
   }
 

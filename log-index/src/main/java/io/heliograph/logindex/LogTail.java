@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.ingestlog.Watermark;
-import io.heliograph.logindex.record.RecordRows;
+import io.heliograph.logindex.record.OpenPages;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.storage.LogEnds;
@@ -54,7 +54,7 @@ public final class LogTail {
   /** Bounds how long a reader that is slower than ingestion keeps receiving old records. */
   static final int BACKLOG_CAPACITIES = 100;
 
-  private final PageStore<RecordRows> store;
+  private final PageStore<OpenPages> store;
   private final Watermark visibleFrames;
   private final TenantScope scope;
   private final RecordQuery query;
@@ -77,7 +77,7 @@ public final class LogTail {
   private boolean isStalled;
 
   LogTail(
-      PageStore<RecordRows> store,
+      PageStore<OpenPages> store,
       Watermark visibleFrames,
       TenantScope scope,
       RecordQuery query,

@@ -1,8 +1,11 @@
 package io.heliograph.logindex;
 
+import static java.util.Objects.requireNonNull;
+
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.store.FrameReader;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
+import io.heliograph.logindex.record.OpenPages;
 import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.search.RecordDeletion;
 import io.heliograph.logindex.search.RecordQuery;
@@ -23,39 +26,41 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Routes whole frames to lanes. Each lane adds the records to its current page and flushes the page
- * when it is full, even in the middle of a frame.
- */
-final class RecordIntake implements PageStoreConsumer.Intake<RecordRows> {
+/** Routes whole frames to lanes. Each lane adds the records to its {@link OpenPages}. */
+final class RecordIntake implements PageStoreConsumer.Intake<OpenPages> {
 
   private final LogIndexConfig config;
 
   /** Keyed by lane index. */
-  private final Map<Integer, Supplier<RecordRows>> rows = new HashMap<>();
+  private final Map<Integer, Supplier<OpenPages>> rows = new HashMap<>();
 
   RecordIntake(LogIndexConfig config) {
     this.config = config;
   }
 
   @Override
-  public RecordRows newRows(Lane lane) {
-    return rows.computeIfAbsent(lane.index(), index -> RecordRows.supplier()).get();
+  public OpenPages newRows(Lane lane) {
+    return rows.computeIfAbsent(
+            lane.index(),
+            index -> OpenPages.supplier(config.pageRows(), config.pages().liveBytes()))
+        .get();
   }
 
   @Override
-  public List<LanePart<RecordRows>> distribute(
+  public List<LanePart<OpenPages>> distribute(
       IngestFrame frame, LogPosition position, int lanes, FrameReader reader) {
     return List.of(
         new LanePart<>(
             Lane.indexOf(0, position.offset(), lanes),
             (long) frame.payloadLength() * lanes,
-            stripe -> {
-              stripe.rows().begin(position.offset(), frame.receivedUnixNanos());
-              reader.read(frame, position, ItemValidator::logs, new Records(stripe, config));
-              stripe.rows().end();
-            }));
+            stripe ->
+                reader.read(
+                    frame,
+                    position,
+                    ItemValidator::logs,
+                    new Records(stripe, position.offset(), frame.receivedUnixNanos()))));
   }
 
   @Override
@@ -63,26 +68,38 @@ final class RecordIntake implements PageStoreConsumer.Intake<RecordRows> {
     return new RecordDeletion(filter, RecordQuery.of(filter, range, ScanOrder.NEWEST_FIRST));
   }
 
-  /** Adds the visited records to a stripe. */
-  private record Records(Stripe<RecordRows> stripe, LogIndexConfig config) implements LogVisitor {
+  /** Adds the records of one frame to a stripe. */
+  private static final class Records implements LogVisitor {
+
+    private final Stripe<OpenPages> stripe;
+    private final long offset;
+    private final long receivedUnixNanos;
+    private @Nullable RecordRows page;
+    private int index;
+
+    Records(Stripe<OpenPages> stripe, long offset, long receivedUnixNanos) {
+      this.stripe = stripe;
+      this.offset = offset;
+      this.receivedUnixNanos = receivedUnixNanos;
+    }
 
     @Override
     public void resource(ResourceView resource) {
-      stripe.rows().resource(resource);
+      page = stripe.rows().pageOf(resource);
+      page.beginAt(offset, receivedUnixNanos, index);
     }
 
     @Override
     public void scope(ScopeView scope) {
-      stripe.rows().scope(scope);
+      requireNonNull(page).scope(scope);
     }
 
     @Override
     public void logRecord(LogRecordView logRecord) {
-      RecordRows page = stripe.rows();
-      if (page.isFull(config.pageRows(), config.pages().liveBytes())) {
-        stripe.cut();
-      }
-      stripe.noteTime(page.add(logRecord));
+      RecordRows rows = requireNonNull(page);
+      stripe.rows().cutIfFull(rows, stripe);
+      stripe.noteTime(rows.add(logRecord));
+      index++;
     }
   }
 }

@@ -81,9 +81,8 @@ public class RecordPageBenchmark {
 
   private void fill() {
     for (byte[] request : requests) {
-      rows.begin(offset++, 0);
+      rows.beginAt(offset++, 0, 0);
       walker.walk(request, 0, request.length, adder);
-      rows.end();
     }
   }
 

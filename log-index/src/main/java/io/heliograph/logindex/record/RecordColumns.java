@@ -89,5 +89,8 @@ final class RecordColumns {
   /** Number of records of each part. */
   static final ColumnKey PART_ROWS = ColumnKey.intrinsic("part.rows");
 
+  /** One value, the page's {@linkplain OpenPages cluster}. Absent if it can have any service. */
+  static final ColumnKey CLUSTER = ColumnKey.intrinsic("cluster");
+
   private RecordColumns() {}
 }

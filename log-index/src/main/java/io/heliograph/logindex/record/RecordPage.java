@@ -17,6 +17,7 @@ import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.PageSampler;
 import io.heliograph.storage.usage.RowSizes;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -109,6 +110,13 @@ public final class RecordPage implements ColumnResolver {
   /** Index of the record in its frame. */
   public int index(int row) {
     return parts().index(row);
+  }
+
+  /** See {@link OpenPages}. */
+  int cluster() {
+    return page.has(RecordColumns.CLUSTER)
+        ? (int) page.longs(RecordColumns.CLUSTER).at(0)
+        : PageSampler.MIXED;
   }
 
   /** Stores the {@link #offset} and the {@link #index} of every row. */

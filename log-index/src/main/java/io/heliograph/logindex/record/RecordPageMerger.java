@@ -4,16 +4,21 @@ import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.maintenance.PageMerger;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
-/** Packs some records of many pages into full pages, without loss. Confined to one thread. */
+/**
+ * Packs some records of many pages into full pages of the same clusters, without loss. Confined to
+ * one thread.
+ */
 public final class RecordPageMerger implements PageMerger {
 
-  private final RecordRows rows = RecordRows.supplier().get();
+  private final Supplier<RecordRows> builders = RecordRows.supplier();
+  private final Map<Integer, RecordRows> byCluster = new TreeMap<>();
   private final int pageRows;
   private final long pageBytes;
   private final PageSink sink;
-  private long lastOffset = -1;
-  private int lastIndex;
 
   /** The limits are those of {@link RecordRows#isFull}. */
   public RecordPageMerger(int pageRows, long pageBytes, PageSink sink) {
@@ -26,28 +31,34 @@ public final class RecordPageMerger implements PageMerger {
   public void add(PageReader columns, RowSet kept) {
     RecordPage page = new RecordPage(columns);
     RecordPageCopy copy = new RecordPageCopy(page);
+    RecordRows rows = byCluster.computeIfAbsent(page.cluster(), this::newPage);
     for (int row : kept.toArray()) {
-      long offset = page.offset(row);
-      int index = page.index(row);
       // A page's records must be in log order. Earlier rewrites can make pages overlap.
-      boolean isInOrder = offset > lastOffset || (offset == lastOffset && index > lastIndex);
-      if (!isInOrder || rows.isFull(pageRows, pageBytes)) {
-        flush();
+      if (!rows.isInOrder(page.offset(row), page.index(row)) || rows.isFull(pageRows, pageBytes)) {
+        flush(rows);
       }
       copy.add(row, rows);
-      lastOffset = offset;
-      lastIndex = index;
     }
+  }
+
+  private RecordRows newPage(int cluster) {
+    RecordRows rows = builders.get();
+    rows.cluster(cluster);
+    return rows;
   }
 
   @Override
   public void flush() {
+    byCluster.values().forEach(this::flush);
+  }
+
+  private void flush(RecordRows rows) {
     rows.cut(sink);
     rows.clear();
   }
 
   @Override
   public void close() {
-    rows.close();
+    byCluster.values().forEach(RecordRows::close);
   }
 }

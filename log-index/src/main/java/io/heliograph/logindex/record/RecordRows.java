@@ -13,17 +13,19 @@ import io.heliograph.storage.page.LivePage;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.partition.PageSink;
+import io.heliograph.storage.search.PageSampler;
 import io.heliograph.storage.view.LiveRows;
 import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.ScopeView;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.log.LogRecordView;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The live records of a stripe, that is, the page being built.
+ * The records of a page that is being built.
  *
  * <p>Frames arrive in offset order, and one frame may be split across pages. Confined to the
  * stripe's lane.
@@ -54,6 +56,7 @@ public final class RecordRows implements StripeRows {
   private final WireWriter scope = new WireWriter();
   private int resourceRow = UNKNOWN;
   private int scopeRow = UNKNOWN;
+  private int cluster = PageSampler.MIXED;
   private long sizeBytes;
   private long minTimeUnixNanos;
   private long maxTimeUnixNanos;
@@ -69,17 +72,25 @@ public final class RecordRows implements StripeRows {
     return () -> new RecordRows(terms);
   }
 
-  /** Starts a frame at its first record. */
-  public void begin(long offset, long receivedUnixNanos) {
-    parts.begin(offset, receivedUnixNanos, 0);
+  /**
+   * Sets the {@linkplain OpenPages cluster} of this page, which must be empty, and of the next
+   * ones.
+   */
+  void cluster(int number) {
+    cluster = number;
   }
 
   /** Sets the frame and the {@code index} of the next record, regardless of the previous one. */
-  void beginAt(long offset, long receivedUnixNanos, int index) {
+  public void beginAt(long offset, long receivedUnixNanos, int index) {
     if (!parts.isNext(offset, index)) {
       parts.end();
       parts.begin(offset, receivedUnixNanos, index);
     }
+  }
+
+  /** Whether a record comes after the last added one in the log. */
+  boolean isInOrder(long offset, int index) {
+    return parts.isInOrder(offset, index);
   }
 
   /** Sets the resource of the following records. */
@@ -129,11 +140,6 @@ public final class RecordRows implements StripeRows {
     origins.add(resourceRow, scopeRow);
   }
 
-  /** Ends the current frame. */
-  public void end() {
-    parts.end();
-  }
-
   /** Whether the page should be flushed before another record is added. */
   public boolean isFull(int pageRows, long pageBytes) {
     return page.rowCount() >= pageRows
@@ -165,6 +171,9 @@ public final class RecordRows implements StripeRows {
   public void cut(PageSink sink) {
     if (!isEmpty()) {
       parts.end();
+      if (cluster != PageSampler.MIXED) {
+        page.longs(RecordColumns.CLUSTER).add(cluster);
+      }
       LivePage snapshot = page.snapshot();
       RecordPage columns = new RecordPage(snapshot);
       records.bodies().groupBy(RecordServices.groups(columns));
@@ -175,16 +184,22 @@ public final class RecordRows implements StripeRows {
   }
 
   private PageSummary summary() {
+    List<PageRange> ranges =
+        new ArrayList<>(
+            List.of(
+                new PageRange(LOG_OFFSET_RANGE, parts.minOffset(), parts.maxOffset()),
+                ErrorWords.INDEXED,
+                SubstringTerms.INDEXED));
+    if (cluster != PageSampler.MIXED) {
+      ranges.add(PageSampler.mark(cluster));
+    }
     return new PageSummary(
         page.rowCount(),
         minTimeUnixNanos,
         maxTimeUnixNanos,
         parts.minOffset(),
         parts.maxOffset(),
-        List.of(
-            new PageRange(LOG_OFFSET_RANGE, parts.minOffset(), parts.maxOffset()),
-            ErrorWords.INDEXED,
-            SubstringTerms.INDEXED));
+        ranges);
   }
 
   @Override

@@ -1,33 +1,30 @@
 package io.heliograph.logindex.search;
 
-import java.util.Map;
-import java.util.HashMap;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
-import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Aggregates a sample of the pages of a query, and extrapolates to all.
  *
- * <p>Pages are read in the order of {@link PageSampler}, until
- * enough of them have matches. A selective filter therefore reads more pages, and is exact if few
- * pages match. Warnings, errors and fatal records are separately sampled strata, so a rare severity
- * is counted exactly among any number of other records.
+ * <p>Pages are read in the order of {@link PageSampler}, until enough of them have matches. A
+ * selective filter therefore reads more pages, and is exact if few pages match. Warnings, errors
+ * and fatal records are separately sampled strata, so a rare severity is counted exactly among any
+ * number of other records.
  *
  * <p>Pages are read in rounds, and a stratum closes only at the end of a round. The sample
  * therefore does not depend on the number or the timing of threads. Confined to the searching
@@ -46,8 +43,6 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
       Stream.of(SeverityRange.values()).mapToInt(range -> SEVERE.indexOf(range) + 1).toArray();
 
   private static final int ROUND_PAGES_MIN = 16;
-
-  
 
   private final RecordSource source;
   private final RecordQuery query;
@@ -100,8 +95,6 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
     }
   }
 
-  
-
   /** The next pages that an open stratum needs. */
   private List<ScannedPage> take(Queue<ScannedPage> remaining, int count) {
     List<ScannedPage> round = new ArrayList<>();
@@ -121,13 +114,18 @@ public final class SampledAggregation<A extends ScalableCounts<A>> {
   private Sampled<A> result() {
     A all = exact.merged();
     boolean isEstimate = false;
-Map<Stratum.Cluster, A> parts = sampled.merged().parts;
-for (Stratum stratum : strata) { for (Stratum.Cluster cluster : stratum.clusters()) {
-Optional<SampleWeight> weight = cluster.weight();
-isEstimate |= weight.isPresent();
-A part = parts.get(cluster);
-if (part != null) { weight.ifPresent(part::scale); all.merge(part); }
-} }
+    Map<Stratum.Cluster, A> parts = sampled.merged().parts;
+    for (Stratum stratum : strata) {
+      for (Stratum.Cluster cluster : stratum.clusters()) {
+        Optional<SampleWeight> weight = cluster.weight();
+        isEstimate |= weight.isPresent();
+        A part = parts.get(cluster);
+        if (part != null) {
+          weight.ifPresent(part::scale);
+          all.merge(part);
+        }
+      }
+    }
     return new Sampled<>(all, isEstimate ? strata.stream().mapToLong(Stratum::records).sum() : 0);
   }
 
@@ -144,8 +142,9 @@ if (part != null) { weight.ifPresent(part::scale); all.merge(part); }
         rows.get(STRATA[SeverityRange.numberOf(severities[row])]).add(row);
       }
       for (int i = 0; i < strata.size(); i++) {
-Optional<Stratum.Cluster> cluster = strata.get(i).openCluster(matched.summary());
-if (cluster.isPresent() && !rows.get(i).isEmpty()) { part(cluster.get()).add(matched.only(rows.get(i)));
+        Optional<Stratum.Cluster> cluster = strata.get(i).openCluster(matched.summary());
+        if (cluster.isPresent() && !rows.get(i).isEmpty()) {
+          part(cluster.get()).add(matched.only(rows.get(i)));
           strata.get(i).count(rows.get(i).count(), severities.length);
         }
       }
@@ -153,8 +152,11 @@ if (cluster.isPresent() && !rows.get(i).isEmpty()) { part(cluster.get()).add(mat
 
     @Override
     public void merge(ByStratum other) {
-      other.parts.forEach((cluster, counts) -> part(cluster).merge(counts)); }
+      other.parts.forEach((cluster, counts) -> part(cluster).merge(counts));
+    }
 
-private A part(Stratum.Cluster cluster) { return parts.computeIfAbsent(cluster, _ -> factory.get()); }
+    private A part(Stratum.Cluster cluster) {
+      return parts.computeIfAbsent(cluster, _ -> factory.get());
+    }
   }
 }

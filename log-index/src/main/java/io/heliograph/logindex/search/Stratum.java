@@ -1,22 +1,22 @@
 package io.heliograph.logindex.search;
 
-import java.util.Collection;
-import io.heliograph.storage.search.PageSampler;
-import java.util.TreeMap;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.search.PageKey;
+import io.heliograph.storage.search.PageSampler;
 import io.heliograph.storage.search.ScannedPage;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The records of some severities, which are sampled independently of the others. Workers may call
- * {@link #openCluster} and {@link #count}. Only the searching thread calls the other methods, between
- * rounds.
+ * {@link #openCluster} and {@link #count}. Only the searching thread calls the other methods,
+ * between rounds.
  */
 final class Stratum {
 
@@ -24,19 +24,23 @@ final class Stratum {
   private static final int DECODED_PER_COUNTED = 4;
 
   /** A page covers only seconds, so fewer would miss how the services of a cluster change. */
-private static final int CLUSTER_PAGES_MIN = 6;
+  private static final int CLUSTER_PAGES_MIN = 6;
 
-/** The pages of one {@linkplain PageSampler#clusterOf cluster}, which have their own weight. */
-static final class Cluster {
-private final Map<PageKey, PageSummary> candidates = new HashMap<>();
-  private final List<PageSummary> sample = new ArrayList<>();
-private volatile boolean isOpen=true;
+  /** The pages of one {@linkplain PageSampler#clusterOf cluster}, which have their own weight. */
+  static final class Cluster {
+    private final Map<PageKey, PageSummary> candidates = new HashMap<>();
+    private final List<PageSummary> sample = new ArrayList<>();
+    private volatile boolean isOpen = true;
 
-/** Empty if all pages were read, or if the query ended before the sample was large enough. */
-Optional<SampleWeight> weight() { return isOpen || sample.size() == candidates.size() ? Optional.empty() : Optional.of(new SampleWeight(List.copyOf(candidates.values()), sample)); }
-}
+    /** Empty if all pages were read, or if the query ended before the sample was large enough. */
+    Optional<SampleWeight> weight() {
+      return isOpen || sample.size() == candidates.size()
+          ? Optional.empty()
+          : Optional.of(new SampleWeight(List.copyOf(candidates.values()), sample));
+    }
+  }
 
-private final Map<Integer, Cluster> clusters = new TreeMap<>();
+  private final Map<Integer, Cluster> clusters = new TreeMap<>();
   private final long workMax;
   private final AtomicLong work = new AtomicLong();
   private final AtomicLong records = new AtomicLong();
@@ -46,18 +50,31 @@ private final Map<Integer, Cluster> clusters = new TreeMap<>();
    * @param workMax the work, in counted records, after which the sample is large enough
    */
   Stratum(List<ScannedPage> pages, long workMax) {
-    for (ScannedPage page : pages) { clusters.computeIfAbsent(PageSampler.clusterOf(page.summary()), _ -> new Cluster()).candidates.put(page.key(), page.summary()); }
+    for (ScannedPage page : pages) {
+      clusters
+          .computeIfAbsent(PageSampler.clusterOf(page.summary()), _ -> new Cluster())
+          .candidates
+          .put(page.key(), page.summary());
+    }
     this.workMax = workMax;
   }
 
-  Collection<Cluster> clusters() { return clusters.values(); }
+  Collection<Cluster> clusters() {
+    return clusters.values();
+  }
 
-/** The cluster of a page, if its records are still counted. */
-Optional<Cluster> openCluster(PageSummary page) { return Optional.ofNullable(clusters.get(PageSampler.clusterOf(page))).filter(cluster -> cluster.isOpen); }
+  /** The cluster of a page, if its records are still counted. */
+  Optional<Cluster> openCluster(PageSummary page) {
+    return Optional.ofNullable(clusters.get(PageSampler.clusterOf(page)))
+        .filter(cluster -> cluster.isOpen);
+  }
 
   /** Makes a page part of the sample if the stratum needs it, and returns whether it does. */
   boolean take(ScannedPage page) {
-    Optional<Cluster> cluster = openCluster(page.summary()).filter(open -> open.candidates.containsKey(page.key())); cluster.ifPresent(open -> open.sample.add(page.summary())); return cluster.isPresent();
+    Optional<Cluster> cluster =
+        openCluster(page.summary()).filter(open -> open.candidates.containsKey(page.key()));
+    cluster.ifPresent(open -> open.sample.add(page.summary()));
+    return cluster.isPresent();
   }
 
   /** Records the work done on a page. Pages without matches are not counted. */
@@ -68,9 +85,12 @@ Optional<Cluster> openCluster(PageSummary page) { return Optional.ofNullable(clu
 
   /** Closes the clusters whose samples are large enough. */
   void endRound() {
-    for (Cluster cluster : clusters()) { cluster.isOpen = work.get() < workMax || cluster.sample.size() < CLUSTER_PAGES_MIN; }
+    for (Cluster cluster : clusters()) {
+      cluster.isOpen = work.get() < workMax || cluster.sample.size() < CLUSTER_PAGES_MIN;
+    }
   }
 
   long records() {
-    return records.get(); }
+    return records.get();
+  }
 }

@@ -67,7 +67,7 @@ class BodyGroupsTest {
   void writePage(@TempDir Path directory) throws IOException {
     byte[][] page = new byte[1][];
     try (RecordRows rows = RecordRows.supplier().get()) {
-      rows.begin(0, 1);
+      rows.beginAt(0, 1, 0);
       rows.scope(new byte[0]);
       for (int row = 0; row < ROWS; row++) {
         ResourceLogs.Builder resource = ResourceLogs.newBuilder();

@@ -124,7 +124,7 @@ class SubstringIndexRandomizedTest {
   private void write(List<byte[]> bodies, RecordRows rows, PageIndexWriter writer) {
     int page = pages.size();
     pages.add(bodies);
-    rows.begin(page, 1);
+    rows.beginAt(page, 1, 0);
     rows.resource(new byte[0]);
     rows.scope(new byte[0]);
     for (byte[] body : bodies) {

@@ -1,66 +1,95 @@
 package io.heliograph.storage.search;
 
-import java.util.Map;
-import java.util.ArrayList;
-import io.heliograph.storage.table.IndexSort;
-import java.util.Comparator;
-import java.util.List;
-import java.util.TreeMap;
 import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.table.IndexSort;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Orders pages so that every prefix is a stratified sample: it has about the same share of the rows of each <i>cluster</i>, spread evenly over time. The order depends only on the pages.
+ * Orders pages so that every prefix is a stratified sample: it has about the same share of the rows
+ * of each <i>cluster</i>, spread evenly over time. The order depends only on the pages.
  */
 public final class PageSampler {
 
-/** The cluster of the pages that can have rows of any service. */
-public static final int MIXED = 1;
+  /** The cluster of the pages that can have rows of any service. */
+  public static final int MIXED = 1;
 
-private static final String CLUSTER_RANGE = "cluster";
+  private static final String CLUSTER_RANGE = "cluster";
 
-/** The fractional part of the golden ratio, times 2^64. */
-private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
+  /** The fractional part of the golden ratio, times 2^64. */
+  private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
-private static final Comparator<ScannedPage> BY_TIME = Comparator.comparing( ScannedPage::summary, Comparator.comparingLong(PageSummary::minTimeUnixNanos) .thenComparingLong(PageSummary::maxTimeUnixNanos) .thenComparingLong(PageSummary::minLogOffset) .thenComparingLong(PageSummary::maxLogOffset));
+  private static final Comparator<ScannedPage> BY_TIME =
+      Comparator.comparing(
+          ScannedPage::summary,
+          Comparator.comparingLong(PageSummary::minTimeUnixNanos)
+              .thenComparingLong(PageSummary::maxTimeUnixNanos)
+              .thenComparingLong(PageSummary::minLogOffset)
+              .thenComparingLong(PageSummary::maxLogOffset));
 
-/**
- * @param share the fraction of its cluster's rows that come before the page
- */
-private record Ranked(ScannedPage page, double share) {}
+  /**
+   * @param share the fraction of its cluster's rows that come before the page
+   */
+  private record Ranked(ScannedPage page, double share) {}
 
-private PageSampler() {}
+  private PageSampler() {}
 
-/** Marks the summary of a page that has only the services of one cluster. */
-public static PageRange mark(int cluster) { return new PageRange(CLUSTER_RANGE, cluster, cluster); }
+  /** Marks the summary of a page that has only the services of one cluster. */
+  public static PageRange mark(int cluster) {
+    return new PageRange(CLUSTER_RANGE, cluster, cluster);
+  }
 
-/** The cluster of a page. Pages of one cluster have similar rows. */
-public static int clusterOf(PageSummary page) {
-for (PageRange range : page.ranges()) { if (range.name().equals(CLUSTER_RANGE)) { return (int) range.min(); } }
-return MIXED;
-}
+  /** The cluster of a page. Pages of one cluster have similar rows. */
+  public static int clusterOf(PageSummary page) {
+    for (PageRange range : page.ranges()) {
+      if (range.name().equals(CLUSTER_RANGE)) {
+        return (int) range.min();
+      }
+    }
+    return MIXED;
+  }
 
-/** Begins with one page of each cluster. */
-static List<ScannedPage> order(List<ScannedPage> pages) {
-Map<Integer, List<ScannedPage>> clusters = pages.stream().sorted(BY_TIME).collect(Collectors.groupingBy(page -> clusterOf(page.summary()), TreeMap::new, Collectors.toList()));
-List<Ranked> ranked = new ArrayList<>(pages.size());
-long phase = 0;
-for (List<ScannedPage> cluster : clusters.values()) {
-double rows = cluster.stream().mapToDouble(page -> page.summary().rowCount()).sum();
-long before = 0;
-for (ScannedPage page : spread(cluster, phase)) { ranked.add(new Ranked(page, before / rows)); before += page.summary().rowCount(); }
-// The clusters begin at different times, so that together they cover more of the range.
-phase += Long.divideUnsigned(-1, clusters.size());
-}
-return ranked.stream().sorted(Comparator.comparingDouble(Ranked::share)).map(Ranked::page).toList();
-}
+  /** Begins with one page of each cluster. */
+  static List<ScannedPage> order(List<ScannedPage> pages) {
+    Map<Integer, List<ScannedPage>> clusters =
+        pages.stream()
+            .sorted(BY_TIME)
+            .collect(
+                Collectors.groupingBy(
+                    page -> clusterOf(page.summary()), TreeMap::new, Collectors.toList()));
+    List<Ranked> ranked = new ArrayList<>(pages.size());
+    long phase = 0;
+    for (List<ScannedPage> cluster : clusters.values()) {
+      double rows = cluster.stream().mapToDouble(page -> page.summary().rowCount()).sum();
+      long before = 0;
+      for (ScannedPage page : spread(cluster, phase)) {
+        ranked.add(new Ranked(page, before / rows));
+        before += page.summary().rowCount();
+      }
+      // The clusters begin at different times, so that together they cover more of the range.
+      phase += Long.divideUnsigned(-1, clusters.size());
+    }
+    return ranked.stream()
+        .sorted(Comparator.comparingDouble(Ranked::share))
+        .map(Ranked::page)
+        .toList();
+  }
 
-/* The n-th page is near n times the golden ratio, modulo 1, of the way through the range. */
-private static ScannedPage[] spread(List<ScannedPage> byTime, long phase) {
-int[] visits = IndexSort.sorted(byTime.size(), (one, other) -> Long.compare(phase + one * GOLDEN_RATIO, phase + other * GOLDEN_RATIO));
-ScannedPage[] spread = new ScannedPage[visits.length];
-for (int position = 0; position < visits.length; position++) { spread[visits[position]] = byTime.get(position); }
-return spread;
-}
+  /* The n-th page is near n times the golden ratio, modulo 1, of the way through the range. */
+  private static ScannedPage[] spread(List<ScannedPage> byTime, long phase) {
+    int[] visits =
+        IndexSort.sorted(
+            byTime.size(),
+            (one, other) -> Long.compare(phase + one * GOLDEN_RATIO, phase + other * GOLDEN_RATIO));
+    ScannedPage[] spread = new ScannedPage[visits.length];
+    for (int position = 0; position < visits.length; position++) {
+      spread[visits[position]] = byTime.get(position);
+    }
+    return spread;
+  }
 }

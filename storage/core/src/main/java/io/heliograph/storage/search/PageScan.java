@@ -6,7 +6,6 @@ import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.index.UncommittedPage;
-import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PartitionReader;
@@ -91,8 +90,8 @@ public final class PageScan {
   private final ReadAhead readAhead;
   private long rows;
 
-/** The scan whose pages this one reorders when it starts. */
-private @Nullable PageScan unordered;
+  /** The scan whose pages this one reorders when it starts. */
+  private @Nullable PageScan unordered;
 
   /**
    * @param corruption the snapshot's warnings, to which the scan adds
@@ -111,16 +110,20 @@ private @Nullable PageScan unordered;
     this.cache = cache;
     this.corruption = corruption;
     boolean isNewestFirst = order == ScanOrder.NEWEST_FIRST;
-Comparator<PageSummary> pageOrder = isNewestFirst ? Comparator.comparingLong(PageSummary::maxTimeUnixNanos).reversed() : Comparator.comparingLong(PageSummary::minTimeUnixNanos);
-this.first = isNewestFirst ? Comparator.comparingLong(Step::maxTime).reversed() : Comparator.comparingLong(Step::minTime);
+    Comparator<PageSummary> pageOrder =
+        isNewestFirst
+            ? Comparator.comparingLong(PageSummary::maxTimeUnixNanos).reversed()
+            : Comparator.comparingLong(PageSummary::minTimeUnixNanos);
+    this.first =
+        isNewestFirst
+            ? Comparator.comparingLong(Step::maxTime).reversed()
+            : Comparator.comparingLong(Step::minTime);
     this.steps = new PriorityQueue<>(first);
     this.evicted = new EvictedPartitions(choice, order, budget, corruption);
     this.readAhead =
         new ReadAhead(
             new PriorityQueue<>(Comparator.comparing(ReadAhead.Page::summary, pageOrder)));
   }
-
-  
 
   private PageScan(PageScan all) {
     this.choice = all.choice;
@@ -142,12 +145,25 @@ this.first = isNewestFirst ? Comparator.comparingLong(Step::maxTime).reversed() 
    */
   public PageScan again(List<ScannedPage> pages) {
     PageScan listed = new PageScan(this);
-    listed.addAll(pages); return listed; }
+    listed.addAll(pages);
+    return listed;
+  }
 
-/** Creates a scan that returns this one's pages in the order of {@link PageSampler}. */
-PageScan scattered() { PageScan sample = new PageScan(this); sample.unordered = this; return sample; }
+  /** Creates a scan that returns this one's pages in the order of {@link PageSampler}. */
+  PageScan scattered() {
+    PageScan sample = new PageScan(this);
+    sample.unordered = this;
+    return sample;
+  }
 
-private void addAll(List<ScannedPage> pages) { for (ScannedPage page : pages) { if (page instanceof EvictedPage remote) { remote.lineUp(readAhead); } add((PageStep) page); } }
+  private void addAll(List<ScannedPage> pages) {
+    for (ScannedPage page : pages) {
+      if (page instanceof EvictedPage remote) {
+        remote.lineUp(readAhead);
+      }
+      add((PageStep) page);
+    }
+  }
 
   void add(PartitionReader partition) {
     PartitionState state = partition.state();
@@ -224,8 +240,11 @@ private void addAll(List<ScannedPage> pages) { for (ScannedPage page : pages) { 
    */
   public Optional<ScannedPage> next(long boundUnixNanos) {
     budget.checkTime();
-    if (unordered != null) { addAll(PageSampler.order(unordered.rest())); unordered = null; }
-for (Step step = peek(); step != null && isWithin(step, boundUnixNanos); step = peek()) {
+    if (unordered != null) {
+      addAll(PageSampler.order(unordered.rest()));
+      unordered = null;
+    }
+    for (Step step = peek(); step != null && isWithin(step, boundUnixNanos); step = peek()) {
       switch (step) {
         case NextEvicted _ -> {
           budget.checkTime();

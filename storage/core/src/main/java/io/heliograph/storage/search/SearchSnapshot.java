@@ -238,7 +238,8 @@ public final class SearchSnapshot implements AutoCloseable {
           .ifPresent(pages -> pages.pages().forEach(page -> scan.add(pages.partition(), page)));
       view.live().forEach(rows -> scan.add(view.logPartition(), rows));
     }
-    return order == ScanOrder.SCATTERED ? scan.scattered() : scan; }
+    return order == ScanOrder.SCATTERED ? scan.scattered() : scan;
+  }
 
   /**
    * Evaluates the pages of a scan in parallel.

@@ -178,21 +178,28 @@ public final class Stripe<R extends StripeRows> {
     return Optional.of(taken);
   }
 
-  /**
-   * Writes all live rows to pages. Allowed in the middle of a frame. The store calls it when a page
-   * is full, and the engine calls it at checkpoints.
-   */
+  /** Writes all live rows to pages. Allowed in the middle of a frame. */
   public void cut() {
-    if (rows.isEmpty()) {
+    cut(rows, List.of());
+  }
+
+  /**
+   * As {@link #cut()}, for a part of the live rows.
+   *
+   * @param others a snapshot of the remaining rows
+   */
+  public void cut(StripeRows part, List<? extends LiveSource> others) {
+    if (part.isEmpty()) {
       return;
     }
     markDirty();
-    uncommittedBytes += rows.sizeBytes();
-    rows.cut(this::append);
-    publish(List.of());
-    rows.clear();
-    environment.memory().release(setup.memoryTag(), reservedBytes);
-    reservedBytes = 0;
+    uncommittedBytes += part.sizeBytes();
+    part.cut(this::append);
+    publish(others);
+    part.clear();
+    long keptBytes = rows.isEmpty() ? 0 : Math.min(reservedBytes, rows.sizeBytes());
+    environment.memory().release(setup.memoryTag(), reservedBytes - keptBytes);
+    reservedBytes = keptBytes;
   }
 
   /**
@@ -261,7 +268,7 @@ public final class Stripe<R extends StripeRows> {
     markDirty();
     firstUncommitted = Math.min(firstUncommitted, offset);
     isViewStale = true;
-    if (rows.sizeBytes() >= config.liveBytes()) {
+    if (rows.exceeds(config.liveBytes())) {
       cut();
     } else if (!reserve()) {
       owner.makeRoom();

@@ -21,6 +21,11 @@ public interface StripeRows extends AutoCloseable {
   /** Bytes of memory that the rows hold. */
   long sizeBytes();
 
+  /** Whether the stripe should write all rows to pages because of their size. */
+  default boolean exceeds(long liveBytes) {
+    return sizeBytes() >= liveBytes;
+  }
+
   /** Immutable views of the rows, for searches. */
   List<? extends LiveSource> snapshot();
 

@@ -1,0 +1,162 @@
+package io.heliograph.logindex.record;
+
+import io.heliograph.storage.engine.stripe.Stripe;
+import io.heliograph.storage.engine.stripe.StripeRows;
+import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.partition.PageSink;
+import io.heliograph.storage.view.LiveRows;
+import io.heliograph.wire.AnyValueType;
+import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.ResourceView;
+import io.heliograph.wire.Slice;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The live records of a stripe: an open page for each <i>cluster</i> of services, so that a query
+ * for one service reads few records of others. Confined to the stripe's lane.
+ *
+ * <p>A checkpoint writes all pages, full or not. The number of clusters therefore follows the
+ * volume between the last two checkpoints, and is 1 at low rates. Of {@code n} clusters, a service
+ * is in number {@code n + hash % n}, so a number always stands for the same services.
+ */
+public final class OpenPages implements StripeRows {
+
+  private static final int CLUSTERS_MAX = 8;
+
+  /** The average number of pages that a cluster must fill between two checkpoints. */
+  private static final int PAGES_PER_CLUSTER = 2;
+
+  private final Supplier<RecordRows> builders;
+  private final int pageRows;
+  private final long pageBytes;
+
+  /** By the remainder of the hash. */
+  private final Map<Integer, RecordRows> open = new TreeMap<>();
+
+  /** Empty builders, which the stripes of a lane share so that an idle tenant holds none. */
+  private final Map<Integer, RecordRows> spare;
+
+  private int clusters = 1;
+
+  /** The pages that were filled since the last checkpoint. */
+  private int fullPages;
+
+  private OpenPages(
+      Supplier<RecordRows> builders, Map<Integer, RecordRows> spare, int pageRows, long pageBytes) {
+    this.builders = builders;
+    this.spare = spare;
+    this.pageRows = pageRows;
+    this.pageBytes = pageBytes;
+  }
+
+  /**
+   * Returns a factory for the stripes of one lane. The limits are those of {@link
+   * RecordRows#isFull}.
+   */
+  public static Supplier<OpenPages> supplier(int pageRows, long pageBytes) {
+    Supplier<RecordRows> builders = RecordRows.supplier();
+    Map<Integer, RecordRows> spare = new HashMap<>();
+    return () -> new OpenPages(builders, spare, pageRows, pageBytes);
+  }
+
+  /** The page for the records of a resource. */
+  public RecordRows pageOf(ResourceView resource) {
+    RecordRows page =
+        open.computeIfAbsent(
+            Math.floorMod(serviceHash(resource.attributes()), clusters), this::newPage);
+    page.resource(resource);
+    return page;
+  }
+
+  private static long serviceHash(AttributesView attributes) {
+    int index = attributes.indexOf(RecordPage.SERVICE_NAME.unsafeArray());
+    if (index < 0 || attributes.at(index).value().type() != AnyValueType.STRING) {
+      return 0;
+    }
+    Slice name = attributes.at(index).value().content();
+    return ByteHash.hash(name.array(), name.offset(), name.length(), 0);
+  }
+
+  private RecordRows newPage(int remainder) {
+    RecordRows page = Objects.requireNonNullElseGet(spare.remove(remainder), builders);
+    page.cluster(clusters + remainder);
+    return page;
+  }
+
+  /** Writes one of the pages if it is full, even in the middle of a frame. */
+  public void cutIfFull(RecordRows page, Stripe<OpenPages> stripe) {
+    if (page.isFull(pageRows, pageBytes)) {
+      stripe.cut(page, snapshot(other -> !other.equals(page)));
+      fullPages++;
+    }
+  }
+
+  @Override
+  public int rowCount() {
+    int rows = 0;
+    for (RecordRows page : open.values()) {
+      rows += page.rowCount();
+    }
+    return rows;
+  }
+
+  @Override
+  public long sizeBytes() {
+    long bytes = 0;
+    for (RecordRows page : open.values()) {
+      bytes += page.sizeBytes();
+    }
+    return bytes;
+  }
+
+  /** The limit applies to each page. */
+  @Override
+  public boolean exceeds(long liveBytes) {
+    return sizeBytes() >= clusters * liveBytes;
+  }
+
+  @Override
+  public List<LiveRows> snapshot() {
+    return snapshot(_ -> true);
+  }
+
+  private List<LiveRows> snapshot(Predicate<RecordRows> isIncluded) {
+    return open.values().stream()
+        .filter(isIncluded)
+        .flatMap(page -> page.snapshot().stream())
+        .toList();
+  }
+
+  @Override
+  public void cut(PageSink sink) {
+    open.values().forEach(page -> page.cut(sink));
+  }
+
+  @Override
+  public void clear() {
+    long pages = fullPages + Math.max(rowCount() / pageRows, sizeBytes() / pageBytes);
+    clusters = Integer.highestOneBit(Math.clamp(pages / PAGES_PER_CLUSTER, 1, CLUSTERS_MAX));
+    fullPages = 0;
+    open.forEach((remainder, page) -> {
+      page.clear();
+      if (spare.putIfAbsent(remainder, page) != null) {
+        page.close();
+      }
+    });
+    open.clear();
+  }
+
+  @Override
+  public void close() {
+    for (Map<Integer, RecordRows> pages : List.of(open, spare)) {
+      pages.values().forEach(RecordRows::close);
+      pages.clear();
+    }
+  }
+}
