@@ -27,10 +27,14 @@ public final class Fingerprinter {
   private static final int SHAPES_MAX = 10_000;
   private static final int EXCEPTIONS_MAX = 4_000;
 
-  /** Matches at least the first lines that belong to a stack trace without being its heading. */
-  private static final Pattern PARSED_LINE =
-      Pattern.compile(
-          "^\\s|^\\[cause|^at |^File |^#|by:|--->|panic|goroutine|Traceback|:in [`']|\\.php\\b");
+  /**
+   * These match at least the first lines that belong to a stack trace without being its heading.
+   */
+  private static final Pattern PARSED_START = Pattern.compile("\\s|\\[cause|at |File |#");
+
+  private static final List<String> PARSED_PARTS =
+      List.of("by:", "--->", "panic", "goroutine", "Traceback", ":in `", ":in '");
+  private static final Pattern PHP_FILE = Pattern.compile("\\.php\\b");
 
   private record SiteKey(long shape, String type, GroupingRules rules) {}
 
@@ -157,7 +161,9 @@ public final class Fingerprinter {
     boolean isUsed =
         next > body.bytes().length()
             || body.isFrame(next, body.endOfLine(next))
-            || PARSED_LINE.matcher(line).find()
+            || PARSED_START.matcher(line).lookingAt()
+            || PARSED_PARTS.stream().anyMatch(line::contains)
+            || PHP_FILE.matcher(line).find()
             || Heading.parse(line, Syntax.AT).isPresent();
     Bytes text = body.bytes();
     return isUsed

@@ -1,5 +1,6 @@
 package io.heliograph.analysis.errors.fingerprint;
 
+import com.google.common.base.CharMatcher;
 import io.heliograph.exceptions.StackTrace;
 import io.heliograph.exceptions.StackTrace.Frame;
 import io.heliograph.exceptions.StackTrace.Syntax;
@@ -33,8 +34,9 @@ record FormerGrouping(List<String> frames, boolean isThrowSite, boolean isPanic,
 
   private static final Pattern TOKEN = Pattern.compile("[^\\s,;()]++");
 
+  private static final CharMatcher IN_VARIABLE = CharMatcher.anyOf("0123456789@/\\").precomputed();
   private static final Pattern VARIABLE =
-      Pattern.compile("[\\d@/\\\\]|^[A-Z]{1,5}\\W*$|^[a-fA-F-]{8,}\\W*$|^\\P{L}*$");
+      Pattern.compile("[A-Z]{1,5}\\W*$|[a-fA-F-]{8,}\\W*$|\\P{L}*$");
 
   /**
    * @param trace the result of parsing the text
@@ -107,7 +109,7 @@ record FormerGrouping(List<String> frames, boolean isThrowSite, boolean isPanic,
         .matcher(VALUE.matcher(message).replaceAll(" "))
         .results()
         .map(MatchResult::group)
-        .filter(token -> !VARIABLE.matcher(token).find())
+        .filter(token -> IN_VARIABLE.matchesNoneOf(token) && !VARIABLE.matcher(token).lookingAt())
         .limit(WORDS_MAX)
         .collect(Collectors.joining(" "));
   }
