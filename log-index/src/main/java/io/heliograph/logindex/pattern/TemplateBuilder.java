@@ -51,7 +51,19 @@ final class TemplateBuilder {
     int end = offset + Math.min(textLength, LENGTH_MAX);
     boolean isFirstLine = true;
     int at = offset;
+    int marked = -1;
     while (at < end) {
+      if (at > marked) {
+        // Most of a message is words that no rule below applies to.
+        marked = TextRuns.nextMarked(text, at, end - 1);
+        int plainEnd = marked;
+        while (plainEnd > at && TextRuns.kind(text[plainEnd - 1]) != 0) {
+          plainEnd--;
+        }
+        System.arraycopy(text, at, template, length, plainEnd - at);
+        length += plainEnd - at;
+        at = plainEnd;
+      }
       int kind = TextRuns.kind(text[at]);
       if (kind == 0) {
         if (text[at] == '\n' && isFirstLine) {

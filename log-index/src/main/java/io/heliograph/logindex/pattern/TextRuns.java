@@ -16,10 +16,15 @@ final class TextRuns {
   static final int HEX_DIGIT = 8;
 
   private static final byte[] KINDS = new byte[256];
+  private static final boolean[] IS_MARKED = new boolean[256];
 
   static {
     for (int character = 0; character < KINDS.length; character++) {
       KINDS[character] = (byte) kindOf(character);
+      IS_MARKED[character] =
+          isDigit((byte) character)
+              || (character >= 'A' && character <= 'Z')
+              || "\n:-".indexOf(character) >= 0;
     }
   }
 
@@ -42,6 +47,18 @@ final class TextRuns {
   /** Returns a byte's class as a bit mask of the constants above; 0 for a separator. */
   static int kind(byte character) {
     return KINDS[character & 0xff];
+  }
+
+  /**
+   * Returns the position of the next line break, digit, capital letter, colon or hyphen, or {@code
+   * end}. The first word of every variable has one of them, or is followed by one.
+   */
+  static int nextMarked(byte[] text, int from, int end) {
+    int at = from;
+    while (at < end && !IS_MARKED[text[at] & 0xff]) {
+      at++;
+    }
+    return at;
   }
 
   static boolean isDigit(byte character) {
