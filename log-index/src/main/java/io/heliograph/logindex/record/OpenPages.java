@@ -1,8 +1,8 @@
 package io.heliograph.logindex.record;
 
+import com.google.common.hash.Hashing;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.engine.stripe.StripeRows;
-import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.view.LiveRows;
 import io.heliograph.wire.AnyValueType;
@@ -74,13 +74,13 @@ public final class OpenPages implements StripeRows {
     return page;
   }
 
-  private static long serviceHash(AttributesView attributes) {
+  private static int serviceHash(AttributesView attributes) {
     int index = attributes.indexOf(RecordPage.SERVICE_NAME.unsafeArray());
     if (index < 0 || attributes.at(index).value().type() != AnyValueType.STRING) {
       return 0;
     }
     Slice name = attributes.at(index).value().content();
-    return ByteHash.hash(name.array(), name.offset(), name.length(), 0);
+    return Hashing.murmur3_32_fixed().hashBytes(name.array(), name.offset(), name.length()).asInt();
   }
 
   private RecordRows newPage(int remainder) {

@@ -1,0 +1,223 @@
+package io.heliograph.logindex;
+
+import static io.heliograph.logindex.LogIndexFixture.TENANT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.record.RecordPageMerger;
+import io.heliograph.logindex.result.LogBatch;
+import io.heliograph.logindex.result.LogContext;
+import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.partition.maintenance.PageMerger;
+import io.heliograph.storage.search.PageCounts;
+import io.heliograph.storage.search.PageSampler;
+import io.heliograph.storage.search.ScanOrder;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.SearchSnapshot;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.testkit.fs.FaultFileSystem;
+import io.opentelemetry.proto.logs.v1.LogsData;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Reads of records whose volume is high enough for pages that are clustered by service. */
+class ServiceClustersTest {
+
+  private static final int PAGE_ROWS = 20;
+  private static final int SERVICES = 12;
+
+  /** The bodies in the order of the log and of time. Each begins with its service. */
+  private final List<String> sent = new ArrayList<>();
+
+  private final LogIndexFixture fixture =
+      new LogIndexFixture(
+          SmallConfig.of(PAGE_ROWS, Duration.ofHours(1)), FaultFileSystem.create().path("/logs"));
+
+  @BeforeEach
+  void reachTheVolume() {
+    sendTraces(20);
+    checkpoint();
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  /**
+   * Sends one request per trace. Half of its records are those of service 0, between the others.
+   */
+  private void sendTraces(int count) {
+    for (int trace = 0; trace < count; trace++) {
+      LogsData.Builder request = LogsData.newBuilder();
+      for (int i = 0; i < 2 * SERVICES; i++) {
+        String service = "service-" + (i % 2 == 0 ? 0 : 1 + i / 2);
+        int number = sent.size();
+        sent.add(service + " " + number);
+        request.mergeFrom(
+            Requests.of(
+                service,
+                Requests.at(number, sent.getLast()).toBuilder()
+                    .setTraceId(Requests.traceId(1 + number / (2 * SERVICES)))
+                    .addAttributes(Requests.attribute("owner", service))
+                    .build()));
+      }
+      fixture.send(TENANT, request.build());
+    }
+    fixture.tick();
+  }
+
+  private void checkpoint() {
+    fixture.pass(Duration.ofSeconds(11));
+  }
+
+  private TimeRange fromNow() {
+    return new TimeRange(Requests.START + sent.size(), Long.MAX_VALUE);
+  }
+
+  private LogBatch search(LogSearch search) {
+    return fixture.index().search(TENANT, search, fixture.budget()).batch();
+  }
+
+  private double shareOfPages(TimeRange range, int service) {
+    Filter filter = Filter.equal(LogFields.SERVICE, Value.of("service-" + service));
+    PageCounts pages = fixture.index().countPages(TENANT, range, filter, fixture.budget());
+    return (double) pages.candidates() / pages.inRange();
+  }
+
+  @Test
+  void serviceFilter_skipsMostPages_untilTheVolumeDrops() {
+    TimeRange busy = fromNow();
+    sendTraces(20);
+    checkpoint();
+    assertThat(
+            IntStream.rangeClosed(1, SERVICES)
+                .mapToDouble(service -> shareOfPages(busy, service))
+                .average()
+                .orElseThrow())
+        .isLessThan(0.25);
+
+    sendTraces(1);
+    checkpoint();
+    TimeRange quiet = fromNow();
+    sendTraces(1);
+    checkpoint();
+    assertThat(fixture.index().countPages(TENANT, quiet, Filter.ALL, fixture.budget()).inRange())
+        .isEqualTo(2);
+  }
+
+  @Test
+  void tailContextAndTrace_haveEachRecordInOrder_alsoAfterACrash() throws InterruptedException {
+    sendTraces(15);
+    checkReads();
+    fixture.crashAndRecover();
+    checkReads();
+  }
+
+  private void checkReads() throws InterruptedException {
+    LogTail tail = fixture.index().tail(TENANT, Filter.ALL, 70);
+    tail.resume(LogTail.BEGINNING);
+    List<String> tailed = new ArrayList<>();
+    for (boolean hasMore = true; hasMore; ) {
+      hasMore = tailed.addAll(Requests.bodies(tail.next(Duration.ZERO, fixture.budget()).batch()));
+    }
+    assertThat(tailed).isEqualTo(sent);
+
+    LogBatch trace =
+        search(LogSearch.ofTrace(Bytes.copyOf(Requests.traceId(31).toByteArray()), 100));
+    assertThat(Requests.bodies(trace)).isEqualTo(sent.subList(720, 744));
+
+    LogContext context =
+        fixture
+            .index()
+            .context(TENANT, trace.entries().get(5).id(), 100, 100, fixture.budget())
+            .orElseThrow();
+    assertThat(Requests.bodies(context.batch()))
+        .isEqualTo(sent.stream().filter(body -> body.startsWith("service-3 ")).toList());
+  }
+
+  @Test
+  void sampledCounts_areCloseForEveryService_alsoAfterADeletionHasRewrittenThePages() {
+    sendTraces(200);
+    checkpoint();
+    checkSample(220);
+
+    Filter everyTenthTrace =
+        new Filter.In(
+            LogFields.TRACE_ID,
+            IntStream.rangeClosed(1, 22)
+                .mapToObj(i -> Value.of(Bytes.copyOf(Requests.traceId(10 * i).toByteArray())))
+                .toList());
+    var outcome = fixture.delete(everyTenthTrace, TimeRange.ALL);
+    while (!outcome.isDone()) {
+      fixture.tick();
+    }
+    checkSample(198);
+  }
+
+  private void checkSample(long traces) {
+    LogFacets sampled =
+        fixture
+            .index()
+            .facets(
+                TENANT,
+                TimeRange.ALL,
+                Filter.ALL,
+                List.of(Field.anyAttribute("owner")),
+                new Sampling(100),
+                fixture.budget())
+            .top(20);
+    assertThat(sampled.sampledRecords()).isBetween(1L, sent.size() / 3L);
+    assertThat(sampled.facets().getFirst().values())
+        .hasSize(SERVICES + 1)
+        .allSatisfy(owner ->
+            assertThat(owner.count())
+                .isCloseTo(
+                    owner.value().equals(Value.of("service-0")) ? SERVICES * traces : traces,
+                    withinPercentage(15)));
+  }
+
+  @Test
+  void mergerOfThinning_fillsPagesOfTheSameClusters() {
+    sendTraces(40);
+    checkpoint();
+    Map<Integer, Integer> kept = new HashMap<>();
+    List<PageSummary> merged = new ArrayList<>();
+    try (SearchSnapshot snapshot = fixture.index().consumer().store().snapshot(TENANT);
+        PageMerger merger =
+            new RecordPageMerger(
+                1_000, Long.MAX_VALUE, (_, _, _, summary, _) -> merged.add(summary))) {
+      for (ScannedPage page :
+          snapshot
+              .scan(Candidates.ALL, TimeRange.ALL, ScanOrder.OLDEST_FIRST, fixture.budget())
+              .rest()) {
+        RowSet rows = RowSet.all(page.summary().rowCount()).where(row -> row % 5 == 0);
+        kept.merge(PageSampler.clusterOf(page.summary()), rows.count(), Integer::sum);
+        merger.add(page.open(), rows);
+      }
+      merger.flush();
+    }
+
+    assertThat(kept).hasSizeGreaterThan(4);
+    assertThat(
+            merged.stream()
+                .collect(Collectors.toMap(PageSampler::clusterOf, PageSummary::rowCount)))
+        .isEqualTo(kept);
+  }
+}
