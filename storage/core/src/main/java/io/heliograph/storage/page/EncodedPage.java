@@ -15,6 +15,7 @@ import io.heliograph.storage.page.codec.DoubleCodec;
 import io.heliograph.storage.page.codec.SectionLayout;
 import io.heliograph.storage.page.codec.SectionReader;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -28,8 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EncodedPage implements PageReader {
 
-  /** The size of the first read: the header and, for most pages, the whole directory. */
-  private static final int FIRST_READ = 4096;
+  /**
+   * The size of the first read: the header and, for most pages, the directory and the first small
+   * columns.
+   */
+  private static final int FIRST_READ = 8192;
 
   /** A column of at most this stored size enters the cache at its second read. */
   private static final int UNPACED_BYTES_MAX = 4096;
@@ -51,6 +55,9 @@ public final class EncodedPage implements PageReader {
   private final @Nullable Object[] values;
 
   private @Nullable Prefetch prefetch;
+
+  /** The bytes of the first read; empty if the directory came from the cache. */
+  private byte[] head = {};
 
   /**
    * A page that was read ahead.
@@ -100,7 +107,7 @@ public final class EncodedPage implements PageReader {
   }
 
   private PageDirectory readDirectory() {
-    byte[] head = read(0, Math.min(FIRST_READ, length));
+    head = read(0, Math.min(FIRST_READ, length));
     ByteInput in = new ByteInput(head, 0, head.length);
     checkFixed("magic", in.u32(), PageLayout.MAGIC);
     checkVersion(in.u8());
@@ -302,6 +309,9 @@ public final class EncodedPage implements PageReader {
   }
 
   private byte[] read(int offset, int count) {
+    if (count <= head.length - offset) {
+      return Arrays.copyOfRange(head, offset, offset + count);
+    }
     byte[] target = new byte[count];
     file.read(start + offset, target, 0, count);
     return target;
