@@ -9,6 +9,7 @@ import io.heliograph.logindex.record.RecordPageMerger;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.result.LogContext;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -41,6 +42,7 @@ class ServiceClustersTest {
 
   private static final int PAGE_ROWS = 20;
   private static final int SERVICES = 12;
+  private static final TenantScope SCOPE = TenantScope.all(TENANT);
 
   /** The bodies in the order of the log and of time. Each begins with its service. */
   private final List<String> sent = new ArrayList<>();
@@ -92,12 +94,12 @@ class ServiceClustersTest {
   }
 
   private LogBatch search(LogSearch search) {
-    return fixture.index().search(TENANT, search, fixture.budget()).batch();
+    return fixture.index().search(SCOPE, search, fixture.budget()).batch();
   }
 
   private double shareOfPages(TimeRange range, int service) {
     Filter filter = Filter.equal(LogFields.SERVICE, Value.of("service-" + service));
-    PageCounts pages = fixture.index().countPages(TENANT, range, filter, fixture.budget());
+    PageCounts pages = fixture.index().countPages(SCOPE, range, filter, fixture.budget());
     return (double) pages.candidates() / pages.inRange();
   }
 
@@ -118,7 +120,7 @@ class ServiceClustersTest {
     TimeRange quiet = fromNow();
     sendTraces(1);
     checkpoint();
-    assertThat(fixture.index().countPages(TENANT, quiet, Filter.ALL, fixture.budget()).inRange())
+    assertThat(fixture.index().countPages(SCOPE, quiet, Filter.ALL, fixture.budget()).inRange())
         .isEqualTo(2);
   }
 
@@ -131,7 +133,7 @@ class ServiceClustersTest {
   }
 
   private void checkReads() throws InterruptedException {
-    LogTail tail = fixture.index().tail(TENANT, Filter.ALL, 70);
+    LogTail tail = fixture.index().tail(SCOPE, Filter.ALL, 70);
     tail.resume(LogTail.BEGINNING);
     List<String> tailed = new ArrayList<>();
     for (boolean hasMore = true; hasMore; ) {
@@ -146,7 +148,7 @@ class ServiceClustersTest {
     LogContext context =
         fixture
             .index()
-            .context(TENANT, trace.entries().get(5).id(), 100, 100, fixture.budget())
+            .context(SCOPE, trace.entries().get(5).id(), 100, 100, fixture.budget())
             .orElseThrow();
     assertThat(Requests.bodies(context.batch()))
         .isEqualTo(sent.stream().filter(body -> body.startsWith("service-3 ")).toList());
@@ -176,7 +178,7 @@ class ServiceClustersTest {
         fixture
             .index()
             .facets(
-                TENANT,
+                SCOPE,
                 TimeRange.ALL,
                 Filter.ALL,
                 List.of(Field.anyAttribute("owner")),
@@ -199,7 +201,7 @@ class ServiceClustersTest {
     checkpoint();
     Map<Integer, Integer> kept = new HashMap<>();
     List<PageSummary> merged = new ArrayList<>();
-    try (SearchSnapshot snapshot = fixture.index().consumer().store().snapshot(TENANT);
+    try (SearchSnapshot snapshot = fixture.index().consumer().store().snapshot(SCOPE);
         PageMerger merger =
             new RecordPageMerger(
                 1_000, Long.MAX_VALUE, (_, _, _, summary, _) -> merged.add(summary))) {

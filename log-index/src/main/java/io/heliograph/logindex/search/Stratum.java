@@ -23,8 +23,14 @@ final class Stratum {
   /** Counting a row costs about this many times as much as decoding it. */
   private static final int DECODED_PER_COUNTED = 4;
 
-  /** A page covers only seconds, so fewer would miss how the services of a cluster change. */
-  private static final int CLUSTER_PAGES_MIN = 6;
+  /**
+   * A page covers only seconds, so a cluster needs several to show how its services change. Each
+   * gets at least its share of {@link #SHARED_PAGES}, within these bounds.
+   */
+  private static final int SMALL_CLUSTER_PAGES = 2;
+
+  private static final int LARGE_CLUSTER_PAGES = 6;
+  private static final long SHARED_PAGES = 40;
 
   /** The pages of one {@linkplain PageSampler#clusterOf cluster}, which have their own weight. */
   static final class Cluster {
@@ -41,6 +47,7 @@ final class Stratum {
   }
 
   private final Map<Integer, Cluster> clusters = new TreeMap<>();
+  private final int pageCount;
   private final long workMax;
   private final AtomicLong work = new AtomicLong();
   private final AtomicLong records = new AtomicLong();
@@ -56,6 +63,7 @@ final class Stratum {
           .candidates
           .put(page.key(), page.summary());
     }
+    this.pageCount = pages.size();
     this.workMax = workMax;
   }
 
@@ -86,7 +94,12 @@ final class Stratum {
   /** Closes the clusters whose samples are large enough. */
   void endRound() {
     for (Cluster cluster : clusters()) {
-      cluster.isOpen = work.get() < workMax || cluster.sample.size() < CLUSTER_PAGES_MIN;
+      int pagesMin =
+          Math.clamp(
+              SHARED_PAGES * cluster.candidates.size() / pageCount,
+              SMALL_CLUSTER_PAGES,
+              LARGE_CLUSTER_PAGES);
+      cluster.isOpen = work.get() < workMax || cluster.sample.size() < pagesMin;
     }
   }
 
