@@ -86,8 +86,16 @@ public final class WireCursor {
    * false, {@link #nextField} continues normally.
    */
   public boolean nextOfSameTag() {
+    return nextShort(tag);
+  }
+
+  /**
+   * Reads the next field if it has a length-delimited tag of one byte and is shorter than 128 bytes.
+   * This is an optional fast path for fields in their usual order, and does not set {@link #tag}.
+   */
+  public boolean nextShort(int expectedTag) {
     int at = position;
-    if (limit - at < 2 || array[at] != tag || array[at + 1] < 0) {
+    if (limit - at < 2 || array[at] != expectedTag || array[at + 1] < 0) {
       return false;
     }
     int bytes = array[at + 1];
@@ -97,6 +105,28 @@ public final class WireCursor {
     offset = at + 2;
     length = bytes;
     position = at + 2 + bytes;
+    return true;
+  }
+
+  /** As {@link #nextShort}, for a varint below 128. */
+  public boolean nextSmallVarint(int expectedTag) {
+    int at = position;
+    if (limit - at < 2 || array[at] != expectedTag || array[at + 1] < 0) {
+      return false;
+    }
+    scalar = array[at + 1];
+    position = at + 2;
+    return true;
+  }
+
+  /** As {@link #nextShort}, for a fixed64. */
+  public boolean nextFixed64(int expectedTag) {
+    int at = position;
+    if (limit - at <= Long.BYTES || array[at] != expectedTag) {
+      return false;
+    }
+    scalar = (long) LONG.get(array, at + 1);
+    position = at + 1 + Long.BYTES;
     return true;
   }
 

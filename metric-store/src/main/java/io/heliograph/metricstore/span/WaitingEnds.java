@@ -46,6 +46,9 @@ final class WaitingEnds {
 
   private int size;
 
+@SuppressWarnings("UnusedVariable") // keeps the compiler from removing the loads
+private int prefetched;
+
   WaitingEnds(ToLongFunction<CallEnd> key) {
     this.key = key;
   }
@@ -94,7 +97,10 @@ final class WaitingEnds {
     return NONE;
   }
 
-  private static int hash(long of) {
+  /** Loads the slot of a key into the CPU's cache. */
+void prefetch(long of) { prefetched += numbers.hash(numbers.first(hash(of))); }
+
+private static int hash(long of) {
     return (int) ByteHash.hash(of, SEED);
   }
 

@@ -163,20 +163,29 @@ public final class DurationHistogram {
     if (first < end) {
       out.varint(first - DurationBuckets.MIN);
     }
-    int gap = 0;
-    for (int bucket = first; bucket < end; bucket++) {
-      double count = count(bucket);
-      if (count == 0) {
-        gap++;
-        continue;
+    int next = first;
+    for (int from = first; from < end; from += Long.SIZE) {
+      for (long used = usedBuckets(from); used != 0; used &= used - 1) {
+        int bucket = from + Long.numberOfTrailingZeros(used);
+        double count = count(bucket);
+        boolean isSmall = count <= SMALL_COUNT_MAX && count == (int) count;
+        out.varint(((bucket - next) << COUNT_BITS) | (isSmall ? (int) count : 0));
+        if (!isSmall) {
+          CompactDoubles.write(count, out);
+        }
+        next = bucket + 1;
       }
-      boolean isSmall = count <= SMALL_COUNT_MAX && count == (int) count;
-      out.varint((gap << COUNT_BITS) | (isSmall ? (int) count : 0));
-      if (!isSmall) {
-        CompactDoubles.write(count, out);
-      }
-      gap = 0;
     }
+  }
+
+  /** A bit for each of 64 buckets that has a count. A branch per bucket would be unpredictable. */
+  private long usedBuckets(int from) {
+    long used = 0;
+    for (int i = Math.min(Long.SIZE, end - from) - 1; i >= 0; i--) {
+      long magnitude = Double.doubleToRawLongBits(count(from + i)) & Long.MAX_VALUE;
+      used = (used << 1) | (-magnitude >>> (Long.SIZE - 1));
+    }
+    return used;
   }
 
   /** The count of the zero bucket and of the others below a bucket. */

@@ -65,13 +65,7 @@ final class Cells {
     private final ByteOutput cell = new ByteOutput(256);
     private int previous;
 
-    /** Omits sums whose spans were all retracted. */
-    void write(int key, Red sums) {
-      if (sums.normalize()) {
-        cell.clear();
-        sums.encode(cell);
-        write(key, cell.array(), 0, cell.length());
-      }
+    void write(int key, Red sums) { cell.clear(); sums.encode(cell); write(key, cell.array(), 0, cell.length());
     }
 
     void write(int key, byte[] source, int start, int length) {
@@ -135,7 +129,7 @@ final class Cells {
     size += other.size;
   }
 
-  /** Replaces all cells. */
+  /** Replaces all cells with normalized sums. */
   void set(SortedMap<Integer, Red> cells) {
     Encoder encoder = new Encoder();
     cells.forEach(encoder::write);
@@ -172,11 +166,11 @@ final class Cells {
           cursor.next();
         }
       }
-      for (; next < size && key(order[next]) == key; next++) {
+      boolean hasRetractions = false;
+for (; next < size && key(order[next]) == key; next++) {
         int span = order[next];
-        sums.count(weights[span], (codes[span] & 1) != 0, durations[span]);
-      }
-      encoder.write(key, sums);
+        sums.count(weights[span], (codes[span] & 1) != 0, durations[span]); hasRetractions |= weights[span] < 0; }
+if (!hasRetractions || sums.normalize()) { encoder.write(key, sums); }
     }
   }
 
