@@ -90,8 +90,9 @@ public final class WireCursor {
   }
 
   /**
-   * Reads the next field if it has a length-delimited tag of one byte and is shorter than 128 bytes.
-   * This is an optional fast path for fields in their usual order, and does not set {@link #tag}.
+   * Reads the next field if it has a length-delimited tag of one byte and is shorter than 128
+   * bytes. This is an optional fast path for fields in their usual order, and does not set {@link
+   * #tag}.
    */
   public boolean nextShort(int expectedTag) {
     int at = position;

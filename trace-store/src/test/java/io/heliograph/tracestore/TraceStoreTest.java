@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import io.heliograph.ingestlog.RollBackException;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.TenantScope;
+import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.file.StorageException;
@@ -21,6 +22,8 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.tracestore.read.TraceRead;
+import io.heliograph.tracestore.search.TraceConditions;
+import io.heliograph.tracestore.search.TraceMatcher;
 import io.heliograph.tracestore.search.TraceOrder;
 import io.heliograph.tracestore.search.TraceSearch;
 import io.heliograph.tracestore.search.TraceSearchResult;
@@ -37,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -291,6 +295,49 @@ class TraceStoreTest {
     store.send(request(span(1, 100, 0)));
     store.tick();
     assertThat(spansOf(1)).hasSize(2);
+  }
+
+  @Test
+  void idleTraces_thatDoNotFillAPage_waitForMore() {
+    for (int first = 1; first < 150; first += 75) {
+      store.send(
+          request(
+              "checkout",
+              IntStream.range(first, first + 75).mapToObj(i -> span(i, i, 0)).toList()));
+      store.pass(Duration.ofSeconds(2));
+    }
+
+    assertThat(pages()).isEqualTo(150 / TestStore.SMALL.pageSpans());
+    assertThat(IntStream.rangeClosed(1, 150))
+        .allSatisfy(trace -> assertThat(spansOf(trace)).hasSize(1));
+  }
+
+  @Test
+  void serviceNameAttribute_matchesAsSent_ifItIsRepeatedOrMissing() {
+    TracesData.Builder repeated = request(span(1, 1, 0)).toBuilder();
+    repeated
+        .getResourceSpansBuilder(0)
+        .getResourceBuilder()
+        .addAttributes(TestSpans.text("service.name", "second"));
+    TracesData.Builder missing = request(span(2, 1, 0)).toBuilder();
+    missing.getResourceSpansBuilder(0).clearResource();
+    Filter second =
+        Filter.equal(Field.attribute(Level.RESOURCE, "service.name"), Value.of("second"));
+    TraceSearch search =
+        new TraceSearch(
+            TimeRange.ALL,
+            second,
+            TraceConditions.NONE,
+            TraceMatcher.ALL,
+            TraceOrder.NEWEST,
+            10,
+            "");
+
+    for (TracesData.Builder request : List.of(repeated, missing)) {
+      store.send(request.build());
+      store.tick();
+      assertThat(store.search(search).traces()).hasSize(1);
+    }
   }
 
   /** The number of pages with spans, whether live or flushed. */

@@ -26,7 +26,10 @@ final class ServiceCalls {
   }
 
   /** Counts the calls that a request completes, and holds its other ends. */
-  void take(RequestCalls request) { for (CallEnd end : request.ends()) { waiting.prefetch(end); }
+  void take(RequestCalls request) {
+    for (CallEnd end : request.ends()) {
+      waiting.prefetch(end);
+    }
     for (CallEnd end : request.ends()) {
       if (end.canNest()) {
         nestEarlierChildren(end);

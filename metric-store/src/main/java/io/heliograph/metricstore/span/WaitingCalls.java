@@ -47,15 +47,15 @@ final class WaitingCalls {
   }
 
   /** Loads the slots that an end will need, so that the cache misses of a request overlap. */
-void prefetch(CallEnd end) {
-  long call = end.isCaller() ? end.span() : end.parent();
-  callers.prefetch(call);
-  callees.prefetch(call);
-  consumed.prefetch(call);
-  children.prefetch(end.span());
-}
+  void prefetch(CallEnd end) {
+    long call = end.isCaller() ? end.span() : end.parent();
+    callers.prefetch(call);
+    callees.prefetch(call);
+    consumed.prefetch(call);
+    children.prefetch(end.span());
+  }
 
-/** Enforces the limits, and passes the unpaired ends that expire early to the consumer. */
+  /** Enforces the limits, and passes the unpaired ends that expire early to the consumer. */
   void trim(Consumer<CallEnd> onUnpaired) {
     while (callers.size() + callees.size() > UNPAIRED_MAX) {
       (callers.size() >= callees.size() ? callers : callees).removeOldest().forEach(onUnpaired);

@@ -46,8 +46,8 @@ final class WaitingEnds {
 
   private int size;
 
-@SuppressWarnings("UnusedVariable") // keeps the compiler from removing the loads
-private int prefetched;
+  @SuppressWarnings("UnusedVariable") // keeps the compiler from removing the loads
+  private int prefetched;
 
   WaitingEnds(ToLongFunction<CallEnd> key) {
     this.key = key;
@@ -98,9 +98,11 @@ private int prefetched;
   }
 
   /** Loads the slot of a key into the CPU's cache. */
-void prefetch(long of) { prefetched += numbers.hash(numbers.first(hash(of))); }
+  void prefetch(long of) {
+    prefetched += numbers.hash(numbers.first(hash(of)));
+  }
 
-private static int hash(long of) {
+  private static int hash(long of) {
     return (int) ByteHash.hash(of, SEED);
   }
 

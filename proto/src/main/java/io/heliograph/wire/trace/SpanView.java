@@ -32,7 +32,8 @@ public final class SpanView extends SpanContextView {
 
   /** Points this view at the Span in {@code array[offset, offset + length)}. */
   public SpanView wrap(byte[] array, int offset, int length) {
-    clear(array, offset, length); readUsualStart();
+    clear(array, offset, length);
+    readUsualStart();
     while (cursor.nextField()) {
       switch (cursor.tag()) {
         case OtlpTag.Span.TRACE_ID -> traceId.wrap(cursor);
@@ -59,18 +60,34 @@ public final class SpanView extends SpanContextView {
   }
 
   /** Most encoders write fields in the order of their numbers, which needs no dispatch by tag. */
-private void readUsualStart() {
-if (cursor.nextShort(OtlpTag.Span.TRACE_ID)) { traceId.wrap(cursor); }
-if (cursor.nextShort(OtlpTag.Span.SPAN_ID)) { spanId.wrap(cursor); }
-if (cursor.nextShort(OtlpTag.Span.TRACE_STATE)) { traceState.wrap(cursor); }
-if (cursor.nextShort(OtlpTag.Span.PARENT_SPAN_ID)) { parentSpanId.wrap(cursor); }
-if (cursor.nextShort(OtlpTag.Span.NAME)) { name.wrap(cursor); }
-if (cursor.nextSmallVarint(OtlpTag.Span.KIND)) { kind = (int) cursor.varint(); }
-if (cursor.nextFixed64(OtlpTag.Span.START_TIME_UNIX_NANO)) { startUnixNanos = cursor.fixed64(); }
-if (cursor.nextFixed64(OtlpTag.Span.END_TIME_UNIX_NANO)) { endUnixNanos = cursor.fixed64(); }
-}
+  private void readUsualStart() {
+    if (cursor.nextShort(OtlpTag.Span.TRACE_ID)) {
+      traceId.wrap(cursor);
+    }
+    if (cursor.nextShort(OtlpTag.Span.SPAN_ID)) {
+      spanId.wrap(cursor);
+    }
+    if (cursor.nextShort(OtlpTag.Span.TRACE_STATE)) {
+      traceState.wrap(cursor);
+    }
+    if (cursor.nextShort(OtlpTag.Span.PARENT_SPAN_ID)) {
+      parentSpanId.wrap(cursor);
+    }
+    if (cursor.nextShort(OtlpTag.Span.NAME)) {
+      name.wrap(cursor);
+    }
+    if (cursor.nextSmallVarint(OtlpTag.Span.KIND)) {
+      kind = (int) cursor.varint();
+    }
+    if (cursor.nextFixed64(OtlpTag.Span.START_TIME_UNIX_NANO)) {
+      startUnixNanos = cursor.fixed64();
+    }
+    if (cursor.nextFixed64(OtlpTag.Span.END_TIME_UNIX_NANO)) {
+      endUnixNanos = cursor.fixed64();
+    }
+  }
 
-private void clear(byte[] array, int offset, int length) {
+  private void clear(byte[] array, int offset, int length) {
     beginWithIds(array, offset, length);
     traceState.clear();
     parentSpanId.clear();

@@ -66,7 +66,7 @@ public final class LiveSpans implements StripeRows {
   public void cut(PageSink sink) {
     BitSet all = new BitSet(traces.size());
     all.set(0, traces.size());
-    flusher.cut(table.view(), traces, all, sink);
+    flusher.cut(table.view(), traces, all, /* mayKeepRest= */ false, sink);
   }
 
   @Override
@@ -86,15 +86,16 @@ public final class LiveSpans implements StripeRows {
     return traces.spanCount(traces.quiet(sinceNanos));
   }
 
-  /** Flushes the traces idle since {@code sinceNanos} to {@code sink} and removes them. */
+  /** Flushes full pages of the traces idle since {@code sinceNanos}, and removes those traces. */
   public void flushIdle(long sinceNanos, PageSink sink) {
     cut(traces.quiet(sinceNanos), sink);
   }
 
-  /** Flushes idle traces, then the least recently updated, until half of the bytes are freed. */
+  /** Flushes idle traces, then the least recently updated, until about half the bytes are freed. */
   public void flushHalf(long sinceNanos, PageSink sink) {
     BitSet chosen = traces.quiet(sinceNanos);
-    traces.chooseOldest(chosen, encodedBytes / 2);
+    // A little more, because only full pages are written.
+    traces.chooseOldest(chosen, encodedBytes * 3 / 5);
     cut(chosen, sink);
   }
 
@@ -102,7 +103,7 @@ public final class LiveSpans implements StripeRows {
     LiveTable.View rowsBefore = table.view();
     LiveTraces tracesBefore = traces;
     RefCount spansBefore = arena.leases();
-    flusher.cut(rowsBefore, tracesBefore, chosen, sink);
+    flusher.cut(rowsBefore, tracesBefore, chosen, /* mayKeepRest= */ true, sink);
     spansBefore.retain();
     clear();
     // The table is likely to fill up again, to about the same size.

@@ -4,6 +4,7 @@ import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.tracestore.page.SpanPageBuilder;
 import io.heliograph.wire.Prefetcher;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /**
@@ -22,7 +23,9 @@ public final class PageFlusher implements AutoCloseable {
   private final SpanReader spans = new SpanReader();
   private final int pageSpans;
   private long pageBytes;
-  private long pageCount;
+
+  /** The spans of the previous page of the current cut; 0 before the first. */
+  private int previousSpans;
 
   /**
    * @param pageSpans maximum spans per page
@@ -31,14 +34,17 @@ public final class PageFlusher implements AutoCloseable {
     this.pageSpans = pageSpans;
   }
 
-  /** Number of pages built so far. */
-  public long pageCount() {
-    return pageCount;
-  }
-
-  void cut(LiveTable.View table, LiveTraces traces, BitSet chosen, PageSink sink) {
+  /**
+   * Writes the chosen traces.
+   *
+   * @param mayKeepRest whether traces that would not fill a further page are removed from {@code
+   *     chosen} instead. Much of a page's cost on disk and in queries is independent of its size
+   */
+  void cut(
+      LiveTable.View table, LiveTraces traces, BitSet chosen, boolean mayKeepRest, PageSink sink) {
     page.clear();
     pageBytes = 0;
+    previousSpans = 0;
     int[] rows = traces.rowsByTrace(chosen, table);
     int traceBegin = 0;
     while (traceBegin < rows.length) {
@@ -46,6 +52,13 @@ public final class PageFlusher implements AutoCloseable {
       while (traceEnd < rows.length
           && traces.traceOf(rows[traceEnd]) == traces.traceOf(rows[traceBegin])) {
         traceEnd++;
+      }
+      if (page.rowCount() + (traceEnd - traceBegin) > pageSpans) {
+        flush(sink);
+      }
+      if (mayKeepRest && page.rowCount() == 0 && rows.length - traceBegin < previousSpans) {
+        Arrays.stream(rows, traceBegin, rows.length).map(traces::traceOf).forEach(chosen::clear);
+        return;
       }
       flushTrace(table, rows, traceBegin, traceEnd, sink);
       traceBegin = traceEnd;
@@ -55,9 +68,7 @@ public final class PageFlusher implements AutoCloseable {
 
   private void flushTrace(
       LiveTable.View table, int[] rows, int traceBegin, int traceEnd, PageSink sink) {
-    if (page.rowCount() + (traceEnd - traceBegin) > pageSpans) {
-      flush(sink);
-    }
+
     for (int i = traceBegin; i < traceEnd; i++) {
       if (i % PREFETCHED_SPANS == 0) {
         for (int next = i; next < Math.min(rows.length, i + PREFETCHED_SPANS); next++) {
@@ -78,11 +89,11 @@ public final class PageFlusher implements AutoCloseable {
 
   private void flush(PageSink sink) {
     if (page.rowCount() > 0) {
+      previousSpans = page.rowCount();
       page.finish();
       sink.page(page.encode(), page.snapshot(), page.terms(), page.summary(), page.tally());
       page.clear();
       pageBytes = 0;
-      pageCount++;
     }
   }
 

@@ -24,7 +24,7 @@ final class SpanOrigins {
   /** The service name used if a resource has none. */
   static final byte[] UNKNOWN_SERVICE = "unknown_service".getBytes(UTF_8);
 
-  private static final byte[] SERVICE_NAME = "service.name".getBytes(UTF_8);
+  static final byte[] SERVICE_NAME = "service.name".getBytes(UTF_8);
 
   private final OriginsBuilder origins;
   private final BytesColumnBuilder services;

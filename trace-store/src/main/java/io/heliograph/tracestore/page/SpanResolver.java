@@ -20,6 +20,7 @@ import io.heliograph.tracestore.span.SpanField;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Resolves span fields to the columns of a page. Confined to the thread of the page reader. */
@@ -50,13 +51,31 @@ public final class SpanResolver implements ColumnResolver {
     Bytes key = Bytes.utf8(attribute.name());
     List<Values> found = new ArrayList<>();
     for (Level level : attribute.levels()) {
-      if (AttributeColumns.hasKey(page, level, key)) {
+      if (level == Level.RESOURCE && isServiceColumn(key)) {
+        found.addAll(intrinsic(SpanField.SERVICE));
+      } else if (AttributeColumns.hasKey(page, level, key)) {
         List<Values> values = AttributeColumns.of(page, level).values(key);
         ValueRows rows = rowsOf(level);
         values.forEach(value -> found.add(level == Level.ITEM ? value : value.within(rows)));
       }
     }
     return found;
+  }
+
+  /**
+   * Whether a resource attribute has exactly the values of the column of services. Most queries
+   * name it, and then read one column instead of keys, shapes and values.
+   */
+  private boolean isServiceColumn(Bytes key) {
+    if (!Arrays.equals(key.unsafeArray(), SpanOrigins.SERVICE_NAME)) {
+      return false;
+    }
+    int values = 0;
+    for (ValueType type : ValueType.values()) {
+      values += page.valueCount(AttributeColumns.columnOf(Level.RESOURCE, type, key));
+    }
+    return values == span.services().count()
+        && span.services().find(Bytes.copyOf(SpanOrigins.UNKNOWN_SERVICE)) < 0;
   }
 
   /** Maps the rows of a level's table to spans. */

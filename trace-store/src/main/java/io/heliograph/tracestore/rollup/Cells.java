@@ -65,7 +65,10 @@ final class Cells {
     private final ByteOutput cell = new ByteOutput(256);
     private int previous;
 
-    void write(int key, Red sums) { cell.clear(); sums.encode(cell); write(key, cell.array(), 0, cell.length());
+    void write(int key, Red sums) {
+      cell.clear();
+      sums.encode(cell);
+      write(key, cell.array(), 0, cell.length());
     }
 
     void write(int key, byte[] source, int start, int length) {
@@ -167,10 +170,14 @@ final class Cells {
         }
       }
       boolean hasRetractions = false;
-for (; next < size && key(order[next]) == key; next++) {
+      for (; next < size && key(order[next]) == key; next++) {
         int span = order[next];
-        sums.count(weights[span], (codes[span] & 1) != 0, durations[span]); hasRetractions |= weights[span] < 0; }
-if (!hasRetractions || sums.normalize()) { encoder.write(key, sums); }
+        sums.count(weights[span], (codes[span] & 1) != 0, durations[span]);
+        hasRetractions |= weights[span] < 0;
+      }
+      if (!hasRetractions || sums.normalize()) {
+        encoder.write(key, sums);
+      }
     }
   }
 

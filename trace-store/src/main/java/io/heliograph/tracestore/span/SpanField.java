@@ -1,7 +1,5 @@
 package io.heliograph.tracestore.span;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
 import io.heliograph.storage.filter.Field;
 import java.util.Arrays;
 import java.util.Locale;
@@ -45,11 +43,12 @@ public enum SpanField {
    */
   public static SpanField of(String label) {
     SpanField field = BY_LABEL.get(label);
-    checkArgument(
-        field != null,
-        "unknown span field: %s (expected: %s)",
-        label,
-        Arrays.stream(values()).map(SpanField::label).collect(Collectors.joining(", ")));
+    if (field == null) {
+      String labels =
+          Arrays.stream(values()).map(SpanField::label).collect(Collectors.joining(", "));
+      throw new IllegalArgumentException(
+          "unknown span field: " + label + " (expected: " + labels + ")");
+    }
     return field;
   }
 

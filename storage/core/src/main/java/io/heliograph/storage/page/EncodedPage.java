@@ -162,8 +162,9 @@ public final class EncodedPage implements PageReader {
   }
 
   @Override
-  public boolean has(ColumnKey key) {
-    return columns.find(key) != null;
+  public int valueCount(ColumnKey key) {
+    Column column = columns.find(key);
+    return column == null ? 0 : column.entry().count();
   }
 
   /** Reads the page as it is stored, without verifying its columns. */

@@ -57,8 +57,9 @@ public final class LivePage implements PageReader {
   }
 
   @Override
-  public boolean has(ColumnKey key) {
-    return columns.containsKey(key);
+  public int valueCount(ColumnKey key) {
+    Column column = columns.get(key);
+    return column == null ? 0 : column.entry().count();
   }
 
   @Override

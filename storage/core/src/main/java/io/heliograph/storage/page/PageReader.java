@@ -15,7 +15,12 @@ public sealed interface PageReader permits EncodedPage, LivePage {
   /** All columns, in the order in which the builder first saw them. */
   List<ColumnEntry> columns();
 
-  boolean has(ColumnKey key);
+  default boolean has(ColumnKey key) {
+    return valueCount(key) > 0;
+  }
+
+  /** The number of values in a column; decodes nothing. */
+  int valueCount(ColumnKey key);
 
   /** Returns a column as the class that matches its kind, or {@code empty} if it is absent. */
   <C> C column(ColumnKey key, Class<C> type, C empty);
