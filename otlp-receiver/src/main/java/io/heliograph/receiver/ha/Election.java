@@ -1,26 +1,23 @@
 package io.heliograph.receiver.ha;
 
 /**
- * The replica whose samples are stored. Times are Unix milliseconds.
+ * The replica whose samples are stored.
  *
- * @param fromMillis the time of its predecessor's newest stored sample; 0 if it has no predecessor
- * @param newestMillis the time of the newest stored sample
+ * @param from the newest samples of its predecessor
+ * @param stored the newest stored samples
  * @param seenMillis the arrival of its latest request, even if that was rejected
  */
-public record Election(String replica, long fromMillis, long newestMillis, long seenMillis) {
+public record Election(String replica, ScrapeTimes from, ScrapeTimes stored, long seenMillis) {
 
-  public static final Election NONE = new Election("", 0, 0, 0);
+  public static final Election NONE = new Election("", ScrapeTimes.NONE, ScrapeTimes.NONE, 0);
 
   private static final long CLOCK_OFFSET_MILLIS_MAX = 60_000;
 
   /** Adds a server's observations, unless they are of another election. */
   Election plus(Election observed) {
-    return replica.equals(observed.replica) && fromMillis == observed.fromMillis
+    return replica.equals(observed.replica) && from.equals(observed.from)
         ? new Election(
-            replica,
-            fromMillis,
-            Math.max(newestMillis, observed.newestMillis),
-            Math.max(seenMillis, observed.seenMillis))
+            replica, from, stored.plus(observed.stored), Math.max(seenMillis, observed.seenMillis))
         : this;
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * This server's view of the replicas that scrape the same targets: its observations of the elected
@@ -47,27 +48,20 @@ public final class HaCluster {
           stored -> {
             Election before = current(stored, nowMillis);
             return isDue(before, replica, nowMillis)
-                ? new Election(replica, before.newestMillis(), before.newestMillis(), nowMillis)
+                ? new Election(replica, before.stored(), before.stored(), nowMillis)
                 : stored;
           });
     }
     Election election = current(elections.read(name), nowMillis);
     if (election.replica().equals(replica)) {
-      observe(election, 0, nowMillis);
+      observe(election, ScrapeTimes.NONE, nowMillis);
     }
     return election;
   }
 
-  /** Also drops the held requests that stored samples have made unnecessary. */
   private synchronized Election current(Election stored, long nowMillis) {
     observed = observed.at(nowMillis);
-    Election election = stored.at(nowMillis).plus(observed);
-    drop(request ->
-        request.newestMillis()
-            <= (request.replica().equals(election.replica())
-                ? election.fromMillis()
-                : election.newestMillis()));
-    return election;
+    return stored.at(nowMillis).plus(observed);
   }
 
   /* Silence alone needs longer, because a Prometheus with few targets is silent between scrapes. */
@@ -76,19 +70,18 @@ public final class HaCluster {
       return false;
     }
     boolean isAhead =
-        oldestHeld(replica)
-            .filter(request -> nowMillis - request.receivedMillis() >= timeoutMillis / 2)
-            .isPresent();
+        heldOf(replica)
+            .anyMatch(request ->
+                request.times().newestMillis() > election.stored().newestMillis()
+                    && nowMillis - request.receivedMillis() >= timeoutMillis / 2);
     long silentMillis =
         Math.min(nowMillis - election.seenMillis(), Math.abs(nowMillis - createdMillis));
     return election.equals(Election.NONE) || silentMillis >= (isAhead ? 1 : 2) * timeoutMillis;
   }
 
-  /** Records a request of the elected replica, and the time of its newest stored sample. */
-  public synchronized void observe(Election election, long newestMillis, long nowMillis) {
-    observed =
-        new Election(election.replica(), election.fromMillis(), newestMillis, nowMillis)
-            .plus(observed);
+  /** Records a request of the elected replica, and the times of its stored samples. */
+  public synchronized void observe(Election election, ScrapeTimes times, long nowMillis) {
+    observed = new Election(election.replica(), election.from(), times, nowMillis).plus(observed);
   }
 
   /** Without memory, the replica must keep the samples in its own write-ahead log. */
@@ -107,13 +100,13 @@ public final class HaCluster {
 
   /** Removes a held request of a replica that has since been elected. */
   public synchronized Optional<HeldRequest> take(String replica) {
-    Optional<HeldRequest> oldest = oldestHeld(replica);
+    Optional<HeldRequest> oldest = heldOf(replica).findFirst();
     oldest.ifPresent(request -> drop(request::equals));
     return oldest;
   }
 
-  private Optional<HeldRequest> oldestHeld(String replica) {
-    return held.stream().filter(request -> request.replica().equals(replica)).findFirst();
+  private Stream<HeldRequest> heldOf(String replica) {
+    return held.stream().filter(request -> request.replica().equals(replica));
   }
 
   private synchronized void drop(Predicate<HeldRequest> isDropped) {
@@ -121,9 +114,13 @@ public final class HaCluster {
     held.removeIf(isDropped);
   }
 
-  /** Shares this server's observations with the others. */
+  /** Shares this server's observations, and drops the held requests that no failover needs. */
   void publish(long nowMillis) throws RetryLaterException {
     elections.update(name, stored -> current(stored, nowMillis));
+    Election election = elections.read(name);
+    drop(request ->
+        !(request.replica().equals(election.replica()) ? election.from() : election.stored())
+            .precedes(request.times()));
   }
 
   /** Drops the requests from before a time, and returns whether none has arrived since. */

@@ -7,14 +7,14 @@ import java.util.Arrays;
 /**
  * A request of a standby replica, kept in memory until the elected replica has sent newer samples.
  *
- * @param newestMillis the time of the replica's newest sample in it
+ * @param times those of the replica's samples in it
  * @param sizeBytes its share of the body, which can also be held for other clusters
  */
 public record HeldRequest(
-    String replica, long newestMillis, long receivedMillis, Body body, int sizeBytes) {
+    String replica, ScrapeTimes times, long receivedMillis, Body body, int sizeBytes) {
 
   /** Estimated memory per instance. */
-  public static final int OVERHEAD_BYTES = 500;
+  public static final int OVERHEAD_BYTES = 1_000;
 
   /**
    * A compressed message.

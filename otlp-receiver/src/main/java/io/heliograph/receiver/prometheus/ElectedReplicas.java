@@ -5,12 +5,14 @@ import io.heliograph.receiver.ha.HaCluster;
 import io.heliograph.receiver.ha.HaLabels;
 import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ha.HeldRequest;
+import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +60,7 @@ final class ElectedReplicas implements ReplicaHandling {
     Optional<HaLabels.Sender> sender = labels.senderOf(series);
     current = sender.isPresent() ? replica(sender.get()) : null;
     if (current != null) {
-      labels.removeReplicaLabel(series);
+      current.beginOwn(series);
     }
   }
 
@@ -86,7 +88,7 @@ final class ElectedReplicas implements ReplicaHandling {
     for (Replica replica : replicas.values()) {
       if (replica.isElected) {
         replica.addHeld(output);
-      } else if (replica.newestMillis > replica.election.newestMillis()) {
+      } else if (replica.election.stored().precedes(replica.times())) {
         ahead.add(replica);
       }
     }
@@ -96,7 +98,7 @@ final class ElectedReplicas implements ReplicaHandling {
       for (Replica replica : ahead) {
         replica.cluster.hold(
             new HeldRequest(
-                replica.sender.replica(), replica.newestMillis, nowMillis, body, shareBytes));
+                replica.sender.replica(), replica.times(), nowMillis, body, shareBytes));
       }
     }
   }
@@ -108,7 +110,7 @@ final class ElectedReplicas implements ReplicaHandling {
       if (outcome instanceof IngestOutcome.Rejected || outcome instanceof IngestOutcome.Limited) {
         replica.added.forEach(replica.cluster::putBack);
       } else if (outcome instanceof IngestOutcome.Accepted && replica.isElected) {
-        replica.cluster.observe(replica.election, replica.newestMillis, nowMillis);
+        replica.cluster.observe(replica.election, replica.times(), nowMillis);
       }
     }
   }
@@ -130,7 +132,8 @@ final class ElectedReplicas implements ReplicaHandling {
     private final Election election;
     private final boolean isElected;
     private final List<HeldRequest> added = new ArrayList<>();
-    private long newestMillis;
+    private final long[] newestMillis = new long[ScrapeTimes.BUCKETS];
+    private int bucket;
     private boolean isOwnSeries;
 
     Replica(HaLabels.Sender sender, HaCluster cluster) throws RetryLaterException {
@@ -140,10 +143,23 @@ final class ElectedReplicas implements ReplicaHandling {
       this.isElected = election.replica().equals(sender.replica());
     }
 
+    ScrapeTimes times() {
+      return ScrapeTimes.of(newestMillis);
+    }
+
+    void beginOwn(LabelSet series) {
+      bucket =
+          ScrapeTimes.bucketOf(series.value(SeriesWriter.JOB), series.value(SeriesWriter.INSTANCE));
+      labels.removeReplicaLabel(series);
+    }
+
     /* Once it has passed its predecessor, older samples are those with an exporter's timestamps. */
     boolean keepsOwn(long unixMillis) {
-      newestMillis = Math.max(newestMillis, Math.min(unixMillis, nowMillis));
-      return isElected && Math.max(unixMillis, election.newestMillis()) > election.fromMillis();
+      newestMillis[bucket] = Math.max(newestMillis[bucket], Math.min(unixMillis, nowMillis));
+      return isElected
+          && election
+              .from()
+              .precedes(bucket, Math.max(unixMillis, election.stored().byBucket().get(bucket)));
     }
 
     void addHeld(Output output) throws IOException {
@@ -153,6 +169,9 @@ final class ElectedReplicas implements ReplicaHandling {
           return;
         }
         added.add(request);
+        Arrays.setAll(
+            newestMillis,
+            each -> Math.max(newestMillis[each], request.times().byBucket().get(each)));
         output.add(
             RemoteWriteVersion.valueOf(request.body().format()), request.body().message(), this);
       }
@@ -166,12 +185,12 @@ final class ElectedReplicas implements ReplicaHandling {
     @Override
     public void begin(LabelSet series) {
       isOwnSeries = labels.senderOf(series).filter(sender::equals).isPresent();
-      labels.removeReplicaLabel(series);
+      beginOwn(series);
     }
 
     @Override
     public boolean keeps(SampleTime time) {
-      return isOwnSeries && time.unixMillis() > election.fromMillis();
+      return isOwnSeries && election.from().precedes(bucket, time.unixMillis());
     }
   }
 }

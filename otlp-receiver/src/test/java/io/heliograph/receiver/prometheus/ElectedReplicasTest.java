@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.heliograph.receiver.ha.Election;
 import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.HaTracker;
+import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.InFlightBytes;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.PointTimes;
@@ -40,6 +41,7 @@ class ElectedReplicasTest implements Elections {
   private final HaTracker first = server();
   private final HaTracker second = server();
   private final List<String> stored = new ArrayList<>();
+  private String job = "";
   private IngestOutcome outcome = ACCEPTED;
 
   @Override
@@ -60,7 +62,7 @@ class ElectedReplicasTest implements Elections {
   /** Has memory for four held requests. */
   private HaTracker server() {
     return new HaTracker(
-        new HaTracker.Config("replica", List.of("cluster"), Duration.ofSeconds(15), 2_700), this);
+        new HaTracker.Config("replica", List.of("cluster"), Duration.ofSeconds(15), 4_800), this);
   }
 
   /** Sends one sample of each sender, which is a replica or {@code cluster/replica}. */
@@ -74,6 +76,8 @@ class ElectedReplicasTest implements Elections {
                         Map.of(
                             "__name__",
                             sender,
+                            "job",
+                            job,
                             "cluster",
                             sender.replaceAll("[^/]*$", ""),
                             "replica",
@@ -128,6 +132,23 @@ class ElectedReplicasTest implements Elections {
   }
 
   @Test
+  void failover_continuesEachTargetAfterItsOwnLastScrape() throws IOException {
+    job = "early";
+    send(first, 0, "a");
+    send(second, 1, "b");
+    job = "late";
+    send(second, 2, "b");
+    send(first, 3, "a");
+    send(second, 12, "b");
+    send(second, 22, "b");
+
+    assertThat(stored).containsExactly("a@0", "a@3", "b@22", "b@1", "b@12");
+    assertThat(elections.values())
+        .allMatch(
+            election -> ScrapeTimes.decode(election.stored().encode()).equals(election.stored()));
+  }
+
+  @Test
   void clustersAndOperatorShards_electSeparately_alsoWithinOneRequest() throws IOException {
     send(
         first,
@@ -176,6 +197,7 @@ class ElectedReplicasTest implements Elections {
 
     assertThatThrownBy(() -> send(second, 41, "b")).isInstanceOf(RetryLaterException.class);
     send(first, 42, "a");
+    second.publish(START + 42_000);
     send(second, 43, "b");
     assertThat(stored).containsExactly("a@0", "a@42");
   }

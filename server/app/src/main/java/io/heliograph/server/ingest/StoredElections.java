@@ -8,6 +8,7 @@ import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.receiver.ha.Election;
 import io.heliograph.receiver.ha.Elections;
+import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -101,8 +102,8 @@ public final class StoredElections implements Elections {
         name -> json.getFieldsOrDefault(name, Value.getDefaultInstance());
     return new Election(
         field.apply("replica").getStringValue(),
-        (long) field.apply("from").getNumberValue(),
-        (long) field.apply("newest").getNumberValue(),
+        ScrapeTimes.decode(field.apply("from").getStringValue()),
+        ScrapeTimes.decode(field.apply("stored").getStringValue()),
         (long) field.apply("seen").getNumberValue());
   }
 
@@ -110,14 +111,15 @@ public final class StoredElections implements Elections {
     return election.equals(Election.NONE)
         ? Struct.getDefaultInstance()
         : Struct.newBuilder()
-            .putFields("replica", Value.newBuilder().setStringValue(election.replica()).build())
-            .putFields("from", number(election.fromMillis()))
-            .putFields("newest", number(election.newestMillis()))
-            .putFields("seen", number(election.seenMillis()))
+            .putFields("replica", text(election.replica()))
+            .putFields("from", text(election.from().encode()))
+            .putFields("stored", text(election.stored().encode()))
+            .putFields(
+                "seen", Value.newBuilder().setNumberValue((double) election.seenMillis()).build())
             .build();
   }
 
-  private static Value number(long millis) {
-    return Value.newBuilder().setNumberValue((double) millis).build();
+  private static Value text(String value) {
+    return Value.newBuilder().setStringValue(value).build();
   }
 }
