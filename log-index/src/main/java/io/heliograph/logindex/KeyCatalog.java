@@ -91,7 +91,7 @@ final class KeyCatalog {
 
   /** See {@link LogIndex#knownKeys}. */
   Optional<KnownLogKeys> keys(RollupReader reader, TimeRange range, SearchBudget budget) {
-    SearchSnapshot snapshot = reader.snapshot();
+    SearchSnapshot snapshot = reader.snapshot().unmasked();
     Lookup lookup = new Lookup(range, budget);
     try {
       lookup.readRollups(reader);

@@ -29,6 +29,12 @@ enum KeyRollup implements RollupKind<KeySummary> {
     return 1;
   }
 
+  /** The keys only plan queries; see {@link LogIndex#knownKeys}. */
+  @Override
+  public boolean supportsScopes() {
+    return true;
+  }
+
   @Override
   public Duration resolution() {
     return Duration.ofHours(1);

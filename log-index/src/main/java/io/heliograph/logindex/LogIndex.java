@@ -379,7 +379,8 @@ public final class LogIndex implements AutoCloseable {
 
   /**
    * A superset of {@link #keys}, mostly from {@link #keyRollup}. Empty if a page could not be read
-   * or the budget ran out.
+   * or the budget ran out. It has the keys of hidden services too, so a scoped call may only plan a
+   * query with it.
    */
   public Optional<KnownLogKeys> knownKeys(TenantScope scope, TimeRange range, SearchBudget budget) {
     try (RollupReader reader = rollups.reader(scope, budget)) {

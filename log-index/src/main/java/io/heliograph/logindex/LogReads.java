@@ -9,6 +9,7 @@ import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.FoundRecords;
+import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.Neighbourhood;
 import io.heliograph.logindex.search.RecordContext;
 import io.heliograph.logindex.search.RecordKey;
@@ -19,6 +20,8 @@ import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.TenantScope;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.LevelItems;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.count.KeyTypes;
@@ -114,11 +117,19 @@ final class LogReads {
     RecordSource source = new RecordSource(snapshot, budget);
     RecordQuery query = RecordQuery.of(Filter.ALL, range, ScanOrder.NEWEST_FIRST);
     KeyTypes keys = new KeyTypes(budget);
-    source.readAll(
-        query,
-        found ->
-            RecordPage.LEVELS.forEach(level -> keys.addAll(level, found.page().attributes(level))));
+    source.readAll(query, found -> addKeys(found, keys));
     return new LogKeys(keys.keys(), source.statistics());
+  }
+
+  private void addKeys(MatchedPage found, KeyTypes keys) {
+    RecordPage page = found.page();
+    for (Level level : RecordPage.LEVELS) {
+      if (snapshot.mask().hidesNothing() || found.rows().isFull()) {
+        keys.addAll(level, page.attributes(level));
+      } else {
+        keys.add(level, page.attributes(level), page.items(level, LevelItems.ones(found.rows())));
+      }
+    }
   }
 
   /**

@@ -9,6 +9,7 @@ import io.heliograph.logindex.record.BodiesOfType;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.result.LogStream;
 import io.heliograph.logindex.result.SharedMessage;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.RowSet;
@@ -45,14 +46,24 @@ final class PageStreams {
           .<PageKey, Cached>weigher((_, cached) -> cached.sizeBytes)
           .build();
 
-  /** The counts of all rows of a written page. */
+  /** The counts of all visible rows of a written page. */
+  List<LogStream> ofVisible(ScannedPage scanned) {
+    ServiceScope scope = scanned.mask().scope();
+    List<LogStream> all = ofWhole(scanned);
+    return scope.isAll()
+        ? all
+        : all.stream()
+            .filter(stream -> scope.containsResource(stream.resource().message().unsafeArray()))
+            .toList();
+  }
+
   @SuppressWarnings("ReferenceEquality") // Charge a resource to the first page that has it.
-  List<LogStream> ofWhole(ScannedPage scanned) {
+  private List<LogStream> ofWhole(ScannedPage scanned) {
     Cached cached = pages.getIfPresent(scanned.key());
     if (cached != null) {
       return cached.streams;
     }
-    RecordPage page = new RecordPage(scanned.open());
+    RecordPage page = new RecordPage(scanned.openMasked());
     List<LogStream> streams = new ArrayList<>();
     long sizeBytes = PAGE_BYTES;
     for (LogStream stream : count(page, RowSet.all(page.rowCount()))) {

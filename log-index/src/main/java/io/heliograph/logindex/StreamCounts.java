@@ -36,11 +36,16 @@ final class StreamCounts implements Accumulator<MatchedPage, StreamCounts> {
   }
 
   @Override
+  public boolean supportsScopes() {
+    return true;
+  }
+
+  @Override
   public boolean addMetadata(ScannedPage page) {
     if (wholePages == null || !(page.key() instanceof PageKey.Written)) {
       return false;
     }
-    wholePages.ofWhole(page).forEach(this::addStream);
+    wholePages.ofVisible(page).forEach(this::addStream);
     budget.rowsMatched(page.summary().rowCount());
     return true;
   }

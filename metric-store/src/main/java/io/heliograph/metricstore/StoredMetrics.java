@@ -77,7 +77,12 @@ public sealed class StoredMetrics permits MetricStore {
   private ReadSession session(
       TenantScope scope, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
     return ReadSession.open(
-        tenants.apply(scope.tenant()), startUnixNanos, endUnixNanos, budget, environment);
+        tenants.apply(scope.tenant()),
+        scope.services(),
+        startUnixNanos,
+        endUnixNanos,
+        budget,
+        environment);
   }
 
   private SeriesScan scan(TenantScope scope, ReadSession session) {
@@ -177,7 +182,12 @@ public sealed class StoredMetrics permits MetricStore {
       SearchBudget budget) {
     try (ReadSession session =
         ReadSession.openWithoutPoints(
-            tenants.apply(scope.tenant()), startUnixNanos, endUnixNanos, budget, environment)) {
+            tenants.apply(scope.tenant()),
+            scope.services(),
+            startUnixNanos,
+            endUnixNanos,
+            budget,
+            environment)) {
       return session.countByMetric(filter);
     }
   }
@@ -231,6 +241,7 @@ public sealed class StoredMetrics permits MetricStore {
     try (ReadSession session =
         ReadSession.open(
             tenants.apply(scope.tenant()),
+            scope.services(),
             query.startUnixNanos(),
             query.pointEndUnixNanos(),
             budget,
@@ -257,11 +268,17 @@ public sealed class StoredMetrics permits MetricStore {
     List<LimitedMetric> limited =
         tenants
             .apply(scope.tenant())
+            .filter(_ -> scope.isAll())
             .map(known -> LimitedMetric.of(known.limited().counts()))
             .orElse(List.of());
     try (ReadSession session =
         ReadSession.openWithoutPoints(
-            tenants.apply(scope.tenant()), startUnixNanos, endUnixNanos, budget, environment)) {
+            tenants.apply(scope.tenant()),
+            scope.services(),
+            startUnixNanos,
+            endUnixNanos,
+            budget,
+            environment)) {
       return new CardinalityReader(session, budget).read(limited);
     }
   }

@@ -9,6 +9,7 @@ import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogConsumerContractTest;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.VirtualClock;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -66,7 +67,11 @@ class MetricStoreContractTest extends LogConsumerContractTest {
       public List<String> missing(long startUnixNanos, long endUnixNanos) {
         SeriesQuery query = new SeriesQuery(Filter.ALL, startUnixNanos, endUnixNanos, 1, false);
         return store
-            .readSeries(TENANTS.getFirst(), query, StoreHarness.budget(), (series, points) -> true)
+            .readSeries(
+                TenantScope.all(TENANTS.getFirst()),
+                query,
+                StoreHarness.budget(),
+                (series, points) -> true)
             .statistics()
             .warnings();
       }

@@ -158,14 +158,14 @@ public final class TraceStore implements AutoCloseable {
     return new TraceStore(consumer, serviceRollups, rollups, outlines, others, pageSpans);
   }
 
-  /** Copies the spans of traces to another shard; see {@link SpanCopier#copy}. */
+  /** Copies the spans of traces to another shard, which masks them; see {@link SpanCopier#copy}. */
   public SpanCopy copy(
       TenantScope scope,
       int shard,
       List<TraceId> traceIds,
       Optional<LogEnds> pinned,
       SearchBudget budget) {
-    return read(scope, budget, reads -> SpanCopier.copy(reads, shard, traceIds, pinned));
+    return read(scope, budget, reads -> SpanCopier.copy(reads.unmasked(), shard, traceIds, pinned));
   }
 
   /** Copies the extents of traces to another shard; see {@link ExtentCopier#copy}. */
@@ -177,7 +177,9 @@ public final class TraceStore implements AutoCloseable {
       Predicate<TraceId> isShared,
       SearchBudget budget) {
     return read(
-        scope, budget, reads -> ExtentCopier.copy(reads, shard, fromOffset, rowsMax, isShared));
+        scope,
+        budget,
+        reads -> ExtentCopier.copy(reads.unmasked(), shard, fromOffset, rowsMax, isShared));
   }
 
   /** The log consumer for spans and deletions; it is closed with the store. */

@@ -95,7 +95,7 @@ public final class PatternReadScan {
 
   /** Adds the slices that lie within a step, and returns the source of the other records. */
   private RecordSource addSummaries(PatternCounts counts, TimeSteps steps) {
-    SummaryFilter groups = new SummaryFilter(filter, source.budget());
+    SummaryFilter groups = new SummaryFilter(filter, rollups.snapshot().scope(), source.budget());
     return source.except(() ->
         rollups.slices(
             PatternRollup.INSTANCE,

@@ -27,6 +27,11 @@ public enum PatternRollup implements RollupKind<PatternSummary> {
     return 1;
   }
 
+  @Override
+  public boolean supportsScopes() {
+    return true;
+  }
+
   /** A scan of a record's body costs far more than a scan of a few numeric columns. */
   @Override
   public double partBytesPerRow() {

@@ -3,6 +3,7 @@ package io.heliograph.logindex.pattern;
 import io.heliograph.logindex.pattern.PatternSummary.Group;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.SingleRecordPage;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Applies a filter to the groups of pattern summaries. Confined to one thread. */
+/** Applies a filter and a scope to the groups of pattern summaries. Confined to one thread. */
 public final class SummaryFilter {
 
   /** The resource attributes by which summaries group records. */
@@ -25,14 +26,16 @@ public final class SummaryFilter {
           .toList();
 
   private final PageFilter filter;
+  private final ServiceScope scope;
   private final SearchBudget budget;
   private final Map<Group, Boolean> results = new HashMap<>();
 
   /**
    * @param filter must be {@linkplain #isDecidable decidable}
    */
-  SummaryFilter(Filter filter, SearchBudget budget) {
+  SummaryFilter(Filter filter, ServiceScope scope, SearchBudget budget) {
     this.filter = PageFilter.compile(filter);
+    this.scope = scope;
     this.budget = budget;
   }
 
@@ -56,9 +59,10 @@ public final class SummaryFilter {
     return results.computeIfAbsent(
         group,
         _ ->
-            SingleRecordPage.test(
-                group.resource(),
-                group.severity(),
-                page -> !filter.evaluate(page, budget).isEmpty()));
+            scope.containsResource(group.resource().unsafeArray())
+                && SingleRecordPage.test(
+                    group.resource(),
+                    group.severity(),
+                    page -> !filter.evaluate(page, budget).isEmpty()));
   }
 }

@@ -11,16 +11,23 @@ import io.heliograph.storage.page.RowSet;
 public interface PageMatcher {
 
   /**
-   * The rows that match; the caller may change the set.
+   * The rows that match; the caller may change the set. The result is undefined for rows that are
+   * not {@code among} the wanted ones.
    *
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if time or bytes run out
    */
-  RowSet match(RecordPage page, SearchBudget budget);
+  RowSet match(RecordPage page, RowSet among, SearchBudget budget);
+
+  /** The matching rows of the whole page. */
+  default RowSet match(RecordPage page, SearchBudget budget) {
+    return match(page, RowSet.all(page.rowCount()), budget);
+  }
 
   /** Matches only the rows that pass a test as well. */
   default PageMatcher where(RecordPredicate test) {
-    return (page, budget) -> {
-      RowSet rows = match(page, budget);
+    return (page, among, budget) -> {
+      RowSet rows = match(page, among, budget);
+      rows.and(among);
       test.retain(page, rows, budget);
       return rows;
     };

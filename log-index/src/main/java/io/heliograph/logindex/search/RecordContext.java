@@ -49,7 +49,7 @@ public final class RecordContext {
   /** The rows at the offsets and indexes of some keys, whatever their log partition and time. */
   private static RecordQuery at(Set<RecordKey> keys, TimeRange range, ScanOrder order) {
     PageMatcher matcher =
-        (page, ignored) -> {
+        (page, _, ignored) -> {
           RowSet rows = RowSet.none(page.rowCount());
           for (RecordKey key : keys) {
             int row = page.row(key.offset(), key.index());
@@ -134,7 +134,7 @@ public final class RecordContext {
     }
 
     @Override
-    public RowSet match(RecordPage page, SearchBudget budget) {
+    public RowSet match(RecordPage page, RowSet among, SearchBudget budget) {
       OriginEncoder origins = page.origins();
       RowSet resources = RowSet.none(page.attributes(Level.RESOURCE).rowCount());
       for (int row = 0; row < resources.size(); row++) {

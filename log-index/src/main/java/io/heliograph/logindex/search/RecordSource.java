@@ -14,6 +14,8 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.RowCounts;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.search.PageScan;
@@ -126,18 +128,25 @@ public final class RecordSource {
     return new ResultStatistics(warnings.isEmpty(), warnings, budget.statistics());
   }
 
-  /** The time that the candidate pages cover, or empty if there is none. Reads no records. */
+  /** The time that the candidate pages cover, or empty if there is none. */
   public Optional<TimeRange> extent(RecordQuery query) {
-    Optional<ScannedPage> first = pages(query, ScanOrder.OLDEST_FIRST).next();
-    Optional<ScannedPage> last = pages(query, ScanOrder.NEWEST_FIRST).next();
+    Optional<PageSummary> first = firstPage(query, ScanOrder.OLDEST_FIRST);
+    Optional<PageSummary> last = firstPage(query, ScanOrder.NEWEST_FIRST);
     if (first.isEmpty() || last.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
         new TimeRange(
-            Math.max(first.get().summary().minTimeUnixNanos(), query.range().startUnixNanos()),
-            Math.min(
-                TimeRange.of(last.get().summary()).endUnixNanos(), query.range().endUnixNanos())));
+            Math.max(first.get().minTimeUnixNanos(), query.range().startUnixNanos()),
+            Math.min(TimeRange.of(last.get()).endUnixNanos(), query.range().endUnixNanos())));
+  }
+
+  /** With a mask, a candidate alone would reveal that a hidden record matches. */
+  private Optional<PageSummary> firstPage(RecordQuery query, ScanOrder order) {
+    PageScan pages = pages(query, order);
+    return snapshot.mask().hidesNothing()
+        ? pages.next().map(ScannedPage::summary)
+        : evaluate(pages, query, page -> Optional.of(page.summary())).next();
   }
 
   /** Counts the rows of the candidate pages using only the index, as an estimate of the work. */
@@ -217,7 +226,11 @@ public final class RecordSource {
   public <A extends Accumulator<MatchedPage, A>> A aggregateUntallied(
       RecordQuery query, Supplier<A> accumulators, Consumer<RowCounts> tallies) {
     Aggregation<MatchedPage, A> aggregation = new Aggregation<>(accumulators);
-    run(() -> feed(aggregation, query, snapshot.scanUntallied(query.range(), budget, tallies)));
+    run(() ->
+        feed(
+            aggregation,
+            query,
+            snapshot.scanUntallied(query.range(), budget, Bytes::utf8, tallies)));
     return aggregation.merged();
   }
 
@@ -266,9 +279,15 @@ public final class RecordSource {
     if (summary.minLogOffset() >= end || summary.maxLogOffset() < start) {
       return Optional.empty();
     }
-    RecordPage page = new RecordPage(scanned.open(), part -> scanned.canMatch(candidates(part)));
-    RowSet rows =
-        rest == null ? RowSet.all(page.rowCount()) : rest.rows(scanned, page.orderTimes());
+    PageReader columns = scanned.openMasked();
+    RowSet rows = scanned.mask().visibleRows(columns);
+    if (rows.isEmpty()) {
+      return Optional.empty();
+    }
+    RecordPage page = new RecordPage(columns, part -> scanned.canMatch(candidates(part)));
+    if (rest != null) {
+      rows.and(rest.rows(scanned, page.orderTimes()));
+    }
     if (summary.minLogOffset() < start) {
       remove(rows, 0, page.firstRow(start));
     }
@@ -279,7 +298,7 @@ public final class RecordSource {
       query.range().retain(rows, page.orderTimes());
     }
     if (!rows.isEmpty()) {
-      rows.and(query.matcher().match(page, budget));
+      rows.and(query.matcher().match(page, rows, budget));
     }
     budget.rowsMatched(rows.count());
     return rows.isEmpty()

@@ -284,7 +284,7 @@ final class GenerationReadSource implements ReadSource {
   public void withIndex(Consumer<SeriesIndex> action) {
     generation.readLock().lock();
     try {
-      action.accept(generation);
+      action.accept(session.masked(generation));
     } finally {
       generation.readLock().unlock();
     }

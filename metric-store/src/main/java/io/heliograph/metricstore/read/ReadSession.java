@@ -22,6 +22,7 @@ import io.heliograph.metricstore.state.GenerationView;
 import io.heliograph.metricstore.state.OpenBlock;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.state.TenantView;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -102,6 +103,8 @@ public final class ReadSession implements AutoCloseable {
     List<String> in(long startUnixNanos, long endUnixNanos);
   }
 
+  private final ServiceScope scope;
+  private final IdentityHashMap<SeriesIndex, SeriesIndex> maskedIndexes = new IdentityHashMap<>(2);
   private final long startUnixNanos;
   private final long endUnixNanos;
   private final SearchBudget budget;
@@ -143,7 +146,12 @@ public final class ReadSession implements AutoCloseable {
   private long pointsRead;
 
   private ReadSession(
-      long startUnixNanos, long endUnixNanos, SearchBudget budget, Environment environment) {
+      ServiceScope scope,
+      long startUnixNanos,
+      long endUnixNanos,
+      SearchBudget budget,
+      Environment environment) {
+    this.scope = scope;
     this.startUnixNanos = startUnixNanos;
     this.endUnixNanos = endUnixNanos;
     this.budget = budget;
@@ -156,21 +164,23 @@ public final class ReadSession implements AutoCloseable {
   /** Begins a read of the tenant's current data. */
   public static ReadSession open(
       Optional<Tenant> tenant,
+      ServiceScope scope,
       long startUnixNanos,
       long endUnixNanos,
       SearchBudget budget,
       Environment environment) {
-    return new ReadSession(startUnixNanos, endUnixNanos, budget, environment).open(tenant);
+    return new ReadSession(scope, startUnixNanos, endUnixNanos, budget, environment).open(tenant);
   }
 
   /** Begins a read of series and their time ranges only. It does not open increments. */
   public static ReadSession openWithoutPoints(
       Optional<Tenant> tenant,
+      ServiceScope scope,
       long startUnixNanos,
       long endUnixNanos,
       SearchBudget budget,
       Environment environment) {
-    ReadSession session = new ReadSession(startUnixNanos, endUnixNanos, budget, environment);
+    ReadSession session = new ReadSession(scope, startUnixNanos, endUnixNanos, budget, environment);
     session.withPoints = false;
     return session.open(tenant);
   }
@@ -257,6 +267,17 @@ public final class ReadSession implements AutoCloseable {
     if (copies.seriesCount() > 0) {
       sources.add(new CopiedSource(this, copies));
     }
+  }
+
+  ServiceScope scope() {
+    return scope;
+  }
+
+  /** An index of the store as this read may see it. Other shards mask their own copies. */
+  SeriesIndex masked(SeriesIndex index) {
+    return scope.isAll()
+        ? index
+        : maskedIndexes.computeIfAbsent(index, _ -> new MaskedIndex(index, scope));
   }
 
   /** Whether the read includes a series of the store. */
@@ -739,7 +760,7 @@ public final class ReadSession implements AutoCloseable {
    * @param withLists whether the lists of points are needed
    */
   ReadSession fork(boolean withLists) {
-    ReadSession other = new ReadSession(startUnixNanos, endUnixNanos, budget, environment);
+    ReadSession other = new ReadSession(scope, startUnixNanos, endUnixNanos, budget, environment);
     other.withLists = withLists;
     other.reads = reads;
     other.unreachable = unreachable;

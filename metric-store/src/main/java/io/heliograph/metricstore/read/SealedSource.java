@@ -133,7 +133,7 @@ final class SealedSource implements ReadSource {
 
   @Override
   public void withIndex(Consumer<SeriesIndex> action) {
-    action.accept(scan.index());
+    action.accept(session.masked(scan.index()));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.heliograph.metricstore.read;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Ints;
+import io.heliograph.storage.ServiceScope;
 import java.time.Duration;
 import java.util.List;
 
@@ -15,7 +16,7 @@ public final class SelectionCache {
   private static final Duration IDLE_TIME = Duration.ofMinutes(10);
 
   /** The indexes belong to one tenant, so tenants never share an entry. */
-  private record Key(Object view, List<IndexKey> indexes) {}
+  private record Key(Object view, ServiceScope scope, List<IndexKey> indexes) {}
 
   private final Cache<Key, CachedSelection<?>> entries;
 
@@ -33,7 +34,7 @@ public final class SelectionCache {
   /** The view of a session's series, from the cache if it is still valid. */
   <T> SeriesView.InRange<T> view(SeriesView<T> view, ReadSession session) {
     List<ReadSource> sources = session.sources();
-    Key key = new Key(view.key(), sources.stream().map(ReadSource::key).toList());
+    Key key = new Key(view.key(), session.scope(), sources.stream().map(ReadSource::key).toList());
     @SuppressWarnings("unchecked") // Equal keys come from views of one class.
     CachedSelection<T> selection = (CachedSelection<T>) entries.getIfPresent(key);
     if (selection != null && selection.isCurrent(view, sources)) {

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -48,7 +49,14 @@ public final class SeriesScan implements AutoCloseable {
   /** Adds warnings if series limits have affected some of the wanted metrics in the range. */
   public void warnOfLimits(Predicate<Metric> isWanted) {
     LimitEffect.warnings(
-            limits.stream().filter(one -> one.metric().map(isWanted::test).orElse(true)).toList())
+            limits.stream()
+                .filter(one -> one.metric().map(isWanted::test).orElse(true))
+                // The metric may be that of a hidden service.
+                .map(one ->
+                    session.scope().isAll()
+                        ? one
+                        : new LimitEffect(Optional.empty(), one.isOverflow()))
+                .toList())
         .forEach(session::warn);
   }
 

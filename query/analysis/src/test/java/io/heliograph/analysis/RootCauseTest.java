@@ -6,6 +6,7 @@ import static io.heliograph.analysis.CauseStory.in;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.analysis.cause.RootCauses;
 import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
 import io.heliograph.api.v1.CreateNoteRequest;
 import io.heliograph.api.v1.Evidence;
@@ -18,6 +19,12 @@ import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.query.QueryFixture;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.document.Notes;
+import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TenantScope;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -110,6 +117,25 @@ class RootCauseTest {
     assertThat(ledger.getEvidence())
         .matches("Self time of \"handle\" is 3.. µs \\(median\\), up from ... µs\\.");
     assertThat(ledger.getDetails(0).getTraceIdsList()).hasSize(3);
+  }
+
+  @Test
+  void scope_getsEvidenceOfItsOwnCause_andOnlyTheRankOfAnother() {
+    story.inject(in("ledger", ledger -> ledger.exception = "NoFundsException"));
+    fixture.tick();
+
+    RootCause outside = findWithin("orders");
+    assertThat(outside.getSuspects(0).getOutsideScope()).isTrue();
+    assertThat(outside.toString()).doesNotContain("ledger", "NoFunds");
+    assertThat(findWithin("ledger").getSuspects(0).getEvidence()).contains("NoFundsException");
+  }
+
+  private RootCause findWithin(String service) {
+    TenantScope scope = new TenantScope(tenant, ServiceScope.of(List.of(), List.of(service)));
+    Call call = new Call(scope, SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0));
+    return new RootCauses(fixture.shards(), new Notes(fixture.documents()))
+        .find(call, CauseStory.request().build())
+        .getRootCause();
   }
 
   @Test

@@ -6,6 +6,9 @@ import com.linecorp.armeria.client.grpc.GrpcClients;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
@@ -365,6 +368,14 @@ public class QueryFixture implements AutoCloseable {
   /** The API within the process: calls end as soon as this is closed. */
   public Channel channel() {
     return queries.channel();
+  }
+
+  /** The same, with a header in every call. */
+  public Channel channel(String header, String value) {
+    Metadata headers = new Metadata();
+    headers.put(Metadata.Key.of(header, Metadata.ASCII_STRING_MARSHALLER), value);
+    return ClientInterceptors.intercept(
+        channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
   private GrpcClientBuilder client() {

@@ -5,6 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Splitter;
+import io.heliograph.wire.AnyValueType;
+import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.KeyValueView;
+import io.heliograph.wire.Slice;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.Collection;
@@ -29,6 +33,11 @@ public record ServiceScope(boolean isAll, List<String> teams, List<String> patte
   /** The resource attribute that makes the series of a team's rules visible to that team. */
   public static final String TEAM_ATTRIBUTE = "heliograph.team";
 
+  /** The resource attribute that decides whether data is in a scope. */
+  public static final String SERVICE_NAME = "service.name";
+
+  private static final byte[] SERVICE_NAME_UTF8 = SERVICE_NAME.getBytes(UTF_8);
+
   public ServiceScope {
     teams = teams.stream().distinct().sorted().toList();
     patterns = patterns.stream().distinct().sorted().toList();
@@ -47,6 +56,28 @@ public record ServiceScope(boolean isAll, List<String> teams, List<String> patte
       }
     }
     return isAll;
+  }
+
+  /** Whether the service of an encoded OTLP Resource is in the scope. */
+  public boolean containsResource(byte[] resource) {
+    return isAll
+        || containsResource(
+            new AttributesView().wrapValues(new Slice().wrap(resource, 0, resource.length)));
+  }
+
+  /**
+   * Whether the service of a resource is in the scope. Its first {@code service.name} string
+   * counts.
+   */
+  public boolean containsResource(AttributesView attributes) {
+    for (int i = 0; i < attributes.size(); i++) {
+      KeyValueView attribute = attributes.at(i);
+      if (attribute.key().contentEquals(SERVICE_NAME_UTF8)
+          && attribute.value().type() == AnyValueType.STRING) {
+        return contains(attribute.value().content().utf8());
+      }
+    }
+    return contains(UNKNOWN_SERVICE);
   }
 
   private static boolean matches(String pattern, String name) {

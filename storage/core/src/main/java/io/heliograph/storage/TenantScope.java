@@ -15,9 +15,7 @@ public record TenantScope(String tenant, ServiceScope services) {
     return services.isAll();
   }
 
-  /**
-   * Distinguishes scopes in cursors and cache keys. For a whole tenant, it is the tenant's name.
-   */
+  /** Distinguishes scopes in cursors. For a whole tenant, it is the tenant's name. */
   public String key() {
     return isAll() ? tenant : tenant + " " + services.encode();
   }

@@ -134,7 +134,7 @@ class SameAnswersIT {
   }
 
   /** Writes the time frames of the next 40 s, which close the steps of the span metrics. */
-  private static void passTime(VirtualClock clock, List<HeliographServer> servers) {
+  static void passTime(VirtualClock clock, List<HeliographServer> servers) {
     for (int i = 0; i < 4; i++) {
       clock.advance(Duration.ofSeconds(10));
       servers.stream()
@@ -159,7 +159,7 @@ class SameAnswersIT {
     changes.forEach(CompletableFuture::join);
   }
 
-  private static Endpoint endpoint(String name, HeliographServer server) {
+  static Endpoint endpoint(String name, HeliographServer server) {
     return new Endpoint(name, server.otlpGrpcPort(), server.queryPort());
   }
 }

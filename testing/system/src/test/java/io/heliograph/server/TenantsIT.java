@@ -8,7 +8,6 @@ import com.google.common.reflect.Reflection;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.healthcheck.HealthCheckService;
-import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.heliograph.gateway.Gateway;
@@ -20,8 +19,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.WebSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,17 +26,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -61,16 +53,7 @@ class TenantsIT {
   /** A string that only the owner has used in a query. */
   private static final String SECRET = "stripes";
 
-  /** Differs from server to server and from one call to the next. */
-  private static final Pattern VOLATILE =
-      Pattern.compile(
-          "\"(?:elapsedNanos|evaluationNanos|nanos|execTime|startUnixNano|changedUnixNano|\\w+Address)\":\"?[^\",}]*\"?"
-              + "|\"position\":\\[[^]]*]|\"ingestLog\":\\{[^}]*}");
-
   private static ZebraTelemetry telemetry;
-
-  /** A gRPC or an HTTP error. */
-  private static final Pattern FAILED = Pattern.compile("(?s)([A-Z_]+|[45]\\d\\d): .*");
 
   @TempDir static Path directory;
 
@@ -111,7 +94,7 @@ class TenantsIT {
         GatedServer.bearer(token(server, OWNER)));
     toServer = channel(server);
     toEmpty = channel(empty);
-    grpc = ReflectedGrpc.of(as(server, OWNER));
+    grpc = ReflectedGrpc.of(GatedServer.with(toServer, GatedServer.bearer(token(server, OWNER))));
     HttpResponse<String> found =
         server.get("logs?query=" + SECRET + "+OR+zebra", GatedServer.bearer(token(server, OWNER)));
     variables = telemetry.variables(GatedServer.json(found).findValue("id").asText());
@@ -128,7 +111,7 @@ class TenantsIT {
             .orElseThrow();
     await()
         .atMost(Duration.ofSeconds(60))
-        .until(() -> rawResponse(server, OWNER, probe).contains("zebra"));
+        .until(() -> as(server, OWNER).response(probe).contains("zebra"));
   }
 
   private static GatedServer start(String name) throws Exception {
@@ -198,17 +181,13 @@ class TenantsIT {
         .build();
   }
 
-  private static Channel as(GatedServer target, String tenant) {
-    return GatedServer.with(
+  private static QuestionClient as(GatedServer target, String tenant) {
+    return new QuestionClient(
+        HTTP,
+        grpc,
         target.equals(server) ? toServer : toEmpty,
-        Map.of("authorization", bearer(target, tenant), "x-heliograph-consistency", "strong"));
-  }
-
-  private static HttpRequest http(GatedServer target, String tenant, String path) {
-    return HttpRequest.newBuilder(
-            URI.create("http://127.0.0.1:" + target.server.queryPort() + path))
-        .headers("authorization", bearer(target, tenant), "x-heliograph-consistency", "strong")
-        .build();
+        target.server.queryPort(),
+        token(target, tenant));
   }
 
   private static Set<String> httpPaths() {
@@ -256,7 +235,11 @@ class TenantsIT {
             .assertThat(toOther)
             .as("%s", question)
             .isEqualTo(stableResponse(empty, OTHER, question));
-        answers.assertThat(toOwner).as("%s", question).isNotEqualTo(toOther).doesNotMatch(FAILED);
+        answers
+            .assertThat(toOwner)
+            .as("%s", question)
+            .isNotEqualTo(toOther)
+            .doesNotMatch(QuestionClient.FAILED);
       }
       case SECRET -> {
         answers.assertThat(toOwner).as("%s", question).contains(SECRET);
@@ -270,35 +253,18 @@ class TenantsIT {
 
   private static String stableResponse(GatedServer target, String tenant, Question question)
       throws Exception {
-    String raw = rawResponse(target, tenant, question);
+    String raw = as(target, tenant).response(question);
     return question.kind() == Kind.SECRET
         ? raw
-        : VOLATILE.matcher(raw).replaceAll("").replaceAll("token:\\w+", "");
-  }
-
-  private static String rawResponse(GatedServer target, String tenant, Question question)
-      throws Exception {
-    if (question.isHttp()) {
-      HttpResponse<String> response =
-          HTTP.send(
-              http(target, tenant, question.request()),
-              HttpResponse.BodyHandlers.ofString(StandardCharsets.ISO_8859_1));
-      return response.statusCode() == 200
-          ? response.body()
-          : response.statusCode() + ": " + response.body();
-    }
-    StringBuilder answer = new StringBuilder();
-    grpc.call(as(target, tenant), question.subject(), question.request())
-        .forEachRemaining(answer::append);
-    return answer.toString();
+        : QuestionClient.VOLATILE.matcher(raw).replaceAll("").replaceAll("token:\\w+", "");
   }
 
   @Test
   void tails_show_only_data_of_their_own_tenant() throws Exception {
     for (Question open : TenantQuestions.all()) {
       if (open.kind() == Kind.TAIL) {
-        Queue<String> toOwner = follow(OWNER, open.with(variables));
-        Queue<String> toOther = follow(THIRD, open.with(variables));
+        Queue<String> toOwner = as(server, OWNER).follow(open.with(variables));
+        Queue<String> toOther = as(server, THIRD).follow(open.with(variables));
         // A tail starts some time after the request.
         while (!isAbout(toOwner, "zebra", "5a65627261")
             || !isAbout(toOther, "heron", "4865726f6e")) {
@@ -313,46 +279,5 @@ class TenantsIT {
 
   private static boolean isAbout(Queue<String> received, String word, String idBegin) {
     return received.stream().anyMatch(part -> part.contains(word) || part.contains(idBegin));
-  }
-
-  /** Collects what a tail says, from now on. */
-  private static Queue<String> follow(String tenant, Question question) {
-    Queue<String> received = new ConcurrentLinkedQueue<>();
-    if (question.subject().endsWith("/tail")) {
-      var _ =
-          HTTP.newWebSocketBuilder()
-              .header("authorization", bearer(server, tenant))
-              .buildAsync(
-                  URI.create("ws://127.0.0.1:" + server.server.queryPort() + question.request()),
-                  new Texts(received));
-    } else {
-      Thread.ofVirtual().start(() -> read(tenant, question, received));
-    }
-    return received;
-  }
-
-  private static void read(String tenant, Question question, Queue<String> received) {
-    try {
-      Iterator<String> messages =
-          question.isHttp()
-              ? HTTP.send(
-                      http(server, tenant, question.request()), HttpResponse.BodyHandlers.ofLines())
-                  .body()
-                  .iterator()
-              : grpc.call(as(server, tenant), question.subject(), question.request());
-      messages.forEachRemaining(received::add);
-    } catch (IOException | InterruptedException | java.io.UncheckedIOException e) {
-      // The end of the test.
-    }
-  }
-
-  private record Texts(Queue<String> received) implements WebSocket.Listener {
-    @Override
-    public @Nullable CompletionStage<?> onText(
-        WebSocket socket, CharSequence part, boolean isLast) {
-      received.add(part.toString());
-      socket.request(1);
-      return null;
-    }
   }
 }

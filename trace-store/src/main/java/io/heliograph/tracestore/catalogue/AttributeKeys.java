@@ -8,9 +8,7 @@ import io.heliograph.storage.count.KeyTypes;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
-import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.read.TraceReads;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +32,7 @@ public final class AttributeKeys {
             if (isWhole) {
               keys.addAll(level, page.attributes(level));
             } else {
-              add(page, spans, level, keys);
+              keys.add(level, page.attributes(level), page.items(level, LevelItems.ones(spans)));
             }
           }
         });
@@ -51,17 +49,5 @@ public final class AttributeKeys {
 
   private static List<AttributeKey> sorted(KeyTypes keys) {
     return keys.keys().stream().sorted(Comparator.comparing(AttributeKey::key)).toList();
-  }
-
-  private static void add(SpanPage page, RowSet spans, Level level, KeyTypes keys) {
-    LevelItems items = page.items(level, LevelItems.ones(spans));
-    page.attributes(level)
-        .forEach(
-            key -> true,
-            (key, type, rows, values) -> {
-              if (items.hasWeight(rows)) {
-                keys.add(level, key, type);
-              }
-            });
   }
 }

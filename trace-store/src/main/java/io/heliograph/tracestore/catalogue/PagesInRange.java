@@ -44,14 +44,14 @@ final class PagesInRange {
     PageFilter compiled = PageFilter.compile(bound);
     Consumer<ScannedPage> pageVisitor =
         scanned -> {
-          SpanPage page = new SpanPage(scanned.open());
-          RowSet spans = compiled.evaluate(new SpanResolver(page), reads.budget());
-          boolean isInRange = range.covers(scanned.summary());
-          if (!isInRange) {
+          SpanPage page = new SpanPage(scanned.openMasked());
+          RowSet spans = page.visibleIn(scanned);
+          spans.and(compiled.evaluate(new SpanResolver(page), spans, reads.budget()));
+          if (!range.covers(scanned.summary())) {
             range.retain(spans, page.starts());
           }
           if (!spans.isEmpty()) {
-            visitor.page(page, spans, isInRange && bound.equals(Filter.ALL));
+            visitor.page(page, spans, spans.isFull());
           }
         };
     reads.run(() -> reads.forEachPage(candidates, range, pageVisitor));

@@ -2,6 +2,7 @@ package io.heliograph.tracestore.catalogue;
 
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.page.ServiceTally;
@@ -73,8 +74,12 @@ public final class Services {
   }
 
   private void read(ScannedPage scanned) {
-    SpanPage page = new SpanPage(scanned.open());
-    include(range.covers(scanned.summary()) ? ServiceTally.of(page) : ServiceTally.of(page, range));
+    SpanPage page = new SpanPage(scanned.openMasked());
+    RowSet rows = page.visibleIn(scanned);
+    if (!range.covers(scanned.summary())) {
+      range.retain(rows, page.starts());
+    }
+    include(ServiceTally.of(page, rows));
   }
 
   private void include(RowCounts tally) {

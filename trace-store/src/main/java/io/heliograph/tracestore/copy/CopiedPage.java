@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.copy;
 
+import com.google.common.base.Preconditions;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.ReadableFile;
@@ -7,29 +8,33 @@ import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.EncodedPage;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.search.PageKey;
+import io.heliograph.storage.search.RowMask;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.tracestore.span.TraceId;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A page of a {@link SpanCopy}. The source has already removed the spans that the read must not
- * see. Thread-safe.
+ * A page of a {@link SpanCopy}. The source has already removed the spans that arrived too late for
+ * the read. The destination applies the scope. Thread-safe.
  */
 public final class CopiedPage implements ScannedPage {
 
   private final SpanCopy.Page page;
   private final boolean isOfLowerShard;
   private final ReadableFile file;
+  private final RowMask mask;
   private final SearchBudget budget;
 
   /**
    * @param destination the number of the shard that reads the page
    */
-  public CopiedPage(SpanCopy.Page page, int source, int destination, SearchBudget budget) {
+  public CopiedPage(
+      SpanCopy.Page page, int source, int destination, RowMask mask, SearchBudget budget) {
     this.page = page;
     this.isOfLowerShard = source < destination;
     this.file = new CopiedFile(Path.of("page copied from shard " + source), page.bytes());
+    this.mask = mask;
     this.budget = budget;
   }
 
@@ -63,7 +68,18 @@ public final class CopiedPage implements ScannedPage {
   }
 
   @Override
+  public RowMask mask() {
+    return mask;
+  }
+
+  @Override
   public PageReader open() {
+    Preconditions.checkState(mask.hidesNothing(), "this read does not support scopes");
+    return openMasked();
+  }
+
+  @Override
+  public PageReader openMasked() {
     budget.pageDecoded();
     return EncodedPage.open(file, 0, page.bytes().length, budget);
   }

@@ -1,5 +1,7 @@
 package io.heliograph.tracestore.dependency;
 
+import com.google.common.collect.Sets;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.SharedPageFilter;
 import io.heliograph.storage.index.Candidates;
@@ -56,6 +58,19 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
     long calls = edges.stream().mapToLong(edge -> edge.red().storedSpanCount()).sum();
     double share = Math.min(1, Math.max(SPANS_MAX / spanCount, CALLS_MIN / calls));
     return new CallSample(ServiceCall.keys(edges), range, share);
+  }
+
+  /**
+   * The calls that spans of a scope measure. Reading them needs the unmasked spans of their other
+   * ends.
+   */
+  CallSample within(ServiceScope scope) {
+    return new CallSample(
+        Set.copyOf(Sets.filter(keys, key -> scope.contains(measuringService(key)))), range, share);
+  }
+
+  private static String measuringService(RedKey.Calls key) {
+    return (key.from().isService() ? key.from() : key.to()).name();
   }
 
   public boolean isPartial() {
@@ -152,7 +167,7 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
   private Candidates ofServices() {
     return Candidates.anyOf(
         keys.stream()
-            .map(key -> (key.from().isService() ? key.from() : key.to()).name())
+            .map(CallSample::measuringService)
             .distinct()
             .<Candidates>map(
                 name -> new Candidates.Term(SpanFields.SERVICE_TERMS, Bytes.utf8(name)))

@@ -35,7 +35,9 @@ public record MessageScan(CallSample sample, int perConsumer)
   @Override
   public Result read(TraceReads reads, RollupReader rollups) {
     MessageSample kept = new MessageSample(perConsumer);
-    sample.read(reads, ConsumedMessage::of, kept::addAll);
+    sample
+        .within(reads.snapshot().scope())
+        .read(reads.unmasked(), ConsumedMessage::of, kept::addAll);
     return new Result(kept.messages(), kept.isPartial(), reads.outcome());
   }
 }

@@ -3,9 +3,11 @@ package io.heliograph.tracestore.dependency;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import com.google.common.math.LongMath;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.rollup.RollupReader;
-import io.heliograph.storage.search.ScanOrder;
+import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.page.HiddenSpans;
 import io.heliograph.tracestore.page.PagePeerAttributes;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.read.ReadOutcome;
@@ -72,12 +74,14 @@ public record SpanLookup(List<SpanRef> spans, TimeRange range)
     Set<SpanRef> wanted = Set.copyOf(batch);
     Set<TraceId> traces = batch.stream().map(SpanRef::traceId).collect(Collectors.toSet());
     reads.evaluateAll(
-        reads.scan(SpanFields.traces(List.copyOf(traces)), range, ScanOrder.OLDEST_FIRST),
-        scanned -> Optional.of(find(new SpanPage(scanned.open()), traces, wanted)),
+        reads.snapshot().scanTraces(SpanFields.traces(List.copyOf(traces)), range, reads.budget()),
+        scanned -> Optional.of(find(scanned, traces, wanted)),
         found::addAll);
   }
 
-  private static List<Found> find(SpanPage page, Set<TraceId> traces, Set<SpanRef> wanted) {
+  private static List<Found> find(ScannedPage scanned, Set<TraceId> traces, Set<SpanRef> wanted) {
+    SpanPage page = new SpanPage(scanned.openMasked());
+    RowSet visible = page.visibleIn(scanned);
     List<Found> found = new ArrayList<>();
     Supplier<PagePeerAttributes> attributes = Suppliers.memoize(() -> new PagePeerAttributes(page));
     page.traces()
@@ -87,7 +91,10 @@ public record SpanLookup(List<SpanRef> spans, TimeRange range)
               for (int row = rows.from(); row < rows.to(); row++) {
                 SpanRef span = new SpanRef(traceId, page.spanId(row));
                 if (wanted.contains(span)) {
-                  String name = StatementText.truncated(page.names().at(row).utf8());
+                  String name =
+                      visible.contains(row)
+                          ? StatementText.truncated(page.names().at(row).utf8())
+                          : HiddenSpans.NAME;
                   found.add(
                       new Found(span, name, page.starts().at(row), isSend(page, row, attributes)));
                 }

@@ -61,6 +61,11 @@ public final class StatementRollup implements RollupKind<Map<RedKey, StatementSu
   }
 
   @Override
+  public boolean supportsScopes() {
+    return true;
+  }
+
+  @Override
   public int definition() {
     return 1;
   }

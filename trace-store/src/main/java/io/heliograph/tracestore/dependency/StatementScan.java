@@ -38,6 +38,10 @@ public record StatementScan(CallSample sample) implements DependencyRead<Stateme
    */
   @Override
   public Result read(TraceReads reads, RollupReader rollups) {
+    return read(sample.within(reads.snapshot().scope()), reads.unmasked(), rollups);
+  }
+
+  private static Result read(CallSample sample, TraceReads reads, RollupReader rollups) {
     Totals totals = new Totals(reads);
     if (sample.isPartial() || reads.snapshot().isThinned(sample.range())) {
       reads.run(() -> {

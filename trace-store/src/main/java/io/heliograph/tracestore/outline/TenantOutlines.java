@@ -44,7 +44,8 @@ public final class TenantOutlines {
       reads.budget().checkTime();
     }
     try {
-      return OutlineUpdate.run(reads, range, kept, copied, sourceRowsMax);
+      // All scopes share the outlines: hidden spans only widen their bounds.
+      return OutlineUpdate.run(reads.unmasked(), range, kept, copied, sourceRowsMax);
     } finally {
       lock.unlock();
     }

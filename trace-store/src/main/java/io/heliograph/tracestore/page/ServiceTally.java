@@ -45,7 +45,8 @@ public final class ServiceTally {
     return of(page, rows);
   }
 
-  private static RowCounts of(SpanPage page, RowSet rows) {
+  /** Counts some spans. */
+  public static RowCounts of(SpanPage page, RowSet rows) {
     BytesColumn services = page.services();
     int[] resources = page.resources().toInts();
     int[] statuses = page.statuses().toInts();

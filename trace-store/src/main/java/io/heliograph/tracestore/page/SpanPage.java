@@ -11,6 +11,7 @@ import io.heliograph.storage.page.ColumnsAhead;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.usage.RowSizes;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
@@ -35,6 +36,11 @@ public final class SpanPage {
 
   public SpanPage(PageReader page) {
     this.page = page;
+  }
+
+  /** The spans that the scan of this page may show. The caller owns the set. */
+  public RowSet visibleIn(ScannedPage scanned) {
+    return scanned.mask().visibleRows(page);
   }
 
   PageReader reader() {

@@ -1,6 +1,7 @@
 package io.heliograph.tracestore.read;
 
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.search.RowMask;
 import io.heliograph.tracestore.copy.CopiedPage;
 import io.heliograph.tracestore.copy.CopySources;
 import io.heliograph.tracestore.copy.SpanCopy;
@@ -28,6 +29,7 @@ record CopiedTraces(Set<TraceId> traceIds, List<CopiedPage> pages, boolean hasGa
   static CopiedTraces fetch(
       CopySources sources,
       Collection<TraceId> traceIds,
+      RowMask mask,
       SearchBudget budget,
       Collection<String> warnings) {
     List<CopiedPage> pages = new ArrayList<>();
@@ -35,7 +37,7 @@ record CopiedTraces(Set<TraceId> traceIds, List<CopiedPage> pages, boolean hasGa
     for (SpanCopy copy : sources.copy(traceIds)) {
       copy.pages()
           .forEach(page ->
-              pages.add(new CopiedPage(page, copy.source(), sources.destination(), budget)));
+              pages.add(new CopiedPage(page, copy.source(), sources.destination(), mask, budget)));
       warnings.addAll(copy.warnings());
       hasGaps |= copy.hasGaps();
     }

@@ -2,10 +2,13 @@ package io.heliograph.tracestore.read;
 
 import com.google.common.math.LongMath;
 import io.heliograph.storage.budget.Reservation;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.page.HiddenSpans;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
+import io.heliograph.tracestore.page.SpanParts;
 import io.heliograph.tracestore.span.TraceId;
 import io.heliograph.tracestore.tree.SpanIndex;
 import java.util.ArrayList;
@@ -15,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All pages that contain spans of a trace. After the first few, pages are decoded one at a time, so
- * a trace may be larger than memory. Confined to the reading thread.
+ * a trace may be larger than memory. Spans outside the scope are replaced with placeholders, and a
+ * trace with only such spans has no pages. Confined to the reading thread.
  */
 final class TraceFragments {
 
@@ -29,6 +33,8 @@ final class TraceFragments {
   private final TraceId traceId;
   private final Reservation memory;
   private final List<Fragment> fragments = new ArrayList<>();
+  private final SpanParts parts;
+  private boolean hasVisibleSpan;
   private int spanCount;
   private long sizeBytes;
   private @Nullable DuplicateSpans repeated;
@@ -36,9 +42,10 @@ final class TraceFragments {
   /** The open pages of the first fragments, which usually are all fragments. */
   private final List<SpanPage> opened = new ArrayList<>();
 
-  private TraceFragments(TraceReads reads, TraceId traceId, Reservation memory) {
+  private TraceFragments(TraceReads reads, TraceId traceId, SpanParts parts, Reservation memory) {
     this.reads = reads;
     this.traceId = traceId;
+    this.parts = parts;
     this.memory = memory;
   }
 
@@ -47,9 +54,14 @@ final class TraceFragments {
    *
    * @param memory used to detect duplicate spans; reusable once {@link #repeated} has been called
    */
-  static TraceFragments find(TraceReads reads, TraceId traceId, Reservation memory) {
-    TraceFragments found = new TraceFragments(reads, traceId, memory);
+  static TraceFragments find(
+      TraceReads reads, TraceId traceId, SpanParts parts, Reservation memory) {
+    TraceFragments found = new TraceFragments(reads, traceId, parts, memory);
     reads.run(() -> reads.forEachPageOf(List.of(traceId), TimeRange.ALL, found::include));
+    if (!found.hasVisibleSpan) {
+      found.fragments.clear();
+      found.spanCount = 0;
+    }
     if (!found.fragments.isEmpty() && reads.snapshot().hasScannedGaps()) {
       reads.run(() -> reads.snapshot().limitGapsTo(found.extent()));
     }
@@ -75,7 +87,7 @@ final class TraceFragments {
   }
 
   private void include(ScannedPage scanned) {
-    SpanPage page = new SpanPage(scanned.open());
+    SpanPage page = open(scanned);
     RowRange rows = page.rowsOf(traceId);
     if (!rows.isEmpty()) {
       sizeBytes += SpanIndex.sizeBytes(rows.size()) + 2L * Long.BYTES * rows.size();
@@ -95,7 +107,19 @@ final class TraceFragments {
   /** Opens a fragment's page unless it is already open. */
   SpanPage open(Fragment fragment) {
     int position = fragments.indexOf(fragment);
-    return position < opened.size() ? opened.get(position) : new SpanPage(fragment.page().open());
+    return position < opened.size() ? opened.get(position) : open(fragment.page());
+  }
+
+  private SpanPage open(ScannedPage scanned) {
+    SpanPage page = new SpanPage(scanned.openMasked());
+    RowRange rows = page.rowsOf(traceId);
+    RowSet visible = RowSet.none(page.rowCount());
+    visible.add(rows.from(), rows.to());
+    visible.and(page.visibleIn(scanned));
+    hasVisibleSpan |= !visible.isEmpty();
+    return visible.count() == rows.size()
+        ? page
+        : HiddenSpans.replace(page, traceId, visible, parts);
   }
 
   /** Number of spans found, including duplicates. */

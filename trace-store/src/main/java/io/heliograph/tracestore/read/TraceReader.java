@@ -3,6 +3,7 @@ package io.heliograph.tracestore.read;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
+import io.heliograph.tracestore.page.SpanParts;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Arrays;
@@ -37,7 +38,8 @@ public final class TraceReader {
   }
 
   private TraceRead read(Optional<Set<Long>> wanted) {
-    TraceFragments fragments = TraceFragments.find(reads, traceId, new Reservation(reads.budget()));
+    TraceFragments fragments =
+        TraceFragments.find(reads, traceId, SpanParts.ALL, new Reservation(reads.budget()));
     try (PagePrefetcher ahead = PagePrefetcher.begin(reads, fragments)) {
       for (TraceFragments.Fragment fragment : fragments.fragments()) {
         reads.run(

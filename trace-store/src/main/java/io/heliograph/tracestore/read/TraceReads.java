@@ -17,6 +17,7 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.copy.CopiedPage;
 import io.heliograph.tracestore.copy.CopySources;
 import io.heliograph.tracestore.copy.NoCopySources;
+import io.heliograph.tracestore.page.ServiceTally;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.TraceId;
@@ -64,7 +65,7 @@ public final class TraceReads {
   /** The read's share of the budget. */
   private final double allowed;
 
-  private final Collection<String> warnings = new ConcurrentLinkedQueue<>();
+  private final Collection<String> warnings;
   private boolean isOver;
   private final Map<ScannedPage, SpanPage> pages =
       new LinkedHashMap<>(16, 0.75f, true) {
@@ -75,10 +76,26 @@ public final class TraceReads {
       };
 
   public TraceReads(SearchSnapshot snapshot, SearchBudget budget, CopySources sources) {
+    this(snapshot, budget, sources, new ConcurrentLinkedQueue<>());
+  }
+
+  private TraceReads(
+      SearchSnapshot snapshot,
+      SearchBudget budget,
+      CopySources sources,
+      Collection<String> warnings) {
+    this.warnings = warnings;
     this.snapshot = snapshot;
     this.sources = sources;
     this.budget = budget;
     this.allowed = budget.allowed();
+  }
+
+  /** A part of this read that sees all spans; see {@link SearchSnapshot#unmasked}. */
+  public TraceReads unmasked() {
+    return snapshot.mask().hidesNothing()
+        ? this
+        : new TraceReads(snapshot.unmasked(), budget, sources, warnings);
   }
 
   public SearchSnapshot snapshot() {
@@ -132,7 +149,7 @@ public final class TraceReads {
   private CopiedTraces batchWith(Collection<TraceId> traceIds) {
     CopiedTraces batch = copied.get();
     if (!(sources instanceof NoCopySources) && !batch.traceIds().containsAll(traceIds)) {
-      batch = CopiedTraces.fetch(sources, traceIds, budget, warnings);
+      batch = CopiedTraces.fetch(sources, traceIds, snapshot.mask(), budget, warnings);
       budget.reserve(batch.sizeBytes());
       budget.release(copied.getAndSet(batch).sizeBytes());
     }
@@ -171,7 +188,7 @@ public final class TraceReads {
    */
   public void forEachUntallied(
       TimeRange range, Consumer<RowCounts> tallies, Consumer<ScannedPage> visitor) {
-    forEachPage(snapshot.scanUntallied(range, budget, tallies), visitor);
+    forEachPage(snapshot.scanUntallied(range, budget, ServiceTally::service, tallies), visitor);
   }
 
   private static void forEachPage(PageScan scan, Consumer<ScannedPage> visitor) {
@@ -197,7 +214,7 @@ public final class TraceReads {
 
   /** Opens a page unless it is already cached. */
   public SpanPage open(ScannedPage page) {
-    return pages.computeIfAbsent(page, scanned -> new SpanPage(scanned.open()));
+    return pages.computeIfAbsent(page, scanned -> new SpanPage(scanned.openMasked()));
   }
 
   /** Caches a page that was opened elsewhere. */

@@ -5,6 +5,7 @@ import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
+import io.heliograph.tracestore.page.SpanParts;
 import io.heliograph.tracestore.span.TraceId;
 import io.heliograph.tracestore.tree.SpanTable;
 import io.heliograph.tracestore.tree.TraceSkeleton;
@@ -12,6 +13,7 @@ import io.heliograph.tracestore.tree.TraceTree;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -20,6 +22,9 @@ import java.util.function.Consumer;
  * Confined to the reading thread.
  */
 public final class TreeReader {
+
+  private static final SpanParts WITHOUT_ATTRIBUTES =
+      new SpanParts(Optional.of(Set.of()), true, true);
 
   private final TraceReads reads;
   private final Reservation memory;
@@ -72,7 +77,7 @@ public final class TreeReader {
 
   /** Reads as much of a trace as the budget allows; empty if there are no spans. */
   private Optional<StoredTree> read(TraceId traceId) {
-    TraceFragments fragments = TraceFragments.find(reads, traceId, memory);
+    TraceFragments fragments = TraceFragments.find(reads, traceId, WITHOUT_ATTRIBUTES, memory);
     memory.growTo(fragments.spanCount() * (long) (SpanTable.rowBytes() + TraceTree.spanBytes()));
     SpanTableReader columns = new SpanTableReader();
     SpanTable spans = new SpanTable(fragments.spanCount());

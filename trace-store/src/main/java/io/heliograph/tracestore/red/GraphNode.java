@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.red;
 
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CorruptBytesException;
@@ -56,6 +57,11 @@ public record GraphNode(Type type, String name) implements Comparable<GraphNode>
 
   public boolean isService() {
     return type == Type.SERVICE;
+  }
+
+  /** Whether the node is a service of a scope. */
+  public boolean isIn(ServiceScope scope) {
+    return isService() && scope.contains(name);
   }
 
   public void encode(ByteOutput out) {

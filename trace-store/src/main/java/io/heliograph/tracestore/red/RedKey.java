@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.red;
 
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
@@ -16,6 +17,17 @@ public sealed interface RedKey {
   default boolean isIn(Set<Calls> keys) {
     return this instanceof Calls calls
         && (keys.contains(calls) || keys.contains(calls.withoutSystem()));
+  }
+
+  /**
+   * Whether a scope may see the sums: those of its spans, and of the calls from or to its services.
+   */
+  default boolean isVisibleIn(ServiceScope scope) {
+    return scope.isAll()
+        || switch (this) {
+          case Spans spans -> scope.contains(spans.service.utf8());
+          case Calls calls -> calls.from.isIn(scope) || calls.to.isIn(scope);
+        };
   }
 
   /** Writes the key as rollups store it. */

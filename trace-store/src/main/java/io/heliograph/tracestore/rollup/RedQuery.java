@@ -2,8 +2,10 @@ package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.search.RowMask;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.Steps;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,5 +33,19 @@ public record RedQuery<G>(
   /** A query that rollups can always serve. */
   public RedQuery(RedTable table, Steps steps, Function<RedKey, Optional<G>> group) {
     this(table, steps, group, Filter.ALL, Candidates.ALL, _ -> false);
+  }
+
+  /**
+   * The same query without the keys that a mask hides. A call can be counted in a page of its other
+   * end.
+   */
+  RedQuery<G> within(RowMask mask) {
+    return new RedQuery<>(
+        table,
+        steps,
+        key -> key.isVisibleIn(mask.scope()) ? group.apply(key) : Optional.empty(),
+        filter,
+        table == RedTable.SPANS ? Candidates.allOf(List.of(pages, mask.pages())) : pages,
+        mustScan.and(key -> key.isVisibleIn(mask.scope())));
   }
 }

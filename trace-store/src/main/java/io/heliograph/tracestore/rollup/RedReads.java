@@ -12,6 +12,7 @@ import io.heliograph.storage.rollup.Rollup;
 import io.heliograph.storage.rollup.RollupPlan;
 import io.heliograph.storage.rollup.StepSlice;
 import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.RowMask;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
@@ -47,12 +48,16 @@ public final class RedReads {
   private final RollupView rollups;
   private final TraceReads reads;
 
+  /** Applies to keys instead of rows, because rollups have no rows and a call has two ends. */
+  private final RowMask mask;
+
   /**
    * @param rollups taken before the snapshot of {@code reads}
    */
   public RedReads(RollupView rollups, TraceReads reads) {
     this.rollups = rollups;
-    this.reads = reads;
+    this.reads = reads.unmasked();
+    this.mask = reads.snapshot().mask();
   }
 
   /**
@@ -60,7 +65,8 @@ public final class RedReads {
    *
    * @throws IllegalArgumentException if the filter is malformed
    */
-  public <G> Map<G, SortedMap<Integer, Red>> read(RedQuery<G> query) {
+  public <G> Map<G, SortedMap<Integer, Red>> read(RedQuery<G> requested) {
+    RedQuery<G> query = requested.within(mask);
     Filter filter = SpanFilter.bind(query.filter());
     Candidates candidates =
         Candidates.allOf(

@@ -128,7 +128,7 @@ final class LongestTraces {
   /** Returns the traces' envelopes in a page. Thread-safe, because collection has finished. */
   private Optional<Map<TraceId, Envelope>> fragments(ScannedPage scanned) {
     Map<TraceId, Envelope> inPage = new HashMap<>();
-    rows.widen(scanned, new SpanPage(scanned.open()), traces.keySet(), inPage);
+    rows.widen(scanned, new SpanPage(scanned.openMasked()), traces.keySet(), inPage);
     return inPage.isEmpty() ? Optional.empty() : Optional.of(inPage);
   }
 

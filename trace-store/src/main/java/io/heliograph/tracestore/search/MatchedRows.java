@@ -102,7 +102,7 @@ final class MatchedRows {
 
   /** Opens a page and evaluates the filter; empty if no span matches. Thread-safe. */
   Optional<MatchedPage> evaluate(ScannedPage scanned) {
-    SpanPage page = new SpanPage(scanned.open());
+    SpanPage page = new SpanPage(scanned.openMasked());
     RowSet visible = visible(scanned, page);
     RowSet matched = match(scanned, page, visible);
     return matched.isEmpty()
@@ -117,23 +117,22 @@ final class MatchedRows {
   }
 
   /** Whether all spans of a page had arrived when the search began. */
-  boolean isAllVisible(ScannedPage scanned) {
+  boolean hasArrived(ScannedPage scanned) {
     return scanned instanceof CopiedPage
         || scanned.summary().maxLogOffset() < pinned.end(scanned.logPartition());
   }
 
-  /** The spans that had arrived when the search began. */
+  /** The spans in the scope that had arrived when the search began. */
   RowSet visible(ScannedPage scanned, SpanPage page) {
-    PageSummary summary = scanned.summary();
     long end = pinned.end(scanned.logPartition());
-    if (isAllVisible(scanned)) {
-      return RowSet.all(page.rowCount());
+    if (hasArrived(scanned)) {
+      return page.visibleIn(scanned);
     }
-    if (summary.minLogOffset() >= end) {
+    if (scanned.summary().minLogOffset() >= end) {
       return RowSet.none(page.rowCount());
     }
     LongColumn offsets = page.logOffsets();
-    return RowSet.all(page.rowCount()).where(row -> offsets.at(row) < end);
+    return page.visibleIn(scanned).where(row -> offsets.at(row) < end);
   }
 
   /** Extends the envelopes of the given traces with their visible spans in a page. */
@@ -164,7 +163,7 @@ final class MatchedRows {
     }
     matched.or(visible);
     if (!matched.isEmpty()) {
-      matched.and(filter.evaluate(new SpanResolver(page), reads.budget()));
+      matched.and(filter.evaluate(new SpanResolver(page), visible, reads.budget()));
       if (!range.covers(summary)) {
         range.retain(matched, page.starts());
       }

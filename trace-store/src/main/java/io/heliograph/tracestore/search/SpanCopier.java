@@ -76,7 +76,7 @@ public final class SpanCopier {
     }
     // Copying a large trace span by span would cost far more than the rest of the page.
     if (columns instanceof EncodedPage stored
-        && rows.isAllVisible(scanned)
+        && rows.hasArrived(scanned)
         && 2 * copied.count() >= page.rowCount()) {
       add(traceIds, scanned.summary(), stored.toByteArray());
     } else {

@@ -63,7 +63,7 @@ final class SpanExtractor {
 
   /** The needed spans of a page of the current part; empty if it has none. */
   Optional<SpanExtract> selecting(ScannedPage scanned) {
-    SpanPage page = new SpanPage(scanned.open());
+    SpanPage page = new SpanPage(scanned.openMasked());
     RowSet spans = matching(selectsFirst() ? selecting : needed, page, rows.visible(scanned, page));
     if (spans.isEmpty()) {
       return Optional.empty();
@@ -85,7 +85,7 @@ final class SpanExtractor {
    */
   Optional<SpanExtract> completing(
       ScannedPage scanned, Predicate<TraceId> isWanted, boolean isWhole, boolean isClaiming) {
-    SpanPage page = new SpanPage(scanned.open());
+    SpanPage page = new SpanPage(scanned.openMasked());
     TraceRows traces = page.traces();
     RowSet spans =
         traces.of(RowSet.all(traces.count()).where(one -> isWanted.test(traces.id(one))));
@@ -121,7 +121,7 @@ final class SpanExtractor {
     if (among.isEmpty()) {
       return among;
     }
-    RowSet matches = filter.evaluate(new SpanResolver(page), reads.budget());
+    RowSet matches = filter.evaluate(new SpanResolver(page), among, reads.budget());
     matches.and(among);
     return matches;
   }

@@ -90,7 +90,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
   public boolean isWhole(ScannedPage page) {
     return scan.extent() == SpanScan.Extent.SPANS
         && scan.range().covers(page.summary())
-        && rows.isAllVisible(page);
+        && rows.hasArrived(page);
   }
 
   @Override
@@ -102,7 +102,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
   }
 
   private void emitSpans(ScannedPage scanned, Consumer<SpanRows> sink) {
-    SpanPage page = new SpanPage(scanned.open());
+    SpanPage page = new SpanPage(scanned.openMasked());
     RowSet visible = rows.visible(scanned, page);
     RowSet inRange = visible;
     PageSummary summary = scanned.summary();

@@ -268,7 +268,7 @@ public final class TraceJoin {
       new WholeTraces(reads, rows, scan.projection().parts())
           .show(
               sharingIds,
-              page -> new SpanPage(page.open()),
+              page -> new SpanPage(page.openMasked()),
               counted.isOwnSpansOnly(),
               whole -> sink.accept(table(whole)));
     }

@@ -135,7 +135,7 @@ final class WholeTraces {
               }
               return other.key().equals(matched.scanned().key())
                   ? page
-                  : new SpanPage(other.open());
+                  : new SpanPage(other.openMasked());
             });
     removeUnsplit(
         split,

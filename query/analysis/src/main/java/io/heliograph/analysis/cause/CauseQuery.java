@@ -4,20 +4,36 @@ import io.heliograph.analysis.change.ChangeScope;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.OperationChange;
+import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The parameters of an analysis: a GetChanges request, and its response so far.
  *
  * @param changes has the ranges and the changed operations
+ * @param among only these spans can select a trace
  */
-record CauseQuery(GetChangesRequest request, GetChangesResponse changes) {
+record CauseQuery(GetChangesRequest request, GetChangesResponse changes, Filter among) {
 
   /** An onset time is known to about this precision. */
   private static final long RANGE_NANOS_MIN = Duration.ofMinutes(1).toNanos();
+
+  CauseQuery(GetChangesRequest request, GetChangesResponse changes) {
+    this(request, changes, Filter.ALL);
+  }
+
+  /** The same query for the traces of some services. Its conditions test no other spans. */
+  CauseQuery among(List<String> services) {
+    return new CauseQuery(
+        request,
+        changes,
+        new Filter.In(Field.intrinsic("service"), services.stream().map(Value::of).toList()));
+  }
 
   /** The requested range, without a healthy start that would dilute the evidence. */
   TimeRange range() {
@@ -44,12 +60,13 @@ record CauseQuery(GetChangesRequest request, GetChangesResponse changes) {
   boolean isScoped() {
     return !request.getService().isEmpty()
         || !request.getOperation().isEmpty()
-        || request.getResourceCount() > 0;
+        || request.getResourceCount() > 0
+        || !among.equals(Filter.ALL);
   }
 
   /** Selects the spans whose traces are analysed. */
   Filter spans() {
-    return isScoped() ? ChangeScope.of(request).ofSpans() : environment();
+    return isScoped() ? Filter.and(ChangeScope.of(request).ofSpans(), among) : environment();
   }
 
   Filter environment() {
@@ -62,7 +79,8 @@ record CauseQuery(GetChangesRequest request, GetChangesResponse changes) {
   CauseQuery focusedOn(String service, String operation) {
     return new CauseQuery(
         request.toBuilder().setService(service).setOperation(operation).clearResource().build(),
-        changes);
+        changes,
+        among);
   }
 
   /** The operation that changed most, according to all spans. */

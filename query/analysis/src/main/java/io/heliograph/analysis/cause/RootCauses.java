@@ -11,6 +11,7 @@ import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -20,6 +21,8 @@ import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.TenantScope;
+import io.heliograph.tracestore.catalogue.ServiceCount;
 import java.util.List;
 
 /** Runs root-cause analyses. Thread-safe. */
@@ -82,7 +85,41 @@ public final class RootCauses {
     return analyse(call, new CauseQuery(request, changes), DEFAULT_SUSPECTS);
   }
 
+  /**
+   * An analysis in a scope alone would blame the callers of a hidden service. So all services are
+   * ranked, and the scope supplies the evidence.
+   */
   private GetChangesResponse analyse(Call call, CauseQuery query, int limit) {
+    GetChangesResponse own = investigate(call, query, limit);
+    if (call.scope().isAll()) {
+      return own;
+    }
+    List<String> visible =
+        new Traces(sources.spans.shards())
+            .services(call, query.range().span(query.baseline())).entries().stream()
+                .map(ServiceCount::name)
+                .toList();
+    if (visible.isEmpty()) {
+      return own;
+    }
+    Call unscoped =
+        new Call(TenantScope.all(call.tenant()), call.budget(), call.mayUseCache(), call.shards());
+    GetChangesResponse all = investigate(unscoped, query.among(visible), limit);
+    RootCause cause =
+        ScopedCauses.withEvidence(
+            ScopedCauses.restrict(all.getRootCause(), call.scope().services()), own.getRootCause());
+    if (!all.getStatistics().getComplete()) {
+      // The original warnings can name hidden metrics.
+      call.shards().warn("root cause: the ranking lacks some data; try a shorter time range");
+    }
+    return own.toBuilder()
+        .setRootCause(cause)
+        .clearSuspects()
+        .addAllSuspects(cause.getSuspectsList())
+        .build();
+  }
+
+  private GetChangesResponse investigate(Call call, CauseQuery query, int limit) {
     GetChangesResponse changes = query.changes();
     try (ParallelParts parts = new ParallelParts(call.budget()::fork)) {
       Investigation investigation = new Investigation(sources, call, parts, query);

@@ -18,6 +18,25 @@ public final class ScopedCauses {
 
   private ScopedCauses() {}
 
+  /**
+   * Adds the evidence of an analysis in the scope to a {@linkplain #restrict restricted} ranking.
+   */
+  static RootCause withEvidence(RootCause ranking, RootCause own) {
+    RootCause.Builder cause = ranking.toBuilder();
+    for (Suspect.Builder suspect : cause.getSuspectsBuilderList()) {
+      own.getSuspectsList().stream()
+          .filter(one ->
+              one.getService().equals(suspect.getService()) && one.getType() == suspect.getType())
+          .findFirst()
+          .ifPresent(one ->
+              suspect
+                  .setEvidence(one.getEvidence())
+                  .setChange(one.getChange())
+                  .addAllDetails(one.getDetailsList()));
+    }
+    return cause.setSummary(CauseSentence.of(cause.build()).inUtc()).build();
+  }
+
   public static RootCause restrict(RootCause cause, ServiceScope scope) {
     if (scope.isAll()) {
       return cause;

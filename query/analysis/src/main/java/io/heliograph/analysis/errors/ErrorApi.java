@@ -5,6 +5,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.analysis.errors.scan.FoundExceptions;
+import io.heliograph.analysis.errors.scan.Sighting;
 import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.ErrorGrouping;
 import io.heliograph.api.v1.ErrorNotifications;
@@ -22,11 +23,13 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.document.DocumentRequests;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
@@ -35,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Implements {@code ErrorService}. Thread-safe. */
 public final class ErrorApi implements BindableService {
@@ -106,7 +110,9 @@ public final class ErrorApi implements BindableService {
               before -> ErrorWatch.replacing(before, requestedState, now));
     }
     return UpdateErrorGroupResponse.newBuilder()
-        .setState(group.state(id -> documents.state(tenant, id)))
+        .setState(
+            ErrorQueries.visible(
+                group.state(id -> documents.state(tenant, id)), CallScope.current()))
         .build();
   }
 
@@ -135,8 +141,20 @@ public final class ErrorApi implements BindableService {
     FormerGroups former = new FormerGroups(histories.values());
     int version = own.map(it -> it.fingerprint().version()).orElseGet(() -> former.versionOf(id));
     GroupHistory history = own.or(() -> former.history(version, id)).orElse(null);
-    if (history == null && !documents.mentions(tenant, id)) {
+    ServiceScope scope = CallScope.current().services();
+    Predicate<Sighting> isVisible = sighting -> scope.contains(sighting.source().service());
+    List<Sighting> sightings = history == null ? List.of() : history.sightings();
+    if (sightings.stream().noneMatch(isVisible)
+        && !(scope.isAll() && documents.mentions(tenant, id))) {
       throw ApiErrors.notFound("no error group " + id, found.warnings());
+    }
+    if (!sightings.stream().allMatch(isVisible)) {
+      throw Status.PERMISSION_DENIED
+          .withDescription(
+              "error group "
+                  + id
+                  + " also occurs in a service outside your scope; ask an administrator to change its status")
+          .asRuntimeException();
     }
     ErrorGroupState.Builder state =
         ErrorGroupState.newBuilder()

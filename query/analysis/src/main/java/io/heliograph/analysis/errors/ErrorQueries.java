@@ -13,6 +13,7 @@ import io.heliograph.api.v1.ListErrorGroupsResponse;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
@@ -67,7 +68,7 @@ final class ErrorQueries {
   ListErrorGroupsResponse list(Call call, ListErrorGroupsRequest request) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_GROUPS, GROUPS_MAX);
     List<ErrorStatus> statuses = statuses(request);
-    List<Deploy> all = deploys(call.tenant(), request.getService());
+    List<Deploy> all = deploys(call.scope(), request.getService());
     List<Deploy> compared = compared(all, request);
     FoundGroup.Trend trend =
         trend(
@@ -76,7 +77,7 @@ final class ErrorQueries {
             request.getSinceDeploy() ? compared : List.of());
     SourceFilter sources = new SourceFilter(request.getService(), request.getEnvironment());
     GroupCounts counts = GroupCounts.read(reads, call, trend.range(), sources);
-    Function<String, ErrorGroupState> states = states(call.tenant(), counts);
+    Function<String, ErrorGroupState> states = states(call.scope(), counts);
     List<FoundGroup> found =
         documents
             .merges(call.tenant())
@@ -107,7 +108,7 @@ final class ErrorQueries {
     FoundGroup.Trend trend = trend(request.getRange(), request.getSteps(), List.of());
     SourceFilter sources = new SourceFilter(request.getService(), request.getEnvironment());
     GroupCounts counts = GroupCounts.read(reads, call, trend.range(), sources);
-    List<Deploy> latest = latestPerService(deploys(call.tenant(), request.getService()));
+    List<Deploy> latest = latestPerService(deploys(call.scope(), request.getService()));
     GroupMerges merges = documents.merges(call.tenant()).withSuccessors(counts.histories());
     List<String> ids = currentIds(requestedId, counts, sources);
     String id = ids.getFirst();
@@ -119,7 +120,7 @@ final class ErrorQueries {
           "error group %s is now %d groups, of which this is the oldest; search for its ID to list all"
               .formatted(requestedId, groupCount));
     }
-    Function<String, ErrorGroupState> states = states(call.tenant(), counts);
+    Function<String, ErrorGroupState> states = states(call.scope(), counts);
     FoundGroup group =
         group(states, members, counts, sources, latest)
             .orElseThrow(() -> ApiErrors.notFound("no error group " + id, counts.warnings()));
@@ -127,7 +128,7 @@ final class ErrorQueries {
         memberId ->
             group(states, MergedGroup.of(memberId), counts, sources, latest)
                 .map(alone -> alone.toMessage(trend))
-                .orElseGet(() -> withoutExceptions(call.tenant(), memberId));
+                .orElseGet(() -> withoutExceptions(call.scope(), memberId));
     return GetErrorGroupResponse.newBuilder()
         .setGroup(group.toMessage(trend))
         .setStackTrace(reads.stackTrace(call, group.historyOf(id).last()))
@@ -152,10 +153,11 @@ final class ErrorQueries {
     return successors.isEmpty() ? List.of(id) : successors;
   }
 
-  private ErrorGroup withoutExceptions(String tenant, String id) {
+  private ErrorGroup withoutExceptions(TenantScope scope, String id) {
     return ErrorGroup.newBuilder()
         .setId(id)
-        .setState(MergedGroup.of(id).state(_ -> documents.state(tenant, id)))
+        .setState(
+            MergedGroup.of(id).state(_ -> visible(documents.state(scope.tenant(), id), scope)))
         .build();
   }
 
@@ -191,14 +193,29 @@ final class ErrorQueries {
   }
 
   /** The states as users see them, also before {@link ErrorWatch} has stored them. */
-  private Function<String, ErrorGroupState> states(String tenant, GroupCounts counts) {
+  private Function<String, ErrorGroupState> states(TenantScope scope, GroupCounts counts) {
     Map<String, ErrorGroupState> inherited =
-        counts.formerGroups().inherited(documents.states(tenant));
+        counts.formerGroups().inherited(documents.states(scope.tenant()));
     return id -> {
-      ErrorGroupState stored = inherited.getOrDefault(id, documents.state(tenant, id));
+      ErrorGroupState stored =
+          visible(inherited.getOrDefault(id, documents.state(scope.tenant(), id)), scope);
       GroupHistory history = counts.histories().get(id);
       return history == null ? stored : history.current(stored);
     };
+  }
+
+  /** Services of several teams can share a group, whose alert describes any one of them. */
+  static ErrorGroupState visible(ErrorGroupState state, TenantScope scope) {
+    return scope.isAll()
+        ? state
+        : state.toBuilder()
+            .clearAlert()
+            .clearUnfixedVersions()
+            .addAllUnfixedVersions(
+                state.getUnfixedVersionsList().stream()
+                    .filter(version -> scope.services().contains(version.getService()))
+                    .toList())
+            .build();
   }
 
   private static List<ErrorStatus> statuses(ListErrorGroupsRequest request) {
@@ -211,8 +228,9 @@ final class ErrorQueries {
   }
 
   /** Newest first. */
-  private List<Deploy> deploys(String tenant, String service) {
-    return deploys.apply(tenant).stream()
+  private List<Deploy> deploys(TenantScope scope, String service) {
+    return deploys.apply(scope.tenant()).stream()
+        .filter(deploy -> scope.services().contains(deploy.getService()))
         .filter(deploy -> service.isEmpty() || deploy.getService().equals(service))
         .sorted(
             Comparator.comparingLong(Deploy::getTimeUnixNano)

@@ -36,6 +36,11 @@ public enum PlacementRollup implements RollupKind<Set<Bytes>> {
   }
 
   @Override
+  public boolean supportsScopes() {
+    return true;
+  }
+
+  @Override
   public Duration resolution() {
     return Duration.ofMinutes(1);
   }

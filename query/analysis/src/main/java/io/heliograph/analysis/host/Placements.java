@@ -107,6 +107,8 @@ final class Placements {
       result.steps().values().forEach(resources::addAll);
       warnings.addAll(result.warnings());
     }
+    resources.removeIf(
+        resource -> !call.scope().services().containsResource(resource.unsafeArray()));
     call.budget().reserve(resources.stream().mapToLong(Bytes::length).sum());
     return new Found(
         resources.stream()

@@ -17,6 +17,7 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.shard.Periods;
 import io.heliograph.storage.shard.ShardMap;
 import java.util.Comparator;
@@ -46,8 +47,36 @@ public final class ShardStatuses {
     this.targets = new LargestTargets(shards.local().metrics(), budgets);
   }
 
-  /** A missing shard is reported in its entry, so the call's own warnings stay empty. */
+  /** A scoped caller gets only the addresses, and the totals and times of the stores. */
   public GetStatusResponse of(Call call) {
+    if (call.scope().isAll()) {
+      return ofTenant(call);
+    }
+    GetStatusResponse all =
+        ofTenant(new Call(TenantScope.all(call.tenant()), call.budget(), false, call.shards()));
+    GetStatusResponse.Builder visible =
+        GetStatusResponse.newBuilder()
+            .setVersion(all.getVersion())
+            .setStartUnixNano(all.getStartUnixNano())
+            .setOtlpGrpcAddress(all.getOtlpGrpcAddress())
+            .setOtlpHttpAddress(all.getOtlpHttpAddress())
+            .setQueryAddress(all.getQueryAddress());
+    for (StoreStatus store : all.getStoresList()) {
+      visible
+          .addStoresBuilder()
+          .setSignal(store.getSignal())
+          .setItemCount(store.getItemCount())
+          .setOldestUnixNano(store.getOldestUnixNano())
+          .setNewestUnixNano(store.getNewestUnixNano())
+          .setRetentionNanos(store.getRetentionNanos())
+          .setLagNanos(store.getLagNanos())
+          .setFailure(store.getFailure().isEmpty() ? "" : "ask an administrator for the reason");
+    }
+    return visible.build();
+  }
+
+  /** A missing shard is reported in its entry, so the call's own warnings stay empty. */
+  private GetStatusResponse ofTenant(Call call) {
     GetStatusResponse own = server.of(call.tenant());
     if (shards.isSingle()) {
       return own;

@@ -4,6 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.RemovalNotification;
 import com.google.common.primitives.Ints;
+import io.heliograph.storage.TenantScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,14 +32,14 @@ final class CachedResults {
   record Entry(StepTimes grid, DataVersions versions, Object result, long sizeBytes) {}
 
   /** Results with the same key have the same times where they overlap. */
-  private record Key(String tenant, Class<?> kind, Object query, long interval, long phase) {
+  private record Key(TenantScope scope, Class<?> kind, Object query, long interval, long phase) {
 
-    static Key of(String tenant, SteppedQuery<?> query) {
+    static Key of(TenantScope scope, SteppedQuery<?> query) {
       StepTimes grid = query.grid();
       // Instant queries have their own rules, so they share nothing with ranges.
       return grid.count() == 1
-          ? new Key(tenant, query.getClass(), query.key(), 0, 0)
-          : new Key(tenant, query.getClass(), query.key(), grid.intervalNanos(), grid.phaseNanos());
+          ? new Key(scope, query.getClass(), query.key(), 0, 0)
+          : new Key(scope, query.getClass(), query.key(), grid.intervalNanos(), grid.phaseNanos());
     }
   }
 
@@ -72,9 +73,9 @@ final class CachedResults {
   }
 
   /** Finds the entry with exactly the query's steps, or else the one with the most overlap. */
-  Optional<Entry> find(String tenant, SteppedQuery<?> query) {
+  Optional<Entry> find(TenantScope scope, SteppedQuery<?> query) {
     StepTimes grid = query.grid();
-    return ranges(Key.of(tenant, query)).stream()
+    return ranges(Key.of(scope, query)).stream()
         .filter(entry -> grid.overlap(entry.grid) > 0)
         .max(
             Comparator.comparing((Entry entry) -> entry.grid.equals(grid))
@@ -90,11 +91,11 @@ final class CachedResults {
   /**
    * Adds a result, replacing entries that it mostly overlaps. A concurrent addition may be lost.
    */
-  void put(String tenant, SteppedQuery<?> query, Entry added) {
+  void put(TenantScope scope, SteppedQuery<?> query, Entry added) {
     if (added.sizeBytes > Math.min(maxBytes, Integer.MAX_VALUE) / ENTRY_SIZE_DIVISOR) {
       return;
     }
-    Key key = Key.of(tenant, query);
+    Key key = Key.of(scope, query);
     List<Entry> ranges = new ArrayList<>(List.of(added));
     ranges(key).stream()
         .filter(entry -> 2 * added.grid.overlap(entry.grid) <= entry.grid.count())

@@ -52,7 +52,7 @@ public final class ResultCache {
    * @param store the store that the query reads
    */
   <R> R get(Call call, ChangedStore store, SteppedQuery<R> query) {
-    Optional<Entry> entry = results.find(call.tenant(), query);
+    Optional<Entry> entry = results.find(call.scope(), query);
     DataVersions.Update update =
         entry.map(Entry::versions).orElse(DataVersions.NONE).update(shards, call, store);
     Optional<R> reused = entry.flatMap(earlier -> reuse(call, query, earlier, update));
@@ -123,7 +123,7 @@ public final class ResultCache {
     // A cached result would lose its thinned ranges.
     if (call.shards().isCacheable() && call.budget().thinned().isEmpty()) {
       long sizeBytes = query.sizeBytes(result) + versions.sizeBytes();
-      results.put(call.tenant(), query, new Entry(query.grid(), versions, result, sizeBytes));
+      results.put(call.scope(), query, new Entry(query.grid(), versions, result, sizeBytes));
     }
   }
 

@@ -39,7 +39,8 @@ record LaggingStoreInterceptor(ReadWatermark watermark, String store) implements
       @Override
       public void sendMessage(RespT message) {
         super.sendMessage(
-            new ResponseMarker(List.of(warning), List.of()).mark(getMethodDescriptor(), message));
+            new ResponseMarker(List.of(warning), List.of(), true)
+                .mark(getMethodDescriptor(), message));
       }
     };
   }

@@ -19,16 +19,27 @@ final class ResponseMarker {
   /** The field for warnings, in {@link QueryStatistics} and in responses without statistics. */
   private static final String WARNINGS = "warnings";
 
+  private static final List<Integer> COSTS =
+      List.of(
+          QueryStatistics.PARTITIONS_FIELD_NUMBER,
+          QueryStatistics.PAGES_CANDIDATE_FIELD_NUMBER,
+          QueryStatistics.PAGES_DECODED_FIELD_NUMBER,
+          QueryStatistics.BYTES_DECODED_FIELD_NUMBER);
+
   private final List<String> warnings;
   private final boolean isIncomplete;
   private final List<ThinnedRange> thinned;
+  private final boolean keepsCosts;
   private boolean hasMarked;
 
   /**
    * @param warnings the reasons why the response is incomplete
    * @param thinned these add warnings too, but a retry would give no more
+   * @param keepsCosts false for a scoped call: the index covers hidden rows too, so the number of
+   *     candidate pages would reveal whether one of them has a value
    */
-  ResponseMarker(List<String> warnings, List<ThinnedRange> thinned) {
+  ResponseMarker(List<String> warnings, List<ThinnedRange> thinned, boolean keepsCosts) {
+    this.keepsCosts = keepsCosts;
     this.warnings =
         Stream.concat(warnings.stream(), thinned.stream().map(ThinnedWarnings::sentence)).toList();
     this.isIncomplete = !warnings.isEmpty();
@@ -88,6 +99,9 @@ final class ResponseMarker {
 
   private void markStatistics(Message.Builder statistics) {
     IntFunction<FieldDescriptor> fields = statistics.getDescriptorForType()::findFieldByNumber;
+    if (!keepsCosts) {
+      COSTS.forEach(number -> statistics.clearField(fields.apply(number)));
+    }
     if (isIncomplete) {
       statistics.setField(fields.apply(QueryStatistics.COMPLETE_FIELD_NUMBER), false);
     }

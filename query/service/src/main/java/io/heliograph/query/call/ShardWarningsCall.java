@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Adds a call's shard warnings and thinned ranges to its response, so that no method can omit them.
- * A response that has no field for warnings, and a look-up that found nothing, fail with
- * UNAVAILABLE while a shard is missing. Follows gRPC's threading rules for a call.
+ * Adds a call's shard warnings and thinned ranges to its response, and removes the scan statistics
+ * of a scoped call, so that no method can omit them. A response that has no field for warnings, and
+ * a look-up that found nothing, fail with UNAVAILABLE while a shard is missing. Follows gRPC's
+ * threading rules for a call.
  */
 final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, RespT> {
 
@@ -29,13 +30,13 @@ final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<Re
   public void sendMessage(RespT message) {
     List<String> warnings = warnings();
     List<ThinnedRange> thinned = shards.thinned();
-    if (warnings.isEmpty() && thinned.isEmpty()) {
+    if (warnings.isEmpty() && thinned.isEmpty() && context.scope().isAll()) {
       super.sendMessage(message);
       return;
     }
-    ResponseMarker marker = new ResponseMarker(warnings, thinned);
+    ResponseMarker marker = new ResponseMarker(warnings, thinned, context.scope().isAll());
     RespT marked = marker.mark(getMethodDescriptor(), message);
-    isMarked = isMarked || marker.hasMarked();
+    isMarked = isMarked || (marker.hasMarked() && !warnings.isEmpty());
     super.sendMessage(marked);
   }
 

@@ -170,6 +170,9 @@ public final class Logs {
   /** As {@link #keys}, with the string attributes of labels that only thinned records had. */
   public LogKeys keysWithThinned(Call call, TimeRange range) {
     LogKeys stored = keys(call, range);
+    if (!call.scope().isAll()) {
+      return stored;
+    }
     Set<String> labels =
         stored.keys().stream()
             .map(key -> AttributeNaming.label(key.key()))

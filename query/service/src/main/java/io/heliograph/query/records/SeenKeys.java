@@ -4,6 +4,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.TenantScope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class SeenKeys {
   /** Maximum number of cached keys. Further keys are looked up in every call. */
   private static final int KEYS_MAX = 10_000;
 
-  private record TenantKey(String tenant, String key) {}
+  private record ScopedKey(TenantScope scope, String key) {}
 
   /**
    * @param exists empty if an archived object that may have the key was unreadable
@@ -39,7 +40,7 @@ final class SeenKeys {
 
   static final List<ShardMethod> SHARD_METHODS = List.of(HAS_KEY);
 
-  private final Set<TenantKey> seen = ConcurrentHashMap.newKeySet();
+  private final Set<ScopedKey> seen = ConcurrentHashMap.newKeySet();
 
   /** Returns the test for one call. It gives a name the same result every time. */
   Predicate<String> of(Shards shards, Call call) {
@@ -48,13 +49,13 @@ final class SeenKeys {
   }
 
   private boolean has(Shards shards, Call call, String key) {
-    TenantKey tenantKey = new TenantKey(call.tenant(), key);
-    if (seen.contains(tenantKey)) {
+    ScopedKey scopedKey = new ScopedKey(call.scope(), key);
+    if (seen.contains(scopedKey)) {
       return true;
     }
     List<Presence> parts = shards.all(call, HAS_KEY, key).values();
     if (parts.stream().anyMatch(part -> part.exists.orElse(false)) && seen.size() < KEYS_MAX) {
-      seen.add(tenantKey);
+      seen.add(scopedKey);
     }
     // Assume the key exists: an archived object is read only if its summary has the key.
     return parts.stream().anyMatch(part -> part.exists.orElse(true));

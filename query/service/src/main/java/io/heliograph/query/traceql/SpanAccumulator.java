@@ -32,6 +32,11 @@ final class SpanAccumulator implements Accumulator<SpanRows, SpanAccumulator> {
   }
 
   @Override
+  public boolean supportsScopes() {
+    return true;
+  }
+
+  @Override
   public boolean addMetadata(ScannedPage page) {
     return partial.addTotals(TimeRange.of(page.summary()), () -> totals(page));
   }
@@ -54,6 +59,7 @@ final class SpanAccumulator implements Accumulator<SpanRows, SpanAccumulator> {
                     ServiceTally.service(entry.getKey()),
                     ServiceTally.isError(entry.getKey()),
                     entry.getValue()))
+            .filter(total -> page.mask().scope().contains(total.service()))
             .toList());
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Range;
 import io.heliograph.query.cache.CachedResults.Entry;
+import io.heliograph.storage.TenantScope;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -58,11 +59,14 @@ class CachedResultsTest {
   }
 
   private void put(Lookup query, String result, long sizeBytes) {
-    results.put("tenant", query, new Entry(query.grid(), DataVersions.NONE, result, sizeBytes));
+    results.put(
+        TenantScope.all("tenant"),
+        query,
+        new Entry(query.grid(), DataVersions.NONE, result, sizeBytes));
   }
 
   private Optional<Object> find(Lookup query) {
-    return results.find("tenant", query).map(Entry::result);
+    return results.find(TenantScope.all("tenant"), query).map(Entry::result);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.CallShards.Policy;
 import io.heliograph.query.shard.transport.Replica;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -139,6 +140,20 @@ class ShardsTest {
     assertThat(call.budget().reservedBytes()).isZero();
     assertThat(call.shards().warnings())
         .containsExactlyInAnyOrder("gap in 0", "gap in 1", "gap in 2");
+  }
+
+  @Test
+  void scope_reaches_each_shard_under_a_method_name_that_releases_reject() {
+    part = (_, call, _) -> call.scope().key();
+    TenantScope scope =
+        new TenantScope("desk", ServiceScope.of(List.of("rates"), List.of("swap-*")));
+    Call call = new Call(scope, call(Policy.COMPLETE).budget());
+
+    assertThat(shards.all(call, run, "").values()).hasSize(3).containsOnly(scope.key());
+
+    cluster.startWithout(1, "run");
+    assertThatThrownBy(() -> shards.all(call, run, ""))
+        .hasMessageContaining("unknown method scoped:run");
   }
 
   @Test

@@ -19,12 +19,20 @@ import io.heliograph.storage.search.ScannedPage;
 public interface Accumulator<T, A extends Accumulator<T, A>> {
 
   /**
-   * Adds a page from its summary and tally, without opening it. All rows of the page are visible
-   * and in the time range, but the filter of the query has not been applied.
+   * Adds a page from its summary and tally, without opening it. All rows of the page are in the
+   * time range, but its mask and the filter of the query have not been applied.
    *
    * @return false if the metadata is not enough; the page is then read and passed to {@link #add}
    */
   default boolean addMetadata(ScannedPage page) {
+    return false;
+  }
+
+  /**
+   * Whether {@link #addMetadata} omits the services that a page's mask hides. Otherwise such a page
+   * is read.
+   */
+  default boolean supportsScopes() {
     return false;
   }
 

@@ -2,6 +2,7 @@ package io.heliograph.storage.count;
 
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.LevelItems;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
@@ -30,6 +31,17 @@ public final class KeyTypes {
   /** Adds all keys of a level's table; decodes no values. */
   public void addAll(Level level, AttributeColumns attributes) {
     attributes.visitKeys((key, type) -> add(level, key, type));
+  }
+
+  /** Adds the keys of the items that have a weight. */
+  public void add(Level level, AttributeColumns attributes, LevelItems items) {
+    attributes.forEach(
+        _ -> true,
+        (key, type, rows, _) -> {
+          if (items.hasWeight(rows)) {
+            add(level, key, type);
+          }
+        });
   }
 
   public void add(Level level, Bytes key, ValueType type) {

@@ -139,10 +139,15 @@ public final class PageFilter {
    *     limit is exceeded
    */
   public RowSet evaluate(ColumnResolver page, SearchBudget budget) {
+    return evaluate(page, RowSet.all(page.rowCount()), budget);
+  }
+
+  /** Evaluates only some rows, which is cheaper. The result for the other rows is undefined. */
+  public RowSet evaluate(ColumnResolver page, RowSet among, SearchBudget budget) {
     if (!(root instanceof Constant)) {
       budget.reading(page.rowCount());
     }
-    return evaluate(root, page, RowSet.all(page.rowCount()), budget);
+    return evaluate(root, page, among, budget);
   }
 
   /**

@@ -36,10 +36,15 @@ public final class SharedPageFilter {
    *     limit is exceeded
    */
   public RowSet evaluate(ColumnResolver page, SearchBudget budget) {
+    return evaluate(page, RowSet.all(page.rowCount()), budget);
+  }
+
+  /** See {@link PageFilter#evaluate(ColumnResolver, RowSet, SearchBudget)}. */
+  public RowSet evaluate(ColumnResolver page, RowSet among, SearchBudget budget) {
     PageFilter borrowed =
         Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter));
     try {
-      return borrowed.evaluate(page, budget);
+      return borrowed.evaluate(page, among, budget);
     } finally {
       idle.push(borrowed);
     }

@@ -40,6 +40,7 @@ public final class RestOfPages implements PageSelector {
   }
 
   /** The same rows, restricted to the pages that are also among other candidates. */
+  @Override
   public RestOfPages among(Candidates other) {
     RestOfPages fewer = new RestOfPages(Candidates.allOf(List.of(wanted, other)), range);
     fewer.rests.putAll(rests);

@@ -53,6 +53,14 @@ public interface RollupKind<S> extends DeletableSummaries<S> {
     return Candidates.ALL;
   }
 
+  /**
+   * Whether every reader of the stored slices omits the entries of services outside its snapshot's
+   * scope. Otherwise a scoped query gets no slices, and scans the visible rows.
+   */
+  default boolean supportsScopes() {
+    return false;
+  }
+
   /** Whether the rollups are built only once a query has asked for them, because they cost much. */
   default boolean isOnDemand() {
     return false;

@@ -98,12 +98,13 @@ public final class RollupReader implements AutoCloseable {
     Map<Integer, S> partial = new HashMap<>();
     partials.add(partial);
     return scanned -> {
-      PageReader page = scanned.open();
+      PageReader page = scanned.openMasked();
       kind.summarize(
           page,
           adder -> {
             LongColumn column = times.of(page);
             RowSet rows = rest.rows(scanned, column);
+            rows.and(scanned.mask().visibleRows(page));
             if (!steps.range().covers(scanned.summary())) {
               rows.and(
                   column.between(steps.range().startUnixNanos(), steps.range().lastUnixNanos()));
@@ -161,6 +162,9 @@ public final class RollupReader implements AutoCloseable {
       Function<TimeSlice, Optional<T>> reader,
       Function<TimeSlice, Optional<T>> estimator,
       Consumer<T> slices) {
+    if (!snapshot.scope().isAll() && !kind.supportsScopes()) {
+      return new RestOfPages(candidates, range);
+    }
     KindRollups.View<?> view = kinds.apply(kind);
     KindRollups<?> rollups = view.rollups();
     rollups.demand();

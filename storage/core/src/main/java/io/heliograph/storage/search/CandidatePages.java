@@ -10,6 +10,11 @@ import java.util.List;
 
 /** Selects the pages that can contain a match. */
 public record CandidatePages(TermProbe probe, TimeRange range) implements PageSelector {
+  @Override
+  public PageSelector among(Candidates other) {
+    return new CandidatePages(
+        new TermProbe(Candidates.allOf(List.of(probe.candidates(), other))), range);
+  }
 
   @Override
   public boolean canChoose(PartitionReader evicted) {

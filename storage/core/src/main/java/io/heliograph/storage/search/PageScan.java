@@ -47,7 +47,12 @@ public final class PageScan {
 
   /** A single page: its times come from its summary. */
   sealed interface PageStep extends Step, ScannedPage
-      permits WrittenPage, EvictedPage, LivePageStep {
+      permits WrittenPage, EvictedPage, LivePageStep, MaskedPage {
+    /** The page without its mask. */
+    default PageStep stored() {
+      return this;
+    }
+
     @Override
     default long minTime() {
       return summary().minTimeUnixNanos();
@@ -79,6 +84,7 @@ public final class PageScan {
   }
 
   private final PageSelector choice;
+  private final RowMask mask;
   private final TimeRange range;
   private final ScanOrder order;
   private final SearchBudget budget;
@@ -98,12 +104,14 @@ public final class PageScan {
    */
   PageScan(
       PageSelector choice,
+      RowMask mask,
       TimeRange range,
       ScanOrder order,
       SearchBudget budget,
       ColumnCache cache,
       MissingParts corruption) {
     this.choice = choice;
+    this.mask = mask;
     this.range = range;
     this.order = order;
     this.budget = budget;
@@ -127,6 +135,8 @@ public final class PageScan {
 
   private PageScan(PageScan all) {
     this.choice = all.choice;
+    // The listed pages have their masks already.
+    this.mask = RowMask.NONE;
     this.range = all.range;
     this.order = ScanOrder.SCATTERED;
     this.budget = all.budget;
@@ -158,7 +168,7 @@ public final class PageScan {
 
   private void addAll(List<ScannedPage> pages) {
     for (ScannedPage page : pages) {
-      if (page instanceof EvictedPage remote) {
+      if (((PageStep) page).stored() instanceof EvictedPage remote) {
         remote.lineUp(readAhead);
       }
       add((PageStep) page);
@@ -200,7 +210,7 @@ public final class PageScan {
 
   private void add(PageStep page) {
     rows += page.summary().rowCount();
-    steps.add(page);
+    steps.add(mask.hidesNothing() ? page : new MaskedPage(page, mask));
   }
 
   /** The rows in the pages found so far. For a scattered scan that has started, in all pages. */
@@ -273,7 +283,7 @@ public final class PageScan {
   }
 
   private PageStep markReturned(PageStep page) {
-    if (page instanceof EvictedPage remote) {
+    if (page.stored() instanceof EvictedPage remote) {
       remote.given();
       // Open the next partition early, so that the network is not idle between partitions.
       if (readAhead.wantsMore() && evicted.isNextAvailable()) {

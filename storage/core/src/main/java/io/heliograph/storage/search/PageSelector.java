@@ -1,5 +1,6 @@
 package io.heliograph.storage.search;
 
+import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.UncommittedPage;
 import io.heliograph.storage.partition.PartitionReader;
@@ -31,6 +32,11 @@ public interface PageSelector {
   /** Whether the scan's result lacks the rows that retention rules removed from a partition. */
   default boolean missesThinnedRows(PartitionReader thinned) {
     return true;
+  }
+
+  /** A selector that may skip the pages that are not among some candidates. */
+  default PageSelector among(Candidates other) {
+    return this;
   }
 
   /** Whether to visit an uncommitted page. Called once per page. */

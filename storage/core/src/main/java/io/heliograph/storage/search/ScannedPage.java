@@ -37,6 +37,23 @@ public interface ScannedPage {
     return false;
   }
 
-  /** Opens the page; decoded bytes are charged to the scan's budget. */
+  /** Decides which rows the reader may see. The summary and the tally cover all rows. */
+  default RowMask mask() {
+    return RowMask.NONE;
+  }
+
+  /**
+   * Opens the page; decoded bytes are charged to the scan's budget.
+   *
+   * @throws IllegalStateException if the page has a mask, so that a read that ignores scopes fails
+   *     instead of showing hidden rows
+   */
   PageReader open();
+
+  /**
+   * Opens the page for a reader that uses only the {@linkplain RowMask#visibleRows visible rows}.
+   */
+  default PageReader openMasked() {
+    return open();
+  }
 }

@@ -7,6 +7,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.RowCounts;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.summary.TermProbe;
@@ -37,18 +38,19 @@ import java.util.stream.Stream;
 public final class SearchSnapshot implements AutoCloseable {
 
   private final ServiceScope scope;
+  private final RowMask mask;
   private final LogEnds applied;
   private final MissingParts missing;
   private final Function<TimeRange, List<String>> missingFrames;
-  private final Set<String> gapsOfScans = new CopyOnWriteArraySet<>();
-  private final Set<String> gapsOfSubject = new CopyOnWriteArraySet<>();
-  private volatile boolean hasSubject;
-  private final ThinnedScans thinned = new ThinnedScans();
+  private final Set<String> gapsOfScans;
+  private final Set<String> gapsOfSubject;
+  private final AtomicBoolean hasSubject;
+  private final ThinnedScans thinned;
   private final List<StripeView> views;
   private final int pagesAtOnce;
   private final ColumnCache cache;
-  private final Queue<ParallelPageEvaluator<?>> evaluated = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean closed = new AtomicBoolean();
+  private final Queue<ParallelPageEvaluator<?>> evaluated;
+  private final AtomicBoolean closed;
 
   /**
    * @param missing warnings for every result
@@ -71,6 +73,43 @@ public final class SearchSnapshot implements AutoCloseable {
     this.views = List.copyOf(views);
     this.pagesAtOnce = pagesAtOnce;
     this.cache = cache;
+    this.mask = new RowMask(scope);
+    this.gapsOfScans = new CopyOnWriteArraySet<>();
+    this.gapsOfSubject = new CopyOnWriteArraySet<>();
+    this.hasSubject = new AtomicBoolean();
+    this.thinned = new ThinnedScans();
+    this.evaluated = new ConcurrentLinkedQueue<>();
+    this.closed = new AtomicBoolean();
+  }
+
+  private SearchSnapshot(SearchSnapshot shared, RowMask mask) {
+    this.mask = mask;
+    this.scope = shared.scope;
+    this.applied = shared.applied;
+    this.missing = shared.missing;
+    this.missingFrames = shared.missingFrames;
+    this.views = shared.views;
+    this.pagesAtOnce = shared.pagesAtOnce;
+    this.cache = shared.cache;
+    this.gapsOfScans = shared.gapsOfScans;
+    this.gapsOfSubject = shared.gapsOfSubject;
+    this.hasSubject = shared.hasSubject;
+    this.thinned = shared.thinned;
+    this.evaluated = shared.evaluated;
+    this.closed = shared.closed;
+  }
+
+  /**
+   * A view whose scans have all rows, for a read that needs other services' rows, such as both ends
+   * of a call. That read must restrict its own result to the {@link #scope}.
+   */
+  public SearchSnapshot unmasked() {
+    return new SearchSnapshot(this, RowMask.NONE);
+  }
+
+  /** The mask of every scanned page. */
+  public RowMask mask() {
+    return mask;
   }
 
   /** The services whose rows the reader may see. */
@@ -108,7 +147,7 @@ public final class SearchSnapshot implements AutoCloseable {
    */
   public List<String> missing() {
     return Stream.concat(
-            missing.reasons().stream(), (hasSubject ? gapsOfSubject : gapsOfScans).stream())
+            missing.reasons().stream(), (hasSubject.get() ? gapsOfSubject : gapsOfScans).stream())
         .distinct()
         .toList();
   }
@@ -122,13 +161,13 @@ public final class SearchSnapshot implements AutoCloseable {
   public void limitGapsTo(TimeRange subject) {
     gapsOfSubject.addAll(missingFrames.apply(subject));
     thinned.limitTo(subject);
-    hasSubject = true;
+    hasSubject.set(true);
   }
 
   /** From now on {@link #missing} reports only the gaps that {@link #limitGapsTo} names. */
   public void ignoreGaps() {
     ignoreThinning();
-    hasSubject = true;
+    hasSubject.set(true);
   }
 
   /**
@@ -180,10 +219,16 @@ public final class SearchSnapshot implements AutoCloseable {
    * Starts a scan of only the pages that must be read to count their rows, for example because they
    * straddle a bound of the range.
    *
-   * @param tallies receives the tallies of all other rows in the range during the scan
+   * @param tallies receives the tallies of all other visible rows in the range during the scan
    */
-  public PageScan scanUntallied(TimeRange range, SearchBudget budget, Consumer<RowCounts> tallies) {
-    PageSelector selector = new UntalliedPages(range, applied, tallies);
+  public PageScan scanUntallied(
+      TimeRange range,
+      SearchBudget budget,
+      Function<Bytes, String> serviceOfKey,
+      Consumer<RowCounts> tallies) {
+    PageSelector selector =
+        new UntalliedPages(
+            range, applied, tally -> tallies.accept(mask.visibleCounts(tally, serviceOfKey)));
     return scan(selector, range, ScanOrder.OLDEST_FIRST, budget);
   }
 
@@ -217,11 +262,13 @@ public final class SearchSnapshot implements AutoCloseable {
         }
       });
     }
-    return start(selector, range, order, budget);
+    return start(
+        mask.hidesNothing() ? selector : selector.among(mask.pages()), range, order, budget);
   }
 
   /**
    * Starts a scan for the rows of known traces. Thinning removes traces whole, so none is reported.
+   * The scan includes pages in which all rows are hidden.
    */
   public PageScan scanTraces(Candidates traces, TimeRange range, SearchBudget budget) {
     return start(
@@ -231,7 +278,7 @@ public final class SearchSnapshot implements AutoCloseable {
   private PageScan start(
       PageSelector selector, TimeRange range, ScanOrder order, SearchBudget budget) {
     gapsOfScans.addAll(missingFrames.apply(range));
-    PageScan scan = new PageScan(selector, range, order, budget, cache, missing);
+    PageScan scan = new PageScan(selector, mask, range, order, budget, cache, missing);
     for (StripeView view : views) {
       view.forEachPartition(scan::add);
       view.uncommitted()

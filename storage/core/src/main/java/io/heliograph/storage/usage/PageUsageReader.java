@@ -130,7 +130,7 @@ public final class PageUsageReader {
     Consumer<RowCounts> counting =
         tally -> byService(tally).forEach((name, rows) -> service(name).rows += rows);
     forEachPage(
-        snapshot.scanUntallied(range, budget, counting),
+        snapshot.scanUntallied(range, budget, naming::name, counting),
         page -> counting.accept(tally(page, page.open())));
   }
 

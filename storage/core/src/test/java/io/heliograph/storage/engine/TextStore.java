@@ -216,6 +216,7 @@ final class TextStore implements AutoCloseable {
           snapshot.scanUntallied(
               range,
               budget,
+              Bytes::utf8,
               tally ->
                   tally
                       .rowsByKey()

@@ -20,6 +20,8 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.SearchLogsRequest;
+import io.heliograph.server.GatedServer;
+import io.heliograph.storage.ServiceScope;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.logs.v1.LogsServiceGrpc;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** A client of one server, or of the front server of a cluster. */
@@ -46,6 +49,8 @@ public final class Endpoint implements AutoCloseable {
   private final ManagedChannel ingest;
   private final ManagedChannel query;
   private final Channel strongQuery;
+  private UnaryOperator<Message> exported = UnaryOperator.identity();
+  private ServiceScope scope = ServiceScope.ALL;
   private final BiMap<String, String> recordsById = HashBiMap.create();
   private ResponseTrees trees = new ResponseTrees(this::recordOf);
 
@@ -70,6 +75,33 @@ public final class Endpoint implements AutoCloseable {
     return endpoint;
   }
 
+  /** Exports only the data of a scope from now on. */
+  public Endpoint storingOnly(ServiceScope stored) {
+    exported =
+        request -> {
+          Descriptors.FieldDescriptor resources =
+              request.getDescriptorForType().findFieldByNumber(1);
+          List<?> kept =
+              ((List<?>) request.getField(resources))
+                  .stream()
+                      .filter(items ->
+                          stored.containsResource(resourceOf((Message) items).toByteArray()))
+                      .toList();
+          return request.toBuilder().setField(resources, kept).build();
+        };
+    return this;
+  }
+
+  private static Message resourceOf(Message items) {
+    return (Message) items.getField(items.getDescriptorForType().findFieldByName("resource"));
+  }
+
+  /** Queries within a scope from now on. */
+  public Endpoint within(ServiceScope visible) {
+    scope = visible;
+    return this;
+  }
+
   private static ManagedChannel channel(int port) {
     return NettyChannelBuilder.forAddress("127.0.0.1", port)
         .usePlaintext()
@@ -79,7 +111,7 @@ public final class Endpoint implements AutoCloseable {
 
   /** Starts an OTLP export. */
   Future<?> export(Message request) {
-    return switch (request) {
+    return switch (exported.apply(request)) {
       case ExportTraceServiceRequest spans -> TraceServiceGrpc.newFutureStub(ingest).export(spans);
       case ExportLogsServiceRequest logs -> LogsServiceGrpc.newFutureStub(ingest).export(logs);
       case ExportMetricsServiceRequest points ->
@@ -117,7 +149,8 @@ public final class Endpoint implements AutoCloseable {
     Message parsed = parse(rpc, RECORD.matcher(request).replaceAll(found -> idOf(found.group())));
     Message response = DynamicMessage.getDefaultInstance(method.getOutputType());
     return ClientCalls.blockingServerStreamingCall(
-        isStrong ? strongQuery : query,
+        GatedServer.with(
+            isStrong ? strongQuery : query, Map.of(ServiceScope.HEADER, scope.encode())),
         MethodDescriptor.newBuilder(ProtoUtils.marshaller(parsed), ProtoUtils.marshaller(response))
             .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
             .setFullMethodName("heliograph.v1." + rpc)

@@ -63,7 +63,8 @@ final class ExceptionScan {
    * @param timeLimit for reading pages
    */
   GroupedVariants variants(TimeRange range, Duration timeLimit) {
-    GroupedVariants variants = new GroupedVariants(store, grouping, budget, collector::add);
+    GroupedVariants variants =
+        new GroupedVariants(store, reader.snapshot().scope(), grouping, budget, collector::add);
     TimeRange rowRange = store.rowRange(range);
     ParallelPageEvaluator<List<Grouping.Row>> pages =
         scan(variants.addStored(reader, rowRange), rowRange);
@@ -101,12 +102,13 @@ final class ExceptionScan {
         .evaluate(
             scan,
             scanned -> {
-              PageReader page = scanned.open();
-              List<ExceptionRow> found = store.read(page);
-              if (found.isEmpty() || !rest.isCovered(scanned)) {
-                return Optional.of(grouping.of(found));
+              PageReader page = scanned.openMasked();
+
+              RowSet rows = scanned.mask().visibleRows(page);
+              List<ExceptionRow> found = rows.isEmpty() ? List.of() : store.read(page);
+              if (!found.isEmpty() && rest.isCovered(scanned)) {
+                rows.and(rest.rows(scanned, store.rowTimes(page)));
               }
-              RowSet rows = rest.rows(scanned, store.rowTimes(page));
               return Optional.of(
                   grouping.of(found.stream().filter(each -> rows.contains(each.row())).toList()));
             });

@@ -2,6 +2,7 @@ package io.heliograph.analysis.errors.scan;
 
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.rollup.RestOfPages;
@@ -26,6 +27,7 @@ final class GroupedVariants {
   private static final int PENDING_MAX = 20_000;
 
   private final VariantRollup kind;
+  private final ServiceScope scope;
   private final Grouping grouping;
   private final SearchBudget budget;
   private final Consumer<Sighting> sightings;
@@ -38,7 +40,12 @@ final class GroupedVariants {
    * @param sightings receives several sightings of a source
    */
   GroupedVariants(
-      ExceptionStore store, Grouping grouping, SearchBudget budget, Consumer<Sighting> sightings) {
+      ExceptionStore store,
+      ServiceScope scope,
+      Grouping grouping,
+      SearchBudget budget,
+      Consumer<Sighting> sightings) {
+    this.scope = scope;
     this.grouping = grouping;
     this.kind = new VariantRollup(store);
     this.budget = budget;
@@ -79,7 +86,7 @@ final class GroupedVariants {
         .forEach((id, variant) -> {
           // Absent only if the details were corrupt, in which case the partition is scanned.
           Bytes stack = pending.stacks().get(variant.exception().stackHash());
-          if (stack != null) {
+          if (stack != null && scope.contains(variant.origin().service())) {
             add(id, variant, grouping.source(variant.origin(), variant.exception(), stack));
           }
         });

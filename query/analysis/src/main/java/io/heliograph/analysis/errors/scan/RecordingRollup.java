@@ -91,6 +91,11 @@ record RecordingRollup(ExceptionStore store) implements RollupKind<RecordingRoll
   }
 
   @Override
+  public boolean supportsScopes() {
+    return true;
+  }
+
+  @Override
   public int definition() {
     return ExceptionReads.DEFINITION;
   }

@@ -5,9 +5,12 @@ import com.google.common.math.LongMath;
 import io.heliograph.analysis.errors.fingerprint.GroupingRules;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import io.heliograph.storage.search.ScanOrder;
+import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import java.util.Comparator;
@@ -52,16 +55,24 @@ final class StackTraceSearch {
                   request.range.endUnixNanos());
           PageScan scan = snapshot.scan(store.pages(), rowRange, ScanOrder.NEWEST_FIRST, budget);
           ParallelPageEvaluator<Bytes> pages =
-              snapshot.evaluate(scan, page -> longestOf(store.read(page.open())));
+              snapshot.evaluate(scan, page -> longestOf(store, page));
           for (Optional<Bytes> text = pages.next(); text.isPresent(); text = pages.next()) {
             longest = Comparators.max(longest, text.get(), BY_LENGTH);
           }
         });
   }
 
-  private Optional<Bytes> longestOf(List<ExceptionRow> rows) {
+  private Optional<Bytes> longestOf(ExceptionStore store, ScannedPage scanned) {
+    PageReader page = scanned.openMasked();
+    RowSet visible = scanned.mask().visibleRows(page);
+    List<ExceptionRow> rows = store.read(page);
     return new Grouping(request.rules)
-        .of(rows.stream().filter(row -> request.range.contains(row.unixNanos())).toList()).stream()
+            .of(
+                rows.stream()
+                    .filter(row ->
+                        visible.contains(row.row()) && request.range.contains(row.unixNanos()))
+                    .toList())
+            .stream()
             .filter(grouped -> grouped.source().isSameAs(request.source))
             .map(grouped -> grouped.row().stackTrace().get())
             .map(text ->

@@ -39,6 +39,11 @@ record VariantRollup(ExceptionStore store) implements RollupKind<VariantRollup.V
   }
 
   @Override
+  public boolean supportsScopes() {
+    return true;
+  }
+
+  @Override
   public int definition() {
     return ExceptionReads.DEFINITION;
   }

@@ -50,6 +50,11 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
   }
 
   @Override
+  public boolean supportsScopes() {
+    return true;
+  }
+
+  @Override
   public boolean addMetadata(ScannedPage page) {
     long minTime = page.summary().minTimeUnixNanos();
     if (search.isPresent()
@@ -60,7 +65,9 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
     if (tally.rowCount() == 0 || !areTalliesByLabel.getAsBoolean()) {
       return false;
     }
-    lines.addCounts(RecordLabels.SERVICE, byService(tally), minTime);
+    Map<String, Long> counts = byService(tally);
+    counts.keySet().removeIf(service -> !page.mask().scope().contains(service));
+    lines.addCounts(RecordLabels.SERVICE, counts, minTime);
     return true;
   }
 
@@ -84,7 +91,7 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
     budget.reading(page.page().rowCount());
     RowSet rows = page.rows();
     if (search.isPresent()) {
-      rows = search.get().match(page.page(), budget);
+      rows = search.get().match(page.page(), rows, budget);
       rows.and(page.rows());
     }
     int matched =

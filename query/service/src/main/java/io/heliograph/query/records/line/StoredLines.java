@@ -64,7 +64,7 @@ public final class StoredLines implements LogSource {
     RecordPredicate selection =
         (page, rows, budget) -> {
           budget.reading(page.rowCount());
-          search.ifPresent(matcher -> rows.and(matcher.match(page, budget)));
+          search.ifPresent(matcher -> rows.and(matcher.match(page, rows, budget)));
           linePredicate.retain(page, rows, budget);
         };
     // The records of overlapping pages alternate.

@@ -1,0 +1,92 @@
+package io.heliograph.storage.search;
+
+import com.google.common.collect.Maps;
+import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.attribute.AttributeColumns;
+import io.heliograph.storage.attribute.AttributeTerms;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.ValueRows;
+import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.index.RowCounts;
+import io.heliograph.storage.origin.OriginColumns;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Hides the rows of services outside a scope, in pages of spans and of log records. Immutable. */
+public record RowMask(ServiceScope scope) {
+  public static final RowMask NONE = new RowMask(ServiceScope.ALL);
+
+  private static final Bytes SERVICE_NAME = Bytes.utf8(ServiceScope.SERVICE_NAME);
+
+  public boolean hidesNothing() {
+    return scope.isAll();
+  }
+
+  /** The pages that can have a visible row. The index has hashes, so it cannot match a wildcard. */
+  public Candidates pages() {
+    if (scope.contains(ServiceScope.UNKNOWN_SERVICE)
+        || scope.patterns().stream().anyMatch(pattern -> pattern.contains("*"))) {
+      return Candidates.ALL;
+    }
+    return Candidates.anyOf(
+        scope.patterns().stream()
+            .map(name -> AttributeTerms.textTerm(SERVICE_NAME, Bytes.utf8(name)))
+            .<Candidates>map(term -> new Candidates.Term(AttributeTerms.VALUE_FIELD, term))
+            .toList());
+  }
+
+  /** The visible rows of a page. The caller owns the set. */
+  public RowSet visibleRows(PageReader page) {
+    if (hidesNothing()) {
+      return RowSet.all(page.rowCount());
+    }
+    RowSet resources = visibleResources(AttributeColumns.of(page, Level.RESOURCE));
+    if (resources.isEmpty()) {
+      return RowSet.none(page.rowCount());
+    }
+    return resources.isFull()
+        ? RowSet.all(page.rowCount())
+        : ValueRows.references(page.longs(OriginColumns.RESOURCE)).of(resources);
+  }
+
+  private RowSet visibleResources(AttributeColumns resources) {
+    RowSet all = RowSet.all(resources.rowCount());
+    boolean hasUnknown = scope.contains(ServiceScope.UNKNOWN_SERVICE);
+    for (Values values : resources.values(SERVICE_NAME)) {
+      if (values instanceof Values.Text(BytesColumn names, ValueRows rows)) {
+        RowSet entries =
+            RowSet.all(names.entryCount())
+                .where(entry -> scope.contains(names.entry(entry).utf8()));
+        int[] first = rows.firstValues(names.count());
+        return all.where(row ->
+            first[row] == ValueRows.NOTHING
+                ? hasUnknown
+                : entries.contains(names.entryOf(first[row])));
+      }
+    }
+    return all.where(_ -> hasUnknown);
+  }
+
+  /** The visible part of a tally. Rows without a key have no service name. */
+  RowCounts visibleCounts(RowCounts tally, Function<Bytes, String> serviceOfKey) {
+    if (hidesNothing()) {
+      return tally;
+    }
+    Map<Bytes, Long> visible =
+        Maps.filterKeys(tally.rowsByKey(), key -> scope.contains(serviceOfKey.apply(key)));
+    long unnamed =
+        scope.contains(ServiceScope.UNKNOWN_SERVICE)
+            ? tally.rowCount() - sum(tally.rowsByKey())
+            : 0;
+    return new RowCounts(sum(visible) + Math.max(0, unnamed), visible);
+  }
+
+  private static long sum(Map<Bytes, Long> rows) {
+    return rows.values().stream().mapToLong(Long::longValue).sum();
+  }
+}

@@ -1,0 +1,44 @@
+package io.heliograph.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.testkit.Seeds;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class ServiceScopeTest {
+  private final SplittableRandom random = Seeds.random("ServiceScopeTest");
+
+  private String text(String letters) {
+    return random
+        .ints(random.nextInt(1, 7), 0, letters.length())
+        .mapToObj(i -> letters.substring(i, i + 1))
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void patterns_match_like_regular_expressions() {
+    for (int i = 0; i < 5_000; i++) {
+      String pattern = text("ab*");
+      String name = text("aabb*");
+      assertThat(ServiceScope.of(List.of(), List.of(pattern)).contains(name))
+          .as("%s on %s", pattern, name)
+          .isEqualTo(name.matches(pattern.replace("*", ".*")));
+    }
+  }
+
+  @Test
+  void encoding_keeps_any_name_and_distinguishes_no_services_from_all() {
+    for (ServiceScope scope :
+        List.of(
+            ServiceScope.ALL,
+            ServiceScope.of(List.of(), List.of()),
+            ServiceScope.of(List.of("a;b"), List.of("x,y", "é %+*")))) {
+      assertThat(ServiceScope.decode(scope.encode())).isEqualTo(scope);
+      assertThat(scope.encode()).matches("[!-~]*");
+      assertThat(scope.contains("x")).isEqualTo(scope.isAll());
+    }
+  }
+}
