@@ -43,6 +43,8 @@ export interface Explanation {
   readonly baselineCount: number;
   /** Of the matching items, above 0 to 1. */
   readonly sampledShare: number;
+  /** The span names to which both sets were limited; empty for all. */
+  readonly operations: readonly string[];
   readonly statistics: Statistics;
 }
 
@@ -64,6 +66,7 @@ export async function explain(
     })),
     selectionCount: readCount(json.selectionCount),
     baselineCount: readCount(json.baselineCount),
+    operations: json.operations ?? [],
     sampledShare: Number(json.sampledShare ?? 1),
     statistics: readStatistics(json.statistics),
   };

@@ -11,6 +11,7 @@ const MARKUP = "<img src=x onerror=alert(1)>";
 const difference: Difference = {
   field: { key: MARKUP, level: "ATTRIBUTE_LEVEL_ITEM" },
   service: "ledger",
+  operations: [],
   score: 0.72,
   presence: { selection: 1, rest: 0.5 },
   values: [

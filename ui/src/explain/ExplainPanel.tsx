@@ -60,6 +60,7 @@ export default function ExplainPanel({
               {first?.sampledShare === 1
                 ? `All ${items} compared`
                 : `${shareText(first?.sampledShare ?? 0)} of the ${items} compared`}
+              {first?.operations.length ? ` within ${plainText(first.operations.join(", "))}` : ""}
               {selections.length > 1 &&
                 `, plus the spans of ${selections.length - 1} downstream services`}
               , {formatRough(first?.statistics.elapsedNanos ?? 0)}

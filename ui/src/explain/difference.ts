@@ -30,6 +30,7 @@ export interface Difference {
   readonly field: ValueChoice["field"];
   /** The service whose spans differ; undefined: the selected items themselves. */
   readonly service: string | undefined;
+  readonly operations: Explanation["operations"];
   /** 0, the same distribution, to 1, no value in common. */
   readonly score: number;
   /** Of the items that have the attribute at all. */
@@ -65,6 +66,7 @@ export function differencesOf(
     .map((one): Difference => ({
       field: { key: one.key, level: one.level },
       service,
+      operations: explanation.operations,
       score: Math.min(1, (one.difference * baselineCount) / Math.max(1, restCount)),
       presence: shares(one),
       values: inOrder(one.values).map((value) => ({

@@ -24,6 +24,7 @@ const explanation = (attributes: readonly AttributeDifference[]): Explanation =>
   selectionCount: 100,
   baselineCount: 1000,
   sampledShare: 1,
+  operations: [],
   statistics: readStatistics(undefined),
 });
 

@@ -36,10 +36,9 @@ export function servicesOf(
   apart: readonly string[],
 ): Selection[] {
   const marked = traces.slice(0, TRACES_MAX);
-  const roots = new Set(marked.map((one) => one.rootService));
   const scores = new Map<string, number>();
-  for (const { services, durationNanos } of marked) {
-    for (const one of services.filter(({ service }) => !roots.has(service))) {
+  for (const { services, durationNanos, rootService } of marked) {
+    for (const one of services.filter(({ service }) => service !== rootService)) {
       const score =
         1 + Math.sign(one.errorCount) + one.criticalPathNanos / Math.max(1, durationNanos);
       scores.set(one.service, (scores.get(one.service) ?? 0) + score);

@@ -3,6 +3,7 @@ import { explain, type ComparedSets, type Explanation } from "../api/explanation
 import { querySpanSeries } from "../api/spanSeries";
 import { timeRangeJson } from "../api/traces";
 import { useSession } from "../app/session";
+import { narrowed, quoted } from "../query/traceql";
 import { bestCombination, combinationQuery, standingOut } from "./combination";
 import { joined, differencesOf, type Difference, type Differences } from "./difference";
 import type { Selection } from "./selection";
@@ -13,7 +14,7 @@ const VALUES = 4;
 function setsOf({ items, part, whole }: Selection): ComparedSets {
   const set = (one: Selection["part"]) => ({ range: timeRangeJson(one.range), query: one.query });
   const sets = { selection: set(part), baseline: set(whole) };
-  return items === "spans" ? { spans: sets } : { logRecords: sets };
+  return items === "spans" ? { spans: { ...sets, likeOperations: true } } : { logRecords: sets };
 }
 
 /** Names a selection in query keys. */
@@ -63,17 +64,22 @@ export function useCombination(
   differences: readonly Difference[],
 ) {
   const { http } = useSession();
-  const service = differences[0]?.service;
+  const { service, operations = [] } = differences.at(0) ?? {};
+  const names = operations.map((one) => `name = ${quoted(one)}`).join(" || ");
   const selection = selections.find((one) => one.service === service) ?? selections[0];
   const conditions = standingOut(differences.filter((one) => one.service === service));
   return useQuery({
-    queryKey: ["combination", http.tenant, ...textOf(selection), ...conditions],
+    queryKey: ["combination", http.tenant, ...textOf(selection), names, ...conditions],
     enabled: selection.items === "spans" && conditions.length > 0,
     queryFn: async ({ signal }) => {
       const count = ({ range, query }: Selection["part"]) =>
         querySpanSeries(
           http,
-          { query: combinationQuery(query, conditions), range, stepNanos: 0 },
+          {
+            query: combinationQuery(names ? narrowed(query, names) : query, conditions),
+            range,
+            stepNanos: 0,
+          },
           signal,
         );
       const [part, whole] = await Promise.all([count(selection.part), count(selection.whole)]);

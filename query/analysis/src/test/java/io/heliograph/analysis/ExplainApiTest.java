@@ -123,6 +123,51 @@ class ExplainApiTest {
     }
   }
 
+  /** Orders are a quarter of the spans. From second 30, version 2 makes half of them slow. */
+  @Test
+  void likeOperations_rankTheCauseAboveTheOperationAndSequenceNumbers() {
+    TracesData.Builder data = TracesData.newBuilder();
+    ScopeSpans.Builder scope = data.addResourceSpansBuilder().addScopeSpansBuilder();
+    for (int i = 0; i < 1_200; i++) {
+      long start = Telemetry.START_UNIX_NANOS + i * 50_000_000L;
+      scope
+          .addSpansBuilder()
+          .setTraceId(ByteString.fromHex("%032x".formatted(i + 1)))
+          .setSpanId(ByteString.copyFromUtf8("12345678"))
+          .setName(i % 4 == 0 ? "order" : "tick")
+          .setStartTimeUnixNano(start)
+          .setEndTimeUnixNano(start + (i >= 600 && i % 8 == 0 ? 5_000 : 10))
+          .addAttributes(Telemetry.text("version", i >= 600 ? "2" : "1"))
+          .addAttributesBuilder()
+          .setKey("sequence")
+          .getValueBuilder()
+          .setIntValue(i);
+    }
+    fixture.send(Signal.TRACES, "like", data.build());
+    fixture.tick();
+    var like = fixture.stub(CorrelationServiceBlockingStub.class, "x-scope-orgid", "like");
+    TimeRange box =
+        RANGE.toBuilder().setStartUnixNano(Telemetry.START_UNIX_NANOS + 45_000_000_000L).build();
+    ExplainRequest.Builder request = spans(box, "{duration > 1us}").toBuilder();
+    request.getSpansBuilder().getBaselineBuilder().setRange(RANGE);
+    assertThat(ranking(like.explain(request.build()))).startsWith("duration", "name", "sequence");
+
+    request.getSpansBuilder().setLikeOperations(true);
+    ExplainResponse response = like.explain(request.build());
+    assertThat(response.getOperationsList()).containsExactly("order");
+    assertThat(response.getBaselineCount()).isEqualTo(300);
+    assertThat(ranking(response)).startsWith("duration", "version");
+
+    request.getSpansBuilder().getSelectionBuilder().setRange(RANGE).setQuery("{name = `order`}");
+    assertThat(ranking(like.explain(request.build()))).as("a whole operation").startsWith("name");
+  }
+
+  private static List<String> ranking(ExplainResponse response) {
+    return response.getAttributesList().stream()
+        .map(one -> one.getIntrinsic() + one.getAttribute())
+        .toList();
+  }
+
   @Test
   void limits_areThoseOfTheRequest() {
     ExplainRequest request =

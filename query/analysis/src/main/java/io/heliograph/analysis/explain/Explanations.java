@@ -1,5 +1,6 @@
 package io.heliograph.analysis.explain;
 
+import io.heliograph.analysis.explain.compare.ComparedField;
 import io.heliograph.analysis.explain.compare.PackedCounts;
 import io.heliograph.api.v1.ExplainRequest;
 import io.heliograph.api.v1.ExplainResponse;
@@ -39,7 +40,11 @@ public final class Explanations {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_FIELDS, LIMIT_MAX);
     int valuesMax =
         ApiErrors.limit("value_limit", request.getValueLimit(), DEFAULT_VALUES, LIMIT_MAX);
-    return compare(call, count(call, request), limit, valuesMax);
+    Compared compared =
+        request.getSpans().getLikeOperations()
+            ? compareLike(call, RequestedSets.of(request.getSpans()))
+            : compare(call, count(call, request));
+    return response(call, compared, limit, valuesMax);
   }
 
   /** Compares the spans of a range that match two filters, with the default limits. */
@@ -49,27 +54,75 @@ public final class Explanations {
         new RequestedSets(
             new RequestedSets.Definition(range, selection, ""),
             Optional.of(new RequestedSets.Definition(range, baseline, "")));
-    return compare(
-        call, shards.open(call, ShardSample.SPANS, sets), DEFAULT_FIELDS, DEFAULT_VALUES);
+    return response(call, compare(call, sets), DEFAULT_FIELDS, DEFAULT_VALUES);
   }
 
-  private static ExplainResponse compare(
-      Call call, ShardRounds<ShardSample<?>, ShardSample.Count> rounds, int limit, int valuesMax) {
+  /**
+   * @param operations the span names to which both sets were limited; empty for all
+   */
+  private record Compared(
+      List<ComparedField> fields, SampleSize size, List<String> warnings, List<String> operations) {
+
+    /** Whether the baseline has more than the selection, which it may contain. */
+    boolean hasRest() {
+      return PackedCounts.baseline(size.items()) > 0
+          && (PackedCounts.baseline(size.items()) != PackedCounts.selection(size.items())
+              || fields.stream().anyMatch(field -> field.difference() > 0));
+    }
+
+    Compared with(SelectionProfile profile, List<String> names) {
+      return new Compared(profile.withoutDrift(fields), size, warnings, names);
+    }
+  }
+
+  private Compared compareLike(Call call, RequestedSets sets) {
+    if (sets.baseline().isEmpty()) {
+      throw ApiErrors.invalid("spans.like_operations", "requires spans.baseline");
+    }
+    SelectionProfile profile = profile(call, sets.selection());
+    if (!profile.operations().isEmpty()) {
+      Compared like = compare(call, profile.limit(sets));
+      if (like.hasRest()) {
+        return like.with(profile, profile.operations());
+      }
+    }
+    return compare(call, sets).with(profile, List.of());
+  }
+
+  private SelectionProfile profile(Call call, RequestedSets.Definition selection) {
+    try (var rounds = shards.open(call, ShardSample.SPANS, SelectionProfile.halves(selection))) {
+      MergedSample halves = new MergedSample(rounds, call.budget());
+      return SelectionProfile.of(halves.compare(true), halves.size().items());
+    }
+  }
+
+  private Compared compare(Call call, RequestedSets spans) {
+    return compare(call, shards.open(call, ShardSample.SPANS, spans));
+  }
+
+  private static Compared compare(
+      Call call, ShardRounds<ShardSample<?>, ShardSample.Count> rounds) {
     try (rounds) {
       MergedSample sample = new MergedSample(rounds, call.budget());
       sample.recount();
-      ExplainResponse.Builder response =
-          ExplainResponse.newBuilder()
-              .setSelectionCount(PackedCounts.selection(sample.size().items()))
-              .setBaselineCount(PackedCounts.baseline(sample.size().items()))
-              .setSampledShare(sample.size().share())
-              .setStatistics(
-                  ApiConversions.statistics(sample.warnings(), call.budget().statistics()));
-      sample.compare().stream()
-          .limit(limit)
-          .forEach(compared -> response.addAttributes(ExplainMessages.field(compared, valuesMax)));
-      return response.build();
+      return new Compared(sample.compare(false), sample.size(), sample.warnings(), List.of());
     }
+  }
+
+  private static ExplainResponse response(Call call, Compared compared, int limit, int valuesMax) {
+    return ExplainResponse.newBuilder()
+        .addAllAttributes(
+            compared.fields.stream()
+                .filter(field -> field.difference() > 0)
+                .limit(limit)
+                .map(field -> ExplainMessages.field(field, valuesMax))
+                .toList())
+        .setSelectionCount(PackedCounts.selection(compared.size.items()))
+        .setBaselineCount(PackedCounts.baseline(compared.size.items()))
+        .setSampledShare(compared.size.share())
+        .addAllOperations(compared.operations)
+        .setStatistics(ApiConversions.statistics(compared.warnings, call.budget().statistics()))
+        .build();
   }
 
   private ShardRounds<ShardSample<?>, ShardSample.Count> count(Call call, ExplainRequest request) {

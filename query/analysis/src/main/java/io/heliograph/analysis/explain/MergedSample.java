@@ -68,9 +68,9 @@ final class MergedSample {
     }
   }
 
-  /** The fields whose values differ between the sets, the greatest difference first. */
-  List<ComparedField> compare() {
-    return fields.compare(size.items());
+  /** The frequent fields, the greatest difference first. */
+  List<ComparedField> compare(boolean onlyRanges) {
+    return fields.compare(size.items(), onlyRanges);
   }
 
   /** The reasons why the counts are incomplete. */

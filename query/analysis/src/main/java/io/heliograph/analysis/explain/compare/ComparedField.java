@@ -29,13 +29,16 @@ public record ComparedField(Field field, double difference, long items, List<Val
    * Compares the values of a field.
    *
    * @param all the total number of items
+   * @param onlyRanges whether even a few distinct numbers are grouped into ranges
    */
-  static ComparedField of(Field field, FieldTotals totals, long all) {
+  static ComparedField of(Field field, FieldTotals totals, long all, boolean onlyRanges) {
     Comparator<ValueGroup> byDistance =
         Comparator.comparingLong(value -> -distance(value.counts(), all));
     // Sorted first, so that the rounding of the difference does not depend on the order of pages.
     List<ValueGroup> values =
-        values(totals, all).stream().sorted(byDistance.thenComparing(ValueGroup.BY_VALUE)).toList();
+        values(totals, all, onlyRanges).stream()
+            .sorted(byDistance.thenComparing(ValueGroup.BY_VALUE))
+            .toList();
     long[] groups = new long[values.size() + 2];
     long counted = 0;
     for (int i = 0; i < values.size(); i++) {
@@ -54,11 +57,12 @@ public record ComparedField(Field field, double difference, long items, List<Val
             - PackedCounts.baseline(counts) * PackedCounts.selection(all));
   }
 
-  private static List<ValueGroup> values(FieldTotals totals, long all) {
+  private static List<ValueGroup> values(FieldTotals totals, long all, boolean onlyRanges) {
     LongCounts cells = new LongCounts();
     totals.cells().forEach(cells::add);
     boolean hasManyNumbers =
-        cells.size() > 0
+        onlyRanges
+            || cells.size() > 0
             || totals.values().keySet().stream().filter(TypedValue::isFinite).count()
                 > NumberCounts.SINGLE_MAX;
     List<ValueGroup> values = new ArrayList<>();

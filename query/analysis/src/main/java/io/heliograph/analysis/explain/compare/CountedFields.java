@@ -63,12 +63,11 @@ public record CountedFields(Map<Field, FieldTotals> fields, boolean isInexact) {
     requireNonNull(fields.get(value.field()), "field").correct(value.value(), counts);
   }
 
-  /** The fields whose values differ between the sets, the greatest difference first. */
-  public List<ComparedField> compare(long all) {
+  /** The frequent fields, the greatest difference first. */
+  public List<ComparedField> compare(long all, boolean onlyRanges) {
     return fields.entrySet().stream()
         .filter(field -> Frequency.isKept(field.getValue().items(), all))
-        .map(field -> ComparedField.of(field.getKey(), field.getValue(), all))
-        .filter(compared -> compared.difference() > 0)
+        .map(field -> ComparedField.of(field.getKey(), field.getValue(), all, onlyRanges))
         .sorted(ComparedField.ORDER)
         .toList();
   }
