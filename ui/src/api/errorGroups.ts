@@ -62,7 +62,12 @@ export async function listErrorGroups(
   const list = readListErrorGroupsResponse(
     await http.call(
       "ErrorService/ListErrorGroups",
-      { ...selection, range: timeRangeJson(range), status: status ? [statusJson(status)] : [] },
+      {
+        ...selection,
+        withRising: true,
+        range: timeRangeJson(range),
+        status: status ? [statusJson(status)] : [],
+      },
       signal,
     ),
   );

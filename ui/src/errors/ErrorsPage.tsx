@@ -137,7 +137,12 @@ function NoGroups({ data, search }: { readonly data: ErrorGroups; readonly searc
     );
   }
   const isFiltered = search.q !== undefined || search.service !== undefined;
-  const kind = search.new === undefined ? (search.status ?? "unresolved") : "new";
+  const kind =
+    search.new === undefined
+      ? (search.status ?? "unresolved")
+      : search.new === "deploy"
+        ? "new or rising"
+        : "new";
   return (
     <Message
       title={`No ${kind} errors in this time range${isFiltered ? " match the filters" : ""}`}

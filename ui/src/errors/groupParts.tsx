@@ -27,6 +27,7 @@ export function StatusChips({ group }: { readonly group: ErrorGroup }) {
       )}
       {group.status === "ignored" && <Chip>Ignored</Chip>}
       {group.memberIds.length > 0 && <Chip>{group.memberIds.length} merged</Chip>}
+      {group.risingSince > 0n && <Chip tone="error">Rising</Chip>}
       {group.newSince && <Chip tone="warn">New since {plainText(group.newSince.version)}</Chip>}
     </>
   );

@@ -38,7 +38,7 @@ export function Deploys({
           search={{ ...shared, new: "deploy" }}
           className={`${css.changeLine} accentText`}
         >
-          New errors since the deploy
+          New and rising errors
         </Link>
       </>
     )

@@ -1,6 +1,5 @@
 package io.heliograph.cli.view;
 
-import io.heliograph.api.v1.Deploy;
 import io.heliograph.api.v1.ErrorGroup;
 import io.heliograph.api.v1.ErrorGrouping;
 import io.heliograph.api.v1.ErrorOccurrence;
@@ -116,10 +115,13 @@ public final class ErrorGroupView {
 
   private static String status(ErrorGroup group) {
     ErrorStatus status = group.getState().getStatus();
-    Deploy deploy = group.getNewSince();
-    return status == ErrorStatus.ERROR_STATUS_OPEN && group.hasNewSince()
-        ? "new since " + Formats.printable(deploy.getVersion())
-        : name(status);
+    if (status != ErrorStatus.ERROR_STATUS_OPEN) {
+      return name(status);
+    }
+    if (group.hasNewSince()) {
+      return "new since " + Formats.printable(group.getNewSince().getVersion());
+    }
+    return group.getRisingSinceUnixNano() == 0 ? name(status) : "rising";
   }
 
   private static String count(ErrorGroup group, long count) {

@@ -61,7 +61,8 @@ public final class ErrorApi implements BindableService {
     this.documents = new ErrorDocuments(context.documents(), context.documentChanges());
     this.reads = new ExceptionReads(context.shards(), documents::rules);
     this.clock = context.clock();
-    this.queries = new ErrorQueries(reads, documents, context.detection()::deploys, clock);
+    this.queries =
+        new ErrorQueries(reads, context.traces(), documents, context.detection()::deploys, clock);
     this.calls = context.calls();
     this.updates = context.backgroundBudgets();
     this.merges = new MergeRequests(reads, documents, updates, clock);

@@ -13,6 +13,7 @@ import io.heliograph.api.v1.ListErrorGroupsResponse;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.search.TimeRange;
@@ -47,6 +48,7 @@ final class ErrorQueries {
       List.of(ErrorStatus.ERROR_STATUS_OPEN, ErrorStatus.ERROR_STATUS_REGRESSED);
 
   private final ExceptionReads reads;
+  private final Traces traces;
   private final ErrorDocuments documents;
   private final Function<String, List<Deploy>> deploys;
   private final InstantSource clock;
@@ -56,10 +58,12 @@ final class ErrorQueries {
    */
   ErrorQueries(
       ExceptionReads reads,
+      Traces traces,
       ErrorDocuments documents,
       Function<String, List<Deploy>> deploys,
       InstantSource clock) {
     this.reads = reads;
+    this.traces = traces;
     this.documents = documents;
     this.deploys = deploys;
     this.clock = clock;
@@ -78,6 +82,7 @@ final class ErrorQueries {
     SourceFilter sources = new SourceFilter(request.getService(), request.getEnvironment());
     GroupCounts counts = GroupCounts.read(reads, call, trend.range(), sources);
     Function<String, ErrorGroupState> states = states(call.scope(), counts);
+    Rises rises = new Rises(traces.red(call), trend.range(), request.getEnvironment());
     List<FoundGroup> found =
         documents
             .merges(call.tenant())
@@ -86,14 +91,26 @@ final class ErrorQueries {
             .stream()
             .flatMap(members -> group(states, members, counts, sources, compared).stream())
             .filter(group -> statuses.contains(group.state().getStatus()))
-            .filter(group -> !request.getSinceDeploy() || group.newSince().isPresent())
+            .filter(group ->
+                !request.getSinceDeploy()
+                    || group.newSince().isPresent()
+                    || (request.getWithRising()
+                        && isDeployed(group, compared)
+                        && rises.since(group) != 0))
             .filter(group ->
                 !request.getOnlyNew() || trend.range().contains(group.history().firstUnixNanos()))
             .filter(group -> group.contains(request.getText().strip()))
             .sorted(FoundGroup.MOST_FREQUENT_FIRST)
             .toList();
     return ListErrorGroupsResponse.newBuilder()
-        .addAllGroups(found.stream().limit(limit).map(group -> group.toMessage(trend)).toList())
+        .addAllGroups(
+            found.stream()
+                .limit(limit)
+                .map(group ->
+                    group.toMessage(trend).toBuilder()
+                        .setRisingSinceUnixNano(rises.since(group))
+                        .build())
+                .toList())
         .setTotal(found.size())
         .setRange(message(trend.range()))
         .setStepNanos(trend.stepNanos())
@@ -101,6 +118,11 @@ final class ErrorQueries {
         .setNotifications(documents.notifications(call.tenant()))
         .setStatistics(ApiConversions.statistics(counts.warnings(), call.budget().statistics()))
         .build();
+  }
+
+  private static boolean isDeployed(FoundGroup group, List<Deploy> deploys) {
+    return deploys.stream()
+        .anyMatch(one -> group.history().in(new SourceFilter(one.getService(), "")).isPresent());
   }
 
   GetErrorGroupResponse get(Call call, GetErrorGroupRequest request) {
