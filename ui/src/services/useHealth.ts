@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { listDependencies } from "../api/dependencies";
-import { listServiceFigures, readKind, type OperationFigures } from "../api/red";
+import { listServiceFigures, type OperationFigures } from "../api/red";
 import { listStates, type Health, type Subjects } from "../api/states";
 import { useSession } from "../app/session";
 import { nodeId } from "./graph";
@@ -15,7 +15,7 @@ export function useHealth(subjects: Subjects, service = "") {
   const { http, range, key } = useSession();
   const idOf = ({ node, kind, operation }: Health) =>
     subjects === "operations"
-      ? operationId({ service: node.name, kind: readKind(kind), name: operation })
+      ? operationId({ service: node.name, kind, name: operation })
       : nodeId(node);
   const { data, error, isFetching, refetch } = useQuery({
     queryKey: ["health", subjects, service, ...key],

@@ -6,8 +6,8 @@ import { startServerAt } from "./programs";
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 /** The span metrics of the last two steps are not written yet. */
-const OPEN_MILLIS = 2 * STEP_MILLIS;
-const WAIT = { timeout: 120_000, interval: 100 };
+export const OPEN_MILLIS = 2 * STEP_MILLIS;
+export const WAIT = { timeout: 120_000, interval: 100 };
 
 /** Minutes since the first span. */
 const DEPLOY = 31;
@@ -31,6 +31,23 @@ export const SLO = {
   alertsPaused: true,
 };
 
+/** A strong read or a write, in JSON. */
+export async function request<T>(method: string, url: string, body?: object, headers = {}) {
+  const response = await fetch(url, {
+    method,
+    headers: {
+      "content-type": "application/json",
+      "x-heliograph-consistency": "strong",
+      ...headers,
+    },
+    body: body ? JSON.stringify(body) : null,
+  });
+  if (!response.ok) {
+    throw new Error(`${method} ${url}: ${response.status} ${await response.text()}`);
+  }
+  return (await response.json()) as T;
+}
+
 export type Outage = Awaited<ReturnType<typeof startOutage>>;
 
 /**
@@ -47,22 +64,6 @@ export async function startOutage(context: BrowserContext) {
   const server = await startServerAt(startMillis);
   const api = `${server.url}/api/heliograph/v1`;
   let nowMillis = startMillis;
-
-  async function request<T>(method: string, url: string, body?: object, headers = {}) {
-    const response = await fetch(url, {
-      method,
-      headers: {
-        "content-type": "application/json",
-        "x-heliograph-consistency": "strong",
-        ...headers,
-      },
-      body: body ? JSON.stringify(body) : null,
-    });
-    if (!response.ok) {
-      throw new Error(`${method} ${url}: ${response.status} ${await response.text()}`);
-    }
-    return (await response.json()) as T;
-  }
 
   const get = <T>(path: string) => request<T>("GET", api + path);
 

@@ -64,7 +64,7 @@ function order(fails: boolean): Call {
   });
 }
 
-const attributesOf = (all: Readonly<Record<string, string>> = {}) =>
+export const attributesOf = (all: Readonly<Record<string, string>> = {}) =>
   Object.entries(all).map(([key, stringValue]) => ({ key, value: { stringValue } }));
 
 /** The spans and log records of one step, in OTLP/JSON. They depend only on the arguments. */

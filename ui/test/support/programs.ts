@@ -92,6 +92,13 @@ export async function sendDemoTicks(url: string, startMillis: number, endMillis:
   await promisify(execFile)(JAVA, command, { env: {}, timeout: START_MILLIS });
 }
 
+/** Runs the command line against a server, and returns its standard output. */
+export async function runCli(url: string, ...command: string[]): Promise<string> {
+  const main = ["-cp", classPathOf(join(JARS, "cli.classpath")), "io.heliograph.cli.HeliographCli"];
+  const options = { env: { HELIOGRAPH_URL: url }, timeout: START_MILLIS };
+  return (await promisify(execFile)(JAVA, [...JAVA_OPTIONS, ...main, ...command], options)).stdout;
+}
+
 /** @param list a file that names one jar per line */
 function classPathOf(list: string): string {
   return readFileSync(list, "utf8")

@@ -78,7 +78,9 @@ record Comparison(Requests current, Requests baseline) {
     double usual = state == State.STATE_SLOW ? baseline.p50() : baseline.errorRatio();
     double excess = figure.applyAsDouble(throughout) - usual;
     double share = excess > 0 ? (figure.applyAsDouble(step) - usual) / excess : 1;
-    return Math.round(Math.clamp(share, 0, 1) * (double) step.nanos());
+    // Retries multiply the requests of a fault, which then weigh more than its time.
+    double volume = Math.min(1, step.perSecond() / throughout.perSecond());
+    return Math.round(Math.clamp(share, 0, 1) * volume * (double) step.nanos());
   }
 
   /** The evidence of a failing or slow state. */

@@ -131,8 +131,11 @@ final class RequestHistory {
       first++;
     }
     Requests step = steps.get(first);
-    return step.end()
-        - latest.abnormalNanos(state, step, steps.get(Math.min(first + 1, steps.size() - 1)));
+    // A single step does not show when the fault began, and too early a start would precede its
+    // cause.
+    return first == steps.size() - 1
+        ? step.end()
+        : step.end() - latest.abnormalNanos(state, step, steps.get(first + 1));
   }
 
   /** A single abnormal minute is not reported once it is over. */

@@ -54,7 +54,7 @@ class StateDecisionTest {
           rise from none       | 30:1000 2:1000:8                | FAILING   | 2    | 0.8 % errors in the last 1 min, usually 0 %
           start in a minute    | 30:1000 1:1000:25 2:1000:100    | FAILING   | 2.25 | 10 % errors in the last 1 min, usually 0 %
           lasting fault        | 5:1000:1 40:1000:110            | FAILING   | 40   | 11 % errors in the last 1 min, usually 0.1 %
-          fault at first       | 2:1000:500 40:1000 1:1000:30    | FAILING   | 1    | 3 % errors in the last 1 min, usually 0 %
+          fault at first       | 2:1000:500 40:1000 2:1000:30    | FAILING   | 2    | 3 % errors in the last 1 min, usually 0 %
           always broken        | 2:30:30                         | FAILING   | 2    | 100 % errors in the last 1 min
           one large batch      | 1:120 1:5000:0:0.06 2:120       | NORMAL    | 0    | ''
           slower               | 30:1000 2:1000:0:9              | SLOW      | 2    | median 9 ms in the last 1 min, usually 2 ms
