@@ -53,7 +53,7 @@ const rowsOf = (page: Page, count: number) =>
       .evaluateAll((rows) =>
         rows.map((row) =>
           [...row.querySelectorAll("td:not(:has(a))")].map((cell) =>
-            cell.textContent.replaceAll("\u2009", ""),
+            cell.textContent.replace(/(?<=\d),(?=\d{3})/g, ""),
           ),
         ),
       ),

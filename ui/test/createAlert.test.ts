@@ -99,6 +99,42 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
     await page.keyboard.press("Escape");
   });
 
+  test("a chart's menu creates an alert, and adds the chart to a dashboard", async () => {
+    await page.goto(`${server.url}/services/ledger`);
+    const choose = async (name: string) => {
+      await page
+        .getByRole("region", { name: "Duration", exact: true })
+        .getByRole("button", { name: "Chart menu" })
+        .click();
+      await page.getByRole("dialog").getByRole("button", { name }).click();
+    };
+    await choose("Create alert");
+    expect(await page.getByRole("textbox", { name: /^Query in/ }).inputValue()).toContain(
+      "histogram_quantile",
+    );
+    await button("Cancel").click();
+    await choose("Add to dashboard");
+    await page.getByRole("button", { name: "New dashboard" }).click();
+    await page.getByRole("region", { name: "p99 of ledger" }).waitFor();
+  });
+
+  test("saving again after a conflict does not overwrite another user's change", async () => {
+    allowStatus(409);
+    const put = (expression: string) =>
+      server.documents.put("alert-rule", "shared", { title: "Shared", expression });
+    put("first");
+    await page.goto(`${server.url}/alerts`);
+    await page.getByText("Shared", { exact: true }).click();
+    await page.getByText("Fires when the query has a result.").waitFor();
+    await button("Edit").click();
+    put("second");
+    for (const attempt of ["first", "second"]) {
+      const response = page.waitForResponse("**/PutDocument");
+      await button("Save").click();
+      expect((await response).status(), attempt).toBe(409);
+    }
+  });
+
   test("a threshold is typed in the chart's unit, for the preview and for saving", async () => {
     await page.goto(`${server.url}/services/ledger`);
     await button("Create alert").first().click();

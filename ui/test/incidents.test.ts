@@ -122,7 +122,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await cause.getByText("93 % confidence").waitFor();
     const weak = cause.getByText("Calls take 3 ms");
     expect(await weak.isVisible()).toBe(false);
-    await cause.getByText("Weak evidence against postings-db").click();
+    await cause.getByText("Less likely: postings-db").click();
     await weak.waitFor();
     const logs = await cause.getByRole("link", { name: "Logs" }).getAttribute("href");
     expect(new URL(logs ?? "", server.url).searchParams.get("q")).toBe(
@@ -251,7 +251,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await header()
       .getByText(/^Recovered .*, lasted 6 min/)
       .waitFor();
-    await page.getByRole("img", { name: /Geometric mean latency over time/ }).waitFor();
+    await page.getByRole("img", { name: /Typical latency over time/ }).waitFor();
     await page.getByText("A rule that fired for the same service marked this as problem").waitFor();
   });
 

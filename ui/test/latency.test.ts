@@ -59,7 +59,9 @@ function quotes() {
 }
 
 const textOf = (locator: Locator) =>
-  expect.poll(async () => (await locator.allInnerTexts()).join("\n").replaceAll("\u2009", ""));
+  expect.poll(async () =>
+    (await locator.allInnerTexts()).join("\n").replace(/(?<=\d),(?=\d{3})/g, ""),
+  );
 
 describe.skipIf(!hasChromium || !hasServer)("latency on a real server", () => {
   let server: Program;
@@ -124,7 +126,7 @@ describe.skipIf(!hasChromium || !hasServer)("latency on a real server", () => {
 
   test("hops, values and incomplete intervals list their traces", async () => {
     await open("/analyze/latency", TICK_TO_TRADE);
-    await button(/without the second point/).click();
+    await button(/incomplete/).click();
     await textOf(region("Intervals")).toContain("The newest 100");
 
     await button(/XPAR/).first().click();
@@ -145,9 +147,7 @@ describe.skipIf(!hasChromium || !hasServer)("latency on a real server", () => {
     await page.getByRole("tab", { name: "Latency" }).click();
     await button("Choose an operation").click();
     await page.getByRole("option", { name: "pricer quote" }).click();
-    await textOf(percentiles("All")).toMatch(
-      /1000\s+23.5 µs\s+26.3 µs\s+26.9 µs\s+27.0 µs\s+too few\s+too few/,
-    );
+    await textOf(percentiles("All")).toMatch(/1000\s+23.5 µs\s+26.3 µs\s+26.9 µs\s+27.0 µs$/m);
     await textOf(region("Percentiles")).toMatch(/Exact percentiles[^]*Too few values/);
 
     await percentiles("All").getByRole("button", { name: "26.9 µs" }).click();
@@ -233,7 +233,7 @@ describe.skipIf(!hasChromium || !hasServer)("latency on a real server", () => {
 
     const unpaired = `{} | interval(${QUOTES.first}, end({ .book = "dark" })) | rate()`;
     await open("/traces", { tenant: QUOTES.tenant, lang: "traceql", q: unpaired });
-    await textOf(region("Results")).toContain("960 without the second point");
+    await textOf(region("Results")).toContain("960 incomplete");
   });
 
   test.each(["spans", "logs"])("Analyze charts %s by the millisecond", async (signal) => {

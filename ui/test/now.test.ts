@@ -155,6 +155,15 @@ describe.skipIf(!hasChromium)("a relative time range ends now", () => {
     await page.locator(found).first().waitFor();
   });
 
+  test("Home confirms the first data, and then shows its services", async () => {
+    await page.goto(server.url);
+    await page.getByText("Send your first data").waitFor();
+    await sendLater();
+    await page.clock.fastForward(5_000);
+    await button("Show the overview").click();
+    await page.getByText(/^Receiving requests from/).waitFor();
+  });
+
   test("first start: the test trace can be sent without scrolling, and is then found", async () => {
     await page.goto(`${server.url}/traces`);
     await page.getByText("No traces received yet").waitFor();

@@ -102,7 +102,7 @@ describe.skipIf(!hasChromium || !hasServer)("retention on a real server", () => 
     expect(await savedRules("logs")).toMatchObject([{ signal: "logs", period: "1d" }]);
 
     await logs.getByRole("button", { name: "Undo" }).click();
-    await logs.getByText(/^Deleted/).waitFor();
+    await logs.getByText("Deleted rules: 1").waitFor();
     expect(await savedRules("logs")).toEqual([]);
   });
 
@@ -131,7 +131,7 @@ describe.skipIf(!hasChromium || !hasServer)("retention on a real server", () => 
     const traces = region(page, "Traces");
     await traces.getByText("1 % of").waitFor();
     expect(await savedRules("traces")).toMatchObject([{ ...rule, sampleRate: 0.01 }]);
-    await region(page, "Thinning").getByRole("rowheader", { name: "Traces" }).first().waitFor();
+    await region(page, "Cleanup").getByRole("rowheader", { name: "Traces" }).first().waitFor();
     await audit(page, "retention");
     await button(page, "Undo Failed traces").click();
     await traces.getByText("1 % of").waitFor({ state: "detached" });
@@ -139,6 +139,7 @@ describe.skipIf(!hasChromium || !hasServer)("retention on a real server", () => 
     await button(page, "Delete Failed traces").click();
     await region(page, "Preview").getByText("Saving").first().waitFor();
     await button(page, "Delete").click();
+    await traces.getByText("Deleted rules").click();
     await button(page, "Restore Failed traces").click();
     await button(page, "Edit Failed traces").waitFor();
     expect(await savedRules("traces")).toEqual([{ ...rule, signal: "traces" }]);

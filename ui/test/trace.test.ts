@@ -289,7 +289,7 @@ describe.skipIf(!hasChromium)("a trace", () => {
 
   test("three days, one nanosecond and ten thousand events", async () => {
     await open("", DAYS);
-    await page.getByText("Show 500 more of 9\u2009980").click();
+    await page.getByText("Show 500 more of 9,980").click();
     expect(await panel().getByText(/^tick/).count()).toBe(520);
     await row("step 2").click();
     await page.keyboard.press("z");

@@ -80,7 +80,7 @@ describe.skipIf(!hasChromium)("waterfall", () => {
   test("a large trace starts with its slow spans expanded, and reports hidden spans", async () => {
     await open("100k", "");
     expect(Number(await grid().getAttribute("aria-rowcount"))).toBeLessThan(300);
-    expect(await page.getByText("100\u2009000 spans in").count()).toBe(1);
+    expect(await page.getByText("100,000 spans in").count()).toBe(1);
     await screenshot(page, "waterfall-100k");
     await page.getByRole("button", { name: "Expand all" }).click();
     expect(await grid().getAttribute("aria-rowcount")).toBe("100000");
@@ -106,7 +106,7 @@ describe.skipIf(!hasChromium)("waterfall", () => {
     await open("10k");
     await page.keyboard.press("ArrowLeft");
     expect(await grid().getAttribute("aria-rowcount")).toBe("1");
-    expect(await said()).toContain("+9\u2009999");
+    expect(await said()).toContain("+9,999");
     await page.keyboard.press("ArrowRight");
     expect(await grid().getAttribute("aria-rowcount")).toBe("10000");
     await page.keyboard.press("ArrowDown");

@@ -39,6 +39,8 @@ interface ReceiverFormProps {
  */
 export function ReceiverForm({ ref, stored, done }: ReceiverFormProps) {
   const { http } = useSession();
+  // A refetched document must not become the base of changes that were made to an older one.
+  const [base] = useState(stored?.info);
   const [draft, setDraft] = useState(() => receiverDraftOf(stored?.json ?? {}));
   const { kind, routes } = draft;
   const change = (part: Partial<ReceiverDraft>) => {
@@ -59,7 +61,7 @@ export function ReceiverForm({ ref, stored, done }: ReceiverFormProps) {
       : draft;
     // If the server rejects the receiver, a retry must not create a second secret.
     setDraft(named);
-    await saveAlertDocument(http, "alert-receiver", receiverOf(named), stored?.info);
+    await saveAlertDocument(http, "alert-receiver", receiverOf(named), base);
     done();
   };
   const save = useChange(store);

@@ -18,7 +18,8 @@ interface RuleActionsProps {
 export function RuleActions({ stored, isStale }: RuleActionsProps) {
   const { http } = useSession();
   const { info, json } = stored;
-  const [isEdited, setEdited] = useState(false);
+  // The dialog keeps the version that it opened, so that a concurrent change causes a conflict.
+  const [edited, setEdited] = useState<typeof stored>();
   const change = useChange((isRemoved: boolean) =>
     isRemoved
       ? deleteAlertDocument(http, info)
@@ -26,7 +27,11 @@ export function RuleActions({ stored, isStale }: RuleActionsProps) {
   );
   return (
     <p>
-      <GuardedButton needs="write" onClick={() => setEdited(true)}>
+      <GuardedButton
+        needs="write"
+        disabled={change.isPending || isStale}
+        onClick={() => setEdited(stored)}
+      >
         Edit
       </GuardedButton>{" "}
       <GuardedButton
@@ -52,8 +57,8 @@ export function RuleActions({ stored, isStale }: RuleActionsProps) {
           {change.error.message}
         </span>
       )}
-      {isEdited && (
-        <RuleDialog queries={NO_QUERIES} stored={stored} close={() => setEdited(false)} />
+      {edited && (
+        <RuleDialog queries={NO_QUERIES} stored={edited} close={() => setEdited(undefined)} />
       )}
     </p>
   );

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { ChartLine, X } from "lucide-react";
+import { X } from "lucide-react";
 import { useMemo } from "react";
 import type { AlertDocument } from "../api/alerting";
 import type { Rule } from "../api/prometheus";
@@ -22,12 +22,16 @@ import { useSeriesChoice } from "../series/useSeriesChoice";
 import { baselineGround, useBaselines } from "../series/useBaselines";
 import { formatAge, formatDuration, formatStep } from "../time/format";
 import { ownLabels, type PlacedRule } from "./board";
+import { OpenQuery } from "./OpenQuery";
 import { RuleActions } from "./RuleActions";
 import { draftOfRule, limitOf, unitOf, type RuleLanguage } from "./ruleDraft";
 import { RuleState } from "./RuleState";
 import { thresholdOf } from "./threshold";
 import { useRuleDocument } from "./useAlertDocuments";
 import css from "./alerts.module.css";
+
+/** A longer query starts folded. */
+const SHORT_QUERY = 120;
 
 interface RuleDetailsProps {
   readonly placed: PlacedRule;
@@ -68,52 +72,26 @@ export function RuleDetails({
         <h2>
           <RuleState rule={rule} /> <span className="cut">{plainText(rule.name)}</span>
           <span className="grow" />
-          {query.language === "promql" && (
-            <Link
-              to="/metrics/explore"
-              search={{ ...shared, expr: query.text }}
-              className={buttons.button}
-            >
-              <ChartLine size={13} aria-hidden="true" />
-              Open in Metrics
-            </Link>
-          )}
-          {query.language === "logql" && (
-            <Link
-              to="/logs"
-              search={{ ...shared, lang: "logql", q: query.text }}
-              className={buttons.button}
-            >
-              Open in Logs
-            </Link>
-          )}
-          {query.language === "traceql" && (
-            <Link
-              to="/traces"
-              search={{ ...shared, lang: "traceql", q: query.text }}
-              className={buttons.button}
-            >
-              Open in Traces
-            </Link>
-          )}
-          {query.language === "clocks" && (
-            <Link to="/hosts" search={shared} className={buttons.button}>
-              Open in Hosts
-            </Link>
-          )}
+          <OpenQuery queries={[query]} shared={shared} className={buttons.button} />
           <Button variant="ghost" icon onClick={close} aria-label="Close">
             <X size={14} aria-hidden="true" />
           </Button>
         </h2>
-        {Object.entries(rule.alerts[0]?.annotations ?? rule.annotations).map(([key, value]) => (
-          <p key={key}>
-            <small>{key}</small> <LinkedText text={value} />
-          </p>
-        ))}
+        <p className="medium">{sentenceOf(rule, slo, query, unit)}</p>
+        {Object.entries(rule.alerts[0]?.annotations ?? rule.annotations)
+          .filter(([key, value]) => !value.includes("{{") && !(slo && key === "summary"))
+          .map(([key, value]) => (
+            <p key={key}>
+              <small>{key}</small> <LinkedText text={value} />
+            </p>
+          ))}
         {stored.data && <RuleActions stored={stored.data} isStale={stored.isFetching} />}
       </header>
       {rule.error !== "" && <Strip>{plainText(rule.error)}</Strip>}
-      <pre className={css.query}>{plainText(rule.query)}</pre>
+      <details className={css.query} open={rule.query.length <= SHORT_QUERY}>
+        <summary>Query</summary>
+        <pre>{plainText(rule.query)}</pre>
+      </details>
       <div className={css.chart}>
         {measured.error && <p className={`${css.none} errorText`}>{measured.error.message}</p>}
         {measured.data && (
@@ -129,12 +107,6 @@ export function RuleDetails({
       {fired.data && <History set={fired.data} />}
       <Active rule={rule} unit={unit} nowMillis={nowMillis} />
       <dl className={css.facts}>
-        {rule.kind === "alerting" && (
-          <div>
-            <dt>Fires after</dt>
-            <dd>{rule.holdSeconds > 0 ? formatStep(rule.holdSeconds * 1e9) : "no delay"}</dd>
-          </div>
-        )}
         {rule.keepFiringSeconds > 0 && (
           <div>
             <dt>Keeps firing for</dt>
@@ -171,6 +143,35 @@ interface MeasuredQuery {
   readonly limit?: number | undefined;
   /** Whether the query is compared with its baseline. */
   readonly showsBaseline?: boolean;
+  /** Such as `above`. */
+  readonly comparison?: string | undefined;
+}
+
+const COMPARISONS: Readonly<Record<string, string>> = {
+  ">": "above",
+  ">=": "at least",
+  "<": "below",
+  "<=": "at most",
+  "==": "equal to",
+  "!=": "not",
+};
+
+function sentenceOf(
+  rule: Rule,
+  slo: string | undefined,
+  { limit, showsBaseline, comparison }: MeasuredQuery,
+  unit: string,
+): string {
+  const bound = showsBaseline ? "its baseline" : limit !== undefined && formatQuantity(limit, unit);
+  const condition = slo
+    ? "the SLO spends its error budget too fast"
+    : bound
+      ? `the value is ${comparison} ${bound}`
+      : "the query has a result";
+  const hold = rule.holdSeconds > 0 ? ` for ${formatStep(rule.holdSeconds * 1e9)}` : "";
+  return rule.kind === "alerting"
+    ? `Fires when ${condition}${hold}.`
+    : "Stores the query's result as a metric.";
 }
 
 /** Splits a rule into its query and its threshold or baseline condition. */
@@ -185,10 +186,16 @@ function measuredOf(
       text: draft.expression,
       limit: limitOf(draft),
       showsBaseline: draft.unusual !== undefined,
+      comparison: draft.unusual ?? (draft.isBelow ? "below" : "above"),
     };
   }
   const threshold = thresholdOf(query);
-  return { language: "promql", text: threshold?.measured ?? query, limit: threshold?.value };
+  return {
+    language: "promql",
+    text: threshold?.measured ?? query,
+    limit: threshold?.value,
+    comparison: threshold && COMPARISONS[threshold.operator],
+  };
 }
 
 function useSeries({ language, text }: MeasuredQuery, grid: TimeGrid, isWanted: boolean) {

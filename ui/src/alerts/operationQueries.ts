@@ -4,7 +4,7 @@ import type { RuleQuery } from "./ruleDraft";
 const labelsOf = (service: string) => (service.includes(",") ? "" : `service=${service}`);
 
 /**
- * Alert queries for a service or one of its operations.
+ * Queries for the errors, duration and rate of a service or one of its operations, in that order.
  *
  * @param requests the spans that are the service's requests; by default, server and consumer spans
  */
@@ -68,5 +68,6 @@ function runQueries(service: string, runs: string): readonly RuleQuery[] {
       summary: "A run took {{ $value | humanizeDuration }}",
       text: `{ ${runs} } | max_over_time(duration)`,
     },
+    { ...shared, name: `Runs of ${service}`, text: `{ ${runs} } | count_over_time()` },
   ];
 }

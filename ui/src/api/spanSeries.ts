@@ -41,7 +41,7 @@ export async function querySpanSeries(
 /** The points that a query's interval stages could not pair, and its negative intervals; empty if there are none. */
 export function irregularIntervals(stages: SpanSeriesResult["intervals"]): string {
   const counts = [
-    ["missingToCount", "without the second point"],
+    ["missingToCount", "incomplete"],
     ["missingFromCount", "without the first point"],
     ["negativeCount", "negative"],
   ] as const;

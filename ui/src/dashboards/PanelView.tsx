@@ -1,12 +1,11 @@
-import { Link } from "@tanstack/react-router";
-import { ExternalLink, Maximize2, Minimize2 } from "lucide-react";
+import { Maximize2, Minimize2 } from "lucide-react";
 import { lazy, Suspense, useMemo } from "react";
-import { CreateAlert } from "../alerts/CreateAlert";
 import { logRule } from "../alerts/logRule";
 import type { RuleQuery } from "../alerts/ruleDraft";
 import { traceRule } from "../alerts/traceRule";
 import type { SharedSearch } from "../app/search";
 import { plainText } from "../controls/plainText";
+import { ChartMenu } from "./ChartMenu";
 import { resolvedQuery, isWaiting } from "./resolvedQuery";
 import { interpolate, type Chosen } from "./interpolate";
 import type { Panel, PanelQuery } from "./model";
@@ -65,15 +64,14 @@ export function PanelView({
         <span className={css.panelActions} data-kept={tools !== undefined || undefined}>
           {tools}
           {panel.show !== "text" && queries.length > 0 && (
-            <CreateAlert
-              isIcon
+            <ChartMenu
+              panel={{ ...panel, title, queries }}
               queries={queries.map((one) => ({
                 ...ruleQueryOf(one, title, panel.show !== "traces" && panel.show !== "logs"),
                 unit: panel.unit,
               }))}
             />
           )}
-          {queries.length > 0 && <OpenQueries queries={queries} shared={shared} />}
           <button
             type="button"
             onClick={toggleWhole}
@@ -130,56 +128,5 @@ function PanelContent({ panel, queries, chosen, shared }: PanelContentProps) {
       return <TracesPanel query={queries[0]} shared={shared} />;
     default:
       return <SeriesPanel panel={panel} show={panel.show} queries={queries} shared={shared} />;
-  }
-}
-
-/** The panel's queries on the page of their language. */
-function OpenQueries({
-  queries,
-  shared,
-}: {
-  readonly queries: readonly PanelQuery[];
-  readonly shared: SharedSearch;
-}) {
-  const [first] = queries;
-  const icon = <ExternalLink size={13} aria-hidden="true" />;
-  switch (first.language) {
-    case "promql": {
-      const [expr, expr2, expr3, expr4] = queries.map((one) => one.text);
-      return (
-        <Link
-          to="/metrics/explore"
-          search={{ ...shared, expr, expr2, expr3, expr4 }}
-          aria-label="Open in Metrics"
-          title="Open in Metrics"
-        >
-          {icon}
-        </Link>
-      );
-    }
-    case "logql":
-      return (
-        <Link
-          to="/logs"
-          search={{ ...shared, lang: "logql", q: first.text }}
-          aria-label="Open in Logs"
-          title="Open in Logs"
-        >
-          {icon}
-        </Link>
-      );
-    case "search":
-      return (
-        <Link
-          to="/logs"
-          search={{ ...shared, q: first.text }}
-          aria-label="Open in Logs"
-          title="Open in Logs"
-        >
-          {icon}
-        </Link>
-      );
-    case "traceql":
-      return null;
   }
 }

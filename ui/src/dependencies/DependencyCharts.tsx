@@ -1,4 +1,8 @@
 import type { Dependency } from "../api/dependencies";
+import { traceqlIn } from "../api/environment";
+import { useSession } from "../app/session";
+import { ChartMenu } from "../dashboards/ChartMenu";
+import { peerCondition } from "../services/callQuery";
 import services from "../services/services.module.css";
 import { formatRough } from "../time/format";
 import type { Heat } from "../traces/heat";
@@ -12,13 +16,26 @@ interface DependencyChartsProps {
   readonly isFailing: boolean;
 }
 
-/** Rate, errors and duration over time, below the numbers that the map shows. */
+/** Rate, errors and duration over time, below the figures of the time range. */
 export function DependencyCharts({
-  dependency: { figures },
+  dependency: { figures, node, callers },
   heat,
   isFailing,
 }: DependencyChartsProps) {
   const { plot, buttons } = useZoomBox();
+  const { http } = useSession();
+  const calls = `(${peerCondition(node)})${callers.length > 0 ? " && kind != consumer" : ""}`;
+  const menu = (name: string, text: string) => (
+    <ChartMenu
+      queries={[
+        {
+          language: "traceql",
+          name: `${name} of ${node.name}`,
+          text: traceqlIn(text, http.environment),
+        },
+      ]}
+    />
+  );
   return (
     <div className={services.charts}>
       <section aria-label="Rate">
@@ -27,6 +44,7 @@ export function DependencyCharts({
           <b>
             <Rate figures={figures} />
           </b>
+          {menu("Calls", `{ ${calls} } | rate()`)}
         </h2>
         <SpanPlot {...plot} heat={heat} kind="rate" />
       </section>
@@ -36,6 +54,7 @@ export function DependencyCharts({
           <b>
             <ErrorRatio figures={figures} isFailing={isFailing} />
           </b>
+          {menu("Failed calls", `{ ${calls} && status = error } | rate()`)}
         </h2>
         <SpanPlot {...plot} heat={heat} kind="errors">
           {buttons}
@@ -48,6 +67,7 @@ export function DependencyCharts({
             <small>p50</small> <b>{formatRough(figures.p50)}</b> <small>p99</small>{" "}
             <b>{formatRough(figures.p99)}</b>
           </span>
+          {menu("p99", `{ ${calls} } | quantile_over_time(duration, 0.99)`)}
         </h2>
         <SpanPlot {...plot} heat={heat} kind="percentiles" />
       </section>

@@ -1,4 +1,7 @@
+import { useState } from "react";
 import { isEmpty } from "../api/status";
+import { useSession } from "../app/session";
+import { Button } from "../controls/Button";
 import { Failure, LoadingBar } from "../controls/states";
 import { Overview } from "./Overview";
 import { SendDataPage } from "./SendDataPage";
@@ -7,6 +10,12 @@ import { useLiveStatus } from "./StatusLights";
 /** Whether anything is wrong now. An empty server shows how to send data instead. */
 export function HomePage() {
   const { data, dataUpdatedAt, error, refetch } = useLiveStatus();
+  const { nowMillis, refresh } = useSession();
+  // The instructions stay until the next refresh, because the user may still be following them.
+  const [emptyMillis, setEmptyMillis] = useState<number>();
+  if (data && isEmpty(data) && emptyMillis !== nowMillis) {
+    setEmptyMillis(nowMillis);
+  }
   if (data === undefined) {
     return error ? (
       <Failure what="Could not load the server status" error={error} retry={() => void refetch()} />
@@ -14,8 +23,17 @@ export function HomePage() {
       <LoadingBar on />
     );
   }
-  return isEmpty(data) ? (
-    <SendDataPage />
+  return emptyMillis === nowMillis ? (
+    <SendDataPage>
+      {!isEmpty(data) && (
+        <p role="status">
+          <b className="okText">Your first data has arrived.</b>{" "}
+          <Button variant="primary" onClick={refresh}>
+            Show the overview
+          </Button>
+        </p>
+      )}
+    </SendDataPage>
   ) : (
     <Overview status={data} fetchedMillis={dataUpdatedAt} />
   );

@@ -16,7 +16,7 @@ import { useIngestFeed } from "./useIngestFeed";
 import css from "./home.module.css";
 
 /** Instructions for sending data, next to a live feed of incoming requests. */
-export function SendDataPage() {
+export function SendDataPage({ children }: { readonly children?: React.ReactNode }) {
   const { data: status, dataUpdatedAt } = useLiveStatus();
   const [paused, setPaused] = useState(false);
   const feed = useIngestFeed(paused);
@@ -42,6 +42,7 @@ export function SendDataPage() {
       <div className={css.send}>
         <div className={css.steps} tabIndex={0} role="region" aria-label="Steps">
           <h1>{first ? "Send your first data" : "Send data"}</h1>
+          {children}
           <p>
             This server runs an OTLP receiver. Requests appear on the right within a second, with
             the reason for any rejected data.

@@ -12,6 +12,7 @@ import nodeExporter from "./commands/node-exporter.yaml?raw";
 import node from "./commands/node.sh?raw";
 import prometheus from "./commands/prometheus.yaml?raw";
 import python from "./commands/python.sh?raw";
+import sdk from "./commands/sdk.sh?raw";
 import tailSampling from "./commands/tail-sampling.sh?raw";
 
 /** Where clients reach the server's ports, as URLs. */
@@ -110,6 +111,11 @@ const OWN = "For your own service, skip the sample program and start yours in th
  */
 export const LANGUAGES: readonly Language[] = [
   {
+    name: "Any SDK",
+    note: "Set these variables for a service that has an OpenTelemetry SDK with an OTLP/HTTP exporter, as in Rust, Ruby, PHP or C++. The next tabs also set up the SDK.",
+    file: sdk,
+  },
+  {
     name: "Java",
     note: `The agent exports traces, metrics and logs; log records carry their trace ID. ${OWN}`,
     file: java,
@@ -150,7 +156,7 @@ export const LANGUAGES: readonly Language[] = [
   },
   {
     name: "Log files",
-    note: "Set your files and service name. Each record must start like 2026-03-02T14:30:05.123Z ERROR; other lines, such as a stack trace, join the record before them. For another format, change line_start_pattern, regex and layout. The directory otelcol-storage holds file offsets and unsent records across restarts. Needs Collector 0.153 or newer.",
+    note: "Set your files and service name. Each record must start like 2026-03-02T14:30:05.123Z ERROR; other lines, such as a stack trace, join the record before them. For 2026-03-02 14:30:05,123 ERROR, as in Python, remove the T from line_start_pattern, capture the time as \\S+ \\S+, and set layout to 2006-01-02 15:04:05,000. The directory otelcol-storage holds file offsets and unsent records across restarts. Needs otelcol-contrib 0.153 or newer, from github.com/open-telemetry/opentelemetry-collector-releases.",
     file: logFiles,
   },
   {

@@ -76,7 +76,7 @@ export function summaryOf({ services, isPartial, incidents, slos }: Observed): S
     [
       unknown > 0 && !isPartial,
       "unknown",
-      `Receiving requests from ${counted(unknown, "service")} without a baseline yet`,
+      `${unknown === all.length ? "Receiving requests from " : ""}${counted(unknown, "service")} without a baseline yet`,
     ],
     [services?.size === idle, "unknown", "No recent requests"],
     [idle > 0 && idle < all.length, "unknown", `${counted(idle, "service")} idle`],

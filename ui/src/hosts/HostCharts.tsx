@@ -1,9 +1,8 @@
-import { Link } from "@tanstack/react-router";
 import { useMemo } from "react";
 import type { HostDetails } from "../api/hosts";
-import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { usePalette } from "../app/theme";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import { useZoom } from "../dashboards/useZoom";
 import { TimeChart } from "../series/TimeChart";
 import { CHARTS, unitOf } from "./measures";
@@ -11,13 +10,12 @@ import css from "./hosts.module.css";
 
 interface HostChartsProps {
   readonly details: HostDetails;
-  readonly shared: SharedSearch;
   /** Whether a vertical line marks the time of the usage values. */
   readonly isTimeMarked: boolean;
 }
 
 /** A chart for each measure that has data. */
-export function HostCharts({ details, shared, isTimeMarked }: HostChartsProps) {
+export function HostCharts({ details, isTimeMarked }: HostChartsProps) {
   const { range } = useSession();
   const palette = usePalette();
   const zoomTo = useZoom();
@@ -51,14 +49,14 @@ export function HostCharts({ details, shared, isTimeMarked }: HostChartsProps) {
                 </span>
               ))}
             <span className="grow" />
-            <Link
-              to="/metrics/explore"
-              search={{ ...shared, expr: lines[0].query, expr2: lines.at(1)?.query }}
-              className="accentText"
-              aria-label={`Open in Metrics: ${title}`}
-            >
-              Open in Metrics
-            </Link>
+            <ChartMenu
+              queries={lines.map(({ name, query, measure }) => ({
+                language: "promql",
+                text: query,
+                name: lines.length > 1 ? `${title}, ${name}` : title,
+                unit: unitOf(measure),
+              }))}
+            />
           </header>
           <TimeChart
             label={title}

@@ -147,7 +147,7 @@ function Details({ details, shared, at }: DetailsProps) {
         </p>
       ))}
       {series.length > 0 ? (
-        <HostCharts details={details} shared={shared} isTimeMarked={at !== undefined} />
+        <HostCharts details={details} isTimeMarked={at !== undefined} />
       ) : (
         <Message title={`No metrics from this ${host.pod ? "pod" : "host"} in the time range`}>
           <p>

@@ -1,5 +1,6 @@
 import type { IncidentFinding } from "../api/incidents";
 import { plainText } from "../controls/plainText";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import type { UnixNanos } from "../time/units";
 import { partOf, SIGNAL_NAMES, SIGNAL_UNITS } from "./findingText";
 import { QueryChart } from "./QueryChart";
@@ -24,6 +25,10 @@ export function FindingChart({ finding, start, overlay }: FindingChartProps) {
         <span className="text3 cut" title={query}>
           {plainText(service)} {plainText(partOf(finding))}
         </span>
+        <span className="grow" />
+        <ChartMenu
+          queries={[{ language: "promql", text: query, name, unit: SIGNAL_UNITS[signal] }]}
+        />
       </h2>
       <QueryChart
         label={`${name} over time`}

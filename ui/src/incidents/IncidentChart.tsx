@@ -1,9 +1,9 @@
 import { useMemo } from "react";
 import type { IncidentFinding } from "../api/incidents";
-import { CreateAlert } from "../alerts/CreateAlert";
 import { operationQueries } from "../alerts/operationQueries";
 import { usePalette } from "../app/theme";
 import { plainText } from "../controls/plainText";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import { TimeChart, type Ground } from "../series/TimeChart";
 import type { Line } from "../series/chartData";
 import type { ResolvedRange } from "../time/range";
@@ -25,6 +25,7 @@ interface IncidentChartProps {
 /** The anomalous signal over time, with its baseline and a line at the incident's start. */
 export function IncidentChart({ finding, range, start, overlay }: IncidentChartProps) {
   const { service, operation, kind, signal } = finding;
+  const [errors, duration, rate] = operationQueries(service, operation);
   const palette = usePalette();
   const result = useExpectation({ service, operation, kind, range });
   const series = result.data?.[signal === "errors" || signal === "duration" ? signal : "traffic"];
@@ -43,6 +44,16 @@ export function IncidentChart({ finding, range, start, overlay }: IncidentChartP
         ground: {
           baselines: [signal === "errors" ? heldBand(series, grid, start) : series],
           moments: [start],
+          // A few sampled calls before the incident must not dwarf it.
+          most:
+            signal === "errors"
+              ? Math.max(
+                  0,
+                  ...series.seen.filter(
+                    (one, step) => one > 0 && (step + 1) * grid.stepNanos > start - grid.start,
+                  ),
+                ) || undefined
+              : undefined,
         },
       },
     [series, grid, signal, palette, start],
@@ -58,8 +69,10 @@ export function IncidentChart({ finding, range, start, overlay }: IncidentChartP
           {plainText(service)} {plainText(operation)}
         </span>
         <span className="grow" />
-        <CreateAlert isIcon queries={operationQueries(service, operation)} />
         {result.data?.isLearned && <BaselineLegend began />}
+        <ChartMenu
+          queries={[signal === "errors" ? errors : signal === "duration" ? duration : rate]}
+        />
       </h2>
       {drawn && result.data ? (
         <TimeChart

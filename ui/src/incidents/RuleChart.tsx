@@ -3,6 +3,7 @@ import { unitOfRule } from "../alerts/ruleUnit";
 import { thresholdOf } from "../alerts/threshold";
 import { LinkedText } from "../controls/LinkedText";
 import { plainText } from "../controls/plainText";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import type { UnixNanos } from "../time/units";
 import { QueryChart } from "./QueryChart";
 import css from "./incidents.module.css";
@@ -25,6 +26,8 @@ export function RuleChart({ rule, start, overlay }: RuleChartProps) {
         <code className="text3 mono cut" title={rule.expression}>
           {plainText(rule.expression)}
         </code>
+        <span className="grow" />
+        <ChartMenu queries={[{ language: rule.language, text, name: rule.name }]} />
       </h2>
       <QueryChart
         label="Rule query result over time"
@@ -36,11 +39,13 @@ export function RuleChart({ rule, start, overlay }: RuleChartProps) {
         start={start}
         overlay={overlay}
       />
-      {Object.entries(rule.annotations).map(([name, value]) => (
-        <p key={name} className={css.annotation}>
-          <small>{name}</small> <LinkedText text={value} />
-        </p>
-      ))}
+      {Object.entries(rule.annotations)
+        .filter(([name]) => name !== "summary" || !rule.labels.slo)
+        .map(([name, value]) => (
+          <p key={name} className={css.annotation}>
+            <small>{name}</small> <LinkedText text={value} />
+          </p>
+        ))}
     </section>
   );
 }

@@ -62,7 +62,7 @@ export function Suspects({ cause, shared }: SuspectsProps) {
           <summary>
             {cause.weak
               ? "No clear root cause: the evidence is weak"
-              : `Weak evidence against ${plainText(weak.map((one) => one.service).join(", "))}`}
+              : `Less likely: ${plainText(weak.map((one) => one.service).join(", "))}`}
           </summary>
           {list(weak)}
         </details>

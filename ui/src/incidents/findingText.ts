@@ -56,7 +56,12 @@ export function baselineText({
   usualLow,
   usualHigh,
 }: Pick<IncidentFinding, "signal" | "usualLow" | "usualHigh">): string {
-  const [low, high] = [usualLow, usualHigh].map((one) => formatQuantity(one, SIGNAL_UNITS[signal]));
+  const [low, high] = [usualLow, usualHigh].map((one) =>
+    formatQuantity(one, SIGNAL_UNITS[signal], 2),
+  );
+  if (usualLow < usualHigh / 10) {
+    return `up to ${high}`;
+  }
   const unit = (text: string) => text.replace(/^[\d.,]+ ?/, "");
   return low === high
     ? `about ${low}`

@@ -25,10 +25,10 @@ export function Finding({ analysis }: { readonly analysis: LatencyAnalysis }) {
         {incomplete &&
           (incomplete.count > 0 ? (
             <button type="button" className={css.link} onClick={() => open(LISTINGS.incomplete)}>
-              {formatCount(incomplete.count)} without the second point
+              {formatCount(incomplete.count)} incomplete
             </button>
           ) : (
-            <span>none without the second point</span>
+            <span>none incomplete</span>
           ))}
         {overall.clockOffsets.map((one) => (
           <span key={`${one.host} ${one.peer}`}>
@@ -37,7 +37,7 @@ export function Finding({ analysis }: { readonly analysis: LatencyAnalysis }) {
         ))}
       </p>
       {caveats.map((one) => (
-        <p key={one} className="warnText">
+        <p key={one} className="text3">
           {plainText(one)}
         </p>
       ))}

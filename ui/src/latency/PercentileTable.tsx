@@ -11,6 +11,10 @@ import css from "./latency.module.css";
 /** The chart's legend and its main values, each of which lists its traces. */
 export function PercentileTable({ curves, colours }: CurvesProps) {
   const { search, open } = useLatencyUrl();
+  const points = curves.flatMap((one) => one.distribution.percentiles);
+  const quantiles = QUANTILES.filter((quantile) =>
+    points.some((one) => one.quantile === quantile && !one.tooFew),
+  );
   return (
     <div className={css.scrolled}>
       <table className={`${sections.table} ${css.table}`}>
@@ -18,7 +22,7 @@ export function PercentileTable({ curves, colours }: CurvesProps) {
           <tr>
             <th scope="col">Intervals</th>
             <th scope="col">Count</th>
-            {QUANTILES.map((one) => (
+            {quantiles.map((one) => (
               <th key={one} scope="col">
                 {percentileName(one)}
               </th>
@@ -33,7 +37,7 @@ export function PercentileTable({ curves, colours }: CurvesProps) {
                 {plainText(name)}
               </th>
               <td>{formatCount(distribution.count)}</td>
-              {QUANTILES.map((quantile) => {
+              {quantiles.map((quantile) => {
                 const point = distribution.percentiles.find((one) => one.quantile === quantile);
                 const listing = LISTINGS.percentile(curve, quantile);
                 return (
@@ -50,7 +54,7 @@ export function PercentileTable({ curves, colours }: CurvesProps) {
                         aria-pressed={search.open === listing}
                         onClick={() => open(listing)}
                       >
-                        {point.tooFew ? "too few" : formatDuration(point.nanos)}
+                        {point.tooFew ? "–" : formatDuration(point.nanos)}
                       </button>
                     )}
                   </td>

@@ -48,7 +48,12 @@ export function listingOf(open: string, analysis: LatencyAnalysis): Listing | un
     return { title: `The tail with ${value.condition}`, range, examples: [], query: value.query };
   }
   if (open === LISTINGS.incomplete && incomplete) {
-    return { title: "Without the second point", range, examples: [], query: incomplete.query };
+    return {
+      title: "Incomplete: started, but never ended",
+      range,
+      examples: [],
+      query: incomplete.query,
+    };
   }
   return percentileListing(open, analysis) ?? stepListing(open, overall.query);
 }

@@ -6,12 +6,14 @@ const RECORDS_MAX = 10_000;
 
 interface ExportLogsProps {
   readonly source: LogSource;
+  /** The number of matching records; undefined while it is unknown. */
+  readonly total: number | undefined;
   /** The fields that the list shows as columns. */
   readonly columns: readonly string[];
 }
 
 /** Downloads the matching records as JSON Lines or CSV, newest first. */
-export function ExportLogs({ source, columns }: ExportLogsProps) {
+export function ExportLogs({ source, total, columns }: ExportLogsProps) {
   const load = () =>
     Promise.all([
       import("./exportedRecords"),
@@ -21,6 +23,9 @@ export function ExportLogs({ source, columns }: ExportLogsProps) {
   const file = { subject: "logs", end: source.range.end };
   return (
     <>
+      {(total ?? 0) > RECORDS_MAX && (
+        <small className="text3 cut">Newest {formatCount(RECORDS_MAX)} only:</small>
+      )}
       <ExportButton
         {...file}
         format="csv"

@@ -3,9 +3,10 @@ import { SEVERITY_RANGES, type LogHistogram, type LogHistogramBucket } from "../
 import { usePalette } from "../app/theme";
 import controls from "../controls/controls.module.css";
 import { ChartNotes } from "../notes/ChartNotes";
+import { formatQuantity } from "../series/quantity";
 import { contextFor } from "../styles/canvas";
 import { useSize } from "../styles/useSize";
-import { formatCount, formatShort, formatStep, formatChartTime } from "../time/format";
+import { formatCount, formatShort, formatChartTime } from "../time/format";
 import type { ResolvedRange } from "../time/range";
 import { nanosBetween, type UnixNanos } from "../time/units";
 import {
@@ -77,7 +78,7 @@ export function LogHistogramPlot({ histogram, inView, zoomTo, jumpTo }: LogHisto
         ))}
         <span className="grow" />
         {bars.length > 0 && (
-          <span>{formatStep(nanosBetween(bars[0].start, bars[0].end))} bars</span>
+          <span>{formatQuantity(nanosBetween(bars[0].start, bars[0].end), "ns", 2)} bars</span>
         )}
       </div>
       <div

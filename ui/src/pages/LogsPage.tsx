@@ -158,6 +158,7 @@ export function LogsPage() {
                 <LogToolbar view={url.view} setView={url.setView}>
                   <ExportLogs
                     key={keyOf(source).join()}
+                    total={histogram.data?.total}
                     source={source}
                     columns={url.actions.columns}
                   />

@@ -8,6 +8,7 @@ import { keepShared, type ServiceSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
 import { Button } from "../controls/Button";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import { operationId, useHealth } from "../services/useHealth";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
@@ -102,6 +103,7 @@ function Overview() {
     ...one,
     text: (one.language === "traceql" ? traceqlIn : promqlIn)(one.text, http.environment),
   }));
+  const [errors, duration, rate] = alertQueries;
   const box = readBox(search.box);
   const go = (change: Partial<ServiceSearch>, replace = false) =>
     void navigate({ search: (old) => ({ ...old, ...change }), replace });
@@ -199,8 +201,13 @@ function Overview() {
             before={hasBaseline ? before.data : undefined}
             expectation={expectation}
             deploys={deploys ?? []}
-            box={box}
-            select={(next) => go({ box: next && boxText(next) }, box !== undefined)}
+            selection={{
+              box,
+              select: (next) => go({ box: next && boxText(next) }, box !== undefined),
+            }}
+            menus={[rate, errors, duration].map((one) => (
+              <ChartMenu key={one.name} queries={[one]} />
+            ))}
           >
             {box && (
               <>

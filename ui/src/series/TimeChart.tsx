@@ -18,6 +18,9 @@ export interface Ground {
   /** Start times of events to mark. */
   readonly moments: readonly UnixNanos[];
   readonly limit?: number | undefined;
+  /** Values beyond these bounds do not extend the axis. */
+  readonly least?: number | undefined;
+  readonly most?: number | undefined;
 }
 
 const BARE: Ground = { moments: [] };
@@ -80,6 +83,8 @@ export function TimeChart({
           baselines: ground.baselines ?? NO_BANDS,
           moments: ground.moments,
           limit: ground.limit,
+          least: ground.least ?? -Infinity,
+          most: ground.most ?? Infinity,
           from: Number(range.start) / 1e9,
           to: Number(range.end) / 1e9,
           width,

@@ -26,6 +26,8 @@ export interface ChartStyle {
   readonly moments: readonly UnixNanos[];
   /** A value that can be dragged. */
   readonly limit: number | undefined;
+  readonly least: number;
+  readonly most: number;
   /** Of the axis, in Unix seconds. */
   readonly from: number;
   readonly to: number;
@@ -148,7 +150,9 @@ function chartOptions(
       x: { range: [from, to] },
       y: {
         range: (_, least, most) => {
-          const [min, max] = withBands(least, most, style.baselines, style.limit);
+          const [min, max] = withBands(least, most, style.baselines, style.limit).map(
+            (one) => one && Math.max(style.least, Math.min(style.most, one)),
+          );
           return min === null || max === null || (min === 0 && max === 0)
             ? [0, 1]
             : uPlot.rangeNum(shape === "lines" ? min : Math.min(0, min), max, 0.08, true);

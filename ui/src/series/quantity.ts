@@ -44,8 +44,8 @@ const DIGITS = 3;
 const DIGITS_MAX = 12;
 
 /** Formats a value with a readable unit: `812 µs`, `1.4 GB/s`, `4.1 %`, `16.5 K`. */
-export function formatQuantity(value: number, unit: string): string {
-  return withDigits(value, unit, DIGITS);
+export function formatQuantity(value: number, unit: string, precision = DIGITS): string {
+  return withDigits(value, unit, precision);
 }
 
 /** Formats the ticks of an axis, with as many significant digits as distinguish them. */
@@ -80,7 +80,7 @@ function withDigits(value: number, unit: string, precision: number): string {
   const number =
     value < 10_000
       ? digits(value, precision)
-      : precision === DIGITS
+      : precision <= DIGITS
         ? formatShort(value)
         : stepped(value, COUNT_STEPS, "", precision);
   return `${number}${name}${suffix}`;

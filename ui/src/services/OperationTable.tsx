@@ -7,7 +7,7 @@ import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { useRemembered } from "../app/useRemembered";
 import { plainText } from "../controls/plainText";
-import { Failure, Message } from "../controls/states";
+import { Failure, Message, Strip } from "../controls/states";
 import { conditionText } from "../query/edit";
 import { quoteIfNeeded } from "../query/syntax";
 import { formatRough, formatPercent } from "../time/format";
@@ -79,6 +79,9 @@ export function OperationTable({ service, chosen, result, health, shared }: Oper
       </Message>
     );
   }
+  const served = operations.filter((one) => one.kind === "server");
+  const unnamed =
+    served.every((one) => /^(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)$/.test(one.name)) && served[0];
   const head = (name: string, by: Order) => (
     <button
       type="button"
@@ -91,6 +94,12 @@ export function OperationTable({ service, chosen, result, health, shared }: Oper
   );
   return (
     <>
+      {unnamed && (
+        <Strip>
+          Requests named only {unnamed.name} have no route. If they should, install the
+          OpenTelemetry instrumentation of your web framework.
+        </Strip>
+      )}
       <div className={`${css.operation} ${css.columns}`}>
         <span>Operation</span>
         <span>Kind</span>

@@ -24,8 +24,12 @@ interface ServiceChartsProps {
   /** Null if there is no trained baseline. */
   readonly expectation: Expectation | null | undefined;
   readonly deploys: readonly Deploy[];
-  readonly box: Box | undefined;
-  readonly select: (box: Box | undefined) => void;
+  readonly selection: {
+    readonly box: Box | undefined;
+    readonly select: (box: Box | undefined) => void;
+  };
+  /** The menus of the rate, errors and duration. */
+  readonly menus: readonly React.ReactNode[];
   /** Actions for the selected time range. */
   readonly children: React.ReactNode;
 }
@@ -43,8 +47,8 @@ export function ServiceCharts({
   before,
   expectation,
   deploys,
-  box,
-  select,
+  selection,
+  menus,
   children,
 }: ServiceChartsProps) {
   const heat = now.data;
@@ -73,6 +77,7 @@ export function ServiceCharts({
           <h2>
             {name}
             {total && <Figure total={total} kind={kind} />}
+            {menus[index]}
           </h2>
           {heat && (
             <SpanPlot
@@ -81,8 +86,7 @@ export function ServiceCharts({
               kind={kind}
               axis="log"
               deploys={deploys}
-              box={box}
-              select={select}
+              {...selection}
             >
               {kind === "errors" ? children : undefined}
             </SpanPlot>

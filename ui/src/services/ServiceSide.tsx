@@ -95,7 +95,7 @@ function Dependencies({ service, shared }: Pick<ServiceSideProps, "service" | "s
     return (
       <section>
         <h2>
-          {title} <small>{edges.length}</small>
+          {title} <small>{graph && edges.length}</small>
         </h2>
         {edges.map((edge) => {
           const node = graph?.nodes.get(edge[side]);
@@ -115,7 +115,7 @@ function Dependencies({ service, shared }: Pick<ServiceSideProps, "service" | "s
             </p>
           );
         })}
-        {edges.length === 0 && <p className="text3">None in this range.</p>}
+        {graph && edges.length === 0 && <p className="text3">None in this range.</p>}
       </section>
     );
   };

@@ -5,7 +5,7 @@ import type { MapNode } from "./graph";
 import { serviceCondition } from "./serviceSpans";
 
 /** Selects the spans that name a peer. The server has no condition for the node that holds the overflow. */
-function peerCondition({ spanCondition = "" }: Pick<MapNode, "spanCondition">): string {
+export function peerCondition({ spanCondition = "" }: Pick<MapNode, "spanCondition">): string {
   return spanCondition || "kind = client || kind = producer || kind = consumer";
 }
 

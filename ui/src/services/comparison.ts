@@ -37,7 +37,7 @@ export function baselineName(
 }
 
 /** `unknown`: the baseline has too little data for a comparison. */
-export type Verdict = "failing" | "slower" | "new" | "unknown" | "usual" | "better";
+type Verdict = "failing" | "slower" | "new" | "unknown" | "usual" | "better";
 
 /** A service or operation compared with its baseline. */
 export interface Compared {
@@ -55,7 +55,7 @@ export interface Compared {
 }
 
 /** The minimum number of spans for a meaningful p99. */
-export const COUNT_MIN = 100;
+const COUNT_MIN = 100;
 /** A partial baseline also needs this fraction of the current spans. Otherwise it shows little more than the startup. */
 const PARTIAL_SHARE = 0.2;
 const SLOWER = 1.25;

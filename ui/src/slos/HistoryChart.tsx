@@ -31,6 +31,11 @@ export function HistoryChart({ history, figure, zoomTo }: HistoryChartProps) {
         start: unixNanos(start - step),
         end: unixNanos(start + step * BigInt(history.length - 1) + step / 2n),
       },
+      // While an SLO has few events, one bad event overspends its budget many times.
+      ground: {
+        moments: [],
+        least: Math.min(-1, ...values.slice(values.length / 2).filter(Number.isFinite)),
+      },
       lines: [{ name, colour: palette[colour], values }],
     };
   }, [history, figure, name, colour, palette]);

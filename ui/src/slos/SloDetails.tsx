@@ -7,7 +7,7 @@ import sections from "../controls/sections.module.css";
 import { Chip } from "../controls/text";
 import { formatCount, formatStep, formatMinute } from "../time/format";
 import type { ResolvedRange } from "../time/range";
-import { nanosBetween } from "../time/units";
+import { MINUTE, nanosBetween } from "../time/units";
 import { badRequests } from "./badRequests";
 import { BudgetBar, SloState } from "./SloState";
 import { budgetText, burnText, percentText, windowText } from "./sloText";
@@ -16,7 +16,7 @@ import css from "./slos.module.css";
 const FIRINGS_SHOWN = 5;
 
 function periodText({ start, end }: ResolvedRange): string {
-  return `${formatMinute(start)} for ${formatStep(nanosBetween(start, end))}`;
+  return `${formatMinute(start)} for ${formatStep(Math.ceil(nanosBetween(start, end) / MINUTE) * MINUTE)}`;
 }
 
 export function SloFacts({ status }: { readonly status: SloStatus }) {
@@ -106,7 +106,7 @@ export function Burns({ report, explain }: BurnsProps) {
 
 /** The burn rate conditions with their current values, and when they held in the past. */
 export function BurnAlerts({
-  report: { status, firings, burnRateQuery },
+  report: { status, firings },
   shared,
 }: {
   readonly report: SloReport;
@@ -120,23 +120,6 @@ export function BurnAlerts({
         <Link to="/alerts" search={shared} className="accentText">
           Alerts
         </Link>
-        {status.slo.interval ? (
-          <Link
-            to="/traces"
-            search={{ ...shared, lang: "traceql", q: burnRateQuery }}
-            className="accentText"
-          >
-            Query
-          </Link>
-        ) : (
-          <Link
-            to="/metrics/explore"
-            search={{ ...shared, expr: burnRateQuery }}
-            className="accentText"
-          >
-            Query
-          </Link>
-        )}
       </h2>
       <table className={css.table}>
         <thead>

@@ -10,6 +10,7 @@ import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip, Strip } from "../controls/states";
 import { Cost, StatusBar } from "../controls/StatusBar";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import { traceCondition } from "../explain/condition";
 import type { Selection } from "../explain/selection";
 import { narrowed, spanCondition } from "../query/traceql";
@@ -132,7 +133,7 @@ interface HistoryProps {
   readonly go: (change: Partial<SloSearch>) => void;
 }
 
-function History({ report: { status, history }, isOfRange, go }: HistoryProps) {
+function History({ report: { status, history, burnRateQuery }, isOfRange, go }: HistoryProps) {
   const zoomTo = ({ start, end }: ResolvedRange) =>
     go({ from: formatIso(start), to: formatIso(end), history: "range" });
   return (
@@ -156,7 +157,7 @@ function History({ report: { status, history }, isOfRange, go }: HistoryProps) {
       </div>
       <SloFacts status={status} />
       {status.burn && (
-        <p role="status" aria-label="Alert">
+        <p role="status" className={css.reason}>
           {plainText(status.burnReason)}
         </p>
       )}
@@ -167,7 +168,19 @@ function History({ report: { status, history }, isOfRange, go }: HistoryProps) {
             <HistoryChart history={history} figure="budgetRemaining" zoomTo={zoomTo} />
           </section>
           <section>
-            <h2>Burn rate</h2>
+            <h2>
+              Burn rate
+              <span className="grow" />
+              <ChartMenu
+                queries={[
+                  {
+                    language: status.slo.interval ? "traceql" : "promql",
+                    text: burnRateQuery,
+                    name: `Burn rate of ${status.slo.title}`,
+                  },
+                ]}
+              />
+            </h2>
             <HistoryChart history={history} figure="burnRate" zoomTo={zoomTo} />
           </section>
         </div>

@@ -1,8 +1,6 @@
 import { DAY, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND, type UnixNanos } from "./units";
 import { wallClock } from "./zone";
 
-const THIN_SPACE = "\u2009";
-
 /** `842 ns`, `12.4 µs`, `3.071 ms`, `1.204 s`, `2 min 3.4 s`, `3 h 04 min`, `3 d 2 h`. */
 export function formatDuration(nanos: number): string {
   if (nanos < 0) {
@@ -83,11 +81,11 @@ export function formatDistance(nanos: number): string {
   return (nanos < 0 ? "" : "+") + formatDuration(nanos);
 }
 
-/** `12 500`, parted by thin spaces. */
+/** `12,500`, as in the server's sentences. */
 export function formatCount(count: number | bigint): string {
   return String(typeof count === "bigint" ? count : Math.round(count)).replace(
     /\B(?=(\d{3})+(?!\d))/g,
-    THIN_SPACE,
+    ",",
   );
 }
 

@@ -1,11 +1,11 @@
 import { useNavigate, useRouter } from "@tanstack/react-router";
 import { useVirtualizer } from "@tanstack/react-virtual";
-import { useRef } from "react";
+import { useRef, useState } from "react";
 import { BASE_PATH } from "../api/base";
 import type { TraceSummary } from "../api/traces";
 import { useKeys } from "../app/keys";
 import type { SharedSearch } from "../app/search";
-import { useHoldsClock } from "../app/session";
+import { useHoldsClock, useSession } from "../app/session";
 import { useRemembered, useRememberedScroll } from "../app/useRemembered";
 import { Button } from "../controls/Button";
 import { conditionText } from "../query/edit";
@@ -16,6 +16,8 @@ import css from "./traces.module.css";
 
 const ROW_PIXELS = 22;
 const FOOT_PIXELS = 44;
+/** A younger trace without a root is probably still being exported. */
+const ARRIVAL_MILLIS = 30_000;
 
 interface TraceListProps {
   readonly traces: readonly TraceSummary[];
@@ -33,13 +35,19 @@ interface TraceListProps {
  * compares.
  */
 export function TraceList({
-  traces,
+  traces: all,
   shared,
   stale,
   loadOlder,
   loadingOlder,
   narrow,
 }: TraceListProps) {
+  const { nowMillis } = useSession();
+  const [showsAll, setShowsAll] = useState(false);
+  const whole = all.filter(
+    (one) => one.hasRoot || Number(one.start) / 1e6 < nowMillis - ARRIVAL_MILLIS,
+  );
+  const traces = showsAll || whole.length === 0 ? all : whole;
   const scroller = useRef<HTMLDivElement>(null);
   const [active, setActive] = useRemembered("active trace", -1);
   const [marked, setMarked] = useRemembered<readonly string[]>("marked traces", []);
@@ -112,7 +120,14 @@ export function TraceList({
       )}
       <div className={css.head}>
         <span>Start, {zoneName()}</span>
-        <span>Root</span>
+        <span>
+          Root{" "}
+          {traces.length < all.length && (
+            <button type="button" className="accentText" onClick={() => setShowsAll(true)}>
+              +{all.length - traces.length} still arriving
+            </button>
+          )}
+        </span>
         <span title="By their time on the critical path">Services by time spent</span>
         <span>Duration, share by service</span>
         <span className="number">Spans</span>

@@ -84,12 +84,14 @@ export function UsagePage() {
         )}
         {usage.estimates.length > 0 && (
           <section>
-            <h2>Estimated values</h2>
-            <ul>
-              {usage.estimates.map((one) => (
-                <li key={one}>{one}</li>
-              ))}
-            </ul>
+            <details>
+              <summary className="text3">Estimated values</summary>
+              <ul>
+                {usage.estimates.map((one) => (
+                  <li key={one}>{one}</li>
+                ))}
+              </ul>
+            </details>
           </section>
         )}
       </div>

@@ -29,10 +29,6 @@ export function Limits({ usage }: { readonly usage: Usage }) {
   return (
     <section>
       <h2>Limits</h2>
-      <p>
-        Current usage; rates cover the last minute. Resources that are not listed have no limit for
-        this tenant.
-      </p>
       <Table
         name="Limits"
         head={

@@ -18,10 +18,9 @@ export function UnreadMetrics({
       ) : (
         <>
           <p>
-            No query, rule or anomaly detection has read these metrics on this server since{" "}
-            {formatWall(start)}. Dropping them would save {formatCount(unread.seriesCount)} series
-            and {formatBytes(unread.sizeBytes)}, {formatPercent(unread.sizeBytes, stored)} of metric
-            storage.
+            Not read on this server since {formatWall(start)}. Dropping them would save{" "}
+            {formatCount(unread.seriesCount)} series and {formatBytes(unread.sizeBytes)},{" "}
+            {formatPercent(unread.sizeBytes, stored)} of metric storage.
           </p>
           <Table
             name="Unused metrics"
@@ -75,42 +74,36 @@ export function LargestAttributes({ usage: { all, attributes } }: { readonly usa
       {attributes.length === 0 ? (
         <p>No span or log attributes in this time range.</p>
       ) : (
-        <>
-          <p>
-            Storage used by attribute values in spans and log records. Dropping an attribute, in the
-            exporter or with a redaction rule, also saves its index space.
-          </p>
-          <Table
-            name="Largest attributes"
-            head={
-              <>
-                <th>Attribute</th>
-                <th className={css.words}>Level</th>
-                <th>Raw</th>
-                <th>Disk</th>
-                <th>Share of signal</th>
-              </>
-            }
-            rows={attributes}
-          >
-            {(one) => (
-              <tr key={`${one.signal} ${one.level} ${one.key}`}>
-                <th scope="row" title={plainText(one.key)}>
-                  <code>{plainText(one.key)}</code>
-                </th>
-                <td className={`${css.words} text2`}>{owner(one)}</td>
-                <td className="text2">{formatBytes(one.rawBytes)}</td>
-                <td>{formatBytes(one.sizeBytes)}</td>
-                <td>
-                  <Share
-                    part={one.sizeBytes}
-                    whole={all.signals[one.signal === "traces" ? "traces" : "logs"].sizeBytes}
-                  />
-                </td>
-              </tr>
-            )}
-          </Table>
-        </>
+        <Table
+          name="Largest attributes"
+          head={
+            <>
+              <th>Attribute</th>
+              <th className={css.words}>Level</th>
+              <th>Raw</th>
+              <th>Disk</th>
+              <th>Share of signal</th>
+            </>
+          }
+          rows={attributes}
+        >
+          {(one) => (
+            <tr key={`${one.signal} ${one.level} ${one.key}`}>
+              <th scope="row" title={plainText(one.key)}>
+                <code>{plainText(one.key)}</code>
+              </th>
+              <td className={`${css.words} text2`}>{owner(one)}</td>
+              <td className="text2">{formatBytes(one.rawBytes)}</td>
+              <td>{formatBytes(one.sizeBytes)}</td>
+              <td>
+                <Share
+                  part={one.sizeBytes}
+                  whole={all.signals[one.signal === "traces" ? "traces" : "logs"].sizeBytes}
+                />
+              </td>
+            </tr>
+          )}
+        </Table>
       )}
     </section>
   );

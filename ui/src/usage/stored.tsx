@@ -48,7 +48,9 @@ export function Services({ usage: { all, services, serviceCount } }: { readonly 
   const { traces, logs, metrics } = all.signals;
   return (
     <section>
-      <h2>Stored in this time range</h2>
+      <h2 title="On disk, with indexes. The sizes of rows are estimates">
+        Stored in this time range
+      </h2>
       {services.length === 0 ? (
         <p>No data. Try a longer time range.</p>
       ) : (
@@ -71,18 +73,6 @@ export function Services({ usage: { all, services, serviceCount } }: { readonly 
               note={`${formatCount(metrics.itemCount)} points of ${formatCount(metrics.seriesCount)} series`}
             />
           </dl>
-          <p>
-            Sizes are on disk and include indexes; those of single rows are estimates. The newest
-            items are still in memory and use no disk space yet. The hourglass in a row proposes a
-            retention rule, and shows its saving.
-            {services.some((one) => one.name === "unknown_service") && (
-              <>
-                {" "}
-                <code>unknown_service</code> covers data without a service name, such as span
-                metrics.
-              </>
-            )}
-          </p>
           <Table
             name="Services"
             head={
@@ -122,11 +112,7 @@ export function Tenants({
 }) {
   return (
     <section>
-      <h2>All tenants</h2>
-      <p>
-        Total storage per tenant, regardless of the time range, and activity on this server since it
-        started.
-      </p>
+      <h2 title="All stored data, and the activity since this server started">All tenants</h2>
       <Table
         name="Tenants"
         head={

@@ -95,11 +95,14 @@ function useSearchFacets(source: LogSource, isEnabled: boolean): Facets {
       structuralSharing: false,
     })),
   });
-  const found = (all.data?.facets ?? []).map(
-    (facet) =>
+  const found = (all.data?.facets ?? []).map((facet) => {
+    const wider =
       others.flatMap((one) => one.data?.facets ?? []).find((one) => one.field === facet.field) ??
-      facet,
-  );
+      facet;
+    // A selected value may be too rare for the wider list.
+    const rare = facet.values.filter(({ text }) => !wider.values.some((one) => one.text === text));
+    return { ...wider, values: [...wider.values, ...rare] };
+  });
   return {
     facets: facetsOf(found, query),
     isStale: all.isPlaceholderData,

@@ -7,21 +7,19 @@ import { usePreview } from "./useRetention";
 
 /** The long-term size of each signal under the saved rules. */
 export function Projection() {
-  const { data, error } = usePreview([]);
+  const { data, error, isFetching } = usePreview([]);
   const warnings = error ? [error.message] : (data?.statistics.warnings ?? []);
   return (
     <section aria-label="Projected size">
-      <h2>Projected size</h2>
-      <p>
-        The estimated size on disk once every period has passed, at the rate of the last day and
-        under the current retention and rules. Size limits are not applied.
-      </p>
+      <h2 title="Once every period has passed, at the rate of the last day and without size limits">
+        Projected size
+      </h2>
       <dl className={sections.facts}>
         {data?.effects.map(({ signal, projectedBytes, receivedBytesPerDay }) => (
           <Fact
             key={signal}
             name={signalText(signal).name}
-            value={formatBytes(projectedBytes)}
+            value={isFetching ? undefined : formatBytes(projectedBytes)}
             note={`${formatBytes(receivedBytesPerDay)} per day`}
           />
         )) ??

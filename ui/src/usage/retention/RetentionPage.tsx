@@ -66,15 +66,9 @@ function TenantRetention() {
       ))}
       <div className={css.page} tabIndex={0} role="region" aria-label="Retention">
         <section>
-          <h2>How rules apply</h2>
           <p>
-            If several rules match an item, the longest period wins. If none matches, the tenant's
-            retention applies. A rule for traces applies to whole traces, and a trace that it keeps
-            also keeps its log records.
-          </p>
-          <p>
-            A change removes nothing for {periodText(retention.delayNanos)}, and can be undone in
-            that time. Size limits still apply, and remove shorter periods first.{" "}
+            The longest matching period wins. A change removes nothing for{" "}
+            {periodText(retention.delayNanos)}.{" "}
             {permissionError && `The rules are read-only. ${permissionError}`}
           </p>
         </section>

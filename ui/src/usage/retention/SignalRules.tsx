@@ -3,7 +3,7 @@ import { useSession } from "../../app/session";
 import { GuardedButton } from "../../controls/GuardedButton";
 import { plainText } from "../../controls/plainText";
 import { formatMinute } from "../../time/format";
-import { boundsText, percentOf, periodNanos, periodText } from "./ruleDraft";
+import { percentOf, periodNanos, periodText } from "./ruleDraft";
 import { signalText } from "./signalText";
 import { useRuleChange } from "./useRetention";
 import css from "./retention.module.css";
@@ -22,25 +22,31 @@ const lengthOf = (saved: SavedRule) => periodNanos(saved.rule.period) || 0;
 /** The rules of one signal in order of precedence, and then its default. */
 export function SignalRules({ bounds, rules, open }: SignalRulesProps) {
   const { name } = signalText(bounds.signal);
-  const hasRules = rules.some((one) => !one.deleted);
+  const [active, deleted] = [false, true].map((isDeleted) =>
+    rules
+      .filter((one) => one.deleted === isDeleted)
+      .toSorted((a, b) => lengthOf(b) - lengthOf(a))
+      .map((saved) => <Rule key={saved.name} saved={saved} open={open} />),
+  );
   return (
     <section aria-label={name}>
       <h2>{name}</h2>
-      <p>The operator allows periods from {boundsText(bounds)}.</p>
       <ol className={css.rules}>
-        {rules
-          .toSorted((a, b) => lengthOf(b) - lengthOf(a))
-          .map((saved) => (
-            <Rule key={saved.name} saved={saved} open={open} />
-          ))}
+        {active}
         <li>
           <b>{periodText(bounds.defaultPeriodNanos)}</b>
           <div>
-            All {hasRules && "other "}
+            All {active.length > 0 && "other "}
             {bounds.signal} <span className="text3">(the tenant's retention)</span>
           </div>
         </li>
       </ol>
+      {deleted.length > 0 && (
+        <details>
+          <summary className="text3">Deleted rules: {deleted.length}</summary>
+          <ol className={css.rules}>{deleted}</ol>
+        </details>
+      )}
     </section>
   );
 }
@@ -74,7 +80,7 @@ function Rule({ saved, open }: { readonly saved: SavedRule } & Pick<SignalRulesP
         </p>
         {!deleted && effectivePeriodNanos > nanos && (
           <p>
-            Data is thinned at most twice, so these items stay for{" "}
+            Data is cleaned up at most twice, so these items stay for{" "}
             {periodText(effectivePeriodNanos)}.
           </p>
         )}
@@ -82,7 +88,7 @@ function Rule({ saved, open }: { readonly saved: SavedRule } & Pick<SignalRulesP
           <p className="warnText">
             {deleted ? "Deleted" : "Saved"}
             {saved.principal && ` by ${plainText(saved.principal)}`}. Pending until{" "}
-            {formatMinute(pendingUntil)}.
+            {formatMinute(pendingUntil)}; this change removes no data before then.
           </p>
         )}
         {errors.map((one) => (

@@ -23,13 +23,9 @@ export function Thinning() {
   });
   const problems = error ? [`Could not load the status: ${error.message}`] : (data?.blockers ?? []);
   return (
-    <section aria-label="Thinning">
-      <h2>Thinning</h2>
-      <p>
-        {data?.thinnings.length === 0
-          ? "No thinning is planned."
-          : "Thinning rewrites stored data without the items whose period has ended."}
-      </p>
+    <section aria-label="Cleanup">
+      <h2>Cleanup of expired data</h2>
+      {data?.thinnings.length === 0 && <p>None is planned.</p>}
       {problems.map((one) => (
         <p key={one} role="status">
           <span className="warnText">{plainText(one)}</span>
@@ -37,12 +33,12 @@ export function Thinning() {
       ))}
       {data && data.thinnings.length > 0 && (
         <Table
-          name="Thinning by age"
+          name="Cleanup by age"
           head={
             <>
               <th>Signal</th>
               <th>At the age of</th>
-              <th className={css.words}>Thinned</th>
+              <th className={css.words}>Done</th>
               <th className={css.words}>Due</th>
               <th>Size due</th>
             </>

@@ -84,12 +84,15 @@ public final class HostClocks {
 
   ClockOffset withWindows(String host, String peer) {
     OffsetMessages unresolved = new OffsetMessages(new Name(host, ""), new Name(peer, ""), scan);
+    String missing =
+        warnings.isEmpty()
+            ? "No host is known for '%s'."
+            : "The incomplete result has no calls of '%s'.";
     for (String name : List.of(host, peer)) {
       int count = names.find(name).size();
       if (count != 1) {
         return unresolved.unknown(
-            (count == 0 ? "No host is known for '%s'." : "Several hosts match '%s'.")
-                .formatted(name));
+            (count == 0 ? missing : "Several hosts match '%s'.").formatted(name));
       }
     }
     return offset(new Pair(names.find(host).getFirst(), names.find(peer).getFirst()));

@@ -1,0 +1,88 @@
+import { useSearch } from "@tanstack/react-router";
+import { Ellipsis } from "lucide-react";
+import { lazy, Suspense, useState } from "react";
+import { OpenQuery } from "../alerts/OpenQuery";
+import type { RuleQuery } from "../alerts/ruleDraft";
+import { unitOfRule } from "../alerts/ruleUnit";
+import { usePermissionError } from "../app/rights";
+import { keepShared, type SharedSearch } from "../app/search";
+import controls from "../controls/controls.module.css";
+import { Popover } from "../controls/Popover";
+import type { Panel } from "./model";
+import css from "./dashboards.module.css";
+
+const DashboardChoice = lazy(() => import("./DashboardChoice"));
+const RuleDialog = lazy(() => import("../alerts/RuleDialog"));
+
+interface ChartMenuProps {
+  /** The chart's series, as candidates for an alert; at least one. */
+  readonly queries: readonly RuleQuery[];
+  /** Default: the queries as lines. */
+  readonly panel?: Omit<Panel, "at">;
+}
+
+/** The actions of every chart: open its query, add it to a dashboard, or create an alert. */
+export function ChartMenu({ queries, panel = linesOf(queries) }: ChartMenuProps) {
+  const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
+  const [shown, show] = useState<"menu" | "dashboards" | "alert">();
+  const close = () => show(undefined);
+  const denial = usePermissionError("write");
+  const item = (label: string, next: typeof shown) => (
+    <button type="button" disabled={denial !== undefined} title={denial} onClick={() => show(next)}>
+      {label}
+    </button>
+  );
+  return (
+    <>
+      <Popover
+        label="Chart menu"
+        className={css.values}
+        align="end"
+        open={shown === "menu" || shown === "dashboards"}
+        setOpen={(open) => show(open ? "menu" : undefined)}
+        renderTrigger={(button) => (
+          <button
+            {...button}
+            className={`${controls.button} ${controls.ghost} ${controls.icon}`}
+            aria-label="Chart menu"
+            title="Chart menu"
+          >
+            <Ellipsis size={15} aria-hidden="true" />
+          </button>
+        )}
+      >
+        {shown === "dashboards" ? (
+          <Suspense>
+            <DashboardChoice panel={panel} shared={shared} close={close} />
+          </Suspense>
+        ) : (
+          <>
+            <OpenQuery
+              queries={panel.queries.length > 0 ? panel.queries : queries}
+              shared={shared}
+            />
+            {panel.queries.length > 0 && item("Add to dashboard", "dashboards")}
+            {item("Create alert", "alert")}
+          </>
+        )}
+      </Popover>
+      {shown === "alert" && (
+        <Suspense>
+          <RuleDialog queries={queries} close={close} />
+        </Suspense>
+      )}
+    </>
+  );
+}
+
+function linesOf(queries: readonly RuleQuery[]): Omit<Panel, "at"> {
+  const [first] = queries;
+  return {
+    title: first.name,
+    show: "lines",
+    unit: first.unit ?? unitOfRule(first.language, first.text),
+    queries: queries.flatMap(({ language, text }) =>
+      language === "clocks" ? [] : [{ language, text }],
+    ),
+  };
+}
