@@ -50,6 +50,12 @@ public record CauseSentence(String text, Optional<TimeRange> range) {
   }
 
   private static String text(RootCause cause) {
+    if (cause.hasShared()) {
+      return "The likely root cause is "
+          + cause.getShared().getSubject()
+          + ": "
+          + cause.getShared().getChange();
+    }
     if (cause.getSuspectsCount() == 0) {
       return cause.getBaselineTraceCount() == 0
           ? "No root cause was found: the baseline has no traces to compare with"
@@ -71,7 +77,10 @@ public record CauseSentence(String text, Optional<TimeRange> range) {
             .findFirst()
             .orElse("");
     String change = suspect.getChange().isEmpty() ? "" : ": " + suspect.getChange();
-    return version + suspect.getService() + change;
+    boolean isUnbalanced =
+        suspect.getDetailsList().stream()
+            .anyMatch(detail -> detail.getKind() == Evidence.Kind.KIND_IMBALANCE);
+    return (isUnbalanced ? "unbalanced traffic to " : version) + suspect.getService() + change;
   }
 
   /** The whole sentence with its range in UTC, for readers whose time zone is unknown. */

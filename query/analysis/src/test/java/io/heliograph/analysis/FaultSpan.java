@@ -172,6 +172,7 @@ final class FaultSpan {
               .addAttributes(text("service.version", process.version))
               .addAttributes(text("service.instance.id", process.service + "-" + process.instance))
               .addAttributes(text("host.name", "shared"))
+              .addAttributes(text("cloud.availability_zone", "zone-" + process.instance))
               .build();
       spans
           .addResourceSpansBuilder()

@@ -61,6 +61,10 @@ class RootCauseOutageTest {
         recorder.add(server("lab", "result", query("SELECT * FROM samples")), time);
       }
     }
+    return analyse(recorder);
+  }
+
+  private RootCause analyse(FaultSpan.Recorder recorder) {
     fixture.send(Signal.TRACES, tenant, recorder.spans.build());
     fixture.send(Signal.LOGS, tenant, recorder.logs.build());
     fixture.tick();
@@ -600,6 +604,105 @@ class RootCauseOutageTest {
     RootCause cause =
         analyse(_ -> reminder(consumer("notifier"), consumer("archive")), _ -> reminder());
     assertThat(cause.getSummary()).startsWith("The likely root cause is reminders: its broker");
+  }
+
+  private static FaultSpan inZone(int zone, double portalMillis, double visitsMillis) {
+    return portal(visits().on(zone).takes(visitsMillis)).on(zone).takes(portalMillis);
+  }
+
+  @Test
+  void zoneThatSlowsSeveralServices_isTheSubject() {
+    RootCause cause =
+        analyse(
+            i -> inZone(i % 3, 2, 2), i -> i % 3 == 1 ? inZone(1, 90, 90) : inZone(i % 3, 2, 2));
+
+    assertThat(cause.getSummary())
+        .startsWith("The likely root cause is zone \"zone-1\": 2 services are slow there");
+    assertThat(cause.getShared().getServicesList()).containsExactly("portal", "visits");
+  }
+
+  @Test
+  void slowInstancesInDifferentZones_shareNoCause() {
+    assertThat(
+            analyse(
+                    i -> inZone(i % 3, 2, 2),
+                    i -> inZone(i % 3, i % 3 == 1 ? 90 : 2, i % 3 == 2 ? 90 : 2))
+                .hasShared())
+        .isFalse();
+  }
+
+  @Test
+  void deadline_isBlamedOnTheCallerThatSetIt_notOnThoseThatInheritOrReportIt() {
+    String late = "context deadline exceeded";
+    IntFunction<FaultSpan> cancelled = i -> insurance(slots(i).takes(9).fails(late)).fails(late);
+
+    assertThat(
+            change(
+                "visits",
+                i -> portal(visits(call("insurance", insurance(slots(i).takes(30))))),
+                i ->
+                    server(
+                            "portal",
+                            "submit",
+                            call(
+                                    "visits",
+                                    visits(call("insurance", cancelled.apply(i)).timesOutAfter(5))
+                                        .fails(late))
+                                .fails(late))
+                        .fails(late)))
+        .isEqualTo("\"POST\" from visits to insurance times out after only 5 ms");
+  }
+
+  @Test
+  void instanceThatGetsAllTraffic_isAnImbalance_notAStopOfTheOthers() {
+    RootCause cause =
+        analyse(
+            i -> portal(visits().on(i % 3)),
+            i ->
+                i % 2 == 0
+                    ? portal(visits().on(1))
+                    : server(
+                        "portal",
+                        "submit",
+                        call("visits", visits().on(1)).failsWith(HTTP_STATUS, 429)));
+
+    assertThat(cause.getSummary())
+        .startsWith(
+            "The likely root cause is unbalanced traffic to visits: instance \"visits-1\" gets 100 % of the requests, and ")
+        .contains("status 429");
+  }
+
+  @Test
+  void cancelledStatement_leadsWithItsSlowdown_andKeepsItsCondition() {
+    String text =
+        "SELECT id, room, doctor, patient, starts_at, ends_at FROM slots WHERE clinic = ? AND doctor = ?";
+
+    assertThat(
+            change(
+                "records",
+                _ -> portal(visits(query(text))),
+                i ->
+                    i % 2 == 0
+                        ? portal(visits(query(text).takes(40)))
+                        : failing(visits(query(text).takes(50).fails("context canceled")))))
+        .startsWith("\"SELECT … FROM slots WHERE clinic = ? AND doctor = ?\" takes ")
+        .endsWith(", and fails with \"context canceled\"");
+  }
+
+  @Test
+  void silenceOfAllSenders_blamesNoService() {
+    FaultSpan.Recorder recorder = new FaultSpan.Recorder();
+    for (int i = 1; i <= TRACES; i++) {
+      recorder.add(
+          i % 2 == 0 ? portal(visits()) : insurance(),
+          FAULT_UNIX_NANOS - LENGTH_NANOS / TRACES * i);
+    }
+
+    RootCause cause = analyse(recorder);
+
+    assertThat(cause.getSuspectsList()).isEmpty();
+    assertThat(cause.getSummary())
+        .startsWith("The likely root cause is common to all 3 services: they stopped");
   }
 
   private void gauge(String metric, IntToDoubleFunction values) {

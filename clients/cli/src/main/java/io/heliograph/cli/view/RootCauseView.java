@@ -18,6 +18,10 @@ public final class RootCauseView {
       return;
     }
     page.title(cause.getWeak() ? "no clear root cause: the evidence is weak" : "likely root cause");
+    if (cause.hasShared()) {
+      page.line(
+          Formats.printable(cause.getShared().getSubject() + ": " + cause.getShared().getChange()));
+    }
     for (int i = 0; i < cause.getSuspectsCount(); i++) {
       Suspect suspect = cause.getSuspects(i);
       page.line((i + 1) + ". " + Formats.printable(suspect.getService()) + confidence(suspect));
@@ -29,7 +33,10 @@ public final class RootCauseView {
       }
     }
     if (cause.hasRange()) {
-      page.line("analysed " + CauseSentence.inUtc(cause.getRange()));
+      page.line(
+          "analysed "
+              + CauseSentence.inUtc(cause.getRange())
+              + (cause.getSampled() ? "; counts are from a sample" : ""));
     }
   }
 

@@ -23,8 +23,10 @@ final class CauseMessages {
 
   private CauseMessages() {}
 
-  static RootCause rootCause(CauseQuery query, Samples samples, List<Suspect> suspects) {
-    RootCause cause =
+  static RootCause rootCause(
+      CauseQuery query, Investigation.Findings findings, List<Suspect> suspects) {
+    Samples samples = findings.samples();
+    RootCause.Builder cause =
         RootCause.newBuilder()
             .addAllSuspects(suspects)
             .setWeak(suspects.isEmpty() || suspects.getFirst().getWeak())
@@ -32,10 +34,14 @@ final class CauseMessages {
             .setBaseline(ComparedRanges.message(samples.baseline()))
             .setTraceCount(samples.now().traces().size())
             .setBaselineTraceCount(samples.before().traces().size())
+            .setSampled(!samples.now().isComplete())
             .setRankingVersion(Ranking.VERSION)
-            .setService(query.request().getService())
-            .build();
-    return cause.toBuilder().setSummary(CauseSentence.of(cause).inUtc()).build();
+            .setService(query.request().getService());
+    findings
+        .shared()
+        .filter(shared -> shared.getAttribute().isEmpty() || !cause.getWeak())
+        .ifPresent(cause::setShared);
+    return cause.setSummary(CauseSentence.of(cause.build()).inUtc()).build();
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.heliograph.analysis.cause;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import io.heliograph.analysis.cause.evidence.Affected;
 import io.heliograph.analysis.cause.evidence.Clue;
 import io.heliograph.analysis.cause.evidence.Clues;
@@ -7,6 +9,7 @@ import io.heliograph.analysis.cause.evidence.Concentration;
 import io.heliograph.analysis.cause.evidence.Ranking;
 import io.heliograph.analysis.cause.evidence.Ranking.Ranked;
 import io.heliograph.analysis.cause.evidence.ResourceClues;
+import io.heliograph.analysis.cause.evidence.SharedLocation;
 import io.heliograph.analysis.cause.sample.Attribute;
 import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.analysis.cause.sample.LogSample;
@@ -18,6 +21,7 @@ import io.heliograph.analysis.change.ComparedRanges;
 import io.heliograph.api.v1.ListNotesRequest;
 import io.heliograph.api.v1.OperationChange;
 import io.heliograph.api.v1.SeriesChange;
+import io.heliograph.api.v1.SharedCause;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.call.ParallelParts.Found;
@@ -27,7 +31,6 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.red.GraphNode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +72,7 @@ final class Investigation {
   }
 
   /** The suspects, and the samples that most of their clues come from. */
-  record Findings(Samples samples, List<Ranked> ranking) {}
+  record Findings(Samples samples, List<Ranked> ranking, Optional<SharedCause> shared) {}
 
   private final RootCauses.Sources sources;
   private final Call call;
@@ -100,7 +103,14 @@ final class Investigation {
     }
     Set<Instance> suspected = suspected(main.instances(), Ranking.of(clues, services.size()));
     clues.addAll(ResourceClues.find(series(samples.baseline(), suspected).value(), suspected));
-    return new Findings(samples, Ranking.of(clues, services.size()));
+    List<Ranked> ranking = Ranking.of(clues, services.size());
+    Optional<SharedCause> silence = main.totalSilence().filter(_ -> !query.isScoped());
+    if (silence.isPresent()) {
+      // Only the single origin of all traces could have silenced the other services.
+      return new Findings(samples, ranking.size() == 1 ? ranking : List.of(), silence);
+    }
+    return new Findings(
+        samples, ranking, SharedLocation.find(ranking, main.instanceSpans(), this::attributes));
   }
 
   /** Log records are left to the main sample: few of the sampled ones belong to these traces. */
@@ -135,15 +145,19 @@ final class Investigation {
 
   /** Reads the attributes of a clue's spans, if only some spans show its change. */
   Optional<Concentration> concentration(Clue clue) {
-    return clue.affected().others().isEmpty()
+    Affected affected = clue.affected();
+    return affected.others().isEmpty()
         ? Optional.empty()
-        : Concentration.of(clue, attributes(clue.affected()).value());
+        : Concentration.of(
+            clue,
+            attributes(Sets.newHashSet(Iterables.concat(affected.spans(), affected.others()))));
   }
 
-  private Part<Map<SpanKey, Set<Attribute>>> attributes(Affected affected) {
-    Set<SpanKey> spans = new HashSet<>(affected.spans());
-    spans.addAll(affected.others());
-    return begin(Map.of(), () -> sources.spans().attributes(call, query.range(), spans));
+  private Map<SpanKey, Set<Attribute>> attributes(Set<SpanKey> spans) {
+    return begin(
+            Map.<SpanKey, Set<Attribute>>of(),
+            () -> sources.spans().attributes(call, query.range(), spans))
+        .value();
   }
 
   private Samples sample(CauseQuery selection, TimeRange baseline) {

@@ -131,11 +131,11 @@ public final class RootCauses {
               .map(ranked ->
                   CauseMessages.suspect(
                       ranked,
-                      Confidence.of(ranked, ranking.getFirst()),
+                      Confidence.of(ranked, ranking.getFirst(), findings.shared().isPresent()),
                       investigation::concentration))
               .toList();
       return changes.toBuilder()
-          .setRootCause(CauseMessages.rootCause(query, findings.samples(), suspects))
+          .setRootCause(CauseMessages.rootCause(query, findings, suspects))
           .addAllSuspects(suspects)
           .setStatistics(merged(changes.getStatistics(), parts.statistics(call.budget())))
           .build();

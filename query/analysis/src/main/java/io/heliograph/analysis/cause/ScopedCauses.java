@@ -50,6 +50,13 @@ public final class ScopedCauses {
             .setTraceCount(cause.getTraceCount())
             .setBaselineTraceCount(cause.getBaselineTraceCount())
             .setService(scope.contains(cause.getService()) ? cause.getService() : "");
+    if (cause.hasShared()) {
+      boolean isSilence = cause.getShared().getAttribute().isEmpty();
+      visible
+          .getSharedBuilder()
+          .setSubject(isSilence ? "common to all services" : "a zone or host")
+          .setChange(isSilence ? cause.getShared().getChange() : "several services are affected");
+    }
     for (Suspect suspect : cause.getSuspectsList()) {
       Suspect restricted = restrict(suspect, scope);
       if (!restricted.getOutsideScope()

@@ -51,11 +51,20 @@ public record Account(List<Clue> clues, List<Clue> leading, String change) {
                 symptom.kind() == Kind.KIND_FAILURE
                     && symptom.evidence().getMessage().isEmpty()
                     && 2 * clue.strength() >= EXPLAINING_STRENGTH_MIN);
+    // The timeout of a dependency says less than the slowdown that caused it.
+    Clue strongest = symptoms.getFirst();
+    String message = symptom.evidence().getMessage();
+    String own =
+        strongest.isTime()
+                && strongest.evidence().getOperation().equals(symptom.evidence().getOperation())
+                && !strongest.suspect().isService()
+                && CallFailure.reportsCutOff(message)
+            ? strongest.change() + ", and fails with " + Wording.quoted(message)
+            : symptom.change();
     String change =
-        resource
-            .or(() -> log)
-            .map(clue -> symptom.change() + ", and " + clue.change())
-            .orElse(symptom.change());
+        ofKind(clues, Kind.KIND_IMBALANCE).map(clue -> clue.change() + ", and ").orElse("")
+            + own
+            + resource.or(() -> log).map(clue -> ", and " + clue.change()).orElse("");
     return new Account(
         Stream.concat(leading.stream(), clues.stream()).distinct().toList(), leading, change);
   }

@@ -59,6 +59,8 @@ enum CallFailure {
 
   private static final Pattern TIMEOUT = Pattern.compile("(?i)timed? ?out|deadline");
 
+  private static final Pattern CANCELLATION = Pattern.compile("(?i)cancel+ed");
+
   final Side side;
 
   CallFailure(Side side) {
@@ -70,7 +72,8 @@ enum CallFailure {
    * @return empty if the call succeeded, or inherited its failure
    */
   static Optional<CallFailure> of(SpanNode call, long usualNanos) {
-    if (!call.type().isFailed()) {
+    if (!call.type().isFailed()
+        || (isInterrupted(call) && call.span.durationNanos() <= usualNanos)) {
       return Optional.empty();
     }
     if (isImpatient(call, usualNanos)) {
@@ -98,6 +101,25 @@ enum CallFailure {
         : Optional.of(call.statement().isEmpty() ? UNANSWERED : NOT_EXECUTED);
   }
 
+  /** Whether a span failed because time ran out or it was cancelled. */
+  static boolean isCutOff(SpanNode span) {
+    return span.type().isFailed() && reportsCutOff(error(span));
+  }
+
+  static boolean reportsCutOff(String error) {
+    return TIMEOUT.matcher(error).find() || CANCELLATION.matcher(error).find();
+  }
+
+  /** Whether a span was cut off from outside: by a caller's deadline, or by a failed sibling. */
+  static boolean isInterrupted(SpanNode span) {
+    return (span.isAbandoned() && reportsCutOff(error(span)))
+        || span.span.detail().statusCode().equals("CANCELLED");
+  }
+
+  private static String error(SpanNode span) {
+    return span.span.detail().statusCode() + span.type().exception() + span.span.detail().message();
+  }
+
   static boolean isRejection(SpanNode call) {
     return call.type().isFailed()
         && (REJECTIONS.contains(call.span.detail().statusCode())
@@ -105,8 +127,8 @@ enum CallFailure {
   }
 
   /**
-   * Whether a call timed out within about its usual time. The callee's spans do not matter then:
-   * retries overload it, and it fails when its caller has left. A poll's usual time is its timeout.
+   * Whether a call timed out within about its usual time. A callee that failed first has only
+   * passed on a timeout. A poll's usual time is its timeout.
    */
   private static boolean isImpatient(SpanNode call, long usualNanos) {
     SpanDetail detail = call.span.detail();
@@ -114,7 +136,9 @@ enum CallFailure {
         && !call.isEntry()
         && NO_RESPONSE.contains(detail.statusCode())
         && !lacksConnection(call)
-        && TIMEOUT.matcher(detail.statusCode() + call.type().exception() + detail.message()).find();
+        && TIMEOUT.matcher(error(call)).find()
+        && call.callee().stream()
+            .allMatch(callee -> callee.outlasts(call) || !callee.type().isFailed());
   }
 
   static boolean lacksConnection(SpanNode call) {
@@ -145,7 +169,7 @@ enum CallFailure {
       SpanNode call, ServiceRequest callee, long usualNanos) {
     long nanos = call.span.durationNanos();
     long calleeNanos = callee.entry().span.durationNanos();
-    if (calleeNanos < nanos && callee.entry().span.endUnixNanos() <= call.span.endUnixNanos()) {
+    if (!callee.entry().outlasts(call)) {
       return Optional.empty();
     }
     if (Math.max(nanos, calleeNanos) <= usualNanos) {

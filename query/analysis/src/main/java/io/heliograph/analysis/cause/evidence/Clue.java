@@ -79,6 +79,11 @@ public record Clue(
     return evidence.getKind();
   }
 
+  /** The service whose telemetry shows the change. For calls, this is the caller. */
+  GraphNode observer() {
+    return service(evidence.getService());
+  }
+
   Clue stronger(Clue other) {
     return STRONGEST_FIRST.compare(this, other) <= 0 ? this : other;
   }
@@ -87,10 +92,11 @@ public record Clue(
     return kind() == Evidence.Kind.KIND_SELF_TIME || kind() == Evidence.Kind.KIND_CALL_TIME;
   }
 
-  /** A deploy, a note or a resource metric shows no harm by itself. */
+  /** A deploy, an imbalance, a note or a resource metric shows no harm by itself. */
   boolean isSymptom() {
     return kind() != Evidence.Kind.KIND_DEPLOY
         && kind() != Evidence.Kind.KIND_NOTE
+        && kind() != Evidence.Kind.KIND_IMBALANCE
         && kind() != Evidence.Kind.KIND_RESOURCE;
   }
 

@@ -5,14 +5,17 @@ import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.analysis.cause.sample.RangeSample;
 import io.heliograph.analysis.cause.sample.SampledRecord;
 import io.heliograph.analysis.cause.sample.Slices;
+import io.heliograph.analysis.cause.sample.SpanKey;
 import io.heliograph.analysis.cause.sample.SpanSample;
 import io.heliograph.api.v1.Note;
+import io.heliograph.api.v1.SharedCause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,13 +66,27 @@ public final class Clues {
     return instances;
   }
 
+  /** One span of each instance that handled a sampled request in the range. */
+  public Map<Instance, SpanKey> instanceSpans() {
+    return requests.now().stream()
+        .map(ServiceRequest::entry)
+        .collect(
+            Collectors.toMap(span -> span.type().instance(), SpanNode::key, (first, _) -> first));
+  }
+
+  /** Present if several services have all stopped sending spans. */
+  public Optional<SharedCause> totalSilence() {
+    return ServiceClues.totalSilence(requests, now.spans().seconds() / before.spans().seconds());
+  }
+
   /** The clues from spans and log records. Their callers' inherited changes are discounted. */
   public List<Clue> ofSamples() {
     Compared<SpanNode> calls = requests.flatMap(ServiceRequest::calls);
     CallTargets targets = new CallTargets(calls);
     Exposure exposure = new Exposure(now.spans().seconds(), before.spans().seconds());
     List<Clue> deploys = ServiceClues.deploys(requests);
-    ServiceConditions conditions = new ServiceConditions(requests, deploys, exposure);
+    List<Clue> imbalances = ServiceClues.imbalances(requests, calls.now(), targets);
+    ServiceConditions conditions = new ServiceConditions(requests, deploys, imbalances, exposure);
     long settled = settledUnixNanos();
     Compared<ServiceRequest> regular =
         new Compared<>(
@@ -77,7 +94,10 @@ public final class Clues {
                     .filter(request -> request.startUnixNanos() <= settled)
                     .toList(),
                 requests.before())
-            .filter(request -> !request.hasFailedDependency() && !request.entry().isRejected());
+            .filter(request ->
+                !request.hasFailedDependency()
+                    && !request.entry().isRejected()
+                    && !request.entry().isAbandoned());
     UnreachableDependencies dependencies = new UnreachableDependencies(regular, targets, exposure);
     List<Clue> failures = FailureClues.find(requests, dependencies, conditions);
     List<Clue> errorLogs = ErrorLogClues.find(now, before, requests, dependencies);
@@ -95,13 +115,14 @@ public final class Clues {
                 EarlyEndClues.find(regular, targets),
                 errorLogs,
                 deploys,
+                imbalances,
                 ServiceClues.silences(requests, now.spans(), before.spans()))
             .flatMap(List::stream)
             .map(clue -> clue.adding(clue.addedSeconds() / exposure.seconds()))
             .toList();
     Set<Waits.Blocked> waits = new HashSet<>(Waits.find(requests, targets, exposure));
     Stream.concat(failures.stream(), unreachable.stream())
-        .map(clue -> new Waits.Blocked(Clue.service(clue.evidence().getService()), clue.suspect()))
+        .map(clue -> new Waits.Blocked(clue.observer(), clue.suspect()))
         .filter(wait -> !wait.caller().equals(wait.target()))
         .forEach(waits::add);
     return Inheritance.resolve(clues, waits);

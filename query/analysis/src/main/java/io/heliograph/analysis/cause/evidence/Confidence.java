@@ -31,13 +31,16 @@ public final class Confidence {
 
   private Confidence() {}
 
-  public static double of(Ranked suspect, Ranked first) {
+  /**
+   * @param isShared whether a zone or host explains why several services have slowed down
+   */
+  public static double of(Ranked suspect, Ranked first, boolean isShared) {
     double logOdds =
         INTERCEPT
             + SCORE * Math.log(suspect.score())
             + DEFICIT * Math.log(first.score() / suspect.score())
             + BREADTH * suspect.term(Term.BREADTH)
-            + NOISE * suspect.term(Term.NOISE);
+            + (isShared ? 0 : NOISE * suspect.term(Term.NOISE));
     boolean hasSymptom = suspect.clues().stream().anyMatch(Clue::isSymptom);
     return Math.min(hasSymptom ? MAX : WITHOUT_SYMPTOM_MAX, 1 / (1 + Math.exp(-logOdds)));
   }

@@ -30,6 +30,7 @@ final class EdgeBlame {
   /** The end that the kind of a change points to. Its unchanged edges do not clear it. */
   enum Side {
     EITHER,
+    /** Only the changed edges from other callers count against the target. */
     CALLER,
     TARGET,
     /** The caller does nothing but wait for the target, which also explains its other edges. */
@@ -96,10 +97,13 @@ final class EdgeBlame {
       Fit target =
           fit(
               change,
-              byNode.getOrDefault(ends.target, List.of()),
+              byNode.getOrDefault(ends.target, List.of()).stream()
+                  .filter(other -> side != Side.CALLER || other.target.equals(ends.target))
+                  .toList(),
               other ->
                   side == Side.EITHER
-                      || ((side == Side.CALLER || side == Side.TARGET_UNLESS_REACHABLE)
+                      || side == Side.CALLER
+                      || (side == Side.TARGET_UNLESS_REACHABLE
                           && other.target.equals(ends.target)));
       boolean blamesCaller =
           side == Side.CALLER

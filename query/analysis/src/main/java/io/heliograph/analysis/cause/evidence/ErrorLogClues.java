@@ -122,7 +122,7 @@ final class ErrorLogClues {
                     ? "and is new"
                     : "up from " + perMinute(records.before(), before),
                 exception.isEmpty() ? "" : ", most often with " + Wording.quoted(exception));
-    String change = "it logs " + Wording.briefMessage(exception.isEmpty() ? pattern : exception);
+    String change = "it logs " + Wording.quoted(exception.isEmpty() ? pattern : exception);
     return Clue.text(Evidence.Kind.KIND_ERROR_LOG, text, change)
         .with(evidence -> evidence.setLogPattern(pattern));
   }

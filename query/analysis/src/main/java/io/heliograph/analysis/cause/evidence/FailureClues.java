@@ -102,7 +102,7 @@ final class FailureClues {
       String change =
           Wording.brief(operation.name())
               + " raises "
-              + Wording.briefMessage(error)
+              + Wording.quoted(error)
               + " "
               + Wording.inShare(shift, "request");
       String text =
@@ -120,7 +120,7 @@ final class FailureClues {
 
   private static boolean originates(ServiceRequest request, Predicate<SpanNode> hasProblem) {
     for (SpanNode span : request.spans()) {
-      if (hasProblem.test(span)) {
+      if (hasProblem.test(span) && !CallFailure.isInterrupted(span)) {
         return !request.hasFailedDependency();
       }
     }
@@ -177,6 +177,7 @@ final class FailureClues {
     Predicate<ServiceRequest> refuses =
         request ->
             !request.entry().type().isFailed()
+                && !CallFailure.isInterrupted(request.entry())
                 && !request.entry().span.detail().statusCode().isEmpty()
                 && !request.hasFailedDependency();
     ShareShift shift = ShareShift.of(requests, ServiceRequest::entry, refuses);

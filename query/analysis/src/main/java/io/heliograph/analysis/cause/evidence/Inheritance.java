@@ -76,7 +76,8 @@ final class Inheritance {
             clue.isSymptom()
                 ? clue.withStrength(
                     factors.getOrDefault(
-                            clue.kind() == Kind.KIND_EARLY_END ? caller(clue) : clue.suspect(), 1.0)
+                            clue.kind() == Kind.KIND_EARLY_END ? clue.observer() : clue.suspect(),
+                            1.0)
                         * clue.strength())
                 : clue)
         .toList();
@@ -115,14 +116,14 @@ final class Inheritance {
     Set<GraphNode> deployed = deployed(clues);
     Set<GraphNode> faultyForOthers =
         clues.stream()
-            .filter(clue -> showsFaultyDependency(clue) && !deployed.contains(caller(clue)))
+            .filter(clue -> showsFaultyDependency(clue) && !deployed.contains(clue.observer()))
             .map(Clue::suspect)
             .collect(Collectors.toSet());
     return clues.stream()
         .flatMap(clue ->
             showsFaultyDependency(clue) && !faultyForOthers.contains(clue.suspect())
                 ? Stream.of(
-                    clue.against(caller(clue)),
+                    clue.against(clue.observer()),
                     clue.withStrength(INHERITED_WEIGHT * clue.strength()))
                 : Stream.of(clue))
         .toList();
@@ -132,7 +133,7 @@ final class Inheritance {
     Set<GraphNode> dependents =
         clues.stream()
             .filter(Inheritance::showsFaultyDependency)
-            .map(Inheritance::caller)
+            .map(Clue::observer)
             .collect(Collectors.toSet());
     return clues.stream()
         .map(clue ->
@@ -160,7 +161,7 @@ final class Inheritance {
           if (isConfirmed(callee, ends, clues)) {
             ends.stream()
                 .filter(end -> end.strength() >= CONFIRMING_STRENGTH_MIN)
-                .forEach(end -> affectedCallers.add(caller(end)));
+                .forEach(end -> affectedCallers.add(end.observer()));
           }
         });
     for (Clue clue : clues) {
@@ -175,12 +176,8 @@ final class Inheritance {
 
   private static List<Clue> perCaller(List<Clue> ends) {
     Map<GraphNode, Clue> strongest =
-        ends.stream().collect(Collectors.toMap(Inheritance::caller, clue -> clue, Clue::stronger));
+        ends.stream().collect(Collectors.toMap(Clue::observer, clue -> clue, Clue::stronger));
     return strongest.values().stream().sorted(Clue.STRONGEST_FIRST).toList();
-  }
-
-  private static GraphNode caller(Clue clue) {
-    return Clue.service(clue.evidence().getService());
   }
 
   /**

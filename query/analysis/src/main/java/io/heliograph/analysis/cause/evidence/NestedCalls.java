@@ -58,6 +58,7 @@ final class NestedCalls {
         nested.add(next);
       }
       for (SpanNode child : next.span.children) {
+        next.span.passAbandonmentTo(child);
         SpanNode outer = child.isEntry() ? null : isOutgoing ? next.span : next.outer;
         pending.push(new Nested(child, outer, isOutgoing));
       }

@@ -38,8 +38,14 @@ final class ServiceConditions {
   private final Set<GraphNode> deployed;
   private final Map<String, Optional<Condition>> found = new HashMap<>();
 
-  ServiceConditions(Compared<ServiceRequest> requests, List<Clue> deploys, Exposure exposure) {
+  ServiceConditions(
+      Compared<ServiceRequest> requests,
+      List<Clue> deploys,
+      List<Clue> imbalances,
+      Exposure exposure) {
     this.deployed = deploys.stream().map(Clue::suspect).collect(Collectors.toSet());
+    // The idle instances of these services have not stopped.
+    imbalances.forEach(clue -> found.put(clue.suspect().name(), Optional.empty()));
     this.requests = requests;
     this.exposure = exposure;
   }

@@ -46,8 +46,6 @@ record SpanErrors(String statusCode, String error, String message) {
     if (!statusCode.isEmpty() && (error.isEmpty() || statusCode.startsWith("4"))) {
       return " with status " + statusCode;
     }
-    return error.isEmpty()
-        ? ""
-        : " with " + Wording.briefMessage(message.isEmpty() ? error : message);
+    return error.isEmpty() ? "" : " with " + Wording.quoted(message.isEmpty() ? error : message);
   }
 }

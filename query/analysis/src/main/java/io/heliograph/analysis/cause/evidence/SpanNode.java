@@ -41,6 +41,7 @@ final class SpanNode {
 
   private boolean isNoCall;
   private boolean isRejected;
+  private boolean isAbandoned;
   private boolean isOverdue;
   private boolean fillsRequest;
   private @Nullable SpanNode callee;
@@ -101,6 +102,25 @@ final class SpanNode {
   /** Whether the span's response rejected its caller's request, so that it skipped its work. */
   boolean isRejected() {
     return isRejected;
+  }
+
+  /** Whether a caller above the span stopped waiting, which cancels the work below it. */
+  boolean isAbandoned() {
+    return isAbandoned;
+  }
+
+  /** Passes that state on to a child. A consumer does not depend on its producer's caller. */
+  void passAbandonmentTo(SpanNode child) {
+    child.isAbandoned =
+        !child.isConsumer()
+            && (isAbandoned
+                || (child.isEntry && CallFailure.isCutOff(this) && child.outlasts(this)));
+  }
+
+  /** Whether the span was still running when a call ended, by its duration or by its clock. */
+  boolean outlasts(SpanNode call) {
+    return span.durationNanos() >= call.span.durationNanos()
+        || span.endUnixNanos() > call.span.endUnixNanos();
   }
 
   boolean isProducer() {

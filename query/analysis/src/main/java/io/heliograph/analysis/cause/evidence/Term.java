@@ -19,6 +19,7 @@ public enum Term {
   EARLY_END(0.5),
   CACHE_MISS(0.5),
   RESOURCE(0.5),
+  /** A new version or an imbalance: a change in which instances get the requests. */
   DEPLOY(0.5),
   NOTE(0.5),
   /** The strength of a time, reduced if another change adds more waiting time. */
@@ -51,7 +52,7 @@ public enum Term {
       case KIND_EARLY_END -> EARLY_END;
       case KIND_CACHE_MISS -> CACHE_MISS;
       case KIND_RESOURCE -> RESOURCE;
-      case KIND_DEPLOY -> DEPLOY;
+      case KIND_DEPLOY, KIND_IMBALANCE -> DEPLOY;
       case KIND_NOTE -> NOTE;
       case KIND_CONCENTRATION, KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException(kind + " has no score");

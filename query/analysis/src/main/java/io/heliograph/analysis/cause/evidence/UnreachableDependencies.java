@@ -129,7 +129,7 @@ final class UnreachableDependencies {
                 .after(
                     new Explanation(
                         service + " cannot reach " + node.name(),
-                        service + " cannot reach it: " + Wording.briefMessage(message))))
+                        service + " cannot reach it: " + Wording.quoted(message))))
         .orElse(clue);
   }
 

@@ -15,8 +15,7 @@ final class Wording {
 
   private static final int QUOTE_LENGTH_MAX = 120;
 
-  private static final int BRIEF_LENGTH_MAX = 48;
-  private static final int BRIEF_MESSAGE_LENGTH_MAX = 72;
+  private static final int BRIEF_LENGTH_MAX = 80;
 
   /** The columns of a query say less than its tables and conditions. */
   private static final Pattern COLUMNS = Pattern.compile("(?is)^(SELECT) .*? (FROM )");
@@ -75,19 +74,14 @@ final class Wording {
         + '"';
   }
 
-  /** Quotes a message in a short clause. A long one loses its middle, since causes come last. */
-  static String briefMessage(String text) {
-    int length = text.codePointCount(0, text.length());
-    if (length <= BRIEF_MESSAGE_LENGTH_MAX) {
-      return '"' + text + '"';
-    }
-    int half = BRIEF_MESSAGE_LENGTH_MAX / 2;
-    return '"' + cut(text, half) + text.substring(text.offsetByCodePoints(0, length - half)) + '"';
-  }
-
+  /** A long text loses words in its middle, since causes and conditions come last. */
   private static String cut(String text, int lengthMax) {
-    boolean isLong = text.codePointCount(0, text.length()) > lengthMax;
-    return isLong ? text.substring(0, text.offsetByCodePoints(0, lengthMax)) + "…" : text;
+    if (text.codePointCount(0, text.length()) <= lengthMax) {
+      return text;
+    }
+    String head = text.substring(0, text.offsetByCodePoints(0, lengthMax / 3));
+    String tail = text.substring(text.offsetByCodePoints(text.length(), -2 * lengthMax / 3));
+    return head.replaceFirst(" \\S*$", "") + " … " + tail.replaceFirst("^\\S{0,20} ", "");
   }
 
   /** Such as "in 40 % of calls". */
