@@ -46,6 +46,12 @@ final class LabCommand implements Callable<Integer> {
           "name of the result's files, and of the system for fit-ranking (${DEFAULT-VALUE})")
   private String name = "";
 
+  @Option(
+      names = "--drift",
+      paramLabel = "FACTOR",
+      description = "for incidents, all latencies drift to this multiple before the faults")
+  private double drift = 1;
+
   @Override
   public Integer call() throws Exception {
     if (only != null) {
@@ -62,7 +68,7 @@ final class LabCommand implements Callable<Integer> {
                 CaseFile.create(options.keptDirectory(CaseFile.DIRECTORY), name), name));
       }
       if (only != Part.CAUSES) {
-        sections.add(bench.incidents());
+        sections.add(bench.incidents(drift));
       }
     }
     sections.removeIf(section -> section.figures().isEmpty());

@@ -18,15 +18,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Measures detection after a short history. A recording's faults follow each other too closely for
- * separate incidents, so each fault gets a new tenant, with the recording's healthy start followed
- * by that fault alone.
+ * Scores incidents and their causes after a short history. A recording's faults follow each other
+ * too closely for separate incidents, so each fault gets a new tenant, with the recording's healthy
+ * start followed by that fault alone.
  */
 final class IncidentTrials {
 
@@ -35,6 +36,9 @@ final class IncidentTrials {
 
   /** The server scores a step this long after its end. */
   private static final int SCORING_SECONDS = 10;
+
+  /** The healthy time that is replayed before a range. */
+  private static final int LEAD_SECONDS = 20;
 
   private static final String NOTICEABLE = "All noticeable faults";
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -53,44 +57,72 @@ final class IncidentTrials {
    */
   private record Trial(Label fault, Tenant tenant, long start) {}
 
+  /** The first incident of a trial, if it has one. */
+  private record Outcome(Trial trial, Optional<Incident> incident) {
+    Optional<Long> delay() {
+      return incident.map(one -> opened(one) - trial.start + SCORING_SECONDS);
+    }
+
+    boolean hasStrongCause(boolean isRight) {
+      return incident
+          .map(Incident::getRootCause)
+          .filter(cause ->
+              !cause.getWeak()
+                  && trial.fault.isFirstIn(List.of(cause.getSuspects(0).getService())) == isRight)
+          .isPresent();
+    }
+  }
+
   private final ServerUnderTest server;
+  private final double drift;
   private final List<Trial> trials = new ArrayList<>();
   private final List<Tenant> healthyTenants = new ArrayList<>();
   private long healthySeconds;
   private int tenantCount;
 
-  IncidentTrials(ServerUnderTest server) {
+  IncidentTrials(ServerUnderTest server, double drift) {
+    this.drift = drift;
     this.server = server;
   }
 
-  void send(Recording recording) throws IOException, InterruptedException {
-    List<Label> faults = recording.labels().stream().filter(Label::isFault).toList();
-    if (faults.isEmpty() || faults.getFirst().start() - recording.start() < HISTORY_SECONDS_MIN) {
+  void send(Recording original) throws IOException, InterruptedException {
+    List<Label> faults = original.labels().stream().filter(Label::isFault).toList();
+    if (faults.isEmpty() || faults.getFirst().start() - original.start() < HISTORY_SECONDS_MIN) {
       System.err.println(
           "skipped: incidents of a recording without 15 healthy minutes and a fault");
       return;
     }
-    Piece history = new Piece(recording.start(), faults.getFirst().baselineStart());
-    int observedSeconds = DELAY_SECONDS_MAX - SCORING_SECONDS;
+    Piece history = new Piece(original.start(), faults.getFirst().start() - LEAD_SECONDS);
+    Recording recording = new LatencyDrift(drift, history.to).applyTo(original);
     for (Label fault : faults) {
-      Piece piece = new Piece(fault.baselineStart(), fault.start() + observedSeconds);
-      Tenant tenant = send(recording, List.of(history, piece));
-      trials.add(new Trial(fault, tenant, tenant.end - observedSeconds));
+      long end =
+          faults.stream()
+              .mapToLong(Label::start)
+              .filter(next -> next > fault.start())
+              .reduce(fault.start() + DELAY_SECONDS_MAX - SCORING_SECONDS, Math::min);
+      Tenant tenant =
+          send(recording, List.of(history, new Piece(fault.start() - LEAD_SECONDS, end)));
+      trials.add(new Trial(fault, tenant, tenant.end - (end - fault.start())));
     }
     List<Piece> healthy = new ArrayList<>(List.of(history));
     for (Label label : recording.labels()) {
-      long end = label.isFault() ? label.baselineEnd() : label.end();
-      healthy.add(new Piece(label.baselineStart(), end));
-      healthySeconds += end - label.baselineStart();
+      healthy.add(
+          new Piece(label.start() - LEAD_SECONDS, label.isFault() ? label.start() : label.end()));
+      healthySeconds += healthy.getLast().to - healthy.getLast().from;
     }
     healthyTenants.add(send(recording, healthy));
   }
 
-  /** Sends pieces to a new tenant, one directly after the other. */
+  /**
+   * Sends pieces to a new tenant, one directly after the other. They end a few minutes ago, because
+   * older incidents are not analysed. A shift by whole minutes keeps the boundaries of steps.
+   */
   private Tenant send(Recording recording, List<Piece> pieces)
       throws IOException, InterruptedException {
     String name = "incidents-" + tenantCount++;
-    long at = recording.start() + LabBench.shiftSeconds(recording);
+    long end = recording.start() + pieces.stream().mapToLong(piece -> piece.to - piece.from).sum();
+    long at =
+        recording.start() + 60 * (Math.floorDiv(Instant.now().getEpochSecond() - end, 60) - 3);
     try (OtlpTarget target = server.httpTarget(name)) {
       int pass = 0;
       for (Piece piece : pieces) {
@@ -104,26 +136,26 @@ final class IncidentTrials {
   }
 
   Section score() throws InterruptedException {
-    Map<String, List<OptionalLong>> delays = new TreeMap<>();
+    Map<String, List<Outcome>> groups = new TreeMap<>();
     for (Trial trial : trials) {
       List<Incident> incidents = incidents(trial.tenant);
-      OptionalLong delay =
-          incidents.stream()
-              .mapToLong(incident -> opened(incident) - trial.start)
-              .filter(seconds -> seconds > 0)
-              .map(seconds -> seconds + SCORING_SECONDS)
-              .min();
+      Outcome outcome =
+          new Outcome(
+              trial,
+              incidents.stream()
+                  .filter(incident -> opened(incident) > trial.start)
+                  .min(Comparator.comparingLong(IncidentTrials::opened)));
       String total = trial.fault.isNoticeable() ? NOTICEABLE : "All other faults";
       for (String group : List.of(total, trial.fault.kind())) {
-        delays.computeIfAbsent(group, _ -> new ArrayList<>()).add(delay);
+        groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(outcome);
       }
       System.err.printf(
           "%s %s [%s]: %s %s%n",
           trial.fault.id(),
           trial.fault.kind(),
           trial.fault.acceptedCauses(),
-          delay.isPresent() ? delay.getAsLong() + " s" : "MISSED",
-          incidents.stream().map(Incident::getTitle).toList());
+          outcome.delay().map(seconds -> seconds + " s").orElse("MISSED"),
+          incidents.stream().map(one -> one.getTitle() + ". " + one.getCause()).toList());
     }
     List<String> falseTitles = new ArrayList<>();
     for (Tenant tenant : healthyTenants) {
@@ -131,9 +163,10 @@ final class IncidentTrials {
     }
     return new Section(
         "Incidents after 15 healthy minutes",
-        figures(delays),
+        figures(groups),
         List.of(
-            "Target: an incident opens within 2 minutes for 80 % of the faults that users would notice.",
+            "Targets, of the faults that users would notice: 80 % get an incident within 2 minutes that shows the right cause with strong evidence, and at most 5 % a wrong one.",
+            "Added latency drift: a factor of " + drift + ".",
             "Each fault is replayed to a new tenant, after the healthy start of its recording. A delay includes the 10 s that the server waits for late spans.",
             "False incidents in %d healthy minutes that were replayed after the same history: %d%s."
                 .formatted(
@@ -142,12 +175,25 @@ final class IncidentTrials {
                     falseTitles.isEmpty() ? "" : " " + falseTitles)));
   }
 
-  private static List<Figure> figures(Map<String, List<OptionalLong>> delays) {
+  private static List<Figure> figures(Map<String, List<Outcome>> groups) {
     List<Figure> figures = new ArrayList<>();
-    delays.forEach((group, all) -> {
-      long[] found = all.stream().flatMapToLong(OptionalLong::stream).sorted().toArray();
+    groups.forEach((group, all) -> {
+      long[] found =
+          all.stream()
+              .flatMap(one -> one.delay().stream())
+              .mapToLong(Long::longValue)
+              .sorted()
+              .toArray();
       figures.add(Figure.of("injected", group, all.size(), "faults"));
       figures.add(Figure.of("incident within 2 minutes", group, found.length, "faults"));
+      for (boolean isRight : List.of(true, false)) {
+        figures.add(
+            Figure.of(
+                isRight ? "right cause" : "wrong cause",
+                group,
+                (double) all.stream().filter(one -> one.hasStrongCause(isRight)).count(),
+                "faults"));
+      }
       if (group.equals(NOTICEABLE) && found.length > 0) {
         double median = (double) found[found.length / 2];
         figures.add(Figure.of("incident within 2 minutes", group + ": median delay", median, "s"));
@@ -156,21 +202,33 @@ final class IncidentTrials {
     return figures;
   }
 
-  /** Waits until all of a tenant's data is scored, and lists the incidents that opened in it. */
+  /**
+   * Waits until all of a tenant's data is scored and analysed, and lists the incidents that opened
+   * in it.
+   */
   private List<Incident> incidents(Tenant tenant) throws InterruptedException {
     Instant deadline = Instant.now().plus(TIMEOUT);
     try (HeliographClient client = LabBench.client(server, tenant.name)) {
-      while (client.detectionHealth().getScoredUnixNano() < SECONDS.toNanos(tenant.end)) {
-        checkState(Instant.now().isBefore(deadline), "tenant %s is not scored", tenant.name);
+      while (true) {
+        boolean isScored =
+            client.detectionHealth().getScoredUnixNano() >= SECONDS.toNanos(tenant.end);
+        List<Incident> incidents =
+            client
+                .incidents(
+                    ListIncidentsRequest.newBuilder()
+                        .setRange(LabBench.range(1, tenant.end))
+                        .build())
+                .getIncidentsList()
+                .stream()
+                .filter(incident -> opened(incident) <= tenant.end)
+                .toList();
+        if (isScored && incidents.stream().allMatch(Incident::hasRootCause)) {
+          return incidents;
+        }
+        checkState(
+            Instant.now().isBefore(deadline), "tenant %s is not scored and analysed", tenant.name);
         Thread.sleep(Duration.ofSeconds(1));
       }
-      return client
-          .incidents(
-              ListIncidentsRequest.newBuilder().setRange(LabBench.range(1, tenant.end)).build())
-          .getIncidentsList()
-          .stream()
-          .filter(incident -> opened(incident) <= tenant.end)
-          .toList();
     }
   }
 

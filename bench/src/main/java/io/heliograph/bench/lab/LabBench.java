@@ -85,9 +85,13 @@ public final class LabBench {
     return response.getRootCause();
   }
 
-  /** Measures how soon incidents open after a short history. */
-  public Section incidents() throws IOException, InterruptedException {
-    IncidentTrials trials = new IncidentTrials(server);
+  /**
+   * Scores the incidents that open after a short history.
+   *
+   * @param drift see {@link LatencyDrift}
+   */
+  public Section incidents(double drift) throws IOException, InterruptedException {
+    IncidentTrials trials = new IncidentTrials(server, drift);
     for (Recording recording : recordings) {
       trials.send(recording);
     }
@@ -98,7 +102,7 @@ public final class LabBench {
    * Moves a recording's end to between one and two hours ago. A shift by whole hours keeps the
    * boundaries of steps, so each replay gives the same result.
    */
-  static long shiftSeconds(Recording recording) {
+  private static long shiftSeconds(Recording recording) {
     long age = Instant.now().getEpochSecond() - recording.end();
     return (Math.floorDiv(age, HOUR_SECONDS) - 1) * HOUR_SECONDS;
   }

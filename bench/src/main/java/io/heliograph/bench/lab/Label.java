@@ -5,13 +5,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.common.base.Splitter;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A row of {@code labels.csv}: a fault or a healthy range. Times are Unix seconds.
  *
  * @param acceptedCauses alternatives are separated by {@code ;} and simultaneous faults by {@code
  *     +}; empty for a healthy range
- * @param isNoticeable whether users would notice the fault
+ * @param noticeable whether users would notice the fault; null if the file does not say
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record Label(
@@ -22,7 +23,10 @@ record Label(
     @JsonProperty(value = "baseline_start", required = true) long baselineStart,
     @JsonProperty(value = "baseline_end", required = true) long baselineEnd,
     @JsonProperty(value = "accepted_causes", required = true) String acceptedCauses,
-    @JsonProperty("noticeable") boolean isNoticeable) {
+    @JsonProperty("noticeable") @Nullable Boolean noticeable) {
+  boolean isNoticeable() {
+    return noticeable == null || noticeable;
+  }
 
   boolean isFault() {
     return !acceptedCauses.isEmpty();

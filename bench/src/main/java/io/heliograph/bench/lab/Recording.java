@@ -46,13 +46,22 @@ record Recording(List<Label> labels, NavigableMap<Long, List<Request>> requests)
             .readValues(directory.resolve("labels.csv").toFile())) {
       labels = rows.readAll();
     }
-    Path plain = directory.resolve("recording.bin");
-    Path compressed = directory.resolve("recording.bin.zst");
+    NavigableMap<Long, List<Request>> requests = read(directory, "recording.bin");
+    if (Files.exists(directory.resolve("history.bin.zst"))) {
+      // The history may overlap the recording, whose first second may be partial.
+      requests.putAll(read(directory, "history.bin").headMap(requests.firstKey(), true));
+    }
+    return new Recording(labels, requests);
+  }
+
+  private static NavigableMap<Long, List<Request>> read(Path directory, String name)
+      throws IOException {
+    Path compressed = directory.resolve(name + ".zst");
     try (InputStream in =
         Files.exists(compressed)
             ? new ZstdInputStream(Files.newInputStream(compressed))
-            : Files.newInputStream(plain)) {
-      return new Recording(labels, parse(ByteBuffer.wrap(in.readAllBytes()), directory));
+            : Files.newInputStream(directory.resolve(name))) {
+      return parse(ByteBuffer.wrap(in.readAllBytes()), directory);
     }
   }
 
